@@ -3,8 +3,28 @@ import { defineConfig } from 'oxlint';
 
 const pure = ['log', 'cluster'];
 const withNode = [...pure, 'sources', 'answers'];
-/** A folder of src/vscode/. @param {string[]} imports */
-const view = (...imports) => ({ imports, vscode: true, node: true });
+/** The folders of src/vscode/, in order. Each imports only earlier ones. */
+const extension = [
+  'platform',
+  'ui',
+  'addresses',
+  'files',
+  'streams',
+  'listings',
+  'decodedText',
+  'editor',
+  'hovers',
+  'problems',
+  'clientLogs',
+  'export',
+  'queries',
+  'health',
+  'explorer',
+  'tree',
+  'assistants',
+  'commands',
+].map((name) => `vscode/${name}`);
+const withPage = ['vscode/ui', 'vscode/health', 'vscode/explorer'];
 
 /**
  * The layers of src/, each with the layers that it may import. Imports go down only.
@@ -19,17 +39,12 @@ export const layers = {
   // Of `answers`, it takes only the types of what it is sent. Its build has no Node.
   webview: { imports: ['log', 'answers'], vscode: false, node: false },
   cli: { imports: withNode, vscode: false, node: true },
-  'vscode/editor': view(...withNode),
-  'vscode/documents': view(...withNode),
-  'vscode/health': view(...withNode, 'webview'),
-  'vscode/explorer': view(...withNode, 'webview', 'vscode/documents'),
-  'vscode/sidebar': view(...withNode),
-  'vscode/queries': view(...withNode, 'vscode/editor', 'vscode/documents'),
-  'vscode/commands': view(
-    ...withNode,
-    ...['editor', 'documents', 'queries', 'sidebar', 'health', 'explorer'].map(
-      (folder) => `vscode/${folder}`,
-    ),
+  ...Object.fromEntries(
+    extension.map((name, at) => {
+      const imports = [...withNode, ...extension.slice(0, at)];
+      if (withPage.includes(name)) imports.push('webview');
+      return [name, { imports, vscode: true, node: true }];
+    }),
   ),
 };
 
@@ -79,7 +94,7 @@ function restrictionsOf(layer) {
 }
 
 /** The stages of src/cluster/findings/, in order. A stage imports only earlier ones. */
-export const stages = ['rules', 'activity', 'detect', 'reduce', 'incidents', 'words'];
+export const stages = ['rules', 'activity', 'detect', 'reduce', 'incidents', 'wording'];
 
 const restricted = (files, patterns) => ({
   files: [`src/${files}.ts`],
@@ -97,13 +112,6 @@ export const layerRules = [
       },
     ]),
   ),
-  restricted('cluster/findings/{series,phrases}', [
-    ...restrictionsOf('cluster'),
-    {
-      regex: '^\\./(\\w+/|verdict$|findings$|incidentGroups$)',
-      message: 'Every stage uses this file, so it imports none.',
-    },
-  ]),
   {
     files: ['src/**/*.ts'],
     rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
@@ -246,7 +254,7 @@ export default defineConfig({
           ...['showQuickPick', 'showInputBox', 'createQuickPick', 'createInputBox'].map(
             (property) => ({
               property,
-              message: 'Use src/vscode/prompts.ts, whose prompts survive a change of focus.',
+              message: 'Use src/vscode/ui/prompts.ts, whose prompts survive a change of focus.',
             }),
           ),
         ],

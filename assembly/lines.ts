@@ -60,7 +60,7 @@ const endOfLog: u32 = 0x100;
 export const stopForMore: u32 = 0x101;
 export const stopAtOdd: u32 = 0x102;
 
-/** Minimum length of an event's first line, as in src/log/text/fieldLine.ts. */
+/** Minimum length of an event's first line, as in src/log/syntax/fieldLine.ts. */
 const minTimeLength: usize = 32;
 /** A tab and a brace. */
 const tabBrace: u16 = 0x7b09;

@@ -11,7 +11,7 @@ export const earliest: u64 = 946_684_800_000_000;
 let date: u64 = 0;
 let midnight: u64 = noTime;
 
-/** Midnight of a printed date in Unix µs. Mirrors `dayNumber` in `src/log/text/values.ts`. */
+/** Midnight of a printed date in Unix µs. Mirrors `dayNumber` in `src/log/syntax/values.ts`. */
 function beginOf(printed: u64): u64 {
   const digits = printed & 0x0f0f000f0f000f0f;
   const pairs = digits * 10 + (digits >> 8);

@@ -10,7 +10,7 @@ import { tailCommand } from './cloudwatch/tailCommand';
 import type { CliCommand } from './command';
 import { decodeCommand } from './decode/decodeCommand';
 import { createCompletionCommand } from './completion/completionCommand';
-import { explainCommand } from './explainCommand';
+import { explainCommand } from './explain/explainCommand';
 import { mcpCommand } from './mcp/mcpCommand';
 import { lifeCommand } from './record/lifeCommand';
 import { stateCommand } from './record/stateCommand';

@@ -2,9 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../log/text/printable';
 import { limitMessage } from '../sources/files/readErrors';
 import { exitCodes } from './command';
-import { Interrupts } from './interrupts';
-import { onReaderGone } from './pipeReader';
-import { supervisedVariable, detectTightLimits } from './tightLimits';
+import { Interrupts } from './process/interrupts';
+import { onReaderGone } from './process/closedPipe';
+import { supervisedVariable, detectTightLimits } from './process/tightLimits';
 
 /** Reports an error that no command has handled. */
 function reportCrash(error: unknown): void {
@@ -52,7 +52,7 @@ process.stderr.on('error', (error: NodeJS.ErrnoException) => {
 async function run(args: readonly string[]): Promise<number> {
   const limits = detectTightLimits();
   if (limits !== undefined) {
-    const { supervise } = await import(/* webpackMode: "eager" */ './supervisor.js');
+    const { supervise } = await import(/* webpackMode: "eager" */ './process/supervisor.js');
     return supervise(limits);
   }
   if (process.env[supervisedVariable] !== undefined) {
@@ -62,7 +62,7 @@ async function run(args: readonly string[]): Promise<number> {
   const interrupts = new Interrupts();
   const [{ runProgram }, { processIo }] = await Promise.all([
     import(/* webpackMode: "eager" */ './program.js'),
-    import(/* webpackMode: "eager" */ './processIo.js'),
+    import(/* webpackMode: "eager" */ './process/processIo.js'),
   ]);
   const io = { ...processIo(process, interrupts), requireExitCode: () => void (isGate = true) };
   // setImmediate lets a signal that arrived during loading be delivered first.

@@ -1,5 +1,5 @@
-import { withColours } from './colours';
-import { parseCommandLine } from './commandLine';
+import { withColours } from './terminal/colours';
+import { parseCommandLine } from './parsing/commandLine';
 import {
   type CliCommand,
   type CommandArgs,
@@ -9,9 +9,9 @@ import {
 } from './command';
 import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
-import { expandPatterns } from './patternArguments';
+import { expandPatterns } from './parsing/patternArguments';
 import { version } from './version';
-import { suggestSearch } from './where/searchHint';
+import { suggestSearch } from './parsing/searchHint';
 
 /**
  * Runs the command line and returns the exit code.
@@ -44,7 +44,9 @@ export async function runProgram(
         runCommand(commandLine.command, commandLine.args, to);
       const file = stringValue(commandLine.args, 'output') ?? '-';
       if (file === '-' || file === '/dev/stdout') return run(io);
-      const { runWithOutputFile } = await import(/* webpackMode: "eager" */ './outputFile.js');
+      const { runWithOutputFile } = await import(
+        /* webpackMode: "eager" */ './process/outputFile.js'
+      );
       return runWithOutputFile(file, commandLine, io, run);
     }
   }

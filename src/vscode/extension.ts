@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { ConfigValue } from './configValue';
-import { type VirtualFileSource, ReadonlyFiles } from './documents/files/readonlyFiles';
+import { ConfigValue } from './platform/configValue';
+import { type VirtualFileSource, ReadonlyFiles } from './files/readonlyFiles';
 import {
   streamScheme,
   decodedScheme,
@@ -13,8 +13,8 @@ import {
   resultScheme,
   explorerViewTypes,
   exploreSelected,
-} from './documents/schemes';
-import { ForeignDocumentHover } from './editor/eventDocuments';
+} from './addresses/schemes';
+import { ForeignDocumentHover } from './hovers/foreignDocumentHover';
 import { LanguageDetection } from './editor/languageDetection';
 import {
   auditLanguage,
@@ -24,18 +24,18 @@ import {
   insightsLanguage,
   resultLanguage,
   trailLanguage,
-} from './editor/languages';
+} from './platform/languageIds';
 import { watchLargeTabs } from './editor/largeTabs';
-import { watchVisibleEvents } from './editor/visibleEvents';
+import { watchVisibleEvents } from './editor/colours/visibleEvents';
 import type { ExplorerDocument } from './explorer/explorerSource';
-import { lazy, nextTurn } from './lazy';
-import { registerServers } from './serverProvider';
-import { LazyTree } from './sidebar/lazyTree';
-import { waitForSelectedRow } from './sidebar/selectedRow';
+import { lazy, nextTurn } from './platform/lazy';
+import { registerServers } from './assistants/serverProvider';
+import { LazyTree } from './tree/lazyTree';
+import { waitForSelectedRow } from './tree/selectedRow';
 import { formatErrorForLog } from '../sources/errorText';
 import type { Workbench } from './workbench';
-import { onEachDocument } from './openTexts';
-import type { CommandId } from './commandIds';
+import { onEachDocument } from './platform/openTexts';
+import type { CommandId } from './platform/commandIds';
 
 /** The part of package.json that is read here. */
 interface Manifest {
@@ -56,7 +56,7 @@ export function deactivate(): Promise<void> {
 
 /**
  * Registers proxies that load their bundles on first use: `workbench.ts` for the sidebar, files and
- * commands, `language.ts` for editor features. Keep this file's static imports light: every window
+ * commands, `languageFeatures.ts` for editor features. Keep this file's static imports light: every window
  * activates the extension, because logs are recognised by content, any extension may claim their files,
  * and a `.gz` has no language.
  *
@@ -85,7 +85,7 @@ export async function activate({
     await nextTurn();
     const { openWorkbench } = await import(/* webpackChunkName: "workbench" */ './workbench.js');
     const { overrideSaveAs } = await import(
-      /* webpackChunkName: "workbench" */ './saveAsOverride.js'
+      /* webpackChunkName: "workbench" */ './files/saveAsOverride.js'
     );
     await nextTurn();
     const opened = openWorkbench({
@@ -110,7 +110,7 @@ export async function activate({
     const loaded = await workbench();
     await nextTurn();
     const { registerLanguageFeatures } = await import(
-      /* webpackChunkName: "language" */ './language.js'
+      /* webpackChunkName: "language" */ './languageFeatures.js'
     );
     await nextTurn();
     subscriptions.push(registerLanguageFeatures(loaded));
@@ -119,10 +119,10 @@ export async function activate({
   const loadClientLogs = lazy(async () => {
     await nextTurn();
     const { registerClientLanguage } = await import(
-      /* webpackChunkName: "client" */ './editor/client/clientLanguage.js'
+      /* webpackChunkName: "client" */ './clientLogs/clientLanguage.js'
     );
     const { isUnwritable, listClusters } = await import(
-      /* webpackChunkName: "client" */ '../sources/clientSetup.js'
+      /* webpackChunkName: "client" */ '../sources/clusterHealth/clientSetup.js'
     );
     const clusters = async () => listClusters((await workbench()).connections);
     subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, logError));
@@ -132,14 +132,14 @@ export async function activate({
   const foreignHover = new ForeignDocumentHover(enabled, async (piece) => {
     const { locale } = await workbench();
     const { buildEmbeddedHover } = await import(
-      /* webpackChunkName: "language" */ './editor/embeddedHover.js'
+      /* webpackChunkName: "language" */ './hovers/embeddedHover.js'
     );
     return buildEmbeddedHover(piece, locale);
   });
   const loadColours = lazy(async () => {
     await workbench(); // loads the shared code over several turns
     const { EmbeddedColours } = await import(
-      /* webpackChunkName: "language" */ './editor/embeddedColours.js'
+      /* webpackChunkName: "language" */ './editor/colours/embeddedColours.js'
     );
     const loaded = new EmbeddedColours();
     subscriptions.push(loaded);

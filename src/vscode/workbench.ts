@@ -1,50 +1,50 @@
 import * as vscode from 'vscode';
-import { LoadQueue } from '../answers/reading/readingTurns';
+import { LoadQueue } from '../answers/loaders/loadQueue';
 import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
-import { Assistants } from './assistants';
-import { askForMfaCode, showSignInWarning } from './commands/credentialPrompts';
+import { Assistants } from './assistants/assistants';
+import { askForMfaCode, showSignInWarning } from './ui/credentialPrompts';
 import type { CommandHandler, CommandContext } from './commands/context';
-import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
+import { TeamRules, defaultRulesFile } from './problems/teamRules';
 import { withErrorReporting } from './commands/errorReporting';
-import { ConfigValue } from './configValue';
-import { AddedListings } from './documents/addedListings';
-import { KnownListings } from './documents/knownListings';
-import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
-import { LegacyDocuments } from './documents/asText/legacyDocuments';
-import { SourceLogs } from './documents/asText/sourceLogs';
-import { mergedName } from './documents/files/tabName';
-import { exploreSelected, explorerScheme } from './documents/schemes';
-import { storageKeyOf, findStreamArn } from './documents/streams/streamAddress';
-import { StreamDocuments, type FindSource } from './documents/streams/streamDocuments';
-import { LoadedExtents } from './documents/streams/streamStore';
-import { createNoLogsDocuments } from './documents/cluster/noLogsDocuments';
-import { createTrailDocuments } from './documents/cluster/trailDocuments';
+import { ConfigValue } from './platform/configValue';
+import { AddedListings } from './listings/addedListings';
+import { KnownListings } from './listings/knownListings';
+import { DecodedDocuments, type ExploredSources } from './decodedText/decodedDocuments';
+import { LegacyDocuments } from './decodedText/legacyDocuments';
+import { SourceLogs } from './decodedText/sourceLogs';
+import { mergedName } from './addresses/tabName';
+import { exploreSelected, explorerScheme } from './addresses/schemes';
+import { storageKeyOf, findStreamArn } from './addresses/streamAddress';
+import { StreamDocuments, type FindSource } from './streams/streamDocuments';
+import { LoadedExtents } from './streams/streamStore';
+import { createNoLogsDocuments } from './health/noLogsDocuments';
+import { createTrailDocuments } from './decodedText/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
-import { editorProxy } from './editorProxy';
+import { editorProxy } from './platform/editorProxy';
 import type { ExplorerEditors } from './explorer/explorerEditors';
-import { HiddenProblems } from './editor/problems/hiddenProblems';
+import { HiddenProblems } from './problems/hiddenProblems';
 import { LargeLogStatus } from './editor/statusBar/largeLogStatus';
-import { lazy } from './lazy';
+import { lazy } from './platform/lazy';
 import { QueryDocuments } from './queries/queryDocuments';
 import { QueryRuns } from './queries/queryRuns';
 import { ResultDocuments } from './queries/resultDocuments';
-import { ClusterTree } from './sidebar/clusterTree';
-import { Favourites } from './sidebar/favourites';
-import { TreeTimeFormat } from './sidebar/itemText';
+import { ClusterTree } from './tree/clusterTree';
+import { Favourites } from './tree/favourites';
+import { TreeTimeFormat } from './tree/itemText';
 import { systemClock } from '../sources/clock';
 import { CloudWatchSource } from '../sources/cloudwatch/cloudWatchSource';
-import { MfaSessions } from '../sources/cloudwatch/mfaSessions';
-import { listProfiles } from '../sources/cloudwatch/profiles';
+import { MfaSessions } from '../sources/cloudwatch/credentials/mfaSessions';
+import { listProfiles } from '../sources/cloudwatch/credentials/profiles';
 import { RequestRates } from '../sources/cloudwatch/calls/requestRates';
-import { storageKey } from '../sources/connections/connection';
+import { storageKey } from '../sources/model/connection';
 import { Connections } from '../sources/connections/connections';
 import { openSavedText } from '../sources/files/savedText';
-import { LazySource } from '../sources/lazySource';
-import type { StreamName } from '../sources/logGroup';
-import { LogListings } from './documents/logListings';
-import { getOrAdd } from '../log/maps';
-import type { HandlerId } from './commandIds';
+import { LazySource } from '../sources/model/lazySource';
+import type { StreamName } from '../sources/model/logGroup';
+import { LogListings } from './listings/logListings';
+import { getOrAdd } from '../log/collections/maps';
+import type { HandlerId } from './platform/commandIds';
 
 /** In ms. VS Code waits five seconds for `deactivate`. */
 const shutdownTimeoutMs = 4000;
@@ -111,7 +111,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const sizeLimit = new ConfigValue('storage.limit', 1000);
   const cache = lazy(async () => {
     const { openDiskCaches } = await import(
-      /* webpackChunkName: "fetch" */ '../sources/fetch/openSpool.js'
+      /* webpackChunkName: "fetch" */ '../sources/fetch/diskCaches.js'
     );
     // The desktop uses another scheme, for which `fsPath` drops the server of a network share.
     const folder = storage.with({ scheme: 'file' }).fsPath;

@@ -4,9 +4,9 @@
  */
 import { AuditLog } from '../../src/log/table/auditLog';
 import { defaultColumns } from '../../src/log/export/decodedColumns';
-import { buildDecodedView } from '../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../src/answers/decoded/viewBuilder';
 import type { DecodedView } from '../../src/answers/decoded/decodedView';
-import type { NamedLog } from '../../src/answers/namedLog';
+import type { NamedLog } from '../../src/answers/input/namedLog';
 import { searchedBy, type StoredFilter } from '../fixtures/filters';
 import { auditLogText } from './fixtures/auditLog';
 import { scanLines, scannedText } from './lineScan';

@@ -1,8 +1,8 @@
 /** Does an explorer's work on a folder, without a window, up to its findings and a search. node exploreOnce.js FOLDER */
 import { toExploredLog } from '../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../src/answers/explorerModel/explorerModel';
-import { FileReading } from '../../src/answers/reading/fileReading';
-import { atOnce } from '../../src/log/slices';
+import { FileReading } from '../../src/answers/loaders/fileReading';
+import { atOnce } from '../../src/log/collections/slices';
 import { runBench } from './report';
 
 runBench(async () => {

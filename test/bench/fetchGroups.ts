@@ -8,11 +8,11 @@ import {
 } from '@aws-sdk/client-cloudwatch-logs';
 import { toExploredLog } from '../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../src/answers/explorerModel/explorerModel';
-import { atOnce } from '../../src/log/slices';
+import { atOnce } from '../../src/log/collections/slices';
 import { systemClock } from '../../src/sources/clock';
-import type { Cluster } from '../../src/sources/logGroup';
-import type { LogSource } from '../../src/sources/logSource';
-import { openEventCache } from '../../src/sources/spool/spool';
+import type { Cluster } from '../../src/sources/model/logGroup';
+import type { LogSource } from '../../src/sources/model/logSource';
+import { openEventCache } from '../../src/sources/cache/eventCache';
 import { ClusterTab } from '../fixtures/clusterTab';
 import { labHsm } from '../fixtures/labStreams';
 import { temporaryFolder } from '../host/temporaryFolder';

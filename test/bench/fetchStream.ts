@@ -1,4 +1,4 @@
-import { clusterFromLogGroup, type StreamName } from '../../src/sources/logGroup';
+import { clusterFromLogGroup, type StreamName } from '../../src/sources/model/logGroup';
 import { amount } from './measure';
 
 export const streamOfBench: StreamName = {

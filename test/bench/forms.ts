@@ -6,12 +6,12 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import type * as vscode from 'vscode';
-import { buildDecodedView } from '../../src/answers/decoded/decodedSteps';
-import type { NamedLog } from '../../src/answers/namedLog';
+import { buildDecodedView } from '../../src/answers/decoded/viewBuilder';
+import type { NamedLog } from '../../src/answers/input/namedLog';
 import { defaultColumns } from '../../src/log/export/decodedColumns';
-import { atOnce } from '../../src/log/slices';
+import { atOnce } from '../../src/log/collections/slices';
 import { AuditLog } from '../../src/log/table/auditLog';
-import type * as Exports from '../../src/vscode/documents/export/exportedEvents';
+import type * as Exports from '../../src/vscode/export/exportedEvents';
 import { mixedForms, printedForms } from '../fixtures/printedForms';
 import { loadWithFakeVscode } from './fakeVscode';
 import { writeBusyCluster } from './fixtures/busyYear';

@@ -4,7 +4,7 @@ import type * as vscode from 'vscode';
 import type { AuditLog } from '../../src/log/table/auditLog';
 import { Locale } from '../../src/log/time/moments';
 import type { AuditDocuments } from '../../src/vscode/editor/reading/auditDocuments';
-import type { AuditHover } from '../../src/vscode/editor/auditHover';
+import type { AuditHover } from '../../src/vscode/hovers/auditHover';
 import { loadWithFakeVscode } from './fakeVscode';
 import { auditLogText, certificateEvent } from './fixtures/auditLog';
 import { openDocument } from './fixtures/openDocument';

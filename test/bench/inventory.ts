@@ -1,6 +1,6 @@
 /** Times the Keys view on a full cluster, against the same keystrokes in Events. */
 import { InventoryModel } from '../../src/answers/explorerModel/inventory/inventoryModel';
-import { atOnce } from '../../src/log/slices';
+import { atOnce } from '../../src/log/collections/slices';
 import { recordLogs, smallCluster } from '../fixtures/cluster/clusterStory';
 import { keyList, verboseKey } from '../fixtures/listings';
 import { listedExplorer } from '../fixtures/shownInventory';

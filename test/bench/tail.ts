@@ -1,8 +1,8 @@
 /** Soak test: tails 500 events per second for an hour on a virtual clock. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { LogSource } from '../../src/sources/logSource';
-import type { StoredEvent } from '../../src/sources/logGroup';
+import type { LogSource } from '../../src/sources/model/logSource';
+import type { StoredEvent } from '../../src/sources/model/logGroup';
 import { tailEvents } from '../../src/sources/tail/tail';
 import { VirtualClock } from '../fixtures/virtualClock';
 import { auditEvents } from './fixtures/auditLog';

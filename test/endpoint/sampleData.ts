@@ -6,9 +6,9 @@ import {
   serviceRoleName,
   type ClusterFacts,
   type HealthSource,
-} from '../../src/sources/clusterHealth/healthSource';
-import type { LogSource } from '../../src/sources/logSource';
-import type { Cluster, StoredEvent } from '../../src/sources/logGroup';
+} from '../../src/sources/model/healthSource';
+import type { LogSource } from '../../src/sources/model/logSource';
+import type { Cluster, StoredEvent } from '../../src/sources/model/logGroup';
 import { listedItems } from '../fixtures/listedItems';
 import type { Endpoint } from './server';
 import type { StoredCluster, StoredTrailEvent, Surroundings } from './surroundings';

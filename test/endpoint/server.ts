@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { once, setMaxListeners } from 'node:events';
-import { getOrAdd } from '../../src/log/maps';
+import { getOrAdd } from '../../src/log/collections/maps';
 import type { Account } from './account';
 import { systemClock, type Clock } from './clock';
 import { type Dialect, missingCall, spoken, understood } from './dialect';

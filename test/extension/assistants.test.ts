@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import * as vscode from 'vscode';
-import { Assistants } from '../../src/vscode/assistants';
+import { Assistants } from '../../src/vscode/assistants/assistants';
 import type { CommandContext } from '../../src/vscode/commands/context';
 import {
   shareWithAssistants,
@@ -11,7 +11,7 @@ import {
   canRegisterServers,
   registerServers,
   type ServerLaunch,
-} from '../../src/vscode/serverProvider';
+} from '../../src/vscode/assistants/serverProvider';
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
 import { skip } from '../host/skips';
@@ -19,7 +19,7 @@ import { answer, stopAnswering } from './answers';
 import { auditText } from './auditTexts';
 import { activated, file } from './openDocuments';
 import { sampleConnection, useSampleEndpoint } from './sampleEndpoint';
-import { memory } from './sidebar/treeRows';
+import { memory } from './tree/treeRows';
 
 describe('logs that are shared with assistants', () => {
   const served = useSampleEndpoint();

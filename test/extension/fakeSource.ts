@@ -1,6 +1,6 @@
-import type { EventPage, LogSource } from '../../src/sources/logSource';
-import type { ListPage } from '../../src/sources/listPage';
-import type { Cluster, LogStream } from '../../src/sources/logGroup';
+import type { EventPage, LogSource } from '../../src/sources/model/logSource';
+import type { ListPage } from '../../src/sources/model/listPage';
+import type { Cluster, LogStream } from '../../src/sources/model/logGroup';
 
 /** A source in memory that says what it was asked for. */
 export class FakeSource implements LogSource {

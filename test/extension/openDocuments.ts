@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { decodedViewUri } from '../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../src/vscode/addresses/decodedAddress';
 import { until } from '../host/until';
 import { isPortablePath } from '../host/windowsPaths';
 

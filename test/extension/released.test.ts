@@ -7,9 +7,9 @@ import {
   resolveExplorerTarget,
   decodedAddressOf,
 } from '../../src/vscode/commands/views/explorerTarget';
-import { baseName } from '../../src/vscode/documents/files/tabName';
-import { LoadedExtents } from '../../src/vscode/documents/streams/streamStore';
-import { Favourites } from '../../src/vscode/sidebar/favourites';
+import { baseName } from '../../src/vscode/addresses/tabName';
+import { LoadedExtents } from '../../src/vscode/streams/streamStore';
+import { Favourites } from '../../src/vscode/tree/favourites';
 import { parseQueryDocument, buildRunnableQuery } from '../../src/sources/insights/queryDocument';
 import { openWorkbench, type Workbench } from '../../src/vscode/workbench';
 import { startEndpoint } from '../endpoint/server';

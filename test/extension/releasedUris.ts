@@ -1,8 +1,5 @@
 import * as vscode from 'vscode';
-import type {
-  RangeAddress,
-  SearchResultAddress,
-} from '../../src/vscode/documents/asText/legacyAddresses';
+import type { RangeAddress, SearchResultAddress } from '../../src/vscode/addresses/legacyAddresses';
 import { filterQuery, type StoredFilter } from '../fixtures/filters';
 
 // Addresses in the forms of version 0.1.0. `fixtures/released/` has some that it wrote itself.

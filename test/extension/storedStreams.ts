@@ -1,8 +1,8 @@
 import type * as vscode from 'vscode';
 import { AuditLog } from '../../src/log/table/auditLog';
-import { streamUri } from '../../src/vscode/documents/streams/streamAddress';
-import type { LogSource } from '../../src/sources/logSource';
-import type { LogStream, StoredEvent } from '../../src/sources/logGroup';
+import { streamUri } from '../../src/vscode/addresses/streamAddress';
+import type { LogSource } from '../../src/sources/model/logSource';
+import type { LogStream, StoredEvent } from '../../src/sources/model/logGroup';
 import { listedItems } from '../fixtures/listedItems';
 
 /** A stream with everything that its source holds of it. */

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import type { Random } from '../fixtures/sample/random';
 import type { ContainerNote } from '../../src/log/containers/unwrapper';
-import { readPrefix } from '../../src/log/containers/text/linePrefix';
+import { readPrefix } from '../../src/log/syntax/linePrefix';
 import { readBytes, type ReadBytes } from '../fixtures/containers/readBytes';
 import { recordForms } from '../fixtures/containers/recordForms';
 import { cluster } from '../fixtures/containers/storedEvents';

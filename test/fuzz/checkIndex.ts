@@ -2,7 +2,7 @@ import { AuditLog } from '../../src/log/table/auditLog';
 import { EventTable, RowKind } from '../../src/log/table/eventTable';
 import { indexBytes } from '../../src/log/table/indexLog';
 import { MemoryBytes } from '../../src/log/scan/logBytes';
-import { splitSegments } from '../../src/log/text/segments';
+import { splitSegments } from '../../src/log/syntax/segments';
 import { FileParts } from '../../src/sources/files/fileParts';
 import type { Random } from '../fixtures/sample/random';
 import { decodedRow, tableRow, textBetween } from '../fixtures/tableRows';

@@ -7,9 +7,9 @@ import { INITIAL, parseRawGrammar, Registry, type IGrammar } from 'vscode-textma
 import { createRegistry } from 'vscode-tmgrammar-test/dist/common/index';
 import { parseGrammarTestCase, runGrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/index';
 import type { GrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/model';
-import { fieldLabels } from '../../src/log/text/labels';
+import { fieldLabels } from '../../src/log/syntax/labels';
 import { responseOutcome } from '../../src/log/event/outcome';
-import { parseResponse } from '../../src/log/text/values';
+import { parseResponse } from '../../src/log/syntax/values';
 import { skip } from '../host/skips';
 
 const auditScope = 'source.cloudhsm-audit';

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { logOf, toEventRef, rowOf, type EventRef } from '../../cluster/record/recordLog';
-import { addTo } from '../../log/maps';
+import { addTo } from '../../log/collections/maps';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatDuration } from '../../log/time/moments';
 import { escapeCell } from '../../log/export/decodedCell';
-import type { EventOrder } from '../timeline';
+import type { EventOrder } from '../input/timeline';
 
 export interface CopySource {
   readonly tables: readonly EventTable[];

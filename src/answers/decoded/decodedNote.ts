@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../../log/table/auditLog';
-import { firstStrayLine, readStrayText } from '../../log/table/otherText';
-import { otherTextStart } from '../../log/text/filler';
+import { firstStrayLine, readStrayText } from '../../log/table/strayRanges';
+import { otherTextStart } from '../../log/syntax/filler';
 import { printable } from '../../log/text/printable';
 
 /** The prefix of a note: a line in a decoded view that is not an event. */

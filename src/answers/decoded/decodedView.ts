@@ -1,10 +1,10 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import type { DecodedColumn } from '../../log/export/decodedColumns';
-import type { EventOrder } from '../timeline';
-import type { NamedLog, LogRow } from '../namedLog';
-import type { LogSet } from '../logSet';
-import type { ClusterNames } from '../../cluster/names/clusterNames';
+import type { EventOrder } from '../input/timeline';
+import type { NamedLog, LogRow } from '../input/namedLog';
+import type { LogSet } from '../logSet/logSet';
+import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 
 /** What a decoded view lists. An _entry_ is an index into `order`. */
 export interface DecodedContent {

@@ -1,5 +1,5 @@
 import { OutcomeCode } from '../../log/event/outcome';
-import type { NamedLog, LogRow } from '../namedLog';
+import type { NamedLog, LogRow } from '../input/namedLog';
 
 export interface EventTally {
   readonly events: number;

@@ -1,5 +1,5 @@
 import { countUnchangedRows } from '../../log/table/unchangedRows';
-import { logName, streamOfRow } from '../namedLog';
+import { logName, streamOfRow } from '../input/namedLog';
 import type { DecodedContent, DecodedParts, DecodedView } from './decodedView';
 
 /** How many leading and trailing entries are unchanged from an earlier view. */

@@ -1,5 +1,5 @@
 import type { DecodedParts, DecodedView } from './decodedView';
-import { growArray } from '../../log/typedArrays';
+import { growArray } from '../../log/collections/typedArrays';
 
 /** How many lines are joined at a time. */
 const chunkLength = 512;

@@ -1,6 +1,6 @@
 import type { RecordLog } from '../../cluster/record/recordLog';
 import type { AuditLog } from '../../log/table/auditLog';
-import { toRecordLog, clustersOf, type NamedLog } from '../namedLog';
+import { toRecordLog, clustersOf, type NamedLog } from '../input/namedLog';
 
 /** A log of one or more HSMs. An explorer's logs may overlap and come in any order. */
 export interface ExploredLog

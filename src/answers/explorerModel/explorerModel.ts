@@ -1,17 +1,22 @@
 import { defaultRules, type RuleSet } from '../../cluster/findings/rules/rule';
-import { inBatches } from '../../log/batches';
+import { inBatches } from '../../log/collections/batches';
 import { timeTerms } from '../../log/search/searchText';
 import type { Verdict } from '../../cluster/findings/verdict';
-import { atOnce, type Steps } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/collections/slices';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
 import { formatErrorLines } from './client/clientLines';
 import { findClientRows, type VisibleClientRows } from './client/clientSelection';
 import type { ClientInput } from './client/exploredClients';
 import { ClientTimeline, type ClientRow } from './client/clientTimeline';
-import { TimeFormatter, type TimeFormatOptions } from './clock';
+import { TimeFormatter, type TimeFormatOptions } from './timeFormatter';
 import { EventActions } from './columns/eventActions';
 import { EventColumns } from './columns/eventColumns';
-import { type ExplorerFacts, type ExplorerState, findTimeEnds, unreadTimesOfHsm } from './explored';
+import {
+  type ExplorerFacts,
+  type ExplorerState,
+  findTimeEnds,
+  unreadTimesOfHsm,
+} from './explorerFacts';
 import { type ExploredLog, spanSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './table/explorerTable';
 import { fingerprintSearch } from './columns/foundEvents';
@@ -35,16 +40,16 @@ import {
 } from '../../log/search/suggestions';
 import { foldAllMatches, buildSelection, type SearchSelection } from './selection';
 import { IncidentMarks } from './overview/incidentMarks';
-import { locateIncidents } from './overview/openIncidents';
+import { locateIncidents } from './overview/locatedIncidents';
 import { resolveIncidentTerms } from './incidentSearch';
-import type { EventDetails, TableLine, Overview } from './shown';
+import type { EventDetails, TableLine, Overview } from './viewModel';
 import { countKinds } from './columns/valueCounts';
 import type { FoldOptions } from './table/eventFolds';
-import { hasKmsUser } from '../../cluster/names/keyStorePairs';
-import { LogSet } from '../logSet';
+import { hasKmsUser } from '../../cluster/record/names/keyStorePairs';
+import { LogSet } from '../logSet/logSet';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { auditLogs } from '../questions/audit';
-import { withLabels } from '../labelSearch';
+import { withLabels } from '../logSet/labelSearch';
 import { isInDateRange } from '../../log/time/timeInput';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */

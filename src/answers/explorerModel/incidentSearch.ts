@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { IncidentCondition, Search, SearchFault, Term } from '../../log/search/search';
 import { eventIdAt, eventIdOfRow } from './columns/eventIds';
-import type { ExplorerFacts } from './explored';
-import type { LocatedIncident, LocatedIncidents } from './overview/openIncidents';
+import type { ExplorerFacts } from './explorerFacts';
+import type { LocatedIncident, LocatedIncidents } from './overview/locatedIncidents';
 
 /** Finds an incident by its id, or else by one that it had before the log grew. */
 export function findIncidentById(

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { shortHsm } from '../../log/event/hsmId';
+import { shortHsm } from '../../log/syntax/hsmId';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
-import type { TimeFormatter } from './clock';
+import type { TimeFormatter } from './timeFormatter';
 import type { Search } from '../../log/search/search';
 import type { UsecsRange } from '../../log/search/searchTimes';
 import { timeTerms } from '../../log/search/searchText';
 import { mayMatchStream } from '../../log/search/termPredicates';
-import type { PageAction, GapLine } from './shown';
+import type { PageAction, GapLine } from './viewModel';
 import { formatHex } from '../../log/text/exactNumber';
 
 /** A gap in an HSM's sequence numbers. */

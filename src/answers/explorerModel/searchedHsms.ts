@@ -1,8 +1,8 @@
 import type { Search } from '../../log/search/search';
-import type { Steps } from '../../log/slices';
-import { EventSet } from './columns/eventMarks';
+import type { Steps } from '../../log/collections/slices';
+import { EventSet } from './columns/eventSet';
 import { matchKinds } from './columns/foundEvents';
-import type { ExplorerFacts } from './explored';
+import type { ExplorerFacts } from './explorerFacts';
 import { isDate } from './zoneDays';
 
 /** The HSMs that a search is limited to. The chart and the summary are about these alone. */

@@ -1,16 +1,16 @@
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import { ClientFolds } from './client/clientFolds';
 import { type FoundClientRows, findClientRows, countClientValues } from './client/clientSelection';
 import { EventFolds, type FoldOptions } from './table/eventFolds';
 import { type TableTop, foldTableTop } from './table/topFolds';
-import type { ExplorerFacts } from './explored';
+import type { ExplorerFacts } from './explorerFacts';
 import { facetFields, buildFacet, mergeValueCounts } from './overview/facets';
-import { EventSet } from './columns/eventMarks';
+import { EventSet } from './columns/eventSet';
 import { fingerprintSearch, findMatchingEvents } from './columns/foundEvents';
 import { isEmptySearch, noSearch, type Search, searchedIncident } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import { findSearchedHsms, type SearchedHsms } from './searchedHsms';
-import type { Facet } from './shown';
+import type { Facet } from './viewModel';
 import { type KindCounts, countFieldValues, countFound } from './columns/valueCounts';
 
 /** The result of a search, with its counts. */

@@ -1,4 +1,4 @@
-import type { TimeFormatter } from './clock';
+import type { TimeFormatter } from './timeFormatter';
 
 export interface TimeTick {
   /** Unix ms. */

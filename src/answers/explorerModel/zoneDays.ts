@@ -1,5 +1,5 @@
-import { getOrAdd } from '../../log/maps';
-import { partitionPoint } from '../../log/ordering/binarySearch';
+import { getOrAdd } from '../../log/collections/maps';
+import { partitionPoint } from '../../log/collections/binarySearch';
 
 /** A calendar day in a time zone. */
 export interface ZoneDay {

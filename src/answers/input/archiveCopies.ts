@@ -2,7 +2,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
-import { getOrAdd, groupBy } from '../../log/maps';
+import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
 import { defaultGunzipLimits } from '../../sources/files/gunzip';
 import { namesInPath } from '../../sources/files/pathNames';

@@ -1,6 +1,6 @@
 import type { EventSource } from '../../log/export/exportedEvent';
 import type { Search } from '../../log/search/search';
-import { atOnce } from '../../log/slices';
+import { atOnce } from '../../log/collections/slices';
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 import { matchClientRows } from '../../log/client/clientSearch';
 import type { ClientSource } from '../../sources/files/clientPieces';

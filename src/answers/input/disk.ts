@@ -2,7 +2,7 @@ import { existsSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { LineMatchers } from '../../log/client/indexing/lineMatcher';
 import type { Listing } from '../../log/listings/listing';
-import { hostSlicing } from '../../log/slices';
+import { hostSlicing } from '../../log/collections/slices';
 import type { LogPart } from '../../log/table/logPart';
 import { isFirehoseObject, readFirehoseObject } from '../../sources/files/firehoseObject';
 import { LogSeries } from '../../log/table/indexLog';

@@ -1,17 +1,17 @@
 /** A download that says it is incomplete is incomplete, unless other files make up for it. */
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import { hsmOfRow } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
 import type { Page } from '../../log/containers/notes/pages';
-import { hsmIdIn } from '../../log/event/hsmId';
-import { getOrAdd } from '../../log/maps';
-import { firstAtLeast } from '../../log/ordering/binarySearch';
-import type { Steps } from '../../log/slices';
+import { hsmIdIn } from '../../log/syntax/hsmId';
+import { getOrAdd } from '../../log/collections/maps';
+import { firstAtLeast } from '../../log/collections/binarySearch';
+import type { Steps } from '../../log/collections/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatInteger } from '../../log/text/quantities';
-import type { NamedLog } from '../namedLog';
-import type { Note } from '../note';
-import { findRowsByLog } from '../timeline';
+import type { NamedLog } from './namedLog';
+import type { Note } from './note';
+import { findRowsByLog } from './timeline';
 import { markFullPages } from './fullPages';
 
 /** A page, or a whole file without pages, with the HSMs and the times of its events. */

@@ -1,7 +1,7 @@
-import type { LogEvent } from '../../log/event/auditEvent';
+import type { LogEvent } from '../../log/syntax/auditEvent';
 import type { EventOrigin, EventSource } from '../../log/export/exportedEvent';
 import type { WritableEvents } from '../../log/print/eventWriter';
-import type { SenderView } from '../../log/event/who';
+import type { SenderView } from '../../log/table/sender';
 import { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import type { EventLocation, LogPart, NonEvents } from '../../log/table/logPart';

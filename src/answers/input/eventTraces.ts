@@ -1,12 +1,12 @@
 /** Tells text that could hide audit events from text that is plainly something else. */
 import type { Fault } from '../../cluster/findings/activity/faults';
-import { dayOf } from '../../cluster/findings/series';
+import { dayOf } from '../../cluster/series';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
 import { awsCliError, endsInError } from '../../log/containers/notes/pages';
-import { hsmIdIn } from '../../log/event/hsmId';
+import { hsmIdIn } from '../../log/syntax/hsmId';
 import { callCell } from '../../log/listings/otherOutput';
 import type { StrayText } from '../../log/table/logPart';
-import { findStrayRanges } from '../../log/table/otherText';
+import { findStrayRanges } from '../../log/table/strayRanges';
 import type { LogText } from '../../log/text/logText';
 import type { EventBatch } from './eventBatch';
 

@@ -1,7 +1,7 @@
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
-import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import type { LogStream } from '../../sources/logGroup';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
+import type { LogStream } from '../../sources/model/logGroup';
 import { EventBatch } from './eventBatch';
 
 export interface PrintedEvent extends StreamEvent {

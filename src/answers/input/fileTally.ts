@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { Fault } from '../../cluster/findings/activity/faults';
-import { findIrregularEvents, type Irregularity } from '../../log/event/irregularity';
-import { appendCompactly, getOrAdd } from '../../log/maps';
+import { findIrregularEvents, type Irregularity } from '../../log/table/irregularity';
+import { appendCompactly, getOrAdd } from '../../log/collections/maps';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
-import { countLineEnds } from '../../log/text/linePlaces';
+import { countLineEnds } from '../../log/syntax/textPositions';
 import { printable } from '../../log/text/printable';
 import { maskSecrets } from '../../log/text/secrets';
 import { hasClientText } from './eventlessFiles';
 import type { EventBatch } from './eventBatch';
 import { findStrayFaults } from './eventTraces';
-import { type SequenceSpan, findSequenceSpans } from './readSpans';
+import { type SequenceSpan, findSequenceSpans } from './sequenceSpans';
 
 /** The start of a raw event, and of a JSON record that may hold one. */
 const eventStart = /Time\s*:\s*\d\d\/\d\d\/\d\d/;

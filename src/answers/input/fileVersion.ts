@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
 import type { EventTable } from '../../log/table/eventTable';
 import { ChangedFile, replacedFileError } from '../../sources/files/fileBytes';
-import type { Checksum } from '../namedLog';
+import type { Checksum } from './namedLog';
 import type { Disk, FileIdentity } from './disk';
 import type { Batch } from './eventBatch';
 

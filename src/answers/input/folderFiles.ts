@@ -10,7 +10,7 @@ import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
 import { classifyContent } from './fileContent';
 import { DamagedFile, SkippedClientLog, SkippedFile, type SkippedRecords } from './inputErrors';
-import { hsmOfFileName } from './logPlaces';
+import { hsmOfFileName } from './expectedLogs';
 
 /** An `unknown` file gives no events, but may hold some. An `other` file holds none. */
 export type FileRole = 'audit-log' | 'client-log' | 'listing' | 'unknown' | 'other';

@@ -1,7 +1,7 @@
 /** `get-log-events` does not page by itself, and always has tokens. Only its size shows that more may follow. */
 import type { Page } from '../../log/containers/notes/pages';
-import { utf8Length } from '../../log/containers/records/byteText';
-import type { NamedLog } from '../namedLog';
+import { utf8Length } from '../../log/syntax/byteText';
+import type { NamedLog } from './namedLog';
 
 /** Source: CloudWatch Logs API reference, GetLogEvents; PutLogEvents for how bytes are counted. */
 const pageLimits = { events: 10_000, bytes: 1 << 20 };

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import type { Retention } from '../../cluster/checkpoints/retention';
-import { OrderedFetch } from '../../sources/fetch/fetchedRange';
+import { OrderedFetch } from '../../sources/fetch/orderedFetch';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, listAllStreams } from '../../sources/logSource';
-import type { Cluster } from '../../sources/logGroup';
-import { allTime } from '../../sources/timeRange';
-import type { ExpiringLog } from '../questions/filedLogs';
+import { type LogSource, listAllStreams } from '../../sources/model/logSource';
+import type { Cluster } from '../../sources/model/logGroup';
+import { allTime } from '../../sources/model/timeRange';
+import type { ExpiringLog } from '../questions/groupedLogs';
 import { indexFetchedEvents } from './fetchedBatch';
 import { UnfetchedParts } from './inputErrors';
 

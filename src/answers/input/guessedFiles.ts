@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { hasHsmId } from '../../log/event/hsmId';
+import { hasHsmId } from '../../log/syntax/hsmId';
 import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
 import { type Batch, EventBatch } from './eventBatch';
 import { type FileNames, HsmGuesses } from './hsmGuesses';

@@ -1,9 +1,9 @@
 /** An id that is found by its form is a guess, since `hsm-investigation` has that form too. */
-import { maxClockSetbackUsecs } from '../../cluster/subjects/hsmStarts';
+import { maxClockSetbackUsecs } from '../../cluster/record/replay/singleHsm';
 import { enterStreams } from '../../log/containers/unwrappedPart';
-import { hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
+import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { partitionOf } from '../../log/event/sessionHandle';
-import { addTo, getOrAdd } from '../../log/maps';
+import { addTo, getOrAdd } from '../../log/collections/maps';
 import type { EventTable } from '../../log/table/eventTable';
 import type { LogPart } from '../../log/table/logPart';
 

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { ArchiveFault } from '../../cluster/findings/detect/formerFaults';
-import { distinct } from '../../cluster/findings/series';
+import { distinct } from '../../cluster/series';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
-import { irregularityMessage, type Irregularity } from '../../log/event/irregularity';
+import { irregularityMessage, type Irregularity } from '../../log/table/irregularity';
 import {
   dayInName,
   isTrailListing,
@@ -12,13 +12,13 @@ import {
   type NamedListing,
 } from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import { eventlessFileMessage } from './eventlessFiles';
 import type { Batch, EventBatch } from './eventBatch';
 import { type FileResult, FileTally, strayTextMessage, unlistedTextMessage } from './fileTally';
 import type { LogFile } from './logFile';
 import type { Disk } from './disk';
-import { faultOfNote, type Note, type NoteCode } from '../note';
+import { faultOfNote, type Note, type NoteCode } from './note';
 import { OutOfMemory } from './memory';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { ChangedFile } from '../../sources/files/fileBytes';

@@ -1,8 +1,8 @@
 import type { Lapse } from '../../sources/archive/lapses';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
-import type { Checksum } from '../namedLog';
-import type { Note } from '../note';
+import type { Checksum } from './namedLog';
+import type { Note } from './note';
 import { findArchiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
 import { SkippedClientLog, SkippedFile } from './inputErrors';

@@ -1,8 +1,8 @@
-import { MergeHeap } from '../../log/ordering/mergeHeap';
+import { MergeHeap } from '../../log/collections/mergeHeap';
 import { replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from './memory';
-import { FileCursor } from './cursor';
+import { FileCursor } from './fileCursor';
 import type { Batch } from './eventBatch';
 import type { LogFile } from './logFile';
 import {

@@ -1,6 +1,6 @@
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
-import type { NamedLog } from '../namedLog';
+import type { NamedLog } from './namedLog';
 import type { Batch } from './eventBatch';
 import type { LogFile } from './logFile';
 

@@ -1,12 +1,12 @@
 import { basename, relative } from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { formatSome } from '../../cluster/findings/phrases';
-import { getOrAdd } from '../../log/maps';
+import { formatSome } from '../../cluster/phrases';
+import { getOrAdd } from '../../log/collections/maps';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import { formatInteger } from '../../log/text/quantities';
-import { type Note, formatFileName } from '../note';
+import { type Note, formatFileName } from './note';
 import type { SkippedFile, SkippedRecords } from './inputErrors';
-import { hsmOfFileName, ExpectedLogs, type ReadFile } from './logPlaces';
+import { hsmOfFileName, ExpectedLogs, type ReadFile } from './expectedLogs';
 
 interface Folder {
   /** Summed over its files, of which an archive may have thousands. */

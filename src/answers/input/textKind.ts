@@ -2,7 +2,7 @@ import { detectWrappingContainer } from '../../log/containers/containers';
 import { awsCliYaml } from '../../log/containers/text/awsCliYaml';
 import { eventClue } from '../../log/embedded/eventClue';
 import { AuditLog } from '../../log/table/auditLog';
-import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
+import { looksLikeAuditLog } from '../../log/table/looksLikeAuditLog';
 import { gunzipRecord } from '../../sources/files/gunzip';
 import { unwrapDocument } from './unwrappedText';
 

@@ -1,6 +1,6 @@
-import { lastAtOrBefore } from '../../log/ordering/binarySearch';
+import { lastAtOrBefore } from '../../log/collections/binarySearch';
 import { orderByTime, compareTies, type TieKey } from '../../log/ordering/orderByTime';
-import { atOnce } from '../../log/slices';
+import { atOnce } from '../../log/collections/slices';
 import type { Batch } from './eventBatch';
 
 /** Rows [from, to) of a batch. */

@@ -1,9 +1,9 @@
-import { getOrAdd } from '../../log/maps';
-import type { CheckOptions } from '../../cluster/check/findings';
+import { getOrAdd } from '../../log/collections/maps';
+import type { CheckOptions } from '../../cluster/check/checkFindings';
 import { DistinctEvents, logIdentityOf } from '../../log/ordering/distinctEvents';
 import { noSearch, type Search, limitToPeriod } from '../../log/search/search';
 import type { UsecsRange } from '../../log/search/searchTimes';
-import { atOnce } from '../../log/slices';
+import { atOnce } from '../../log/collections/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogTimes } from '../../log/time/timeInput';
 import { TextSpill } from '../../sources/files/textSpill';
@@ -11,8 +11,8 @@ import { BatchTimes } from '../input/batchTimes';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
-import type { RunAtOnce } from '../input/whoLogs';
-import { LogSet } from '../logSet';
+import type { RunAtOnce } from '../logSet/whoLogs';
+import { LogSet } from '../logSet/logSet';
 import { CheckedStream, type LocatedCheckFinding, type CheckFindingFilter } from './checkedStream';
 import type { CheckCode } from '../../cluster/check/checks';
 

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { lastAtOrBefore } from '../../log/ordering/binarySearch';
-import type { CheckOptions, CheckFinding } from '../../cluster/check/findings';
+import { lastAtOrBefore } from '../../log/collections/binarySearch';
+import type { CheckOptions, CheckFinding } from '../../cluster/check/checkFindings';
 import type { AuditLog } from '../../log/table/auditLog';
 import { checkLog, checkLogInSteps } from '../../cluster/check/checkLog';
 import type { EventOrigin } from '../../log/export/exportedEvent';
@@ -9,7 +9,7 @@ import { assertMemory } from '../input/memory';
 import { JoinedTexts, joinLogs } from '../../log/table/joinedLog';
 import type { LogSeries } from '../../log/table/indexLog';
 import { TextSpill } from '../../sources/files/textSpill';
-import type { RunAtOnce } from '../input/whoLogs';
+import type { RunAtOnce } from '../logSet/whoLogs';
 
 /** A finding with the file location of its event. */
 export interface LocatedCheckFinding {

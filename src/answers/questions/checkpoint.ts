@@ -3,23 +3,23 @@ import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
 import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
 import { type Checkpoint, checkpointTimes } from '../../cluster/checkpoints/checkpoint';
 import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/comparison';
-import { EventsByBoot } from '../../cluster/checkpoints/filedEvents';
-import { findClusterId } from '../../log/containers/streamNames';
-import { atOnce, type StepRunner, type Steps } from '../../log/slices';
+import { EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
+import { findClusterId } from '../../log/syntax/streamNames';
+import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
-import type { LogSet } from '../logSet';
-import { clustersOf } from '../namedLog';
+import type { LogSet } from '../logSet/logSet';
+import { clustersOf } from '../input/namedLog';
 import {
   assertOneCluster,
   type ExpiringLog,
   readGroupedLogs,
   fetchGroupExpiry,
   newHash,
-} from './filedLogs';
-import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './filing';
+} from './groupedLogs';
+import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './logGrouper';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
 import { allTimes, type UsecsRange } from '../../log/search/searchTimes';

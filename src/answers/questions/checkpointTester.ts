@@ -1,13 +1,13 @@
 import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
-import type { StepRunner } from '../../log/slices';
+import type { StepRunner } from '../../log/collections/slices';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
 import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
-import { noteText } from '../note';
-import type { ExpiringLog } from './filedLogs';
-import { LogGrouper } from './filing';
+import { noteText } from '../input/note';
+import type { ExpiringLog } from './groupedLogs';
+import { LogGrouper } from './logGrouper';
 import { assertReferenceOutside, type SavedCheckpoint } from './references';
 import { countByVerdict, verifyGroupedLogs } from './verify';
 

@@ -1,12 +1,12 @@
-import { getOrAdd } from '../../log/maps';
-import { hsmOfRow } from '../../cluster/record/replay/startEvents';
+import { getOrAdd } from '../../log/collections/maps';
+import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
-import { inBatches } from '../../log/batches';
+import { inBatches } from '../../log/collections/batches';
 import { categoryOf } from '../../log/event/category';
 import type { ShapeFacts } from '../../log/scan/shape';
 import type { Search } from '../../log/search/search';
-import type { Steps } from '../../log/slices';
-import type { LogSet } from '../logSet';
+import type { Steps } from '../../log/collections/slices';
+import type { LogSet } from '../logSet/logSet';
 import { readCommandKeys } from '../../cluster/record/commands';
 import { outcomeValue } from '../../log/search/searchText';
 

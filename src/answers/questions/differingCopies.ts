@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { eventsContradict } from '../../cluster/check/contradiction';
 import type { Fault } from '../../cluster/findings/activity/faults';
-import { eachInSteps } from '../../cluster/findings/series';
+import { eachInSteps } from '../../cluster/series';
 import { toEventRef } from '../../cluster/record/recordLog';
-import { hsmIdIn } from '../../log/event/hsmId';
-import { getOrAdd } from '../../log/maps';
-import type { Steps } from '../../log/slices';
+import { hsmIdIn } from '../../log/syntax/hsmId';
+import { getOrAdd } from '../../log/collections/maps';
+import type { Steps } from '../../log/collections/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
-import type { LogSet } from '../logSet';
-import { streamOfRow } from '../namedLog';
+import type { LogSet } from '../logSet/logSet';
+import { streamOfRow } from '../input/namedLog';
 
 interface Copy {
   readonly log: AuditLog;

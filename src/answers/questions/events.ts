@@ -1,15 +1,15 @@
 import { readCommandKeys } from '../../cluster/record/commands';
 import { logOf, toEventRef, rowOf, type EventRef } from '../../cluster/record/recordLog';
 import { OutcomeCode } from '../../log/event/outcome';
-import type { LazyList } from '../../log/lazyList';
-import { NoMatchExplainer, withLogEnd } from '../../log/search/nothingFound';
+import type { LazyList } from '../../log/collections/lazyList';
+import { NoMatchExplainer, withLogEnd } from '../../log/search/noMatchExplainer';
 import { joinSearches, type Search } from '../../log/search/search';
 import { formatTerm } from '../../log/search/searchTerms';
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import { formatHex } from '../../log/text/exactNumber';
 import { isoMicroseconds } from '../../log/time/moments';
-import type { LogSet } from '../logSet';
-import { toRecordLog, streamOfRow } from '../namedLog';
+import type { LogSet } from '../logSet/logSet';
+import { toRecordLog, streamOfRow } from '../input/namedLog';
 
 /** The facts of one event. Null means unknown; names are untrusted. */
 export interface BriefEvent {

@@ -1,7 +1,7 @@
 /** What the settings and the history of a log group mean for an audit. */
 import * as l10n from '@vscode/l10n';
 import { formatRetention, minRetentionDays } from '../../cluster/checkpoints/retention';
-import { formatLength, formatName, formatSender } from '../../cluster/findings/phrases';
+import { formatLength, formatName, formatSender } from '../../cluster/phrases';
 import {
   groupOfOne,
   type Observation,
@@ -12,7 +12,7 @@ import { printable } from '../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../log/time/moments';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
 import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
-import type { GroupSettings } from '../../sources/logGroup';
+import type { GroupSettings } from '../../sources/model/logGroup';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** With a shorter retention, events can expire between two monthly verifications. */

@@ -5,7 +5,7 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { noListing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { clusterId } from '../../sources/clusterHealth/healthSource';
+import { clusterId } from '../../sources/model/healthSource';
 
 /** Adds the calls that were looked up in CloudTrail to a record, as if they came from saved files. */
 export function withLookedUpCalls(

@@ -3,7 +3,7 @@ import type { Shape } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf } from '../../log/table/pieceTally';
 import { isMasked } from '../../log/text/masking';
-import type { LogSet } from '../logSet';
+import type { LogSet } from '../logSet/logSet';
 
 /** One fault for all logs in which a data protection policy has replaced values. */
 export function findMaskingFaults({ logs }: LogSet): readonly Fault[] {

@@ -17,8 +17,8 @@ import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 import { headBytes, readWhole } from '../input/wholeFile';
-import { noteText } from '../note';
-import { newHash } from './filedLogs';
+import { noteText } from '../input/note';
+import { newHash } from './groupedLogs';
 
 const manifestName = 'manifest.json';
 /** The largest checkpoint after decompression, in bytes: nearly a million blocks. */

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { logOf, rowOf } from '../../cluster/record/recordLog';
-import { hsmOfRow } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
 import type { ReportFile, ReportRequest } from '../../cluster/report/report';
 import { createReportWriter, type ReportFormat } from '../../cluster/report/reportWriter';
-import type { StepRunner, Steps } from '../../log/slices';
-import type { LogSet } from '../logSet';
-import { locateInSource } from '../namedLog';
+import type { StepRunner, Steps } from '../../log/collections/slices';
+import type { LogSet } from '../logSet/logSet';
+import { locateInSource } from '../input/namedLog';
 import {
   countEventsByHsm,
   listReportFiles,

@@ -1,18 +1,18 @@
 /** What a report says about the logs that it was made from. */
 import { createHash } from 'node:crypto';
 import { resolve, sep } from 'node:path';
-import { eachInSteps } from '../../cluster/findings/series';
+import { eachInSteps } from '../../cluster/series';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { RecordLog } from '../../cluster/record/recordLog';
-import { hsmOfRow } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
 import type { ReportFile, ReportRequest, ReportSubject } from '../../cluster/report/report';
-import { inBatches } from '../../log/batches';
-import type { StepRunner, Steps } from '../../log/slices';
+import { inBatches } from '../../log/collections/batches';
+import type { StepRunner, Steps } from '../../log/collections/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
-import { parseLogGroupArn } from '../../sources/cloudwatch/arn';
-import { type LogSet, listUnreadReasons } from '../logSet';
-import { type Checksum, clustersOf, logName } from '../namedLog';
+import { parseLogGroupArn } from '../../sources/model/arn';
+import { type LogSet, listUnreadReasons } from '../logSet/logSet';
+import { type Checksum, clustersOf, logName } from '../input/namedLog';
 
 /** The account and region are known only for logs that were fetched. */
 export function findReportSubject(

@@ -1,24 +1,24 @@
 /** Describes a log's format without its content, for a bug report. */
 import * as l10n from '@vscode/l10n';
-import { getOrAdd, groupBy } from '../../log/maps';
+import { getOrAdd, groupBy } from '../../log/collections/maps';
 import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
 import { formatHeldCount } from '../../cluster/findings/detect/assumptions/assumptions';
 import { sampleCommands } from '../../cluster/findings/detect/assumptions/measures';
 import { defaultRules } from '../../cluster/findings/rules/rule';
-import { distinct, eachInSteps, isMajority } from '../../cluster/findings/series';
+import { distinct, eachInSteps, isMajority } from '../../cluster/series';
 import { logOf, rowOf } from '../../cluster/record/recordLog';
-import { type AuditField, fieldOf, type LogEvent } from '../../log/event/auditEvent';
+import { type AuditField, fieldOf, type LogEvent } from '../../log/syntax/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
 import { commandTypeByName } from '../../log/reference/commandTypes';
 import { logTypeByName } from '../../log/reference/logTypes';
 import { opcodeByName, opcodes } from '../../log/reference/opcodes';
 import { responseByCode, responseByText } from '../../log/reference/responses';
 import { userTypeByName } from '../../log/reference/userTypes';
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import type { ShapeFacts } from '../../log/scan/shape';
-import { fieldLabels } from '../../log/text/labels';
+import { fieldLabels } from '../../log/syntax/labels';
 import { formatInteger } from '../../log/text/quantities';
-import type { LogSet } from '../logSet';
+import type { LogSet } from '../logSet/logSet';
 import { auditLogs } from './audit';
 
 /** The most shapes that are listed. A damaged log has many. */

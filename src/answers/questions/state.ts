@@ -1,12 +1,15 @@
 import { RecordFacts } from '../../cluster/findings/activity/recordFacts';
-import { type ClusterInventory, buildInventory } from '../../cluster/names/inventory';
-import { buildNamedState } from '../../cluster/names/namedState';
-import { buildInventoryTables } from '../../cluster/names/namedTables';
+import {
+  type ClusterInventory,
+  buildInventory,
+} from '../../cluster/findings/activity/inventory/inventory';
+import { buildNamedState } from '../../cluster/record/names/namedState';
+import { buildInventoryTables } from '../../cluster/report/namedTables';
 import type { RecordTable } from '../../cluster/report/recordTable';
 import type { Search } from '../../log/search/search';
-import type { Steps } from '../../log/slices';
-import type { LogSet } from '../logSet';
-import { RecordMatches } from './foundInRecord';
+import type { Steps } from '../../log/collections/slices';
+import type { LogSet } from '../logSet/logSet';
+import { RecordMatches } from './recordMatches';
 
 export interface StateOptions {
   /** Unix µs, inclusive. By default, the end of the log. */

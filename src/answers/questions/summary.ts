@@ -1,8 +1,8 @@
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import { RowKind } from '../../log/table/eventTable';
-import { fieldOf } from '../../log/event/auditEvent';
-import { irregularityOf } from '../../log/event/irregularity';
+import { fieldOf } from '../../log/syntax/auditEvent';
+import { irregularityOf } from '../../log/table/irregularity';
 import type { Shape } from '../../log/scan/shape';
 import type { TablePiece } from '../../log/scan/tablePiece';
 import { tallyOf } from '../../log/table/pieceTally';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { type Note, formatFileName } from '../note';
+import { type Note, formatFileName } from '../input/note';
 import type { Verification } from './verify';
 import { formatDayNumber } from '../../cluster/checkpoints/checkpoint';
 import {

@@ -7,11 +7,11 @@ import {
 } from '../../cluster/checkpoints/checkpoint';
 import { compareBoots } from '../../cluster/checkpoints/comparison';
 import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
-import { hsmIdIn } from '../../log/event/hsmId';
-import { atOnce, type StepRunner } from '../../log/slices';
+import { hsmIdIn } from '../../log/syntax/hsmId';
+import { atOnce, type StepRunner } from '../../log/collections/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
-import { settleMs } from '../../sources/spool/streamSpool';
+import { settleMs } from '../../sources/cache/streamCache';
 import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import {
@@ -21,8 +21,8 @@ import {
   fetchGroupExpiry,
   type GroupExpiry,
   newHash,
-} from './filedLogs';
-import type { GroupedLogs } from './filing';
+} from './groupedLogs';
+import type { GroupedLogs } from './logGrouper';
 import type { ReferenceCopy, SavedCheckpoint } from './references';
 import { allTimes, type UsecsRange } from '../../log/search/searchTimes';
 

@@ -9,14 +9,14 @@ import {
   judgeNovelty,
   type Novelty,
   type BaselineEntry,
-} from '../../cluster/findings/incidents/reported';
-import { formatNames } from '../../cluster/findings/phrases';
-import { distinct } from '../../cluster/findings/series';
+} from '../../cluster/findings/incidents/baselineEntries';
+import { formatNames } from '../../cluster/phrases';
+import { distinct } from '../../cluster/series';
 import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
-import { DescribedFinding } from '../../cluster/findings/words/describedFinding';
-import { noteFormerIncidents } from '../../cluster/findings/words/formerIncidents';
-import { formatNews } from '../../cluster/findings/words/incidentFrame';
-import { groupBy } from '../../log/maps';
+import { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
+import { noteFormerIncidents } from '../../cluster/findings/wording/formerIncidents';
+import { formatNews } from '../../cluster/findings/wording/incidentFooter';
+import { groupBy } from '../../log/collections/maps';
 import { fingerprinter } from '../sarif/sarifLog';
 import { countJudgedEvents, createJudgedTest } from './judgedEvents';
 import type { AuditScope, Baseline, WrittenResult } from './sarifBaseline';

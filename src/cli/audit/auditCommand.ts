@@ -1,27 +1,27 @@
 import * as l10n from '@vscode/l10n';
-import { clustersOf } from '../../answers/namedLog';
+import { clustersOf } from '../../answers/input/namedLog';
 import { generateReport } from '../../answers/questions/report';
 import { levels, type Level } from '../../cluster/findings/rules/rule';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { stringValue, type CliCommand, exitCodes } from '../command';
-import { formatOption } from '../inputOptions';
-import { InputProblems } from '../inputProblems';
+import { formatOption } from '../options/inputOptions';
+import { InputProblems } from '../input/inputProblems';
 import { printNote, writeAll } from '../io';
-import { localOption } from '../localClock';
-import { statusRunner } from '../progress';
-import { clusterOperands } from '../record/readCluster';
+import { localOption } from '../terminal/localTime';
+import { statusRunner } from '../terminal/progress';
+import { clusterOperands } from '../input/readCluster';
 import type { AuditOutcome } from '../sarif/sarifLog';
 import { version } from '../version';
-import { whereOption } from '../where/whereOption';
+import { whereOption } from '../options/whereOption';
 import { subtractBaseline } from './alerts';
 import { checkpointExitCode } from './checkpointOption';
 import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
 import { decideAuditOutcome } from './exitCode';
-import { renderVerdict, renderAuditHeader, joinBlocks } from './findingReports';
-import { renderAuditSarif } from './findingsSarif';
-import { incidentOption, findNamedIncidents } from './incidentOption';
+import { renderVerdict, renderAuditHeader, joinBlocks } from './verdictText';
+import { renderAuditSarif } from './auditSarif';
+import { incidentOption, findNamedIncidents } from '../options/incidentOption';
 import { incidentBlocks, createAuditStyle } from './incidentText';
-import { readRulesFile, rulesOption } from './rulesOption';
+import { readRulesFile, rulesOption } from '../options/rulesOption';
 import { readBaseline } from './sarifBaseline';
 
 export const auditCommand: CliCommand = {

@@ -5,7 +5,7 @@ import { type CheckpointTest, uncomparedReason } from '../../cluster/checkpoints
 import { isOpen } from '../../cluster/findings/detect/finding';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { HumanError } from '../../sources/humanError';
-import { isGroupOperand } from '../operands';
+import { isGroupOperand } from '../input/operands';
 import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
 import { type Io, printNote } from '../io';
 

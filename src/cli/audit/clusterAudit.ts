@@ -1,21 +1,21 @@
 /** From the arguments of `audit` and `review` to a verdict. */
 import * as l10n from '@vscode/l10n';
-import { clustersOf } from '../../answers/namedLog';
-import { noteText } from '../../answers/note';
+import { clustersOf } from '../../answers/input/namedLog';
+import { noteText } from '../../answers/input/note';
 import { fetchLogSafety, auditLogs } from '../../answers/questions/audit';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
-import type { InputProblems } from '../inputProblems';
+import type { InputProblems } from '../input/inputProblems';
 import { type Io, printNote } from '../io';
-import { runWithStatus, statusRunner } from '../progress';
-import { clusterOptions, readCluster, validateReading } from '../record/readCluster';
-import { periodOptions, resolvePeriod } from '../where/periodOptions';
-import { warnIfNothingMatches, resolveSearch } from '../where/whereOption';
+import { runWithStatus, statusRunner } from '../terminal/progress';
+import { clusterOptions, readCluster, validateReading } from '../input/readCluster';
+import { periodOptions, resolvePeriod } from '../input/periodOptions';
+import { warnIfNothingMatches, resolveSearch } from '../options/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
 import type { Baseline } from './sarifBaseline';
 import { overlapsLog } from '../../log/search/searchTimes';
-import { withLogEnd } from '../../log/search/nothingFound';
+import { withLogEnd } from '../../log/search/noMatchExplainer';
 
 export const auditInputs: Readonly<Record<string, CliOption>> = {
   period: {

@@ -9,7 +9,7 @@ import type { EventRef } from '../../cluster/record/recordLog';
 import { Unsuccessful } from '../../cluster/record/tables/eventLists';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { exitCodes } from '../command';
-import type { InputProblems } from '../inputProblems';
+import type { InputProblems } from '../input/inputProblems';
 import { type Io, printNote } from '../io';
 import type { AuditOutcome } from '../sarif/sarifLog';
 

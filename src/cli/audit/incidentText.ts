@@ -1,24 +1,24 @@
 /** One incident as text: its title, its story, why it has its level, and its events. */
 import * as l10n from '@vscode/l10n';
-import { buildIncidentHistories } from '../../answers/explorerModel/story';
-import type { LogSet } from '../../answers/logSet';
+import { buildIncidentHistories } from '../../answers/explorerModel/eventHistory';
+import type { LogSet } from '../../answers/logSet/logSet';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
-import { joinSentences } from '../../cluster/findings/phrases';
+import { joinSentences } from '../../cluster/phrases';
 import { formatLowering } from '../../cluster/findings/rules/levels';
 import { isUrgent } from '../../cluster/findings/rules/rule';
-import { formatLevel, ruleText } from '../../cluster/findings/rules/ruleWords';
-import { distinct } from '../../cluster/findings/series';
-import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
-import type { Incident } from '../../cluster/findings/words/incident';
-import { buildIncidentFooter } from '../../cluster/findings/words/incidentFrame';
+import { formatLevel, ruleText } from '../../cluster/findings/rules/ruleWording';
+import { distinct } from '../../cluster/series';
+import type { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
+import type { Incident } from '../../cluster/findings/wording/incident';
+import { buildIncidentFooter } from '../../cluster/findings/wording/incidentFooter';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
 import { formatUtc } from '../../log/time/moments';
-import { styled } from '../colours';
+import { styled } from '../terminal/colours';
 import type { Io } from '../io';
-import { formatLocalIso } from '../localClock';
-import { runWithStatus } from '../progress';
+import { formatLocalIso } from '../terminal/localTime';
+import { runWithStatus } from '../terminal/progress';
 import { storyClock, renderStory } from '../record/storyText';
-import { wrapParagraph } from '../terminalText';
+import { wrapParagraph } from '../terminal/terminalText';
 
 export interface AuditTextStyle {
   readonly io: Io;

@@ -4,7 +4,7 @@
  */
 import type { ActionRow } from '../../cluster/findings/activity/tables/actionTable';
 import { actsOf, isState, findingTime, type Finding } from '../../cluster/findings/detect/finding';
-import { dayOf, endOf, hashOf } from '../../cluster/findings/series';
+import { dayOf, endOf, hashOf } from '../../cluster/series';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { releasedHashes, hashRuleLogic } from './judgedRules';
 

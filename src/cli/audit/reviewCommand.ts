@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
-import { formatFileName } from '../../answers/note';
+import { formatFileName } from '../../answers/input/note';
 import { withReview } from '../../cluster/findings/incidents/reviews';
 import { RulesError } from '../../cluster/findings/rules/ruleReader';
 import { formatList } from '../../log/text/lists';
 import { formatUtcDay } from '../../log/time/moments';
-import { editFile } from '../../sources/files/editFile';
+import { editFile } from '../../sources/files/writing/editFile';
 import { HumanError } from '../../sources/humanError';
 import {
   type CliCommand,
@@ -14,15 +14,20 @@ import {
   stringValue,
   stringValues,
 } from '../command';
-import { InputProblems } from '../inputProblems';
+import { InputProblems } from '../input/inputProblems';
 import { printNote, type Io } from '../io';
-import { clusterOperands } from '../record/readCluster';
-import { wrapParagraph } from '../terminalText';
+import { clusterOperands } from '../input/readCluster';
+import { wrapParagraph } from '../terminal/terminalText';
 import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
-import { incidentOption, findNamedIncidents, givenIds, minShortIdLength } from './incidentOption';
-import { readRulesFile } from './rulesOption';
-import { withSuggestion } from '../suggestion';
-import type { Incident } from '../../cluster/findings/words/incident';
+import {
+  incidentOption,
+  findNamedIncidents,
+  givenIds,
+  minShortIdLength,
+} from '../options/incidentOption';
+import { readRulesFile } from '../options/rulesOption';
+import { withSuggestion } from '../terminal/suggestion';
+import type { Incident } from '../../cluster/findings/wording/incident';
 
 export const reviewCommand: CliCommand = {
   name: 'review',

@@ -1,10 +1,10 @@
 /** Reads the SARIF of an earlier audit. */
 import * as l10n from '@vscode/l10n';
 import { readWhole } from '../../answers/input/wholeFile';
-import { noteText } from '../../answers/note';
-import type { BaselineEntry } from '../../cluster/findings/incidents/reported';
+import { noteText } from '../../answers/input/note';
+import type { BaselineEntry } from '../../cluster/findings/incidents/baselineEntries';
 import { coverNames, levels, type ReviewCounts } from '../../cluster/findings/rules/rule';
-import { distinct } from '../../cluster/findings/series';
+import { distinct } from '../../cluster/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { decodeFileText } from '../../sources/files/textEncoding';
 import { type Io, printNote } from '../io';

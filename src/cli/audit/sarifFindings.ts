@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { byLevel, type Level, type Rule } from '../../cluster/findings/rules/rule';
-import { guidanceOf, ruleText } from '../../cluster/findings/rules/ruleWords';
+import { guidanceOf, ruleText } from '../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../cluster/findings/verdict';
-import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
+import type { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
 import type { EventRef } from '../../cluster/record/recordLog';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
 import type { SarifLevel, SarifResult, SarifRule, SarifRun } from '../sarif/sarifLog';
 import { type Alert, reportedProperties } from './alerts';

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import type { CheckOptions } from '../../cluster/check/findings';
+import type { CheckOptions } from '../../cluster/check/checkFindings';
 import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
 import { stringValue, type CliCommand, type CommandArgs, exitCodes } from '../command';
-import { InputProblems } from '../inputProblems';
-import { formatOption } from '../inputOptions';
+import { InputProblems } from '../input/inputProblems';
+import { formatOption } from '../options/inputOptions';
 import { printNote, writeAll, type Io } from '../io';
 import {
   formatEventProgress,
@@ -12,22 +12,22 @@ import {
   trackReading,
   runWithStatus,
   statusRunner,
-} from '../progress';
-import { whereOption, resolveSearch } from '../where/whereOption';
-import { renderCheckJson, renderCheckSarif, renderCheckText } from './reports';
+} from '../terminal/progress';
+import { whereOption, resolveSearch } from '../options/whereOption';
+import { renderCheckJson, renderCheckSarif, renderCheckText } from './checkFormats';
 import { checkFiles } from '../../answers/questions/check';
 import { describeShapes } from '../../answers/questions/shapes';
 import { version } from '../version';
-import { preloadNames } from '../listings';
+import { preloadNames } from '../input/listings';
 import {
   openOperands,
   clusterOperands,
   clusterOptions,
   readCluster,
   validateReading,
-} from '../record/readCluster';
-import { periodOptions, resolveAndPrintPeriod } from '../where/periodOptions';
-import { withLogEnd } from '../../log/search/nothingFound';
+} from '../input/readCluster';
+import { periodOptions, resolveAndPrintPeriod } from '../input/periodOptions';
+import { withLogEnd } from '../../log/search/noMatchExplainer';
 import type { LogTimes } from '../../log/time/timeInput';
 
 export const checkCommand: CliCommand = {

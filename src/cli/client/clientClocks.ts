@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import { describeClockOffset, findRefusedLoginRows } from '../../cluster/clientLinks/auditLinks';
 import { ClientMentions } from '../../log/client/links/clientMentions';
 import { estimateClockOffset } from '../../cluster/clientLinks/clockOffset';
-import type { InputProblems } from '../inputProblems';
+import type { InputProblems } from '../input/inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
 
 /** Warns when a client's clock skew makes a merge by time misleading. */

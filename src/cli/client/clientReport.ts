@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { pickColumns } from '../../cluster/report/columns';
 import { cellText, type RecordRow, type RecordTable } from '../../cluster/report/recordTable';
@@ -18,12 +18,12 @@ import {
 import { remedyOf, describeUnexplained } from '../../log/client/lines/describeClientLine';
 import { adviceFacts } from '../../log/reference/description';
 import { HumanError } from '../../sources/humanError';
-import { styled } from '../colours';
-import type { InputProblems } from '../inputProblems';
+import { styled } from '../terminal/colours';
+import type { InputProblems } from '../input/inputProblems';
 import type { LogFile } from '../../answers/input/logFile';
 import type { Io } from '../io';
-import { formatMoment, formatSecond } from '../record/moments';
-import { wrapParagraph } from '../terminalText';
+import { formatMoment, formatSecond } from '../terminal/moments';
+import { wrapParagraph } from '../terminal/terminalText';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
 class ClientLog {

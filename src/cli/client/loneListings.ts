@@ -4,14 +4,14 @@ import {
   type InventoryColumn,
   keyColumns,
   userColumns,
-} from '../../cluster/names/inventoryColumns';
-import { formatForReading } from '../../cluster/names/namedTables';
+} from '../../cluster/findings/activity/inventory/inventoryColumns';
+import { formatForReading } from '../../cluster/report/namedTables';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import type { NamedListing } from '../../log/listings/listing';
 import { roleOfCliName } from '../../log/reference/userTypes';
-import type { InputProblems } from '../inputProblems';
+import type { InputProblems } from '../input/inputProblems';
 import { type Io, printNote } from '../io';
-import { renderRecordTables } from '../record/moments';
+import { renderRecordTables } from '../terminal/moments';
 import type { ClientReport } from './clientReport';
 
 /** Warns that JSON and CSV omit listings that come without an audit log. */

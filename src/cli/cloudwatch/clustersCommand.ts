@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../log/export/jsonText';
 import { printable, quoted } from '../../log/text/printable';
-import { defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { defaultLogGroupPrefix } from '../../sources/model/connection';
 import type { CliCommand } from '../command';
-import { resolveConnection, connectionOptions } from './connectionOptions';
-import { formatOption } from '../inputOptions';
-import { listExits, printResourceList } from './listing';
-import { logGroupNameOf } from '../../sources/cloudwatch/arn';
+import { resolveConnection, connectionOptions } from '../connection/connectionOptions';
+import { formatOption } from '../options/inputOptions';
+import { listExits, printResourceList } from './resourceList';
+import { logGroupNameOf } from '../../sources/model/arn';
 
 export const clustersCommand: CliCommand = {
   name: 'clusters',

@@ -2,17 +2,17 @@ import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
-import { formatOption } from '../inputOptions';
+import { formatOption } from '../options/inputOptions';
 import type { OutputFormat } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
 import { chooseOutputFormat, eventLimit, printOptions } from '../decode/printOptions';
 import type { EventBatch } from '../../answers/input/eventBatch';
 import { printNote, type Io } from '../io';
-import { SenderAttribution } from '../../answers/input/whoLogs';
+import { SenderAttribution } from '../../answers/logSet/whoLogs';
 import { indexFetchedEvents, type PrintedEvent } from '../../answers/input/fetchedBatch';
-import { ClientLineSplitter } from './fetchedClients';
-import { statusRunner } from '../progress';
-import { parsePeriodArgs } from '../where/period';
+import { ClientLineSplitter } from '../input/clientLineSplitter';
+import { statusRunner } from '../terminal/progress';
+import { parsePeriodArgs } from '../options/period';
 import type { UsecsRange } from '../../log/search/searchTimes';
 
 export const fetchedOptions: Readonly<Record<string, CliOption>> = {

@@ -1,16 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
-import type { LogSource } from '../../sources/logSource';
-import type { Cluster } from '../../sources/logGroup';
-import type { MsRange } from '../../sources/timeRange';
+import type { LogSource } from '../../sources/model/logSource';
+import type { Cluster } from '../../sources/model/logGroup';
+import type { MsRange } from '../../sources/model/timeRange';
 import { type CommandArgs, type CliOption, exitCodes } from '../command';
-import { matchExitCode } from '../inputOptions';
+import { matchExitCode } from '../options/inputOptions';
 import { type Io, printNote } from '../io';
-import { printHumanError, connectToCloudWatch, namedStreams } from './connectionOptions';
+import {
+  printHumanError,
+  connectToCloudWatch,
+  namedStreams,
+} from '../connection/connectionOptions';
 import { suggestDecode } from './operandAdvice';
-import { parseGroupOperand } from './groupOperands';
+import { parseGroupOperand } from '../connection/groupOperands';
 import { EventPrinter } from './eventPrinter';
-import { resolveFetchRange } from './timeOption';
+import { resolveFetchRange } from '../options/timeOption';
 
 export const streamsOption: CliOption = {
   value: 'NAME',

@@ -4,30 +4,34 @@ import { systemClock } from '../../sources/clock';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
-import { exitCodeOption } from '../inputOptions';
+import { exitCodeOption } from '../options/inputOptions';
 import { printNote, type Io } from '../io';
-import { formatEventProgress, Progress } from '../progress';
+import { formatEventProgress, Progress } from '../terminal/progress';
 import {
   type CommandResult,
   resolveEventRequest,
   streamsOption,
   runUntilInterrupted,
 } from './eventRequest';
-import { connectionOptions, listRequestedStreams, retryReporter } from './connectionOptions';
-import { bufferUntilRecognised } from './fetchedClients';
+import {
+  connectionOptions,
+  listRequestedStreams,
+  retryReporter,
+} from '../connection/connectionOptions';
+import { bufferUntilRecognised } from '../input/clientLineSplitter';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchAndPrint } from './searchCommand';
 import { searchWarnings, buildSearchQuery } from './searchOptions';
-import { OrderedFetch } from '../../sources/fetch/fetchedRange';
-import { validateNoLabels, whereOption } from '../where/whereOption';
+import { OrderedFetch } from '../../sources/fetch/orderedFetch';
+import { validateNoLabels, whereOption } from '../options/whereOption';
 import {
   clockSkewNotes,
   printRange,
   sinceOption,
   validateTimeRange,
   untilOption,
-} from './timeOption';
+} from '../options/timeOption';
 
 export const fetchCommand: CliCommand = {
   name: 'fetch',

@@ -1,15 +1,15 @@
 /** Finds the command that was meant if `fetch`, `search` or `tail` gets anything but one log group. */
 import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
-import { suggestColonSyntax } from '../../log/search/meantSearch';
+import { suggestColonSyntax } from '../../log/search/colonSyntax';
 import { joinSearches } from '../../log/search/search';
 import { quoteSearchValue } from '../../log/search/searchTokens';
 import { quoted } from '../../log/text/printable';
 import { type CommandArgs, stringValue, stringValues } from '../command';
 import { printOptions } from '../decode/printOptions';
-import { logGroupPattern } from '../operands';
-import { withSuggestion } from '../suggestion';
-import { validateGroups } from './groupOperands';
+import { logGroupPattern } from '../input/operands';
+import { withSuggestion } from '../terminal/suggestion';
+import { validateGroups } from '../connection/groupOperands';
 import { buildSearchQuery } from './searchOptions';
 
 /** The options that mean the same to `decode`. */

@@ -10,8 +10,8 @@ import {
   type InsightsSource,
   maxLogGroups,
   type InsightsQuery,
-} from '../../sources/insights/insightsSource';
-import type { InsightsTable } from '../../sources/insights/insightsTable';
+} from '../../sources/model/insightsSource';
+import type { InsightsTable } from '../../sources/model/insightsTable';
 import { parseQueryDocument, buildRunnableQuery } from '../../sources/insights/queryDocument';
 import {
   estimateBytes,
@@ -20,12 +20,16 @@ import {
   scannedMessage,
 } from '../../sources/insights/queryCost';
 import { type CliCommand, type CommandArgs, stringValue, type CliOption } from '../command';
-import { formatOption, exitCodeOption } from '../inputOptions';
+import { formatOption, exitCodeOption } from '../options/inputOptions';
 import { printNote, type Io } from '../io';
-import { validateLocal, localOption, formatLocalIso } from '../localClock';
+import { validateLocal, localOption, formatLocalIso } from '../terminal/localTime';
 import { type CommandResult, runUntilInterrupted } from './eventRequest';
-import { connectionOptions, connectToCloudWatch, retryReporter } from './connectionOptions';
-import { parseGroupOperand, validateGroups } from './groupOperands';
+import {
+  connectionOptions,
+  connectToCloudWatch,
+  retryReporter,
+} from '../connection/connectionOptions';
+import { parseGroupOperand, validateGroups } from '../connection/groupOperands';
 import {
   clockSkewNotes,
   printRange,
@@ -33,14 +37,14 @@ import {
   validateTimeRange,
   resolveFetchRange,
   untilOption,
-} from './timeOption';
-import { wrapParagraph } from '../terminalText';
+} from '../options/timeOption';
+import { wrapParagraph } from '../terminal/terminalText';
 import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableText';
 import { text } from 'node:stream/consumers';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { ByteQueue } from '../../sources/files/byteQueue';
 import { Utf8 } from '../../sources/files/textEncoding';
-import { formatIsoRange } from '../../sources/timeRange';
+import { formatIsoRange } from '../../sources/model/timeRange';
 
 const queryOption: CliOption = {
   choices: () => Object.fromEntries(queryLibrary().map(({ id, title }) => [id, title])),

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
-import type { StreamEvent } from '../../sources/fetch/eventMerge';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import {
   maxSearchResults,
   searchableRange,
@@ -9,16 +9,16 @@ import {
 } from '../../sources/search/logSearch';
 import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
-import { exitCodeOption } from '../inputOptions';
+import { exitCodeOption } from '../options/inputOptions';
 import { printNote, type Io } from '../io';
-import { formatEventProgress, Progress } from '../progress';
+import { formatEventProgress, Progress } from '../terminal/progress';
 import {
   type CommandResult,
   resolveEventRequest,
   streamsOption,
   runUntilInterrupted,
 } from './eventRequest';
-import { connectionOptions, retryReporter } from './connectionOptions';
+import { connectionOptions, retryReporter } from '../connection/connectionOptions';
 import { suggestDecode, validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, validateSearch, searchOptions, buildSearchQuery } from './searchOptions';
@@ -28,8 +28,8 @@ import {
   sinceOption,
   validateTimeRange,
   untilOption,
-} from './timeOption';
-import { formatIsoRange } from '../../sources/timeRange';
+} from '../options/timeOption';
+import { formatIsoRange } from '../../sources/model/timeRange';
 
 const defaultLookbackMs = 86_400_000;
 

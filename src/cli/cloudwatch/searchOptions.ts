@@ -10,16 +10,16 @@ import {
   toQueryFilter,
 } from '../../log/cloudwatchSearch/searchQuery';
 import { quoted } from '../../log/text/printable';
-import { defaultLogGroupPrefix } from '../../sources/connections/connection';
-import { parseGroupOperand } from './groupOperands';
-import { parseWhere, validateNoLabels, whereOption } from '../where/whereOption';
+import { defaultLogGroupPrefix } from '../../sources/model/connection';
+import { parseGroupOperand } from '../connection/groupOperands';
+import { parseWhere, validateNoLabels, whereOption } from '../options/whereOption';
 import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
 import {
   unknownOpcodeMessage,
   invalidOpcodeMessage,
   normaliseOpcode,
   opcodeNames,
-} from '../../log/cloudwatchSearch/opcodeInput';
+} from '../../log/search/opcodeInput';
 
 /** The event filters that `search` and `tail` share. */
 export const filterOptions: Readonly<Record<string, CliOption>> = {

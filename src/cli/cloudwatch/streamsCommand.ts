@@ -2,15 +2,15 @@ import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../log/export/jsonText';
 import { printable } from '../../log/text/printable';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
-import type { LogStream } from '../../sources/logGroup';
-import { styled } from '../colours';
+import type { LogStream } from '../../sources/model/logGroup';
+import { styled } from '../terminal/colours';
 import type { CliCommand } from '../command';
 import type { Io } from '../io';
-import { formatLocalIso, validateLocal, localOption } from '../localClock';
-import { connectionOptions } from './connectionOptions';
-import { parseGroupOperand, validateGroups } from './groupOperands';
-import { formatOption } from '../inputOptions';
-import { listExits, printResourceList } from './listing';
+import { formatLocalIso, validateLocal, localOption } from '../terminal/localTime';
+import { connectionOptions } from '../connection/connectionOptions';
+import { parseGroupOperand, validateGroups } from '../connection/groupOperands';
+import { formatOption } from '../options/inputOptions';
+import { listExits, printResourceList } from './resourceList';
 
 export const streamsCommand: CliCommand = {
   name: 'streams',

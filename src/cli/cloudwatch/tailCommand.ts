@@ -6,7 +6,7 @@ import type { CliCommand } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { printNote, type Io } from '../io';
 import { resolveEventRequest, streamsOption, runUntilInterrupted } from './eventRequest';
-import { connectionOptions } from './connectionOptions';
+import { connectionOptions } from '../connection/connectionOptions';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, buildSearchQuery, validateFilters, filterOptions } from './searchOptions';
@@ -16,7 +16,7 @@ import {
   validateTimeRange,
   resolveFetchRange,
   untilOption,
-} from './timeOption';
+} from '../options/timeOption';
 
 const defaultLookbackMs = 600_000;
 const defaultSince = `${defaultLookbackMs / 60_000}m`;

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { quoted } from '../../log/text/printable';
 import { type CliCommand, exitCodes } from '../command';
 import { completionScripts } from './scripts';
-import { buildCompletionLists } from './wordLists';
+import { buildCompletionLists } from './completionLists';
 
 /** @param commands returns all commands, including this one */
 export function createCompletionCommand(commands: () => readonly CliCommand[]): CliCommand {

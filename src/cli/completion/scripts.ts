@@ -1,4 +1,4 @@
-import type { CompletionList } from './wordLists';
+import type { CompletionList } from './completionLists';
 
 /** Completion script generators, by shell. */
 export const completionScripts: Readonly<

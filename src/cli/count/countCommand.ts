@@ -7,22 +7,17 @@ import {
 } from '../../answers/questions/count';
 import { quoted } from '../../log/text/printable';
 import { type CliCommand, type CommandArgs, stringValue } from '../command';
-import { formatOption } from '../inputOptions';
-import { InputProblems } from '../inputProblems';
+import { formatOption } from '../options/inputOptions';
+import { InputProblems } from '../input/inputProblems';
 import { printNote, writeAll } from '../io';
-import { runWithStatus } from '../progress';
-import {
-  clusterOperands,
-  clusterOptions,
-  readLogSet,
-  validateReading,
-} from '../record/readCluster';
-import { whereOption, resolveSearch } from '../where/whereOption';
+import { runWithStatus } from '../terminal/progress';
+import { clusterOperands, clusterOptions, readLogSet, validateReading } from '../input/readCluster';
+import { whereOption, resolveSearch } from '../options/whereOption';
 import { renderCountCsv, renderCountJson, renderCountTable } from './countFormats';
-import { periodOptions, resolveAndPrintPeriod } from '../where/periodOptions';
+import { periodOptions, resolveAndPrintPeriod } from '../input/periodOptions';
 import { needsLabels, noSearch, limitToPeriod } from '../../log/search/search';
-import { joinListings } from '../listings';
-import { withLogEnd } from '../../log/search/nothingFound';
+import { joinListings } from '../input/listings';
+import { withLogEnd } from '../../log/search/noMatchExplainer';
 
 const fields = (): Readonly<Record<CountField, string>> => ({
   who: l10n.t('who sent the command, recorded or inferred'),

@@ -11,9 +11,9 @@ import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { cutToWidth, padToWidth, textWidth } from '../../log/text/textWidth';
 import { isoMicroseconds } from '../../log/time/moments';
-import { styled } from '../colours';
+import { styled } from '../terminal/colours';
 import type { Io } from '../io';
-import { labelledHandle } from '../../log/listings/keyLabel';
+import { labelledHandle } from '../../log/event/keyLabel';
 
 interface Counted extends Pick<CountOptions, 'by' | 'per'> {
   readonly rows: readonly CountRow[];

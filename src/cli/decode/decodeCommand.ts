@@ -2,30 +2,30 @@ import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type CliCommand, type CommandArgs, exitCodes } from '../command';
-import { InputProblems } from '../inputProblems';
-import { formatOption, exitCodeOption, matchExitCode } from '../inputOptions';
+import { InputProblems } from '../input/inputProblems';
+import { formatOption, exitCodeOption, matchExitCode } from '../options/inputOptions';
 import type { BatchRun } from '../../answers/input/timeOrder';
 import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { mergeFileEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
-import { withSenders } from '../../answers/input/whoLogs';
+import { withSenders } from '../../answers/logSet/whoLogs';
 import { asksForNames } from '../../answers/input/searchedNames';
 import { needsLabels, noSearch } from '../../log/search/search';
-import { SearchedFiles } from '../where/searchedFiles';
-import { parseWhere, whereOption } from '../where/whereOption';
-import { formatEventProgress, Progress, trackReading, statusRunner } from '../progress';
+import { SearchedFiles } from '../input/searchedFiles';
+import { parseWhere, whereOption } from '../options/whereOption';
+import { formatEventProgress, Progress, trackReading, statusRunner } from '../terminal/progress';
 import type { OutputFormat } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { chooseOutputFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
-import { preloadNames } from '../listings';
+import { preloadNames } from '../input/listings';
 import {
   openOperands,
   clusterOperands,
   clusterOptions,
   validateReading,
-} from '../record/readCluster';
-import { periodOptions } from '../where/periodOptions';
+} from '../input/readCluster';
+import { periodOptions } from '../input/periodOptions';
 
 export const decodeCommand: CliCommand = {
   name: 'decode',

@@ -1,4 +1,4 @@
-import type { Irregularity } from '../../log/event/irregularity';
+import type { Irregularity } from '../../log/table/irregularity';
 import type { EventFormat } from '../../log/print/eventTemplate';
 import type { LocatedClientLine } from '../../answers/input/clientBatch';
 import type { Batch } from '../../answers/input/eventBatch';
@@ -7,7 +7,7 @@ import { jsonString } from '../../log/export/jsonText';
 import { formatNdjsonEvent, formatSenderMembers } from '../../log/export/ndjson';
 import { formatClientJson } from '../../log/client/lines/clientJson';
 import { formatClientCsv } from '../../log/client/lines/clientCsv';
-import type { LabelAt } from '../../log/listings/keyLabel';
+import type { LabelAt } from '../../log/event/keyLabel';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */
 export interface OutputFormat extends EventFormat {

@@ -4,7 +4,7 @@ import {
   joinPrintedCells,
   fewRows,
 } from '../../log/print/eventWriter';
-import { ClientWriter } from '../client/clientWriter';
+import { ClientWriter } from './clientWriter';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { Io } from '../io';
 import type { OutputFormat } from './format';

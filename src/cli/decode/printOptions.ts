@@ -3,7 +3,7 @@ import { chosenColumns, columnTitle, eventColumns } from '../../log/export/decod
 import { quoted } from '../../log/text/printable';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
 import type { Io } from '../io';
-import { validateLocal, localOption } from '../localClock';
+import { validateLocal, localOption } from '../terminal/localTime';
 import {
   type OutputFormat,
   ndjsonWhoFormat,

@@ -6,8 +6,8 @@ import {
   maxColumnWidths,
   type EventColumn,
 } from '../../log/export/decodedColumns';
-import { eventTime, type LogEvent } from '../../log/event/auditEvent';
-import type { Irregularity } from '../../log/event/irregularity';
+import { eventTime, type LogEvent } from '../../log/syntax/auditEvent';
+import type { Irregularity } from '../../log/table/irregularity';
 import { outcomeOf } from '../../log/event/outcome';
 import type { EventOrigin } from '../../log/export/exportedEvent';
 import { originWithSender } from '../../log/print/eventWriter';
@@ -16,14 +16,14 @@ import { printable } from '../../log/text/printable';
 import { maskSecrets } from '../../log/text/secrets';
 import { cutToWidth, padToWidth, textWidth } from '../../log/text/textWidth';
 import type { ClientLine } from '../../log/client/lines/clientLine';
-import { styled } from '../colours';
-import { clientCell, clientMessage, isClientError } from '../client/clientRow';
+import { styled } from '../terminal/colours';
+import { clientCell, clientMessage, isClientError } from './clientRow';
 import type { LocatedClientLine } from '../../answers/input/clientBatch';
 import type { Batch } from '../../answers/input/eventBatch';
 import { type Io, printNote } from '../io';
-import { formatLocalIso } from '../localClock';
+import { formatLocalIso } from '../terminal/localTime';
 import type { OutputFormat } from './format';
-import type { LabelAt } from '../../log/listings/keyLabel';
+import type { LabelAt } from '../../log/event/keyLabel';
 
 /** Column widths that later events rarely exceed. */
 const usualWidths: Partial<Record<EventColumn, number>> = {

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { rulesOption } from '../audit/rulesOption';
-import { explainMissingChunk } from '../missingChunk';
-import { printHumanError } from '../cloudwatch/connectionOptions';
+import { rulesOption } from '../options/rulesOption';
+import { explainMissingChunk } from '../process/missingChunk';
+import { printHumanError } from '../connection/connectionOptions';
 import { type CliCommand, exitCodes } from '../command';
-import { clusterOptions, validateReading } from '../record/readCluster';
-import { periodOptions } from '../where/periodOptions';
+import { clusterOptions, validateReading } from '../input/readCluster';
+import { periodOptions } from '../input/periodOptions';
 
 export const mcpCommand: CliCommand = {
   name: 'mcp',

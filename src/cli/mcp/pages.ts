@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { z } from 'zod';
 import { formatRowJson, type LazyTable } from '../../cluster/report/recordTable';
 import { jsonString } from '../../log/export/jsonText';
-import { mapLazily, type LazyList } from '../../log/lazyList';
+import { mapLazily, type LazyList } from '../../log/collections/lazyList';
 import { printable } from '../../log/text/printable';
 import { HumanError } from '../../sources/humanError';
 

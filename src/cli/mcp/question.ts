@@ -1,20 +1,20 @@
 import * as l10n from '@vscode/l10n';
-import type { LogSet } from '../../answers/logSet';
-import { faultOfNote, noteKinds, noteText } from '../../answers/note';
+import type { LogSet } from '../../answers/logSet/logSet';
+import { faultOfNote, noteKinds, noteText } from '../../answers/input/note';
 import { collectInputFaults } from '../../answers/questions/audit';
 import { whyNoEvents } from '../../answers/questions/events';
 import { findEventFaults } from '../../cluster/findings/activity/eventFaults';
-import { formatFaults } from '../../cluster/findings/detect/faultWords';
+import { formatFaults } from '../../cluster/findings/detect/faultWording';
 import { countMissingEvents } from '../../cluster/record/tables/hsms';
 import type { Search } from '../../log/search/search';
-import { atOnce, type Steps } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/collections/slices';
 import { isoMicroseconds } from '../../log/time/moments';
 import { HumanError } from '../../sources/humanError';
-import { formatIsoRange, toMsRange } from '../../sources/timeRange';
+import { formatIsoRange, toMsRange } from '../../sources/model/timeRange';
 import type { ToolAnswer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
-import { withLogEnd } from '../../log/search/nothingFound';
-import { suggestColonSyntax } from '../../log/search/meantSearch';
+import { withLogEnd } from '../../log/search/noMatchExplainer';
+import { suggestColonSyntax } from '../../log/search/colonSyntax';
 
 export interface ToolQuestion extends LogSnapshot {
   readonly search: Search | undefined;

@@ -1,25 +1,25 @@
 import * as l10n from '@vscode/l10n';
-import type { LogSet } from '../../answers/logSet';
-import { type Note, noteText } from '../../answers/note';
+import type { LogSet } from '../../answers/logSet/logSet';
+import { type Note, noteText } from '../../answers/input/note';
 import { fetchLogSafety, auditLogs } from '../../answers/questions/audit';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { noSearch, limitToPeriod, type Search } from '../../log/search/search';
 import { type UsecsRange, allTimes, overlapsLog } from '../../log/search/searchTimes';
-import { atOnce } from '../../log/slices';
+import { atOnce } from '../../log/collections/slices';
 import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
-import { readRulesFile } from '../audit/rulesOption';
+import { readRulesFile } from '../options/rulesOption';
 import type { ClientReport } from '../client/clientReport';
-import { isGroupOperand } from '../operands';
+import { isGroupOperand } from '../input/operands';
 import { type CommandArgs, stringValue } from '../command';
-import { InputProblems } from '../inputProblems';
+import { InputProblems } from '../input/inputProblems';
 import type { Io } from '../io';
-import { readLogSet } from '../record/readCluster';
-import { resolvePeriod } from '../where/periodOptions';
-import { type ParsedPeriod, parsePeriodArgs } from '../where/period';
-import { ClientLineCollector } from '../client/clientsAt';
-import { withLogEnd } from '../../log/search/nothingFound';
-import { once } from '../../cluster/findings/series';
+import { readLogSet } from '../input/readCluster';
+import { resolvePeriod } from '../input/periodOptions';
+import { type ParsedPeriod, parsePeriodArgs } from '../options/period';
+import { ClientLineCollector } from '../client/clientLineCollector';
+import { withLogEnd } from '../../log/search/noMatchExplainer';
+import { once } from '../../cluster/series';
 
 /** AWS does not say promptly that a log group has changed, so it is asked for new events this often. */
 const groupAgeMs = 60_000;

@@ -7,7 +7,7 @@ import { type Clock, systemClock } from '../../sources/clock';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { makeTemporaryFolder } from '../../sources/files/temporaryPath';
 import { HumanError } from '../../sources/humanError';
-import { isGroupOperand } from '../operands';
+import { isGroupOperand } from '../input/operands';
 import type { CommandArgs } from '../command';
 import { type Io, printNote } from '../io';
 import { version } from '../version';

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import type { LogSet } from '../../answers/logSet';
+import type { LogSet } from '../../answers/logSet/logSet';
 import { searchTextForEvent } from '../../answers/questions/events';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { groupIncidents } from '../../cluster/findings/incidentGroups';
 import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
-import { mapLazily, type LazyList } from '../../log/lazyList';
+import { mapLazily, type LazyList } from '../../log/collections/lazyList';
 import { HumanError } from '../../sources/humanError';
-import { formatMoment } from '../record/moments';
+import { formatMoment } from '../terminal/moments';
 
 export const verdictParts = ['incidents', 'notTested', 'changes', 'routine'] as const;
 

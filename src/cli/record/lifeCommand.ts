@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { csvKeys, formatTablesCsv, formatTablesJson } from '../../cluster/report/recordTable';
 import { logSpanMessage } from '../../cluster/report/stateText';
-import { lazyListToArray } from '../../log/lazyList';
-import { atOnce } from '../../log/slices';
+import { lazyListToArray } from '../../log/collections/lazyList';
+import { atOnce } from '../../log/collections/slices';
 import { quoted } from '../../log/text/printable';
 import {
   stringValue,
@@ -11,24 +11,29 @@ import {
   exitCodes,
   UnusableOption,
 } from '../command';
-import { InputProblems } from '../inputProblems';
+import { InputProblems } from '../input/inputProblems';
 import {
   buildSubjectHistory,
   type HistorySubject,
   parseKeySubject,
-} from '../../answers/questions/life';
-import { formatMoment, formatWithoutZone, formatSecond, renderRecordTables } from './moments';
-import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
-import { joinSentences } from '../../cluster/findings/phrases';
-import { buildEventHistory } from '../../answers/explorerModel/story';
-import { readRulesFile, rulesOption } from '../audit/rulesOption';
-import { runWithStatus } from '../progress';
-import { wrapParagraph } from '../terminalText';
-import { resolveAndPrintPeriod } from '../where/periodOptions';
+} from '../../answers/questions/subjectHistory';
+import {
+  formatMoment,
+  formatWithoutZone,
+  formatSecond,
+  renderRecordTables,
+} from '../terminal/moments';
+import { readCluster, recordOptions, clusterOperands, validateReading } from '../input/readCluster';
+import { joinSentences } from '../../cluster/phrases';
+import { buildEventHistory } from '../../answers/explorerModel/eventHistory';
+import { readRulesFile, rulesOption } from '../options/rulesOption';
+import { runWithStatus } from '../terminal/progress';
+import { wrapParagraph } from '../terminal/terminalText';
+import { resolveAndPrintPeriod } from '../input/periodOptions';
 import { storyClock, renderStory } from './storyText';
 import { printNote } from '../io';
-import { withLabelledHandles } from '../../cluster/names/namedTables';
-import { withLogEnd } from '../../log/search/nothingFound';
+import { withLabelledHandles } from '../../cluster/report/namedTables';
+import { withLogEnd } from '../../log/search/noMatchExplainer';
 
 /** The columns that listings add. In CSV they come last, so that the others keep their places. */
 const labelColumns = ['handle', 'label', 'labels'];

@@ -5,8 +5,8 @@ import {
   withInferences,
   withKeyLabels,
   withLabelledHandles,
-} from '../../cluster/names/namedTables';
-import { atOnce } from '../../log/slices';
+} from '../../cluster/report/namedTables';
+import { atOnce } from '../../log/collections/slices';
 import {
   csvKeys,
   type RecordTable,
@@ -22,26 +22,26 @@ import {
   exitCodes,
   stringValues,
 } from '../command';
-import { ClientLineCollector } from '../client/clientsAt';
+import { ClientLineCollector } from '../client/clientLineCollector';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
-import { InputProblems } from '../inputProblems';
-import { RecordMatches } from '../../answers/questions/foundInRecord';
-import { warnIfNothingMatches, whereOption, resolveSearch } from '../where/whereOption';
-import { momentOption, formatMoment, formatSecond, renderRecordTables } from './moments';
+import { InputProblems } from '../input/inputProblems';
+import { RecordMatches } from '../../answers/questions/recordMatches';
+import { warnIfNothingMatches, whereOption, resolveSearch } from '../options/whereOption';
+import { momentOption, formatMoment, formatSecond, renderRecordTables } from '../terminal/moments';
 import {
   type ReplayedCluster,
   readCluster,
   recordOptions,
   clusterOperands,
   validateReading,
-} from './readCluster';
+} from '../input/readCluster';
 import { listStateChanges } from '../../cluster/record/stateChanges';
 import { type Io, printNote } from '../io';
-import type { ParsedPeriod } from '../where/period';
+import type { ParsedPeriod } from '../options/period';
 import type { ClientReport } from '../client/clientReport';
-import { wrapEachLine } from '../terminalText';
-import { resolvePeriod } from '../where/periodOptions';
-import { printPeriod } from '../cloudwatch/timeOption';
+import { wrapEachLine } from '../terminal/terminalText';
+import { resolvePeriod } from '../input/periodOptions';
+import { printPeriod } from '../options/timeOption';
 import { joinSearches } from '../../log/search/search';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 

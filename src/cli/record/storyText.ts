@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import { TimeFormatter } from '../../answers/explorerModel/clock';
-import { type TableLine, toPlainText } from '../../answers/explorerModel/shown';
-import type { EventHistory } from '../../answers/explorerModel/story';
-import type { HistoryLine } from '../../answers/explorerModel/storyLines';
+import { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
+import { type TableLine, toPlainText } from '../../answers/explorerModel/viewModel';
+import type { EventHistory } from '../../answers/explorerModel/eventHistory';
+import type { HistoryLine } from '../../answers/explorerModel/historyLines';
 import { formatInteger } from '../../log/text/quantities';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
-import { shortId } from '../audit/incidentOption';
-import { styled } from '../colours';
+import { shortId } from '../options/incidentOption';
+import { styled } from '../terminal/colours';
 import type { Io } from '../io';
-import { noBreak, wrapParagraph } from '../terminalText';
-import { formatWithoutZone } from './moments';
+import { noBreak, wrapParagraph } from '../terminal/terminalText';
+import { formatWithoutZone } from '../terminal/moments';
 
 /** A longer name shifts its own line only. */
 const widestName = 20;

@@ -1,6 +1,6 @@
 import type { Disk } from '../../answers/input/disk';
 import type { EventSource } from '../../log/export/exportedEvent';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 
 /** Lines and columns count from 1, columns in UTF-16 code units. The end column is exclusive. */
 export interface SarifRegion {

@@ -1,24 +1,24 @@
 import * as l10n from '@vscode/l10n';
 import { stringValue, type CliCommand, exitCodes } from '../command';
-import { InputProblems } from '../inputProblems';
-import { exitCodeOption, matchExitCode, formatOption } from '../inputOptions';
+import { InputProblems } from '../input/inputProblems';
+import { exitCodeOption, matchExitCode, formatOption } from '../options/inputOptions';
 import { writeAll } from '../io';
-import { localOption } from '../localClock';
-import { trackReading } from '../progress';
-import { SearchedFiles } from '../where/searchedFiles';
-import { whereOption } from '../where/whereOption';
+import { localOption } from '../terminal/localTime';
+import { trackReading } from '../terminal/progress';
+import { SearchedFiles } from '../input/searchedFiles';
+import { whereOption } from '../options/whereOption';
 import { summariseFiles } from '../../answers/questions/summary';
 import { renderSummaryJson, renderSummaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
-import { preloadNames } from '../listings';
+import { preloadNames } from '../input/listings';
 import {
   openOperands,
   clusterOperands,
   clusterOptions,
   validateReading,
-} from '../record/readCluster';
-import { periodOptions } from '../where/periodOptions';
+} from '../input/readCluster';
+import { periodOptions } from '../input/periodOptions';
 
 export const summaryCommand: CliCommand = {
   name: 'summary',

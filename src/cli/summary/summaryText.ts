@@ -4,12 +4,12 @@ import { formatInteger as number } from '../../log/text/quantities';
 import { printable, quoted } from '../../log/text/printable';
 import { jsonString } from '../../log/export/jsonText';
 import { opcodeByName } from '../../log/reference/opcodes';
-import { styled } from '../colours';
-import { formatFileName } from '../../answers/note';
+import { styled } from '../terminal/colours';
+import { formatFileName } from '../../answers/input/note';
 import type { Io } from '../io';
 import { formatTableJson } from '../../cluster/report/recordTable';
-import { formatSecond } from '../record/moments';
-import { shortenPath, wrapParagraph } from '../terminalText';
+import { formatSecond } from '../terminal/moments';
+import { shortenPath, wrapParagraph } from '../terminal/terminalText';
 import {
   sortByFrequency,
   type EventCounter,

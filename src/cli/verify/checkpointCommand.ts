@@ -5,19 +5,19 @@ import { countByVerdict } from '../../answers/questions/verify';
 import { formatCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay, isoTime } from '../../log/time/moments';
-import { untilOption } from '../cloudwatch/timeOption';
+import { untilOption } from '../options/timeOption';
 import { type CliCommand, exitCodes, stringValue } from '../command';
-import { InputProblems } from '../inputProblems';
+import { InputProblems } from '../input/inputProblems';
 import { type Io, printNote } from '../io';
-import { trackReading, statusRunner } from '../progress';
-import { momentOption } from '../record/moments';
+import { trackReading, statusRunner } from '../terminal/progress';
+import { momentOption } from '../terminal/moments';
 import {
   openComparedLogs,
   comparedOptions,
   reportCommandError,
   validateComparedInputs,
 } from './comparedLogs';
-import { resolvePeriod } from '../where/periodOptions';
+import { resolvePeriod } from '../input/periodOptions';
 
 export const checkpointCommand: CliCommand = {
   name: 'checkpoint',

@@ -1,19 +1,19 @@
 import * as l10n from '@vscode/l10n';
 import { resolveLogFiles } from '../../answers/input/logFile';
-import type { ExpiringLog } from '../../answers/questions/filedLogs';
+import type { ExpiringLog } from '../../answers/questions/groupedLogs';
 import { startOfDay } from '../../answers/questions/verify';
 import { ChangedFile } from '../../sources/files/fileBytes';
-import { printHumanError, connectionOptions } from '../cloudwatch/connectionOptions';
-import { fetchMarginMs } from '../cloudwatch/fetchedPeriod';
-import { openGroupLog } from '../cloudwatch/groupLog';
-import { validateTimeRange } from '../cloudwatch/timeOption';
+import { printHumanError, connectionOptions } from '../connection/connectionOptions';
+import { fetchMarginMs } from '../input/periodFetch';
+import { openGroupLog } from '../input/groupLog';
+import { validateTimeRange } from '../options/timeOption';
 import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
-import { fileStreamOption, sampleOption, validateFiles } from '../inputOptions';
-import type { InputProblems } from '../inputProblems';
+import { fileStreamOption, sampleOption, validateFiles } from '../options/inputOptions';
+import type { InputProblems } from '../input/inputProblems';
 import type { Io } from '../io';
-import { splitOperands } from '../operands';
+import { splitOperands } from '../input/operands';
 import type { UsecsRange } from '../../log/search/searchTimes';
-import { toMsRange } from '../../sources/timeRange';
+import { toMsRange } from '../../sources/model/timeRange';
 
 /** There is no `--cache`: it would vouch for events that are no longer in the log group. */
 export const comparedOptions: Readonly<Record<string, CliOption>> = {

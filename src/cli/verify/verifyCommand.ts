@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
-import { formatOption } from '../inputOptions';
+import { formatOption } from '../options/inputOptions';
 import {
   assertReferenceOutside,
   assertNotItself,
   openReference,
 } from '../../answers/questions/references';
 import { verifyLogs } from '../../answers/questions/verify';
-import { styled } from '../colours';
+import { styled } from '../terminal/colours';
 import { type CliCommand, exitCodes, stringValue } from '../command';
-import { InputProblems } from '../inputProblems';
+import { InputProblems } from '../input/inputProblems';
 import { writeAll } from '../io';
-import { trackReading, statusRunner } from '../progress';
-import { momentOption } from '../record/moments';
-import { wrapEachLine } from '../terminalText';
+import { trackReading, statusRunner } from '../terminal/progress';
+import { momentOption } from '../terminal/moments';
+import { wrapEachLine } from '../terminal/terminalText';
 import {
   openComparedLogs,
   comparedOptions,
@@ -23,7 +23,7 @@ import {
   formatVerificationJson,
   formatVerificationText,
 } from '../../answers/questions/verificationReports';
-import { resolvePeriod } from '../where/periodOptions';
+import { resolvePeriod } from '../input/periodOptions';
 
 const exitCodeOf = {
   unchanged: exitCodes.done,

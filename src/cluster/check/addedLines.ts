@@ -1,10 +1,10 @@
-import { getOrAdd } from '../../log/maps';
-import type { AuditField, FieldId, LogEvent } from '../../log/event/auditEvent';
+import { getOrAdd } from '../../log/collections/maps';
+import type { AuditField, FieldId, LogEvent } from '../../log/syntax/auditEvent';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { Has } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
-import { isOtherText } from '../../log/text/filler';
+import { isOtherText } from '../../log/syntax/filler';
 import { EventPart, type CheckedKind, type CheckedKinds } from './eventKinds';
 import type { LineGroups } from './lineGroups';
 import { findRareOptionalLines, type AddedLine } from './optionalLines';

@@ -7,7 +7,7 @@ import { findAddedLines } from './addedLines';
 import { findCutEvents, findMissingLabels } from './cutEvents';
 import { Has, roleMismatchBit } from '../../log/scan/shape';
 import { EventPart, type CheckedKinds } from './eventKinds';
-import type { CheckFindings } from './findings';
+import type { CheckFindings } from './checkFindings';
 import { LineGroups } from './lineGroups';
 import type { AddedLine } from './optionalLines';
 import { findShortEvents } from './shortEvents';

@@ -1,6 +1,6 @@
-import { firstAtLeast } from '../../log/ordering/binarySearch';
+import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { AuditLog } from '../../log/table/auditLog';
-import { isWidespread, type CheckFindings } from './findings';
+import { isWidespread, type CheckFindings } from './checkFindings';
 import * as sentences from './orderSentences';
 import { type BootRows, checkedRowsPerStep, type StreamRows } from './streamRows';
 

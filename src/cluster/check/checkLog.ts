@@ -1,9 +1,9 @@
 import type { AuditLog } from '../../log/table/auditLog';
-import { atOnce, type Steps } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/collections/slices';
 import { checkContents } from './checkContents';
 import { checkOrder } from './checkOrder';
 import { groupEventsByKind } from './eventKinds';
-import { CheckFindings, type CheckOptions, type CheckFinding } from './findings';
+import { CheckFindings, type CheckOptions, type CheckFinding } from './checkFindings';
 import { groupRowsByStream } from './streamRows';
 
 /**

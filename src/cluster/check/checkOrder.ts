@@ -1,9 +1,9 @@
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
-import { areOfOneBoot } from '../subjects/hsmStarts';
+import { areOfOneBoot } from '../record/replay/singleHsm';
 import { checkGaps, GapCollector } from './checkGaps';
 import { eventsContradict } from './contradiction';
-import type { CheckFindings } from './findings';
+import type { CheckFindings } from './checkFindings';
 import * as sentences from './orderSentences';
 import { TimeReversals, type BootRows, type StreamRows, checkedRowsPerStep } from './streamRows';
 

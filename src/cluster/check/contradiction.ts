@@ -1,4 +1,4 @@
-import { type AuditField, type LogEvent, fieldOf } from '../../log/event/auditEvent';
+import { type AuditField, type LogEvent, fieldOf } from '../../log/syntax/auditEvent';
 import { timePrecision } from '../../log/event/timeFault';
 import type { AuditLog } from '../../log/table/auditLog';
 

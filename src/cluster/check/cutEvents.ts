@@ -1,8 +1,8 @@
-import { getOrAdd } from '../../log/maps';
-import type { AuditEvent, AuditField } from '../../log/event/auditEvent';
+import { getOrAdd } from '../../log/collections/maps';
+import type { AuditEvent, AuditField } from '../../log/syntax/auditEvent';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { AuditLog } from '../../log/table/auditLog';
-import { fieldLabels } from '../../log/text/labels';
+import { fieldLabels } from '../../log/syntax/labels';
 import { CutNames } from './cutNames';
 import {
   commandKeyOf,

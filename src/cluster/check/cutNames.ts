@@ -1,5 +1,5 @@
-import { firstAtLeast } from '../../log/ordering/binarySearch';
-import type { FieldId } from '../../log/event/auditEvent';
+import { firstAtLeast } from '../../log/collections/binarySearch';
+import type { FieldId } from '../../log/syntax/auditEvent';
 import { commandTypes } from '../../log/reference/commandTypes';
 import { logTypes } from '../../log/reference/logTypes';
 import { opcodes } from '../../log/reference/opcodes';

@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { EventTable } from '../../log/table/eventTable';
 import { Has, type Shape, type ShapeFacts } from '../../log/scan/shape';

@@ -1,7 +1,7 @@
-import { getOrAdd } from '../../log/maps';
-import type { FieldId } from '../../log/event/auditEvent';
+import { getOrAdd } from '../../log/collections/maps';
+import type { FieldId } from '../../log/syntax/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
-import { visitLines } from '../../log/text/fieldLine';
+import { visitLines } from '../../log/syntax/fieldLine';
 import { commandKeyOf, type CheckedKinds } from './eventKinds';
 import type { LineGroup as Group, LineGroups } from './lineGroups';
 

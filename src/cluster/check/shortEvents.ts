@@ -1,5 +1,5 @@
-import { getOrAdd } from '../../log/maps';
-import type { LogEvent } from '../../log/event/auditEvent';
+import { getOrAdd } from '../../log/collections/maps';
+import type { LogEvent } from '../../log/syntax/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { commandKeyOf, optionalParts, type CheckedKinds } from './eventKinds';
 import type { LineGroup, LineGroups } from './lineGroups';

@@ -1,5 +1,5 @@
-import { getOrAdd } from '../../log/maps';
-import { lastAtOrBefore } from '../../log/ordering/binarySearch';
+import { getOrAdd } from '../../log/collections/maps';
+import { lastAtOrBefore } from '../../log/collections/binarySearch';
 import { Has } from '../../log/scan/shape';
 import type { TablePiece } from '../../log/scan/tablePiece';
 import type { EventTable } from '../../log/table/eventTable';

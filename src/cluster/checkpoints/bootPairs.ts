@@ -1,7 +1,7 @@
-import { hsmIdIn } from '../../log/event/hsmId';
-import { getOrAdd } from '../../log/maps';
+import { hsmIdIn } from '../../log/syntax/hsmId';
+import { getOrAdd } from '../../log/collections/maps';
 import { type CheckpointBoot, bootNameKey, type BootName, byBoot, usecsPerDay } from './checkpoint';
-import type { BootDays } from './filedEvents';
+import type { BootDays } from './eventsByBoot';
 
 /** A boot in a checkpoint, or in a copy of the logs. */
 export type ReferenceBoot = CheckpointBoot | BootDays;

@@ -2,8 +2,8 @@
  * The bytes that a checkpoint hashes (docs/verify.md). Checkpoints are kept for years, so this form
  * must never change: test/fixtures/checkpoints/ holds its test vectors.
  */
-import { readPrefix } from '../../log/containers/text/linePrefix';
-import { fieldLabels } from '../../log/text/labels';
+import { readPrefix } from '../../log/syntax/linePrefix';
+import { fieldLabels } from '../../log/syntax/labels';
 
 /** An incremental SHA-256, such as that of `node:crypto`. */
 export type HashFactory = () => {

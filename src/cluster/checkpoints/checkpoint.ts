@@ -1,5 +1,5 @@
 /** What a checkpoint holds. `checkpointFile.ts` reads and writes it. */
-import { partitionPoint } from '../../log/ordering/binarySearch';
+import { partitionPoint } from '../../log/collections/binarySearch';
 
 export const usecsPerDay = 86_400_000_000;
 

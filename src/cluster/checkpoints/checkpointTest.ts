@@ -4,7 +4,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { formatFromTo } from '../../log/text/lists';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay } from '../../log/time/moments';
-import { formatLength, formatName } from '../findings/phrases';
+import { formatLength, formatName } from '../phrases';
 import { groupOfOne, type Observation, type SourceCheck } from '../findings/detect/observations';
 import type { HashFactory } from './canonicalForm';
 import { bootNameKey, formatDayNumber } from './checkpoint';

@@ -1,7 +1,7 @@
-import { groupBy } from '../../log/maps';
-import type { Steps } from '../../log/slices';
-import { compareWithBlocks } from './againstBlocks';
-import { compareWithCopy } from './againstCopy';
+import { groupBy } from '../../log/collections/maps';
+import type { Steps } from '../../log/collections/slices';
+import { compareWithBlocks } from './blockComparison';
+import { compareWithCopy } from './copyComparison';
 import { type BootPair, pairBoots, type ReferenceBoot } from './bootPairs';
 import { BlockHasher, type HashFactory } from './canonicalForm';
 import {
@@ -14,7 +14,7 @@ import {
   usecsPerDay,
 } from './checkpoint';
 import { DayEvents, type DayRows } from './dayEvents';
-import type { BootDays } from './filedEvents';
+import type { BootDays } from './eventsByBoot';
 import {
   type ComparedDay,
   splitAtGaps,

@@ -1,7 +1,7 @@
-import { partitionPoint } from '../../log/ordering/binarySearch';
+import { partitionPoint } from '../../log/collections/binarySearch';
 import { type BlockHasher, byBytes, canonicalText, hasherInputBytes } from './canonicalForm';
 import type { HashedBlock, BootName, DayExtent } from './checkpoint';
-import type { DayChunk, BootDays, StoredText } from './filedEvents';
+import type { DayChunk, BootDays, StoredText } from './eventsByBoot';
 
 /** Rows of a `DayEvents`, in its order. */
 export type DayRows = readonly number[];

@@ -5,7 +5,7 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyEntry } from '../record/tables/keys';
 import { findHoldingHsms, type Change } from '../record/tables/presence';
 import { logOf, toEventRef, rowOf, type EventRef } from '../record/recordLog';
-import { hsmOfRow } from '../record/replay/startEvents';
+import { hsmOfRow } from '../record/replay/bootEvents';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatDuration } from '../../log/time/moments';
 import type { ClientMentions, Mention } from '../../log/client/links/clientMentions';

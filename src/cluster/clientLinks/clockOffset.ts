@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../log/ordering/binarySearch';
+import { lastNotAbove } from '../../log/collections/binarySearch';
 
 /** How far a client's clock is ahead of the HSMs'; negative if it is behind. */
 export interface ClockOffset {

@@ -6,7 +6,7 @@ import { fieldFacts } from '../../log/reference/fields';
 import { logTypes } from '../../log/reference/logTypes';
 import type { UserNameMeaning, Opcode } from '../../log/reference/opcode';
 import { formatHex } from '../../log/text/exactNumber';
-import { findFieldLabel } from '../../log/text/labels';
+import { findFieldLabel } from '../../log/syntax/labels';
 
 /** A command type, a log type or a label, alone or as its line prints it: `Log type : USER_AUTH_LOG (7)`. */
 export function describeAuditName(text: string): Description | undefined {

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { CertificateEvent, CertificateField } from '../../log/event/auditEvent';
+import type { CertificateEvent, CertificateField } from '../../log/syntax/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
 import {
   certificateOperationByName,
@@ -15,7 +15,7 @@ import {
   type HoverDescription,
 } from '../../log/reference/hoverDescription';
 import { formatHex } from '../../log/text/exactNumber';
-import { parseDecimal } from '../../log/text/values';
+import { parseDecimal } from '../../log/syntax/values';
 import type { Locale } from '../../log/time/moments';
 import { momentPhrase } from './describeTime';
 import type { HoverContext } from './eventContext';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { fieldOf, type AuditEvent, type NamedField } from '../../log/event/auditEvent';
+import { fieldOf, type AuditEvent, type NamedField } from '../../log/syntax/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
 import { inBold, inCode, prose, type HoverDescription } from '../../log/reference/hoverDescription';
 import type { Opcode } from '../../log/reference/opcode';
@@ -9,7 +9,7 @@ import { keysPhrase } from './describeHandle';
 import { describeOpcode } from './describeName';
 import { responseOf } from './describeResponse';
 import { printedSender } from './describeUser';
-import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeWho';
+import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeSender';
 import { linkEvent, type HoverContext } from './eventContext';
 
 /** An opcode in its event: who did what, or what failed. The remedy is left to the response. */

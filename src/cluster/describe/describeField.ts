@@ -7,7 +7,7 @@ import {
   type LogEvent,
   type NamedField,
   type NumberField,
-} from '../../log/event/auditEvent';
+} from '../../log/syntax/auditEvent';
 import { fieldFacts } from '../../log/reference/fields';
 import {
   citeFact,
@@ -27,7 +27,7 @@ import { describeResponse } from './describeResponse';
 import { rebootPhrase, sequencePhrase } from './describeSequence';
 import { momentPhrase, timeWarning } from './describeTime';
 import { describeUserType, userNamePhrase, userTypePhrase } from './describeUser';
-import { sessionPhrase } from './describeWho';
+import { sessionPhrase } from './describeSender';
 import type { HoverContext } from './eventContext';
 
 /**

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { fieldOf, type AuditEvent, type NumberField } from '../../log/event/auditEvent';
+import { fieldOf, type AuditEvent, type NumberField } from '../../log/syntax/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
 import { fieldFacts } from '../../log/reference/fields';
 import {

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { lastPathPart } from '../../log/containers/streamNames';
-import type { AuditField, CertificateField } from '../../log/event/auditEvent';
-import { inferredLabel, kmsKeyId, formatKeyLabel } from '../../log/listings/keyLabel';
+import { lastPathPart } from '../../log/syntax/streamNames';
+import type { AuditField, CertificateField } from '../../log/syntax/auditEvent';
+import { inferredLabel, kmsKeyId, formatKeyLabel } from '../../log/event/keyLabel';
 import { inCode, prose } from '../../log/reference/hoverDescription';
 import { toExactNumber, type ExactNumber } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';

@@ -23,7 +23,7 @@ import {
   opcodeByName,
   opcodeByStem,
 } from '../../log/reference/opcodes';
-import type { NamedField } from '../../log/event/auditEvent';
+import type { NamedField } from '../../log/syntax/auditEvent';
 import { formatHex } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 

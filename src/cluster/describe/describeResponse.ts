@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { ResponseField } from '../../log/event/auditEvent';
+import type { ResponseField } from '../../log/syntax/auditEvent';
 import { responseOutcome } from '../../log/event/outcome';
 import { fieldFacts } from '../../log/reference/fields';
 import {

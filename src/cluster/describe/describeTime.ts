@@ -1,4 +1,4 @@
-import type { TimeField } from '../../log/event/auditEvent';
+import type { TimeField } from '../../log/syntax/auditEvent';
 import { inCode, prose, warningPhrase } from '../../log/reference/hoverDescription';
 import type { Phrase } from '../../log/text/phrase';
 import { capitalised } from '../../log/text/printable';

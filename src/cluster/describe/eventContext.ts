@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { Phrase, PhrasePart } from '../../log/text/phrase';
-import type { ClusterNames } from '../names/clusterNames';
-import type { CommandSender } from '../record/actors';
+import type { ClusterNames } from '../record/names/clusterNames';
+import type { CommandSender } from '../record/senders';
 import { logOf, toEventRef, rowOf, type EventRef } from '../record/recordLog';
-import { getSingleLogRecord } from '../subjects/ownRecord';
+import { getSingleLogRecord } from '../subjects/singleLogRecord';
 
 /** What a view knows around an event, and how it links to other events. */
 export interface HoverContext {

@@ -4,7 +4,7 @@ import type {
   CertificateField,
   NamedField,
   ResponseField,
-} from '../../log/event/auditEvent';
+} from '../../log/syntax/auditEvent';
 import { responseOutcome } from '../../log/event/outcome';
 import { classifyUnknownOpcode, opcodeByName } from '../../log/reference/opcodes';
 import { termName } from '../../log/reference/terms';

@@ -1,4 +1,4 @@
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { estimateDelivery } from './activity/delivery';
 import { findEventFaults } from './activity/eventFaults';
@@ -8,7 +8,7 @@ import { warnOfSeveralClusters } from './activity/severalClusters';
 import { readContext } from './activity/subjects';
 import { checkAssumptions } from './detect/assumptions/assumptions';
 import { applyConditions } from './detect/conditions';
-import { findRecentSilence } from './detect/departures/quiet';
+import { findRecentSilence } from './detect/departures/recentSilence';
 import { runDetectors } from './detect/detection';
 import { reportFaults } from './detect/faultFindings';
 import { isNotable, isOpen, type Finding } from './detect/finding';
@@ -26,11 +26,11 @@ import { findBackgroundWork, findSameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
 import { dropWaiting } from './reduce/waiting';
 import { isOfCluster, resolveThresholds, type Rule, type RuleSet } from './rules/rule';
-import { flatMapInSteps } from './series';
+import { flatMapInSteps } from '../series';
 import { rankFindings, type Verdict, type VerdictScope } from './verdict';
-import { DescribedFinding } from './words/describedFinding';
-import { noteFormerIncidents } from './words/formerIncidents';
-import { groupBy } from '../../log/maps';
+import { DescribedFinding } from './wording/describedFinding';
+import { noteFormerIncidents } from './wording/formerIncidents';
+import { groupBy } from '../../log/collections/maps';
 
 /**
  * Applies rules to a record, in steps of about a millisecond. Everything up to the end of the period

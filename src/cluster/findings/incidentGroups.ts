@@ -3,9 +3,9 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Fault, FaultKind } from './activity/faults';
 import { formatLocked, listLockedAtEnd, listRefusedAtEnd } from './activity/shutOutUsers';
-import { joinNames, joinSentences } from './phrases';
+import { joinNames, joinSentences } from '../phrases';
 import { urgencyGroups, type UrgencyGroup } from './rules/rule';
-import { day } from './series';
+import { day } from '../series';
 import type { Verdict } from './verdict';
 
 export function groupTitle(group: UrgencyGroup): string {

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
 import type { EventRef } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
@@ -8,15 +8,15 @@ import type { ActivityHistory } from './activity/history';
 import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
 import type { Assumption } from './detect/assumptions/assumptions';
-import type { SilenceNotice } from './detect/departures/quiet';
+import type { SilenceNotice } from './detect/departures/recentSilence';
 import { isOpen } from './detect/finding';
 import type { NotTested } from './detect/needs';
 import type { SourceCheck } from './detect/observations';
 import type { IncidentRecord } from './incidents/grouping';
 import { byRankKeys, buildRankKeys } from './incidents/rank';
 import { byLevel, isSerious, rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
-import type { DescribedFinding } from './words/describedFinding';
-import { Incident } from './words/incident';
+import type { DescribedFinding } from './wording/describedFinding';
+import { Incident } from './wording/incident';
 
 /** What a verdict covers. */
 export interface VerdictScope {

@@ -6,11 +6,11 @@ import { actionsIn, type ActionRow } from './activity/tables/actionTable';
 import { allRowsOf } from './detect/finding';
 import { isSerious, isUrgent, type RuleSet } from './rules/rule';
 import { compileCondition } from './rules/values';
-import { distinct, startOf } from './series';
+import { distinct, startOf } from '../series';
 import { openIncidents, type Verdict } from './verdict';
-import type { DescribedFinding } from './words/describedFinding';
-import type { Incident } from './words/incident';
-import { proposeException, type ExceptionProposal } from './words/proposedExceptions';
+import type { DescribedFinding } from './wording/describedFinding';
+import type { Incident } from './wording/incident';
+import { proposeException, type ExceptionProposal } from './wording/proposedExceptions';
 
 export interface ExceptionOffer {
   readonly findings: readonly {

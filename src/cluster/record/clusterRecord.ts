@@ -1,14 +1,14 @@
-import { findClusterId } from '../../log/containers/streamNames';
-import { hsmIdIn } from '../../log/event/hsmId';
+import { findClusterId } from '../../log/syntax/streamNames';
+import { hsmIdIn } from '../../log/syntax/hsmId';
 import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
-import { ClusterNames } from '../names/clusterNames';
-import { findSender, findHsmLogin, findSenderTrace, type CommandSender } from './actors';
+import { ClusterNames } from './names/clusterNames';
+import { findSender, findHsmLogin, findSenderTrace, type CommandSender } from './senders';
 import type { HsmGap, Hsm } from './tables/hsms';
 import type { ConnectionSession } from './tables/connections';
 import type { ReplayBoot } from './replay/replayEvent';
 import type { EventLists } from './tables/eventLists';
-import { KeyEntries } from './tables/keyLives';
+import { KeyEntries } from './tables/keyEntries';
 import type { HsmLogin } from './tables/loginColumns';
 import { LoginList } from './tables/loginList';
 import { none } from './tables/columns';
@@ -16,15 +16,15 @@ import type { Change } from './tables/presence';
 import { logOf, toEventRef, rowOf, type EventRef, type RecordLog } from './recordLog';
 import { Replay, type ReplayScope } from './replay/replay';
 import { EventReader } from './replay/eventReader';
-import { BootReader } from './replay/startReader';
+import { BootReader } from './replay/bootReader';
 import type { RecordTables } from './tables/recordTables';
 import type { SessionLayout } from './tables/sessionLayout';
 import type { UserEntry } from './tables/users';
 import { connectionOfSession } from '../../log/event/sessionHandle';
-import { atOnce, type Steps } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/collections/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
-import { hsmOfRow } from './replay/startEvents';
+import { hsmOfRow } from './replay/bootEvents';
 
 /** The boot is undefined if the log mixes several HSMs. */
 type RecordLogReader = BootReader<ReplayBoot | undefined>;

@@ -1,6 +1,6 @@
-import { groupBy } from '../../log/maps';
-import type { Steps } from '../../log/slices';
-import type { CommandSender } from './actors';
+import { groupBy } from '../../log/collections/maps';
+import type { Steps } from '../../log/collections/slices';
+import type { CommandSender } from './senders';
 import { ClusterRecord } from './clusterRecord';
 import { logOf, toEventRef, rowOf, type EventRef, type RecordLog } from './recordLog';
 

@@ -1,12 +1,12 @@
 import { userTypeByName } from '../../log/reference/userTypes';
-import type { Certainty } from '../../log/event/who';
+import type { Certainty } from '../../log/table/sender';
 import type { ClusterRecord } from './clusterRecord';
 import type { HsmGap, Hsm } from './tables/hsms';
 import type { KeyEntry, KeyOrigin } from './tables/keys';
 import { findHoldingHsms, lastMomentWithHsm } from './tables/presence';
 import type { EventRef } from './recordLog';
 import type { UserEntry } from './tables/users';
-import { describeCreation } from './actors';
+import { describeCreation } from './senders';
 import { findUserLoss } from './lostUsers';
 
 /*

@@ -1,4 +1,4 @@
-import { namesSender } from '../../log/event/who';
+import { namesSender } from '../../log/table/sender';
 import type { ReplayCommand, Opcode, Verb } from '../../log/reference/opcode';
 import { opcodeByName, opcodes, opcodeByStem } from '../../log/reference/opcodes';
 import { createLookup } from '../../log/reference/table';

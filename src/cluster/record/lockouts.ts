@@ -1,7 +1,7 @@
 /** Infers lockouts from wrong passwords. The log prints the same failure before and after one. */
 import { OutcomeCode } from '../../log/event/outcome';
-import { userKey } from '../../log/event/who';
-import { getOrAdd } from '../../log/maps';
+import { userKey } from '../../log/table/sender';
+import { getOrAdd } from '../../log/collections/maps';
 import type { ShapeFacts } from '../../log/scan/shape';
 import type { ReplayCommand } from '../../log/reference/opcode';
 

@@ -1,5 +1,5 @@
 import type { EventTable } from '../../log/table/eventTable';
-import type { Float64ArrayOf } from '../../log/typedArrays';
+import type { Float64ArrayOf } from '../../log/collections/typedArrays';
 
 /** An input log of the record, from one or more HSMs. */
 export interface RecordLog {

@@ -1,6 +1,6 @@
-import { noSender, type Certainty, type EventName, type SenderView } from '../../log/event/who';
+import { noSender, type Certainty, type EventName, type SenderView } from '../../log/table/sender';
 import type { ClusterRecords } from './clusterRecords';
-import { hsmOfRow } from './replay/startEvents';
+import { hsmOfRow } from './replay/bootEvents';
 import { logOf, rowOf, type EventRef, type RecordLog } from './recordLog';
 import { formatHex } from '../../log/text/exactNumber';
 

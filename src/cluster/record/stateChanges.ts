@@ -1,4 +1,4 @@
-import type { Certainty } from '../../log/event/who';
+import type { Certainty } from '../../log/table/sender';
 import type { ClusterRecord } from './clusterRecord';
 import { toGapState, roleOfUserType, type GapState } from './clusterState';
 import type { Change } from './tables/presence';

@@ -1,9 +1,9 @@
 /** What both forms of the report say about the audited period. */
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
-import type { Steps } from '../../log/slices';
+import { getOrAdd } from '../../log/collections/maps';
+import type { Steps } from '../../log/collections/slices';
 import type { RecordFacts } from '../findings/activity/recordFacts';
-import { byTime, visitInSteps } from '../findings/series';
+import { byTime, visitInSteps } from '../series';
 import type { Activity } from '../findings/activity/activity';
 import type { Verdict } from '../findings/verdict';
 import { roleOfUserType } from '../record/clusterState';

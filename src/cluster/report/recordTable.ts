@@ -1,6 +1,6 @@
 import { csvCell } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
-import type { LazyList } from '../../log/lazyList';
+import type { LazyList } from '../../log/collections/lazyList';
 import { isoMicroseconds } from '../../log/time/moments';
 import { formatHex } from '../../log/text/exactNumber';
 

@@ -1,5 +1,5 @@
 import { maskEventSecrets } from '../../log/event/decodeEvent';
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import { buildReportDocument } from './document/reportDocument';
 import { createHtmlWriter } from './formats/html';
 import { createCsvWriter, createJsonWriter } from './formats/jsonAndCsv';

@@ -1,5 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { type InventoryColumn, keyColumns, userColumns } from '../names/inventoryColumns';
+import {
+  type InventoryColumn,
+  keyColumns,
+  userColumns,
+} from '../findings/activity/inventory/inventoryColumns';
 import type { ClusterState, GapState } from '../record/clusterState';
 import type { StateChanges } from '../record/stateChanges';
 import { pickColumns, type RecordColumns } from './columns';

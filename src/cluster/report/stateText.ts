@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { isGuessedName } from '../../log/event/hsmId';
-import { formatLostUsers, formatNames } from '../findings/phrases';
-import type { ClusterInventory } from '../names/inventory';
-import { buildInventoryTables, withInferences } from '../names/namedTables';
+import { isGuessedName } from '../../log/syntax/hsmId';
+import { formatLostUsers, formatNames } from '../phrases';
+import type { ClusterInventory } from '../findings/activity/inventory/inventory';
+import { buildInventoryTables, withInferences } from './namedTables';
 import { pluraliseOrNone } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import type { LogTimes } from '../../log/time/timeInput';

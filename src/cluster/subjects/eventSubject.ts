@@ -1,4 +1,4 @@
-import type { LogEvent, TextSpan } from '../../log/event/auditEvent';
+import type { LogEvent, TextSpan } from '../../log/syntax/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 
 /** A key, user or session that events refer to. */

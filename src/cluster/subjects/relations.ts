@@ -1,4 +1,4 @@
-import { getSingleLogRecord } from './ownRecord';
+import { getSingleLogRecord } from './singleLogRecord';
 import type { AuditLog } from '../../log/table/auditLog';
 import { rowOf } from '../record/recordLog';
 

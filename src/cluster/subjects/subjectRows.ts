@@ -1,11 +1,11 @@
 import { OutcomeCode } from '../../log/event/outcome';
-import { isSameUser } from '../../log/event/who';
+import { isSameUser } from '../../log/table/sender';
 import type { AuditLog } from '../../log/table/auditLog';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { opcodesWithVerbs } from '../record/commands';
 import { findSessionLogin, findSession } from './relations';
 import type { EventSubject } from './eventSubject';
-import { partitionPoint } from '../../log/ordering/binarySearch';
+import { partitionPoint } from '../../log/collections/binarySearch';
 
 /**
  * The events about a subject, in log order. A session's events are inferred; if that fails, returns

@@ -1,4 +1,4 @@
-import { inBatches } from '../batches';
+import { inBatches } from '../collections/batches';
 import {
   fragmentTest,
   hsmTest,

@@ -1,5 +1,5 @@
-import type { FieldId } from '../event/auditEvent';
-import { type FieldLabel, fieldLabels, type ValueForm } from '../text/labels';
+import type { FieldId } from '../syntax/auditEvent';
+import { type FieldLabel, fieldLabels, type ValueForm } from '../syntax/labels';
 
 /** The field names match the columns of the CSV export. */
 const parsed: readonly (readonly [name: string, field: FieldId])[] = [

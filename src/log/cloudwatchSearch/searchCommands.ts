@@ -6,7 +6,7 @@ import type { Term, TermCondition } from '../search/search';
 import type { TypedValue } from '../search/searchTokens';
 import { splitAtWildcards } from '../search/valueMatching';
 import { auditParseCommands } from './auditParse';
-import { opcodeNames, wholeOpcodeName } from './opcodeInput';
+import { opcodeNames, wholeOpcodeName } from '../search/opcodeInput';
 
 /** Only a certificate event is a JSON object, so a user name cannot pose as one of its members. */
 const certificateParse = [

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../event/outcome';
-import { userKey } from '../event/who';
+import { userKey } from '../table/sender';
 import { findMatchingRows } from '../search/matchingRows';
 import type { Search, TermCondition } from '../search/search';
 import { parseSearch } from '../search/parseSearch';
@@ -9,7 +9,7 @@ import { hasWildcard } from '../search/searchTokens';
 import { printable, quoted } from '../text/printable';
 import { JoinedTexts } from '../table/joinedLog';
 import { formatHex } from '../text/exactNumber';
-import { wholeOpcodeName } from './opcodeInput';
+import { wholeOpcodeName } from '../search/opcodeInput';
 
 /** Search criteria. All must match. */
 export interface SearchQuery {

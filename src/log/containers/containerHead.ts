@@ -1,5 +1,5 @@
-import { findLine, isEventStart } from '../text/fieldLine';
-import { ByteText } from './records/byteText';
+import { findLine, isEventStart } from '../syntax/fieldLine';
+import { ByteText } from '../syntax/byteText';
 import { JsonCutter, type JsonPiece } from './json/jsonCutter';
 import { findPayloads } from './json/findPayloads';
 import type { Payload } from './json/jsonForms';

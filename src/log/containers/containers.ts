@@ -15,11 +15,11 @@ import { insightsText } from './text/insightsText';
 import { namedEvents } from './lines/namedEvents';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
-import { ByteText, appendBytes } from './records/byteText';
+import { ByteText, appendBytes } from '../syntax/byteText';
 import { refusedFiles } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';
 import { withSpaces } from '../text/blanks';
-import { countLineEnds } from '../text/linePlaces';
+import { countLineEnds } from '../syntax/textPositions';
 import { certificateText, prefixedText, rawText } from './text/textContainers';
 
 /** Every supported container. The first to recognise the start of a file wins. */

@@ -1,5 +1,5 @@
-import { getOrAdd } from '../maps';
-import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
+import { getOrAdd } from '../collections/maps';
+import { lastAtOrBefore, lastNotAbove } from '../collections/binarySearch';
 import { AuditLog } from '../table/auditLog';
 import { EventTable } from '../table/eventTable';
 import type { LogSeries } from '../table/indexLog';
@@ -7,8 +7,8 @@ import { JoinedTexts } from '../table/joinedLog';
 import type { EventLocation, LogPart } from '../table/logPart';
 import type { RecordOrigin } from './fields/recordOrigin';
 import type { Unwrapped } from './notes/readResult';
-import { utf8Length } from './records/byteText';
-import { readRunLocation } from './records/eventRun';
+import { utf8Length } from '../syntax/byteText';
+import { readRunLocation } from './records/recordRun';
 
 /** A value that applies from text `firsts[n]` on. */
 class NameRuns {

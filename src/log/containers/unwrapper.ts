@@ -1,8 +1,8 @@
 import type * as Yaml from 'js-yaml';
 import type { Damage } from './notes/describeDamage';
 import type { PageClaims } from './notes/pages';
-import type { RecordRun, EventRecord } from './records/eventRun';
-import type { NoteLocation } from './sourcePlace';
+import type { RecordRun, EventRecord } from './records/recordRun';
+import type { NoteLocation } from './sourceLocation';
 
 /** Reports input that is not an event. Nothing is skipped silently. */
 export type ContainerNote =

@@ -2,7 +2,7 @@
  * Unwraps the inputs that are read whole, such as lists and CloudTrail records, with the parts that
  * unwrap audit events as they stream. A reader only says which objects it wants.
  */
-import { countLineEnds } from '../text/linePlaces';
+import { countLineEnds } from '../syntax/textPositions';
 import { terminalCodes } from '../text/printable';
 import { isHeader } from './csv/columns';
 import { parseCsvRows, type Separator, separators } from './csv/csvRecord';

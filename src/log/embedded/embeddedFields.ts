@@ -1,6 +1,6 @@
 /** Finds the fields of events in a piece of any document, without knowing its members or columns. */
 import { maxPrefixLength } from '../containers/lines/repeatedPrefix';
-import type { AuditField, CertificateField, LogEvent } from '../event/auditEvent';
+import type { AuditField, CertificateField, LogEvent } from '../syntax/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import { commandTypeByName } from '../reference/commandTypes';
 import { logTypeByName } from '../reference/logTypes';
@@ -8,12 +8,12 @@ import { opcodeByName } from '../reference/opcodes';
 import { responseByText } from '../reference/responses';
 import { userTypeByName } from '../reference/userTypes';
 import { blankClass } from '../text/blanks';
-import { type FieldLabel, labelPattern, fieldLabels } from '../text/labels';
-import { splitSegments } from '../text/segments';
+import { type FieldLabel, labelPattern, fieldLabels } from '../syntax/labels';
+import { splitSegments } from '../syntax/segments';
 import { eventClue, eventReach } from './eventClue';
 import { findEventEnd } from './eventEnd';
 import { type TextExtent, joinParts, type MappedText } from './mappedText';
-import { restoreLines, restoreObject, restoreOrder } from './unchangedLines';
+import { restoreLines, restoreObject, restoreOrder } from './restoredLines';
 import { stripColourCodes, unescapeEnclosed } from './unescapedText';
 
 /** The event's spans refer to `text`. A value on its own is an event of one field. */

@@ -1,5 +1,5 @@
 /** Separates the fields of an event from the columns and the prose that follow them. */
-import type { AuditField, LogEvent } from '../event/auditEvent';
+import type { AuditField, LogEvent } from '../syntax/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 
 /** How a value starts if an HSM has printed it. */

@@ -1,4 +1,4 @@
-import { lastAtOrBefore } from '../ordering/binarySearch';
+import { lastAtOrBefore } from '../collections/binarySearch';
 
 /** Offsets in a text. The end is exclusive. */
 export interface TextExtent {

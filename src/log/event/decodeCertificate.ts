@@ -1,9 +1,9 @@
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
-import type { CertificateEvent, CertificateField } from './auditEvent';
-import { contentStart } from '../text/fieldLine';
-import type { SpanLocator } from '../text/linePlaces';
-import { parseDecimal } from '../text/values';
-import type { Segment } from '../text/segments';
+import type { CertificateEvent, CertificateField } from '../syntax/auditEvent';
+import { contentStart } from '../syntax/fieldLine';
+import type { SpanLocator } from '../syntax/textPositions';
+import { parseDecimal } from '../syntax/values';
+import type { Segment } from '../syntax/segments';
 
 const fieldIds: ReadonlyMap<string, CertificateField['id']> = new Map([
   ['object_handle', 'objectHandle'],

@@ -5,12 +5,12 @@ import type {
   LogEvent,
   TextSpan,
   UnparsedLine,
-} from './auditEvent';
+} from '../syntax/auditEvent';
 import { decodeCertificate } from './decodeCertificate';
-import { fieldLineValue, visitLines, type FieldLine } from '../text/fieldLine';
-import { SpanLocator, type TextPosition } from '../text/linePlaces';
+import { fieldLineValue, visitLines, type FieldLine } from '../syntax/fieldLine';
+import { SpanLocator, type TextPosition } from '../syntax/textPositions';
 import { nextMaskContext, maskSecrets } from '../text/secrets';
-import type { Segment } from '../text/segments';
+import type { Segment } from '../syntax/segments';
 import {
   parseDecimal,
   parseNumber,
@@ -18,7 +18,7 @@ import {
   parseNamed,
   parseResponse,
   parseTime,
-} from '../text/values';
+} from '../syntax/values';
 
 /**
  * Decodes an event into fields with exact positions. Never throws: anything unrecognised is kept as

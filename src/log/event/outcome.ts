@@ -1,5 +1,5 @@
 import { responseByText } from '../reference/responses';
-import { type LogEvent, fieldOf } from './auditEvent';
+import { type LogEvent, fieldOf } from '../syntax/auditEvent';
 
 export type Outcome = 'success' | 'failure' | 'unknown';
 

@@ -1,4 +1,4 @@
-import type { TimeValue } from '../text/values';
+import type { TimeValue } from '../syntax/values';
 
 /**
  * What is wrong with an event's date text and `usecs`:

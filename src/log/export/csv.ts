@@ -4,7 +4,7 @@ import {
   type CertificateEvent,
   type LogEvent,
   eventTime,
-} from '../event/auditEvent';
+} from '../syntax/auditEvent';
 import { formatHex } from '../text/exactNumber';
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf } from '../event/outcome';
@@ -15,7 +15,7 @@ import {
   isStandardField,
   type StandardField,
 } from './eventRemainder';
-import type { EventName, SenderView } from '../event/who';
+import type { EventName, SenderView } from '../table/sender';
 import type { EventOrigin } from './exportedEvent';
 import { jsonString } from './jsonText';
 

@@ -7,20 +7,20 @@ import {
   type LogEvent,
   type NamedField,
   type TextField,
-} from '../event/auditEvent';
+} from '../syntax/auditEvent';
 import { categoryOf } from '../event/category';
-import { ignoredTime } from '../event/irregularity';
-import type { SenderView } from '../event/who';
+import { ignoredTime } from '../table/irregularity';
+import type { SenderView } from '../table/sender';
 import { termName } from '../reference/terms';
 import type { EventColumn } from './decodedColumns';
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf, type Outcome } from '../event/outcome';
 import { printable, quoted } from '../text/printable';
-import { isOtherText } from '../text/filler';
+import { isOtherText } from '../syntax/filler';
 import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';
-import { type LabelAt, quotedLabel } from '../listings/keyLabel';
+import { type LabelAt, quotedLabel } from '../event/keyLabel';
 import { toExactNumber } from '../text/exactNumber';
 
 /** Placeholder for a missing value. */

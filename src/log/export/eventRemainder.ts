@@ -4,7 +4,7 @@ import type {
   CertificateEvent,
   CertificateField,
   FieldId,
-} from '../event/auditEvent';
+} from '../syntax/auditEvent';
 import { opcodeDisagrees } from '../reference/opcodes';
 
 /** Stable warning codes for exported events. */

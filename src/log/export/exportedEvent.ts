@@ -1,4 +1,4 @@
-import type { SenderView } from '../event/who';
+import type { SenderView } from '../table/sender';
 
 /** An event's position in the input. */
 export interface EventSource {

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { LogEvent } from '../event/auditEvent';
+import type { LogEvent } from '../syntax/auditEvent';
 import { formatByCell, formatEventCell, type CellContext } from './decodedCell';
 import { defaultColumns } from './decodedColumns';
 import { printable } from '../text/printable';

@@ -5,7 +5,7 @@ import {
   type FieldId,
   type LogEvent,
   eventTime,
-} from '../event/auditEvent';
+} from '../syntax/auditEvent';
 import { isoMicroseconds } from '../time/moments';
 import { responseOutcome } from '../event/outcome';
 import { opcodeByName } from '../reference/opcodes';
@@ -16,7 +16,7 @@ import {
   isExactNumber,
   isStandardField,
 } from './eventRemainder';
-import type { EventName, SenderView } from '../event/who';
+import type { EventName, SenderView } from '../table/sender';
 import { type EventOrigin, sourceObject } from './exportedEvent';
 import { indentedJson, jsonString } from './jsonText';
 

@@ -1,4 +1,4 @@
-import { lastPathPart } from '../containers/streamNames';
+import { lastPathPart } from '../syntax/streamNames';
 import type { ExactNumber } from '../text/exactNumber';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';

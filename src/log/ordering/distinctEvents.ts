@@ -1,8 +1,8 @@
-import { getOrAdd } from '../maps';
+import { getOrAdd } from '../collections/maps';
 import { Has, type Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { AuditLog } from '../table/auditLog';
-import { hsmIdIn } from '../event/hsmId';
+import { hsmIdIn } from '../syntax/hsmId';
 import type { Vocabulary } from '../scan/vocabulary';
 
 /** The source of some events: a log stream, or else a file, which may be from any HSM. */

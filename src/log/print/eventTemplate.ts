@@ -1,4 +1,4 @@
-import type { FieldId, LogEvent } from '../event/auditEvent';
+import type { FieldId, LogEvent } from '../syntax/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import type { EventOrigin } from '../export/exportedEvent';
 import {
@@ -12,7 +12,7 @@ import {
   type TextTemplate,
 } from './textTemplate';
 import type { EventTable } from '../table/eventTable';
-import { lineEnd, newFieldLine, readFieldLine, visitLines } from '../text/fieldLine';
+import { lineEnd, newFieldLine, readFieldLine, visitLines } from '../syntax/fieldLine';
 
 export interface EventFormat extends RowFormat {
   /**

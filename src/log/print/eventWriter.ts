@@ -1,12 +1,12 @@
 import type { EventOrigin } from '../export/exportedEvent';
-import type { SenderView } from '../event/who';
+import type { SenderView } from '../table/sender';
 import type { LogBytes } from '../scan/logBytes';
 import type { TablePiece } from '../scan/tablePiece';
 import { RowKind, type EventTable } from '../table/eventTable';
 import { padToWidth } from '../text/textWidth';
 import { formatEventCells, deriveEventTemplate, type EventFormat } from './eventTemplate';
 import { PrintMemory } from './printMemory';
-import { PrinterTexts } from './rowTexts';
+import { PrinterTexts } from './printerTexts';
 import { TemplateGroups } from './templateGroups';
 import type { PrintedCell } from './textTemplate';
 

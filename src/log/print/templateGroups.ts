@@ -1,4 +1,4 @@
-import { getOrAdd } from '../maps';
+import { getOrAdd } from '../collections/maps';
 import type { EventOrigin } from '../export/exportedEvent';
 import { Has, type ShapeFacts } from '../scan/shape';
 import type { Vocabulary } from '../scan/vocabulary';

@@ -1,5 +1,5 @@
-import { utf8Length } from '../containers/records/byteText';
-import { noSender, type SenderView } from '../event/who';
+import { utf8Length } from '../syntax/byteText';
+import { noSender, type SenderView } from '../table/sender';
 import { padToWidth, textWidth } from '../text/textWidth';
 
 /** Output text, to be padded with spaces to `width`. */

@@ -1,4 +1,4 @@
-import type { CertificateField, FieldId } from '../event/auditEvent';
+import type { CertificateField, FieldId } from '../syntax/auditEvent';
 import type { Fact } from './fact';
 import { freezeById } from './table';
 import { userGuide, fromInterpretingPage } from './userGuide';

@@ -1,7 +1,7 @@
-import { contentStart, lineEnd, skipBlanks } from '../text/fieldLine';
-import { LineCounter } from '../text/linePlaces';
-import type { Segment } from '../text/segments';
-import { parseIndexedFields, type IndexedFields } from './eventFields';
+import { contentStart, lineEnd, skipBlanks } from '../syntax/fieldLine';
+import { LineCounter } from '../syntax/textPositions';
+import type { Segment } from '../syntax/segments';
+import { parseIndexedFields, type IndexedFields } from './indexedFields';
 import type { LogBytes } from './logBytes';
 import { findOddEvents } from './oddEvents';
 import { PrefixMask } from './prefixMask';

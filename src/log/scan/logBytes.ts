@@ -1,5 +1,5 @@
 import type { LogText } from '../text/logText';
-import { mapUtf8Offsets } from './utf8Places';
+import { mapUtf8Offsets } from './utf8Offsets';
 
 /** Decoded text with a mapping back to source offsets. */
 export interface TextWithOffsets {

@@ -1,5 +1,5 @@
-import { lineEnd, skipBlanks } from '../text/fieldLine';
-import { splitSegments, type Segment } from '../text/segments';
+import { lineEnd, skipBlanks } from '../syntax/fieldLine';
+import { splitSegments, type Segment } from '../syntax/segments';
 
 export interface OddEvents {
   readonly events: readonly Segment[];

@@ -1,5 +1,5 @@
-import { readPrefix } from '../containers/text/linePrefix';
-import { skipBlanks } from '../text/fieldLine';
+import { readPrefix } from '../syntax/linePrefix';
+import { skipBlanks } from '../syntax/fieldLine';
 
 const oneByte = new TextDecoder('latin1');
 const blank = 0x20;

@@ -1,5 +1,5 @@
-import type { FieldId } from '../event/auditEvent';
-import { fieldLabels } from '../text/labels';
+import type { FieldId } from '../syntax/auditEvent';
+import { fieldLabels } from '../syntax/labels';
 import type { ScanMemory } from './scanMemory';
 import { detailFields } from './shape';
 

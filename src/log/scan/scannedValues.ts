@@ -1,11 +1,11 @@
-import { memoize } from '../maps';
+import { memoize } from '../collections/maps';
 import {
   certificateOutcome,
   findResponseFault,
   responseOutcome,
   OutcomeCode,
 } from '../event/outcome';
-import { parseHex, parseNamed, parseResponse } from '../text/values';
+import { parseHex, parseNamed, parseResponse } from '../syntax/values';
 import { ValueClass } from './scanLabels';
 import { ScanState, type ScanMemory } from './scanMemory';
 import { userTypeDisagrees } from '../reference/userTypes';

@@ -1,8 +1,8 @@
 /** The names that HSMs had in earlier versions, which stored rules, reviews, baselines and searches use. */
-import { lastPathPart } from '../containers/streamNames';
-import { guessedHsm, hsmIdIn } from '../event/hsmId';
+import { lastPathPart } from '../syntax/streamNames';
+import { guessedHsm, hsmIdIn } from '../syntax/hsmId';
 import { partitionOf } from '../event/sessionHandle';
-import { addTo, getOrAdd } from '../maps';
+import { addTo, getOrAdd } from '../collections/maps';
 import type { EventTable } from '../table/eventTable';
 import { tallyOf } from '../table/pieceTally';
 import { formatHex } from '../text/exactNumber';

@@ -1,7 +1,7 @@
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
-import { atOnce, type Steps } from '../slices';
-import { inBatches } from '../batches';
+import { atOnce, type Steps } from '../collections/slices';
+import { inBatches } from '../collections/batches';
 import type { Search, TermCondition, Term } from './search';
 import {
   compileTerm,
@@ -10,8 +10,8 @@ import {
   type TermTest,
   bootTest,
 } from './termPredicates';
-import { growArray } from '../typedArrays';
-import { getOrAdd } from '../maps';
+import { growArray } from '../collections/typedArrays';
+import { getOrAdd } from '../collections/maps';
 
 /** Which events of a shape match. `some` needs a test per row. */
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;

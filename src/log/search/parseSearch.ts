@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
-import { parseHex } from '../text/values';
+import { parseHex } from '../syntax/values';
 import { ambiguousTimeMessage } from '../time/ambiguousTimes';
 import { parseTypedNumber, outcomeNamed } from './valueMatching';
 import type { Search, SearchFault, Term, TermCondition } from './search';

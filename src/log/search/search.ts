@@ -3,7 +3,7 @@ import type { SearchField } from './searchFields';
 import { allTimes, type UsecsRange } from './searchTimes';
 import type { TypedValue } from './searchTokens';
 import type { EventTable } from '../table/eventTable';
-import type { LabelledKey } from '../listings/keyLabel';
+import type { LabelledKey } from '../event/keyLabel';
 
 interface Offsets {
   /** Offsets in the search text, including a minus or NOT. */

@@ -1,5 +1,5 @@
-import { opcodeNames } from '../cloudwatchSearch/opcodeInput';
-import { userKey } from '../event/who';
+import { opcodeNames } from './opcodeInput';
+import { userKey } from '../table/sender';
 import { unprintable } from '../text/printable';
 import { searchFieldOf, type SearchField } from './searchFields';
 import {

@@ -1,4 +1,4 @@
-import { addTo } from '../maps';
+import { addTo } from '../collections/maps';
 import { sessionBits } from '../event/sessionHandle';
 import { formatHex } from '../text/exactNumber';
 import { joinSearches } from './search';

@@ -1,13 +1,13 @@
-import { memoize } from '../maps';
+import { memoize } from '../collections/maps';
 import { OutcomeCode } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
-import { printedSenderName } from '../event/who';
+import { printedSenderName } from '../table/sender';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
 import { toExactNumber, type ExactNumber } from '../text/exactNumber';
-import { parseDecimal } from '../text/values';
+import { parseDecimal } from '../syntax/values';
 import type { FormerNames } from './formerNames';
 import {
   fragmentTest,
@@ -21,8 +21,8 @@ import {
   wordValue,
 } from './valueMatching';
 import type { Term, TermCondition, Search } from './search';
-import { searchableTexts } from './shapeWords';
-import type { LabelledKey } from '../listings/keyLabel';
+import { searchableTexts } from './searchableTexts';
+import type { LabelledKey } from '../event/keyLabel';
 
 export interface SearchedLog {
   readonly table: EventTable;

@@ -1,17 +1,17 @@
 import { categoryOf } from '../event/category';
 import type { FormerNames } from './formerNames';
 import type { Outcome } from '../event/outcome';
-import { userKey } from '../event/who';
-import { groupBy } from '../maps';
+import { userKey } from '../table/sender';
+import { groupBy } from '../collections/maps';
 import { opcodeByCode } from '../reference/opcodes';
 import type { ShapeFacts } from '../scan/shape';
-import { normaliseOpcode, opcodeNames } from '../cloudwatchSearch/opcodeInput';
-import { parseDecimal, parseHex } from '../text/values';
+import { normaliseOpcode, opcodeNames } from './opcodeInput';
+import { parseDecimal, parseHex } from '../syntax/values';
 import { wildcardTest, type TextTest } from '../text/wildcard';
 import type { TermCondition } from './search';
 import { hasWildcard, type TypedValue } from './searchTokens';
-import { operationTexts, responseTexts } from './shapeWords';
-import type { LabelledKey } from '../listings/keyLabel';
+import { operationTexts, responseTexts } from './searchableTexts';
+import type { LabelledKey } from '../event/keyLabel';
 import type { ExactNumber } from '../text/exactNumber';
 
 /** Compares the values typed in a search with those of events. */

@@ -1,13 +1,13 @@
-import type { LogEvent } from '../event/auditEvent';
+import type { LogEvent } from '../syntax/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import { EventLookups } from './eventLookups';
-import type { TextPosition } from '../text/linePlaces';
+import type { TextPosition } from '../syntax/textPositions';
 import { type LogText, commonPrefixLength } from '../text/logText';
 import { EventTable, RowKind } from './eventTable';
 import { indexSteps, type IndexFrom } from './indexLog';
-import { findLastSplitPoint } from '../scan/certainStart';
+import { findLastSplitPoint } from '../scan/splitPoints';
 import { TextBytes } from '../scan/logBytes';
-import { atOnce } from '../slices';
+import { atOnce } from '../collections/slices';
 
 /** A log's unmodified text and the index of its events. Views read this instead of parsing. */
 export class AuditLog {

@@ -1,10 +1,10 @@
-import { groupBy } from '../maps';
+import { groupBy } from '../collections/maps';
 import type { EventTable } from './eventTable';
 import { toExactNumber, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
 import { connectionOfSession } from '../event/sessionHandle';
-import { userKey } from '../event/who';
-import { BootOrder } from './startOrder';
+import { userKey } from './sender';
+import { BootOrder } from './bootOrder';
 
 /**
  * Secondary indexes by key, user, connection and sequence number. Each is built on first use

@@ -1,5 +1,5 @@
-import { appendCompactly } from '../maps';
-import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
+import { appendCompactly } from '../collections/maps';
+import { lastAtOrBefore, lastNotAbove } from '../collections/binarySearch';
 import { joinHalves, type ExactNumber } from '../text/exactNumber';
 import { detailFields, Has, type DetailField, type Shape, type ShapeFacts } from '../scan/shape';
 import { TablePiece } from '../scan/tablePiece';

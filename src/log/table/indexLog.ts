@@ -4,7 +4,7 @@ import type { LogBytes } from '../scan/logBytes';
 import { Scanner } from '../scan/scanner';
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
-import { atOnce, type Steps } from '../slices';
+import { atOnce, type Steps } from '../collections/slices';
 
 /** The thread's only scanner (see `instantiateWasm`), and the indexer whose rows it holds. */
 let shared: Scanner | undefined;

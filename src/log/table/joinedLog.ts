@@ -1,11 +1,11 @@
-import { lastAtOrBefore } from '../ordering/binarySearch';
-import { countLineEnds } from '../text/linePlaces';
+import { lastAtOrBefore } from '../collections/binarySearch';
+import { countLineEnds } from '../syntax/textPositions';
 import { ChainedText } from '../text/chainedText';
 import { EventTable } from './eventTable';
 import { AsciiBytes } from '../text/asciiBytes';
 import type { LogText } from '../text/logText';
 import { MemoryBytes, TextBytes, type LogBytes } from '../scan/logBytes';
-import { contentStart, lineEnd } from '../text/fieldLine';
+import { contentStart, lineEnd } from '../syntax/fieldLine';
 import { AuditLog } from './auditLog';
 import { indexBytes, type LogSeries } from './indexLog';
 

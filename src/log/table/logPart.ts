@@ -2,7 +2,7 @@ import type { Page } from '../containers/notes/pages';
 import type { LogBytes } from '../scan/logBytes';
 import { withSpaces } from '../text/blanks';
 import type { AuditLog } from './auditLog';
-import { firstStrayLine, findStrayRanges, readStrayText } from './otherText';
+import { firstStrayLine, findStrayRanges, readStrayText } from './strayRanges';
 import { tallyOf } from './pieceTally';
 import type { LogText } from '../text/logText';
 

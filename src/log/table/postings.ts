@@ -1,4 +1,4 @@
-import { growArray } from '../typedArrays';
+import { growArray } from '../collections/typedArrays';
 
 /** Calls `add` for each value that a row has. */
 type VisitValues<Value> = (row: number, add: (value: Value) => void) => void;

@@ -1,4 +1,4 @@
-import { partitionPoint } from '../ordering/binarySearch';
+import { partitionPoint } from '../collections/binarySearch';
 import { commonPrefixLength } from '../text/logText';
 import type { AuditLog } from './auditLog';
 

@@ -1,5 +1,5 @@
-import { appendCompactly } from '../maps';
-import { lastAtOrBefore } from '../ordering/binarySearch';
+import { appendCompactly } from '../collections/maps';
+import { lastAtOrBefore } from '../collections/binarySearch';
 import type { LogText } from './logText';
 
 /** Concatenates texts without copying them. */

@@ -1,6 +1,6 @@
 import { zoneAbbreviation } from './ambiguousTimes';
 import { addDuration, parseDuration } from './duration';
-import { isRealDay } from '../text/values';
+import { isRealDay } from '../syntax/values';
 import { normaliseTimeText, type TypedDate, parseTypedDate } from './typedDate';
 
 /** The reference points for parsing a typed or pasted time. */

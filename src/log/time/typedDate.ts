@@ -1,4 +1,4 @@
-import { isRealDay } from '../text/values';
+import { isRealDay } from '../syntax/values';
 import { isWeekday, parseMonthName } from './calendarNames';
 
 /** The parts of a date and time. Those missing from the text are undefined. */

@@ -3,7 +3,7 @@
  * Source: AWS KMS Developer Guide, ct-createkey, ct-delete-key and fix-keystore.
  */
 import { type JsonMembers, textsAt } from '../containers/json/parsedJson';
-import { kmsKeyId } from '../listings/keyLabel';
+import { kmsKeyId } from '../event/keyLabel';
 import { type ExactNumber, parseKeyHandle } from '../text/exactNumber';
 
 export const kmsEventSource = 'kms.amazonaws.com';

@@ -8,11 +8,11 @@ import {
   parseIndexFileName,
   setAsideSuffix,
   textFileName,
-} from '../spool/segment';
-import { inUseMs, CacheDirectory } from '../spool/spoolDirectory';
-import { ifMissing, isDiskFull } from '../spool/spoolFiles';
-import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../spool/streamLabel';
-import type { StreamCache } from '../spool/streamSpool';
+} from '../cache/segment';
+import { inUseMs, CacheDirectory } from '../cache/cacheDirectory';
+import { ifMissing, isDiskFull } from '../cache/cacheFiles';
+import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../cache/streamLabel';
+import type { StreamCache } from '../cache/streamCache';
 
 /**
  * The folder of `--cache`. It never evicts, because it has the only copy of expired events: a segment is deleted only

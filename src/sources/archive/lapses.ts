@@ -5,11 +5,11 @@
  * recorded at once, as an empty file named after its time, so no failure or second run can lose it.
  */
 import * as path from 'node:path';
-import { rebootCounterOf, sequenceOf } from '../eventOrder';
-import type { StoredEvent } from '../logGroup';
-import type { CacheFiles } from '../spool/spoolFiles';
-import type { StreamCache } from '../spool/streamSpool';
-import { allTime, endOfTime, type MsRange } from '../timeRange';
+import { rebootCounterOf, sequenceOf } from '../model/storedEvents';
+import type { StoredEvent } from '../model/logGroup';
+import type { CacheFiles } from '../cache/cacheFiles';
+import type { StreamCache } from '../cache/streamCache';
+import { allTime, endOfTime, type MsRange } from '../model/timeRange';
 
 /** A time in which a stream's events expired before the cache could fetch them. Unix ms. */
 export interface Lapse extends MsRange {

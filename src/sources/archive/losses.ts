@@ -1,23 +1,23 @@
 /** Checks whether the events in an archive's unusable files have been fetched again. */
 import { createHash } from 'node:crypto';
 import * as path from 'node:path';
-import { createKnownEventFilter } from '../knownEvents';
+import { createKnownEventFilter } from '../model/knownEvents';
 import {
   parseIndexFileName,
   readIndex,
   type SegmentName,
   setAsideSuffix,
   textFileName,
-} from '../spool/segment';
+} from '../cache/segment';
 import {
   abandonedAfterMs,
   type DirectoryOptions,
   inUseMs,
   uncommittedFiles,
-} from '../spool/spoolDirectory';
-import { ifMissing, readWholeText, type CacheFiles } from '../spool/spoolFiles';
-import type { StreamCache } from '../spool/streamSpool';
-import { allTime, type MsRange } from '../timeRange';
+} from '../cache/cacheDirectory';
+import { ifMissing, readWholeText, type CacheFiles } from '../cache/cacheFiles';
+import type { StreamCache } from '../cache/streamCache';
+import { allTime, type MsRange } from '../model/timeRange';
 
 /** Events that only the damaged segments of a stream had. */
 export interface ArchiveLoss {

@@ -3,7 +3,7 @@ import type { Metric } from '@aws-sdk/client-cloudwatch';
 import { metricNamespace, type PublishedMetric } from '../../log/reference/metrics';
 import { trailEventSource } from '../../log/reference/trailEvents';
 import { HumanError } from '../humanError';
-import type { AwsConnection } from '../connections/connection';
+import type { AwsConnection } from '../model/connection';
 import {
   clusterId,
   serviceRoleName,
@@ -15,10 +15,10 @@ import {
   type TrailOptions,
   type TrailPage,
   type AlarmTime,
-} from '../clusterHealth/healthSource';
-import { type ListPage, findInPages } from '../listPage';
-import type { Cluster } from '../logGroup';
-import { accountOf } from './arn';
+} from '../model/healthSource';
+import { type ListPage, findInPages } from '../model/listPage';
+import type { Cluster } from '../model/logGroup';
+import { accountOf } from '../model/arn';
 import { awsCauseOf } from './errors/awsErrorKind';
 import { type ClustersApi, openClustersApi, clusterFacts } from './health/clustersApi';
 import { MetricPoints } from './health/metricPoints';
@@ -29,8 +29,8 @@ import { openRolesApi, type RolesApi } from './health/rolesApi';
 import type { ApiRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { openTrailApi, type TrailApi } from './health/trailApi';
-import { Retries } from '../fetch/retries';
-import type { MsRange } from '../timeRange';
+import { Retries } from '../retries';
+import type { MsRange } from '../model/timeRange';
 
 /** CloudTrail allows two requests per second, per account and region. */
 const lookupSpacingMs = 500;

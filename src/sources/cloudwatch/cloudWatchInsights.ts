@@ -8,8 +8,8 @@ import {
   type StoredLogs,
   maxQueryRows,
   type InsightsQuery,
-} from '../insights/insightsSource';
-import type { InsightsRow } from '../insights/insightsTable';
+} from '../model/insightsSource';
+import type { InsightsRow } from '../model/insightsTable';
 import type { LogLists } from './logLists';
 import type { LogsApi } from './logsApi';
 import { nextPageToken, type ServiceClient } from './calls/serviceClient';

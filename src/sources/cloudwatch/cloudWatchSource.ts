@@ -1,5 +1,5 @@
 import { systemClock } from '../clock';
-import type { AwsConnection, EndpointOverride } from '../connections/connection';
+import type { AwsConnection, EndpointOverride } from '../model/connection';
 import {
   type EventPage,
   type FoundPage,
@@ -12,14 +12,14 @@ import {
   type StreamReadOptions,
   type SearchOptions,
   seemsActiveSince,
-} from '../logSource';
-import { type RetryListener, Retries } from '../fetch/retries';
-import { collectPages, type ListPage } from '../listPage';
-import type { Cluster, GroupSettings, KnownStream, LogStream } from '../logGroup';
-import { endOfTime } from '../timeRange';
-import { accountOf } from './arn';
-import type { HealthSource } from '../clusterHealth/healthSource';
-import type { InsightsSource } from '../insights/insightsSource';
+} from '../model/logSource';
+import { type RetryListener, Retries } from '../retries';
+import { collectPages, type ListPage } from '../model/listPage';
+import type { Cluster, GroupSettings, KnownStream, LogStream } from '../model/logGroup';
+import { endOfTime } from '../model/timeRange';
+import { accountOf } from '../model/arn';
+import type { HealthSource } from '../model/healthSource';
+import type { InsightsSource } from '../model/insightsSource';
 import { listEndpointOverrides } from './calls/serviceConnection';
 import { type GroupChoice, LogLists } from './logLists';
 import { type LogsApi, type LogsApiListener, openLogsApi } from './logsApi';

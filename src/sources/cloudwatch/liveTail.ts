@@ -1,8 +1,8 @@
 import type { StartLiveTailResponseStream } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
-import type { AwsConnection } from '../connections/connection';
+import type { AwsConnection } from '../model/connection';
 import { HumanError } from '../humanError';
-import type { LiveEvent, LiveUpdate } from '../logSource';
+import type { LiveEvent, LiveUpdate } from '../model/logSource';
 import { isLogsEndpoint } from './calls/serviceConnection';
 import { awsCauseOf, awsErrorOf } from './errors/awsErrorKind';
 

@@ -1,12 +1,12 @@
 import type { DescribeLogStreamsResponse, LogGroup } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { clusterId } from '../clusterHealth/healthSource';
-import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
-import type { Retries } from '../fetch/retries';
+import { clusterId } from '../model/healthSource';
+import { type AwsConnection, defaultLogGroupPrefix } from '../model/connection';
+import type { Retries } from '../retries';
 import { HumanError } from '../humanError';
-import { type ListPage, collectPages } from '../listPage';
-import type { Cluster, LogStream } from '../logGroup';
+import { type ListPage, collectPages } from '../model/listPage';
+import type { Cluster, LogStream } from '../model/logGroup';
 import {
   accountOf,
   type LogGroupArn,
@@ -14,11 +14,11 @@ import {
   withoutWildcard,
   logGroupNameOf,
   parseLogGroupArn,
-} from './arn';
+} from '../model/arn';
 import type { ServiceClient } from './calls/serviceClient';
 import { awsCauseOf, classifyAwsError } from './errors/awsErrorKind';
 import type { LogsApi } from './logsApi';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 
 /** The service's maximum. */
 const listPageSize = 50;

@@ -1,12 +1,12 @@
 import { type Clock, systemClock } from '../clock';
-import type { AwsConnection } from '../connections/connection';
-import { collectPages } from '../listPage';
-import type { Cluster } from '../logGroup';
+import type { AwsConnection } from '../model/connection';
+import { collectPages } from '../model/listPage';
+import type { Cluster } from '../model/logGroup';
 import { type ClientOptions, buildClientSettings } from './calls/clientSettings';
 import { CloudWatchSource } from './cloudWatchSource';
 import { awsCauseOf, classifyAwsError, type AwsErrorKind } from './errors/awsErrorKind';
 import { explainAwsError } from './errors/awsErrors';
-import { findProfileInUse } from './profiles';
+import { findProfileInUse } from './credentials/profiles';
 
 /** The SDK's own attempts would wait four times as long for a region that a firewall blocks. */
 const regionTimeoutMs = 20_000;

@@ -1,4 +1,4 @@
-import type { AwsConnection } from '../connections/connection';
+import type { AwsConnection } from '../model/connection';
 
 /** An entry in the region picker. Unlisted regions can be typed. */
 export interface AwsRegion {

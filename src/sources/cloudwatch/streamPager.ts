@@ -7,10 +7,15 @@
  */
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
-import type { KnownStream, StoredEvent } from '../logGroup';
-import { type EventPage, type LogSource, type StreamReadOptions, lookUpStream } from '../logSource';
+import type { KnownStream, StoredEvent } from '../model/logGroup';
+import {
+  type EventPage,
+  type LogSource,
+  type StreamReadOptions,
+  lookUpStream,
+} from '../model/logSource';
 import { EndlessPagesError } from '../pageGuard';
-import { allTime, type MsRange } from '../timeRange';
+import { allTime, type MsRange } from '../model/timeRange';
 
 const emptyPagesBeforeSearch = 3;
 /** A search that failed is repeated after this many more empty pages. */

@@ -11,10 +11,10 @@ import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
-import { type LogSource, listAllStreams } from '../logSource';
-import type { Cluster, GroupSettings, LogStream } from '../logGroup';
-import { clusterId, type HealthSource, trailDays } from './healthSource';
-import { logGroupNameOf } from '../cloudwatch/arn';
+import { type LogSource, listAllStreams } from '../model/logSource';
+import type { Cluster, GroupSettings, LogStream } from '../model/logGroup';
+import { clusterId, type HealthSource, trailDays } from '../model/healthSource';
+import { logGroupNameOf } from '../model/arn';
 
 /** The result of an AWS call, which may be incomplete. */
 interface CallResult<Value> {

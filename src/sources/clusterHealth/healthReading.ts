@@ -16,8 +16,8 @@ import {
   type HealthSource,
   type ClusterAlarm,
   type MetricSeries,
-} from './healthSource';
-import type { Cluster } from '../logGroup';
+} from '../model/healthSource';
+import type { Cluster } from '../model/logGroup';
 import { settleRequest } from './settled';
 
 /**

@@ -3,8 +3,8 @@ import { changeNames } from '../../log/reference/trailEvents';
 import { isCloudHsmEvent, type TrailEvent } from '../../log/trail/trailEvent';
 import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { isoTime } from '../../log/time/moments';
-import type { MsRange } from '../timeRange';
-import type { HealthSource, TrailOptions } from './healthSource';
+import type { MsRange } from '../model/timeRange';
+import type { HealthSource, TrailOptions } from '../model/healthSource';
 
 /** CloudTrail events, newest first. */
 export interface TrailReading {

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { type AwsConnection, sampleConnectionName } from './connection';
+import { type AwsConnection, sampleConnectionName } from '../model/connection';
 
 export interface CheckedConnections {
   readonly connections: readonly AwsConnection[];

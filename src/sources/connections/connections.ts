@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as l10n from '@vscode/l10n';
 
-import { type AwsConnection, sampleConnectionName } from './connection';
+import { type AwsConnection, sampleConnectionName } from '../model/connection';
 import { checkConnections } from './connectionCheck';
 import { HumanError } from '../humanError';
-import type { LogSource } from '../logSource';
+import type { LogSource } from '../model/logSource';
 
 /**
  * Stores the connection list, which is edited by hand and may contain anything. The setting has

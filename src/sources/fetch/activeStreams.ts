@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import type { LogStream } from '../logGroup';
-import { seemsActiveSince } from '../logSource';
-import type { MsRange } from '../timeRange';
+import type { LogStream } from '../model/logGroup';
+import { seemsActiveSince } from '../model/logSource';
+import type { MsRange } from '../model/timeRange';
 import { fewStreams } from './fetchPlan';
 import { readSmallStreams, type SmallStreamsOptions } from './smallStreams';
 

@@ -1,5 +1,5 @@
-import { countCharacters } from '../eventOrder';
-import type { StoredEvent } from '../logGroup';
+import { countCharacters } from '../model/storedEvents';
+import type { StoredEvent } from '../model/logGroup';
 
 /**
  * A page this large may be truncated: GetLogEvents returns at most 10,000 events or 1 MB (API

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { formatEventCount } from '../../log/text/quantities';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 import { printable } from '../../log/text/printable';
-import type { ReadingPace } from '../logSource';
+import type { ReadingPace } from '../model/logSource';
 import type { UnreadRange } from './rangeFetch';
-import { formatIsoRange } from '../timeRange';
+import { formatIsoRange } from '../model/timeRange';
 
 /** Missing ranges listed per stream. */
 const maxNamed = 5;

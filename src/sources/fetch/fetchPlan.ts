@@ -4,10 +4,10 @@
  * The times in the list of streams can lag without a limit (CloudWatch Logs API Reference,
  * LogStream). So they choose the kind of request, and never whether there is one.
  */
-import { groupBy } from '../../log/maps';
-import type { KnownStream } from '../logGroup';
-import { maxStreamNames } from '../logSource';
-import { enclosingRange, type MsRange } from '../timeRange';
+import { groupBy } from '../../log/collections/maps';
+import type { KnownStream } from '../model/logGroup';
+import { maxStreamNames } from '../model/logSource';
+import { enclosingRange, type MsRange } from '../model/timeRange';
 
 /** Up to this many streams are read one by one, at about two requests each. */
 export const fewStreams = 4;

@@ -1,7 +1,7 @@
-import type { EventPage } from '../logSource';
-import type { StoredEvent } from '../logGroup';
-import type { MsRange } from '../timeRange';
-import { eventsInRange } from '../eventOrder';
+import type { EventPage } from '../model/logSource';
+import type { StoredEvent } from '../model/logGroup';
+import type { MsRange } from '../model/timeRange';
+import { eventsInRange } from '../model/storedEvents';
 
 /**
  * One end of a gap. The gap shrinks as soon as a page is read, so two lanes that meet never return

@@ -1,11 +1,11 @@
 import type { Clock } from '../clock';
-import { countCharacters } from '../eventOrder';
+import { countCharacters } from '../model/storedEvents';
 import type { HumanError } from '../humanError';
-import type { EventPage } from '../logSource';
-import type { KnownStream, StoredEvent } from '../logGroup';
-import type { SegmentWriter } from '../spool/segmentWriter';
-import type { StreamCache } from '../spool/streamSpool';
-import type { MsRange } from '../timeRange';
+import type { EventPage } from '../model/logSource';
+import type { KnownStream, StoredEvent } from '../model/logGroup';
+import type { SegmentWriter } from '../cache/segmentWriter';
+import type { StreamCache } from '../cache/streamCache';
+import type { MsRange } from '../model/timeRange';
 import { fewStreams } from './fetchPlan';
 import {
   splitGap,

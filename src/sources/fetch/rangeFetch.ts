@@ -1,25 +1,25 @@
 import { setMaxListeners } from 'node:events';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
-import { eventsInRange, countCharacters, sortStoredEvents } from '../eventOrder';
+import { eventsInRange, countCharacters, sortStoredEvents } from '../model/storedEvents';
 import { asHumanError, HumanError } from '../humanError';
-import { findVanishedEvents } from '../knownEvents';
-import type { EventPage, LogSource } from '../logSource';
-import type { StoredEvent, StreamName } from '../logGroup';
-import type { EventCache } from '../spool/spool';
-import { ifMissing, isDiskFull, mapFiles } from '../spool/spoolFiles';
-import type { StreamCache } from '../spool/streamSpool';
+import { findVanishedEvents } from '../model/knownEvents';
+import type { EventPage, LogSource } from '../model/logSource';
+import type { StoredEvent, StreamName } from '../model/logGroup';
+import type { EventCache } from '../cache/eventCache';
+import { ifMissing, isDiskFull, mapFiles } from '../cache/cacheFiles';
+import type { StreamCache } from '../cache/streamCache';
 import {
   endOfTime,
   intersectRanges,
   enclosingRange,
   type MsRange,
   subtractRanges,
-} from '../timeRange';
+} from '../model/timeRange';
 import { fewStreams } from './fetchPlan';
 import { type CoveredRange, createGap, isGapClosed } from './gap';
 import { type FetchTarget, type Lane, LanePlan, laneRange, type StreamFetch } from './lanePlan';
-import { type RetryListener, Retries } from './retries';
+import { type RetryListener, Retries } from '../retries';
 import { readSmallStreams } from './smallStreams';
 
 export interface FetchOptions {

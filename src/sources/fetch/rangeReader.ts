@@ -1,9 +1,9 @@
 import type { Clock } from '../clock';
-import type { StoredEvent, StreamName } from '../logGroup';
-import { type LogSource, lookUpStream } from '../logSource';
-import type { EventCache } from '../spool/spool';
+import type { StoredEvent, StreamName } from '../model/logGroup';
+import { type LogSource, lookUpStream } from '../model/logSource';
+import type { EventCache } from '../cache/eventCache';
 import type { CoveredRange } from './gap';
-import { type GroupRead, CachingFetcher, type GroupRequest } from './groupReader';
+import { type GroupRead, CachingFetcher, type GroupRequest } from './cachingFetcher';
 import { type FolderOptions, StreamFolders } from './streamFolders';
 
 interface OneStream {

@@ -1,11 +1,11 @@
 /** Reads many small or idle streams with a few requests to their log group. */
-import { addTo } from '../../log/maps';
+import { addTo } from '../../log/collections/maps';
 import type { Clock } from '../clock';
-import { eventsInRange, countCharacters, sortStoredEvents } from '../eventOrder';
+import { eventsInRange, countCharacters, sortStoredEvents } from '../model/storedEvents';
 import { HumanError } from '../humanError';
-import type { StoredEvent } from '../logGroup';
-import type { LogSource } from '../logSource';
-import { enclosingRange } from '../timeRange';
+import type { StoredEvent } from '../model/logGroup';
+import type { LogSource } from '../model/logSource';
+import { enclosingRange } from '../model/timeRange';
 import { planBatches, type WantedRange } from './fetchPlan';
 
 /** A stream with more characters is read faster by itself. This also bounds a batch's memory. */

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 import { printable } from '../../log/text/printable';
-import { accountOf, logGroupNameOf } from '../cloudwatch/arn';
+import { accountOf, logGroupNameOf } from '../model/arn';
 import { HumanError } from '../humanError';
-import type { Cluster, KnownStream, LogStream } from '../logGroup';
-import type { LogSource } from '../logSource';
-import { folderName, type CacheDirectory } from '../spool/spoolDirectory';
-import { groupKey, type StreamLabel } from '../spool/streamLabel';
-import { allTime, endOfTime, type MsRange } from '../timeRange';
+import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
+import type { LogSource } from '../model/logSource';
+import { folderName, type CacheDirectory } from '../cache/cacheDirectory';
+import { groupKey, type StreamLabel } from '../cache/streamLabel';
+import { allTime, endOfTime, type MsRange } from '../model/timeRange';
 
 export interface FolderOptions {
   readonly source: LogSource;

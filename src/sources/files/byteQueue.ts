@@ -1,4 +1,4 @@
-import { appendBytes } from '../../log/containers/records/byteText';
+import { appendBytes } from '../../log/syntax/byteText';
 
 /** A buffered reader over a stream of byte chunks. */
 export class ByteQueue {

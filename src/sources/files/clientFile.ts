@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { headLength } from '../../log/containers/containers';
-import { hostSlicing, inSlices } from '../../log/slices';
+import { hostSlicing, inSlices } from '../../log/collections/slices';
 import {
   ClientIndex,
   beginsClientLog,

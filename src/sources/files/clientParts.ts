@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import type { LogBytes } from '../../log/scan/logBytes';
 import type { LineMatcher, MatchedLines } from '../../log/client/indexing/lineMatcher';
 import { maxPatternBytes, type LinePattern } from '../../log/client/indexing/linePattern';

@@ -1,4 +1,4 @@
-import { findSplitPoint } from '../../log/scan/certainStart';
+import { findSplitPoint } from '../../log/scan/splitPoints';
 import type { LogBytes } from '../../log/scan/logBytes';
 
 /** A byte range of a file that is indexed independently. */

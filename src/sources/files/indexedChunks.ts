@@ -1,5 +1,5 @@
-import { appendBytes } from '../../log/containers/records/byteText';
-import { findLastSplitPoint } from '../../log/scan/certainStart';
+import { appendBytes } from '../../log/syntax/byteText';
+import { findLastSplitPoint } from '../../log/scan/splitPoints';
 import { MemoryBytes } from '../../log/scan/logBytes';
 import { AuditLog } from '../../log/table/auditLog';
 import { indexBytes, type LogSeries } from '../../log/table/indexLog';

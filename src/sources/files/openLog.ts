@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasBareReturns } from '../../log/containers/text/bareReturns';
-import { ByteText, appendBytes } from '../../log/containers/records/byteText';
+import { ByteText, appendBytes } from '../../log/syntax/byteText';
 import type { Container } from '../../log/containers/container';
 import {
   headLength,

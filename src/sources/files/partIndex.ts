@@ -1,8 +1,8 @@
-import { findSplitPoint } from '../../log/scan/certainStart';
+import { findSplitPoint } from '../../log/scan/splitPoints';
 import type { LogBytes } from '../../log/scan/logBytes';
 import type { PieceParts, TablePiece } from '../../log/scan/tablePiece';
 import { Vocabulary, type VocabularyDelta } from '../../log/scan/vocabulary';
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { FilePart } from './fileParts';
 import type { PartJob } from './partJob';

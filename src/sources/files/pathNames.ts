@@ -1,6 +1,6 @@
 import * as path from 'node:path';
-import { findClusterId, clusterInPath } from '../../log/containers/streamNames';
-import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
+import { findClusterId, clusterInPath } from '../../log/syntax/streamNames';
+import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 
 /** The subfolder that `--cache` creates, so that removing leftover files never touches the user's own. */
 export const cacheFolder = 'cloudhsm-logs-cache';

@@ -1,7 +1,7 @@
 import { headLength, detectContainer } from '../../log/containers/containers';
-import { ByteText } from '../../log/containers/records/byteText';
+import { ByteText } from '../../log/syntax/byteText';
 import { hasBareReturns } from '../../log/containers/text/bareReturns';
-import { findLastSplitPoint } from '../../log/scan/certainStart';
+import { findLastSplitPoint } from '../../log/scan/splitPoints';
 import { MemoryBytes } from '../../log/scan/logBytes';
 import { Has, type ShapeFacts } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';

@@ -2,7 +2,7 @@ import { lstatSync } from 'node:fs';
 import { extname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { parseLogGroupArn } from '../cloudwatch/arn';
+import { parseLogGroupArn } from '../model/arn';
 import { HumanError } from '../humanError';
 import { findEnclosingArchive } from './archives/archives';
 import { isFilePattern } from './filePatterns';

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
-import { type RetryListener, Retries } from '../fetch/retries';
+import { type RetryListener, Retries } from '../retries';
 import { HumanError } from '../humanError';
 import { PageGuard } from '../pageGuard';
-import { maxFutureMs } from '../timeRange';
+import { maxFutureMs } from '../model/timeRange';
 import {
   type InsightsSource,
   OutsideRetentionError,
@@ -11,8 +11,8 @@ import {
   type ResultPage,
   type InsightsQuery,
   rowsPerPage,
-} from './insightsSource';
-import { type InsightsTable, type QueryStatistics, tabulateRows } from './insightsTable';
+} from '../model/insightsSource';
+import { type InsightsTable, type QueryStatistics, tabulateRows } from '../model/insightsTable';
 import { RangeQuery } from './rangeQuery';
 
 /** Polling interval in ms. Most queries finish in seconds; some take minutes. */

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes } from '../../log/text/quantities';
-import { intersectRanges, type MsRange } from '../timeRange';
-import type { StoredLogs } from './insightsSource';
-import type { QueryStatistics } from './insightsTable';
+import { intersectRanges, type MsRange } from '../model/timeRange';
+import type { StoredLogs } from '../model/insightsSource';
+import type { QueryStatistics } from '../model/insightsTable';
 
 /** US dollars per `billedBytes` scanned. */
 export interface QueryPrice {

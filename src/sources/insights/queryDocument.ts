@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
-import { parseTypedRange, type ReferenceTimes } from '../rangeChoice';
-import { type InsightsQuery, maxQueryRows, maxLogGroups } from './insightsSource';
-import { logGroupNameOf } from '../cloudwatch/arn';
+import { parseTypedRange, type ReferenceTimes } from '../model/rangeChoice';
+import { type InsightsQuery, maxQueryRows, maxLogGroups } from '../model/insightsSource';
+import { logGroupNameOf } from '../model/arn';
 
 /**
  * A query document: header comments that give the connection, log groups and range, then the query.

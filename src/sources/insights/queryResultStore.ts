@@ -1,8 +1,8 @@
-import type { StoredEvent } from '../logGroup';
-import type { EventCache } from '../spool/spool';
+import type { StoredEvent } from '../model/logGroup';
+import type { EventCache } from '../cache/eventCache';
 import type { RunnableQuery } from './queryDocument';
-import type { InsightsTable } from './insightsTable';
-import { allTime } from '../timeRange';
+import type { InsightsTable } from '../model/insightsTable';
+import { allTime } from '../model/timeRange';
 
 export interface QueryResult {
   readonly title: string;

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
-import type { MsRange } from '../timeRange';
-import { QuerySyntaxError } from './insightsSource';
+import type { MsRange } from '../model/timeRange';
+import { QuerySyntaxError } from '../model/insightsSource';
 import { type QueryCommand, splitQuery } from './queryCommands';
 
 /** Commands that read only the requested range and log groups. */

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { formatIsoRange, type MsRange } from '../timeRange';
+import { formatIsoRange, type MsRange } from '../model/timeRange';
 import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
 import { tableLines } from './tableText';
-import { maxDocumentCharacters } from '../eventOrder';
+import { maxDocumentCharacters } from '../model/storedEvents';
 
 /** Missing ranges to list. */
 const maxNamed = 5;

@@ -1,7 +1,7 @@
 import { escapeCell } from '../../log/export/decodedCell';
 import { csvCell } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
-import type { InsightsTable } from './insightsTable';
+import type { InsightsTable } from '../model/insightsTable';
 
 /** Maximum padded width. A longer cell shifts the rest of its own line. */
 const widest = 48;

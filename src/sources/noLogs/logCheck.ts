@@ -11,10 +11,10 @@ import {
 } from './readingSteps';
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
-import { loggedRecently, type ClusterFacts } from '../clusterHealth/healthSource';
-import { type LogSource, readFirstPage, openHealthSource } from '../logSource';
-import { findInPages } from '../listPage';
-import { type Cluster, type LogStream, matchesLogGroup } from '../logGroup';
+import { loggedRecently, type ClusterFacts } from '../model/healthSource';
+import { type LogSource, readFirstPage, openHealthSource } from '../model/logSource';
+import { findInPages } from '../model/listPage';
+import { type Cluster, type LogStream, matchesLogGroup } from '../model/logGroup';
 
 /** Diagnoses missing logs, step by step from the cluster to its newest event. */
 

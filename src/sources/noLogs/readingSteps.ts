@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
+import { isInService, type ClusterFacts } from '../model/healthSource';
 import type { HumanError } from '../humanError';
-import type { Cluster, LogStream, StreamName } from '../logGroup';
+import type { Cluster, LogStream, StreamName } from '../model/logGroup';
 import { blockedStep, type Attempt, type StepResult, type AwsCommandBuilder } from './checkStep';
 import { formatUtc } from '../../log/time/moments';
-import { accountOf } from '../cloudwatch/arn';
+import { accountOf } from '../model/arn';
 
 /** Checks that a cluster's events exist and can be read. */
 

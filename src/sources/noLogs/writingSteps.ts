@@ -1,13 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import {
-  clusterId,
-  isInService,
-  serviceRoleName,
-  type ClusterFacts,
-} from '../clusterHealth/healthSource';
-import type { Cluster, LogStream } from '../logGroup';
+import { clusterId, isInService, serviceRoleName, type ClusterFacts } from '../model/healthSource';
+import type { Cluster, LogStream } from '../model/logGroup';
 import { blockedStep, type Attempt, type StepResult, type AwsCommandBuilder } from './checkStep';
-import { logGroupNameOf } from '../cloudwatch/arn';
+import { logGroupNameOf } from '../model/arn';
 
 /**
  * Checks that a cluster writes logs. Source: AWS CloudHSM User Guide, "Viewing audit logs",

@@ -8,7 +8,7 @@ import type { HsmMetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
 import { parseListingBytes } from '../files/listingFile';
 import { HumanError } from '../humanError';
-import type { StoredEvent } from '../logGroup';
+import type { StoredEvent } from '../model/logGroup';
 
 export const sampleClusterName = 'cluster-sampledemo2';
 export const sampleAccount = '123456789012';

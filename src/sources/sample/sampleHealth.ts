@@ -1,6 +1,6 @@
 // oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
 import { metricNames, type HsmMetricName, type PublishedMetric } from '../../log/reference/metrics';
-import { estimateAlarmTimes } from '../clusterHealth/alarms';
+import { estimateAlarmTimes } from '../model/alarms';
 import {
   clusterId,
   serviceRoleName,
@@ -12,11 +12,11 @@ import {
   type TrailPage,
   type MetricSeries,
   type AlarmTime,
-} from '../clusterHealth/healthSource';
-import { defaultLogGroupPrefix } from '../connections/connection';
-import type { ListPage } from '../listPage';
-import type { Cluster } from '../logGroup';
-import type { MsRange } from '../timeRange';
+} from '../model/healthSource';
+import { defaultLogGroupPrefix } from '../model/connection';
+import type { ListPage } from '../model/listPage';
+import type { Cluster } from '../model/logGroup';
+import type { MsRange } from '../model/timeRange';
 import {
   notInSample,
   sampleClusterName,

@@ -1,12 +1,12 @@
 // oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
-import { defaultLogGroupPrefix } from '../connections/connection';
+import { defaultLogGroupPrefix } from '../model/connection';
 import { HumanError } from '../humanError';
-import type { EventPage, LogSource, StreamReadOptions } from '../logSource';
-import type { ListPage } from '../listPage';
-import type { Cluster, LogStream, StreamName } from '../logGroup';
-import { allTime } from '../timeRange';
+import type { EventPage, LogSource, StreamReadOptions } from '../model/logSource';
+import type { ListPage } from '../model/listPage';
+import type { Cluster, LogStream, StreamName } from '../model/logGroup';
+import { allTime } from '../model/timeRange';
 import {
   notInSample,
   sampleClusterName,
@@ -15,7 +15,7 @@ import {
   type SampleStream,
 } from './sampleFiles';
 import { SampleHealth } from './sampleHealth';
-import { eventsInRange } from '../eventOrder';
+import { eventsInRange } from '../model/storedEvents';
 
 export interface SampleOptions {
   /** Events per page. */

@@ -5,13 +5,18 @@ import {
   type SearchQuery,
 } from '../../log/cloudwatchSearch/searchQuery';
 import type { Clock } from '../clock';
-import { compareEvents } from '../eventOrder';
-import { type RetryListener, Retries } from '../fetch/retries';
+import { compareEvents } from '../model/storedEvents';
+import { type RetryListener, Retries } from '../retries';
 import { HumanError } from '../humanError';
-import { type FoundEvent, type FoundPage, type LogSource, newestFirstSince } from '../logSource';
+import {
+  type FoundEvent,
+  type FoundPage,
+  type LogSource,
+  newestFirstSince,
+} from '../model/logSource';
 import { PageGuard } from '../pageGuard';
-import { collectPages } from '../listPage';
-import type { Cluster } from '../logGroup';
+import { collectPages } from '../model/listPage';
+import type { Cluster } from '../model/logGroup';
 import {
   endOfTime,
   splitRangeEvenly,
@@ -19,7 +24,7 @@ import {
   maxFutureMs,
   intersectRanges,
   type MsRange,
-} from '../timeRange';
+} from '../model/timeRange';
 
 /**
  * Slices read concurrently. Each costs a request, and some regions allow only five per second. The

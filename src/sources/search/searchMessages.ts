@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { maxSearchResults, type SearchResult } from './logSearch';
-import { formatIsoRange } from '../timeRange';
+import { formatIsoRange } from '../model/timeRange';
 
 /** Missing ranges to list. */
 const maxNamed = 3;

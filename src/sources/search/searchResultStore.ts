@@ -1,6 +1,6 @@
-import type { StoredEvent } from '../logGroup';
-import type { EventCache } from '../spool/spool';
-import type { MsRange } from '../timeRange';
+import type { StoredEvent } from '../model/logGroup';
+import type { EventCache } from '../cache/eventCache';
+import type { MsRange } from '../model/timeRange';
 
 /** Search results for one stream. */
 export interface StoredSearch {

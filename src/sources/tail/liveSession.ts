@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { HumanError } from '../humanError';
-import type { LiveUpdate } from '../logSource';
+import type { LiveUpdate } from '../model/logSource';
 
 /** A session sends an update every second and is considered dead after this many ms without one. */
 const maxSilenceMs = 15_000;

@@ -1,5 +1,5 @@
-import { eventKey } from '../knownEvents';
-import type { StoredEvent } from '../logGroup';
+import { eventKey } from '../model/knownEvents';
+import type { StoredEvent } from '../model/logGroup';
 
 /** How far back to look for late events, in ms. */
 export const maxDelayMs = 3_600_000;

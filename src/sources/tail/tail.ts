@@ -4,10 +4,10 @@ import {
   buildFilterPattern,
   type SearchQuery,
 } from '../../log/cloudwatchSearch/searchQuery';
-import { compareEvents } from '../eventOrder';
-import type { StreamEvent } from '../fetch/eventMerge';
+import { compareEvents } from '../model/storedEvents';
+import type { StreamEvent } from '../fetch/streamMerge';
 import { asHumanError, HumanError } from '../humanError';
-import type { LiveUpdate } from '../logSource';
+import type { LiveUpdate } from '../model/logSource';
 import { LiveSession } from './liveSession';
 import type { TailPassOptions, TailedEvent, TailedStream } from './tailedStream';
 import { TailedStreams, type TailScope } from './tailedStreams';

@@ -1,10 +1,10 @@
 import type { Clock } from '../clock';
-import { eventsInRange, sortStoredEvents } from '../eventOrder';
+import { eventsInRange, sortStoredEvents } from '../model/storedEvents';
 import { CatchUpDetector } from '../fetch/catchingUp';
-import type { StreamEvent } from '../fetch/eventMerge';
-import type { EventPage, LogSource, StreamReadOptions } from '../logSource';
-import type { StoredEvent, StreamName } from '../logGroup';
-import { endOfTime, type MsRange } from '../timeRange';
+import type { StreamEvent } from '../fetch/streamMerge';
+import type { EventPage, LogSource, StreamReadOptions } from '../model/logSource';
+import type { StoredEvent, StreamName } from '../model/logGroup';
+import { endOfTime, type MsRange } from '../model/timeRange';
 import { maxDelayMs, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {

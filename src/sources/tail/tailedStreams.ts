@@ -1,14 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import type { Clock } from '../clock';
 import { findActiveStreams } from '../fetch/activeStreams';
 import { fewStreams } from '../fetch/fetchPlan';
 import { readSmallStreams } from '../fetch/smallStreams';
 import { HumanError } from '../humanError';
-import type { Cluster, LogStream } from '../logGroup';
-import { listAllStreams, type LogSource } from '../logSource';
+import type { Cluster, LogStream } from '../model/logGroup';
+import { listAllStreams, type LogSource } from '../model/logSource';
 import { EndlessPagesError } from '../pageGuard';
-import { endOfTime } from '../timeRange';
+import { endOfTime } from '../model/timeRange';
 import { maxDelayMs } from './seenEvents';
 import { TailedStream } from './tailedStream';
 

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
-import type { LogRow } from '../../answers/namedLog';
-import { VisibleEvents } from '../../answers/decoded/shownEvents';
+import type { LogRow } from '../../answers/input/namedLog';
+import { VisibleEvents } from '../../answers/decoded/visibleEvents';
 import {
   parseDecodedUri,
   type DecodedAddress,
   type IncidentLookup,
-} from '../documents/asText/decodedAddress';
+} from '../addresses/decodedAddress';
 import { eventStart } from '../editor/eventRange';
-import { auditLanguage, isAudit } from '../editor/languages';
+import { auditLanguage, isAudit } from '../platform/languageIds';
 import { maxSyncedBytes } from '../editor/largeTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
 import { eventIdOfRow } from '../../answers/explorerModel/columns/eventIds';
@@ -15,11 +15,11 @@ import { HumanError } from '../../sources/humanError';
 import type { CommandContext } from './context';
 import { revealPosition } from './goTo/showAt';
 import { selectedLines, selectedRows } from '../editor/selectedEvents';
-import { explorerUri } from '../documents/explorerAddress';
-import type { SourceLog } from '../documents/asText/sourceLogs';
-import { clusterInPath } from '../../log/containers/streamNames';
-import { activeTabUri } from '../openTexts';
-import { tryStat } from '../documents/files/atomicFiles';
+import { explorerUri } from '../addresses/explorerAddress';
+import type { SourceLog } from '../decodedText/sourceLogs';
+import { clusterInPath } from '../../log/syntax/streamNames';
+import { activeTabUri } from '../platform/openTexts';
+import { tryStat } from '../files/atomicFiles';
 
 /** The events a command acts on. */
 export interface ChosenEvents {

@@ -1,4 +1,4 @@
-import { ReadAction } from '../../answers/reading/readableLogs';
+import { ReadAction } from '../../answers/loaders/logLoader';
 import * as alarms from './cluster/alarms';
 import * as cloudTrail from './cluster/cloudTrail';
 import * as connections from './connections';
@@ -30,7 +30,7 @@ import * as assistants from './shareWithAssistants';
 import { openAsText } from './views/openAsText';
 import { openLink } from './views/openLink';
 import { rowMenuCommands } from './views/rowMenu';
-import type { HandlerId } from '../commandIds';
+import type { HandlerId } from '../platform/commandIds';
 
 /** The handler of every command. A missing or misspelt id does not compile. */
 export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {

@@ -1,28 +1,28 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
-import { plainLabel } from '../editor/plainLabel';
-import { connectionNodeOf, type ConnectionNode, type MessageNode } from '../sidebar/nodes';
-import { type AwsProfile, findDefaultRegion } from '../../sources/cloudwatch/profiles';
+import { plainLabel } from '../ui/plainLabel';
+import { connectionNodeOf, type ConnectionNode, type MessageNode } from '../tree/nodes';
+import { type AwsProfile, findDefaultRegion } from '../../sources/cloudwatch/credentials/profiles';
 import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import {
   type AwsConnection,
   profileAsName,
   regionName,
   sampleConnectionName,
-} from '../../sources/connections/connection';
+} from '../../sources/model/connection';
 import { checkConnections } from '../../sources/connections/connectionCheck';
 import { HumanError } from '../../sources/humanError';
-import { typeInTerminal } from '../remedies';
+import { typeInTerminal } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';
-import { withCancellableProgress } from './progress';
+import { withCancellableProgress } from '../ui/progress';
 import { pickRegions, searchAndPickRegions } from './pickers/regionPick';
 import { pickAmong, pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { findSampleUri } from './views/explore';
-import { askText, confirm } from '../prompts';
-import { executeCommand } from '../commandIds';
+import { askText, confirm } from '../ui/prompts';
+import { executeCommand } from '../platform/commandIds';
 
 const stepCount = 3;
 

@@ -1,15 +1,15 @@
 import type * as vscode from 'vscode';
-import type { Assistants } from '../assistants';
-import type { AddedListings } from '../documents/addedListings';
-import type { DecodedDocuments } from '../documents/asText/decodedDocuments';
-import type { LegacyDocuments } from '../documents/asText/legacyDocuments';
-import type { SourceLogs } from '../documents/asText/sourceLogs';
-import type { NoLogsDocuments } from '../documents/cluster/noLogsDocuments';
-import type { StreamAddress } from '../documents/streams/streamAddress';
-import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import type { TrailDocuments } from '../documents/cluster/trailDocuments';
+import type { Assistants } from '../assistants/assistants';
+import type { AddedListings } from '../listings/addedListings';
+import type { DecodedDocuments } from '../decodedText/decodedDocuments';
+import type { LegacyDocuments } from '../decodedText/legacyDocuments';
+import type { SourceLogs } from '../decodedText/sourceLogs';
+import type { NoLogsDocuments } from '../health/noLogsDocuments';
+import type { StreamAddress } from '../addresses/streamAddress';
+import type { FindSource, StreamDocuments } from '../streams/streamDocuments';
+import type { TrailDocuments } from '../decodedText/trailDocuments';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
-import type { HiddenProblems } from '../editor/problems/hiddenProblems';
+import type { HiddenProblems } from '../problems/hiddenProblems';
 import type { LargeLogStatus } from '../editor/statusBar/largeLogStatus';
 import type { ExplorerEditors } from '../explorer/explorerEditors';
 import type { ExplorerTab } from '../explorer/explorerTab';
@@ -17,12 +17,12 @@ import type { HealthViews } from '../health/healthViews';
 import type { QueryDocuments } from '../queries/queryDocuments';
 import type { QueryRuns } from '../queries/queryRuns';
 import type { ResultDocuments } from '../queries/resultDocuments';
-import type { ClusterTree } from '../sidebar/clusterTree';
+import type { ClusterTree } from '../tree/clusterTree';
 import type { ClientOptions } from '../../sources/cloudwatch/calls/clientSettings';
-import type { AwsProfile } from '../../sources/cloudwatch/profiles';
-import type { TeamRules } from './record/teamRules';
+import type { AwsProfile } from '../../sources/cloudwatch/credentials/profiles';
+import type { TeamRules } from '../problems/teamRules';
 import type { Connections } from '../../sources/connections/connections';
-import type { ConfigValue } from '../configValue';
+import type { ConfigValue } from '../platform/configValue';
 
 /** Everything a command depends on. Tests pass a fake. */
 export interface CommandContext {

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { asHumanError, HumanError } from '../../sources/humanError';
-import { showError } from '../remedies';
+import { showError } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
 
 function isCancellation(error: unknown): boolean {

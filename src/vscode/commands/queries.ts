@@ -4,16 +4,16 @@ import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { isoTime } from '../../log/time/moments';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
-import { baseName } from '../documents/files/tabName';
-import { insightsLanguage } from '../editor/languages';
-import { plainLabel } from '../editor/plainLabel';
+import { baseName } from '../addresses/tabName';
+import { insightsLanguage } from '../platform/languageIds';
+import { plainLabel } from '../ui/plainLabel';
 import { hasMistakes } from '../queries/queryDocuments';
-import { type ClusterNode, connectionNodeOf } from '../sidebar/nodes';
+import { type ClusterNode, connectionNodeOf } from '../tree/nodes';
 import { systemClock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { type InsightsProgress, runInsights } from '../../sources/insights/insightsRun';
-import { type InsightsSource, QuerySyntaxError } from '../../sources/insights/insightsSource';
-import type { InsightsTable } from '../../sources/insights/insightsTable';
+import { type InsightsSource, QuerySyntaxError } from '../../sources/model/insightsSource';
+import type { InsightsTable } from '../../sources/model/insightsTable';
 import {
   estimateBytes,
   formatEstimate,
@@ -26,16 +26,16 @@ import {
   formatQueryDocument,
 } from '../../sources/insights/queryDocument';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
-import { rangePresets, parseTypedRange } from '../../sources/rangeChoice';
-import { allTime, endOfTime, type MsRange } from '../../sources/timeRange';
-import { offerRemedy } from '../remedies';
+import { rangePresets, parseTypedRange } from '../../sources/model/rangeChoice';
+import { allTime, endOfTime, type MsRange } from '../../sources/model/timeRange';
+import { offerRemedy } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';
-import { type ShowProgress, withCancellableProgress } from './progress';
+import { type ShowProgress, withCancellableProgress } from '../ui/progress';
 import { pickCluster } from './pickers/clusterPick';
 import { tryOrWarn } from './errorReporting';
-import { confirm, pickItem } from '../prompts';
-import { rangeBetween } from '../openTexts';
+import { confirm, pickItem } from '../ui/prompts';
+import { rangeBetween } from '../platform/openTexts';
 
 /** The range of a new query, as text and in ms. */
 const defaultRange = { typed: '7d', length: 7 * 86_400_000 };

@@ -1,22 +1,22 @@
 import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 import { printable } from '../../log/text/printable';
-import type { SharedLogs } from '../assistants';
-import { parseExplorerUri } from '../documents/explorerAddress';
-import { mergedName } from '../documents/files/tabName';
-import { canRegisterServers } from '../serverProvider';
-import { connectionNodeOf } from '../sidebar/nodes';
+import type { SharedLogs } from '../assistants/assistants';
+import { parseExplorerUri } from '../addresses/explorerAddress';
+import { mergedName } from '../addresses/tabName';
+import { canRegisterServers } from '../assistants/serverProvider';
+import { connectionNodeOf } from '../tree/nodes';
 import type { CommandFactory, CommandContext } from './context';
-import { withCancellableProgress } from './progress';
+import { withCancellableProgress } from '../ui/progress';
 import {
   decodedAddressOf,
   askForLogs,
   type LogArgument,
   resolveExplorerTarget,
 } from './views/explorerTarget';
-import { confirm, pickItem } from '../prompts';
-import { collectPages } from '../../sources/listPage';
-import { type Cluster, clusterFromLogGroup, clusterLabel } from '../../sources/logGroup';
+import { confirm, pickItem } from '../ui/prompts';
+import { collectPages } from '../../sources/model/listPage';
+import { type Cluster, clusterFromLogGroup, clusterLabel } from '../../sources/model/logGroup';
 
 export const shareWithAssistants: CommandFactory = (context) => async (chosen?: LogArgument) => {
   if (!vscode.workspace.isTrusted) {

@@ -1,20 +1,20 @@
 import * as vscode from 'vscode';
-import { sourceUrisOf } from '../documents/asText/decodedAddress';
-import { preserveCursors, preserveScroll } from '../documents/readingPlaces';
-import { parseStreamUri } from '../documents/streams/streamAddress';
-import type { StreamDocuments } from '../documents/streams/streamDocuments';
-import { parseTrailUri } from '../documents/cluster/trailAddress';
-import { plainLabel } from '../editor/plainLabel';
+import { sourceUrisOf } from '../addresses/decodedAddress';
+import { preserveCursors, preserveScroll } from '../streams/editorPositions';
+import { parseStreamUri } from '../addresses/streamAddress';
+import type { StreamDocuments } from '../streams/streamDocuments';
+import { parseTrailUri } from '../addresses/trailAddress';
+import { plainLabel } from '../ui/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
-import type { StreamNode } from '../sidebar/nodes';
+import type { StreamNode } from '../tree/nodes';
 import { HumanError } from '../../sources/humanError';
-import type { MsRange } from '../../sources/timeRange';
+import type { MsRange } from '../../sources/model/timeRange';
 import type { CommandFactory, CommandContext } from './context';
-import { withCancellableProgress } from './progress';
+import { withCancellableProgress } from '../ui/progress';
 import { pickStreamRow } from './pickers/rowPick';
-import { activeTabUri, allTabs, sameUri, textTabUris } from '../openTexts';
+import { activeTabUri, allTabs, sameUri, textTabUris } from '../platform/openTexts';
 import { rowUri } from './views/explorerTarget';
-import type { CommandId } from '../commandIds';
+import type { CommandId } from '../platform/commandIds';
 
 /** Opens a stream at its newest events, as the text that the HSM wrote. */
 export const openStream: CommandFactory = (context) => async (chosen?: StreamNode) => {

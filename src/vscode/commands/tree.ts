@@ -8,13 +8,13 @@ import {
   type StreamNode,
   connectionNodeOf,
   listOf,
-} from '../sidebar/nodes';
-import { consoleLink, logGroupNameOf } from '../../sources/cloudwatch/arn';
+} from '../tree/nodes';
+import { consoleLink, logGroupNameOf } from '../../sources/model/arn';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory, CommandContext } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
-import { askText } from '../prompts';
+import { askText } from '../ui/prompts';
 
 /** The cluster or stream that is selected in the tree. The Command Palette and keys pass no row. */
 function selectedLog({ tree: { selected } }: CommandContext): ClusterNode | StreamNode | undefined {

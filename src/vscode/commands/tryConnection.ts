@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
-import { connectionLabel } from '../../sources/connections/connection';
+import { connectionLabel } from '../../sources/model/connection';
 import { formatErrorForLog } from '../../sources/errorText';
 import { HumanError } from '../../sources/humanError';
 import type { CommandContext } from './context';
-import { withCancellableProgress } from './progress';
-import type { Cluster } from '../../sources/logGroup';
-import { readFirstPage } from '../../sources/logSource';
-import { findInPages } from '../../sources/listPage';
+import { withCancellableProgress } from '../ui/progress';
+import type { Cluster } from '../../sources/model/logGroup';
+import { readFirstPage } from '../../sources/model/logSource';
+import { findInPages } from '../../sources/model/listPage';
 
 type TryContext = Pick<CommandContext, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 

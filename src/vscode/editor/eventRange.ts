@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { TextSpan } from '../../log/event/auditEvent';
+import type { TextSpan } from '../../log/syntax/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 
 // An outline creates 100,000 of these, and the module lookup costs as much as the construction.

@@ -1,18 +1,18 @@
 import * as vscode from 'vscode';
-import { getSingleLogRecord } from '../../cluster/subjects/ownRecord';
+import { getSingleLogRecord } from '../../cluster/subjects/singleLogRecord';
 import type { AuditLog } from '../../log/table/auditLog';
-import { printedSenderName } from '../../log/event/who';
+import { printedSenderName } from '../../log/table/sender';
 import { rowOf } from '../../cluster/record/recordLog';
 import { printable } from '../../log/text/printable';
 import { describeFieldBriefly } from '../../cluster/describe/shortMeaning';
 import { formatDuration } from '../../log/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
-import type { LabelSource } from './reading/labelSource';
+import type { LabelSource } from '../listings/labelSource';
 import { keyHandleOfField } from '../../cluster/describe/describeLabel';
-import type { ClusterNames } from '../../cluster/names/clusterNames';
-import { formatKeyLabel } from '../../log/listings/keyLabel';
-import type { ConfigValue } from '../configValue';
+import type { ClusterNames } from '../../cluster/record/names/clusterNames';
+import { formatKeyLabel } from '../../log/event/keyLabel';
+import type { ConfigValue } from '../platform/configValue';
 
 /** Longer hints are truncated; the tooltip has the full text. */
 const maxLength = 72;

@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { hasEventClue } from '../../sources/files/packedClue';
-import { nextTurn } from '../lazy';
+import { nextTurn } from '../platform/lazy';
 import {
   auditLanguage,
   clientLanguage,
   detectionLength,
   isOwnLanguage,
   mayHoldEvents,
-} from './languages';
-import { onEachDocument, rangeBetween } from '../openTexts';
+} from '../platform/languageIds';
+import { onEachDocument, rangeBetween } from '../platform/openTexts';
 
 /** Characters to scan for client lines, which may follow a lot of application output. */
 const clientHeadLength = 1 << 20;

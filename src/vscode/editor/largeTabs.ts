@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { type FileHead, readFileHead } from '../../sources/files/fileHead';
 import { hasEventClue } from '../../sources/files/packedClue';
-import { allTabs, findOpenDocument, textTabUris } from '../openTexts';
+import { allTabs, findOpenDocument, textTabUris } from '../platform/openTexts';
 
 /** VS Code hides larger files from extensions. */
 export const maxSyncedBytes = 50 * 1024 * 1024;

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import type { DecodedView } from '../../answers/decoded/decodedView';
-import type { LogRow } from '../../answers/namedLog';
+import type { LogRow } from '../../answers/input/namedLog';
 import type { AuditLog } from '../../log/table/auditLog';
 
 /** The events that the selections of a raw log touch, each once. */

@@ -1,16 +1,16 @@
 import * as vscode from 'vscode';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
-import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
-import { parseExplorerUri, explorerUri } from '../documents/explorerAddress';
-import { mergedName } from '../documents/files/tabName';
-import type { KnownListings } from '../documents/knownListings';
-import { explorerScheme } from '../documents/schemes';
+import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
+import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
+import { mergedName } from '../addresses/tabName';
+import type { KnownListings } from '../listings/knownListings';
+import { explorerScheme } from '../addresses/schemes';
 import { HumanError } from '../../sources/humanError';
-import { clusterFromLogGroup } from '../../sources/logGroup';
+import { clusterFromLogGroup } from '../../sources/model/logGroup';
 import {
   openExplorerSource,
   type ExplorerSource,
@@ -20,9 +20,9 @@ import {
 import { ExplorerTab } from './explorerTab';
 import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
-import { type TailViewer, ReadAction } from '../../answers/reading/readableLogs';
-import { sameUri } from '../openTexts';
-import { showPage } from '../panelPage';
+import { type TailViewer, ReadAction } from '../../answers/loaders/logLoader';
+import { sameUri } from '../platform/openTexts';
+import { showPage } from '../ui/panelPage';
 
 export interface ExplorerHost extends ExplorerSourceHost, TabHost {
   readonly extensionUri: vscode.Uri;

@@ -4,7 +4,7 @@ import {
   type AwsConnection,
   defaultLogGroupPrefix,
   sampleConnectionName,
-} from '../../sources/connections/connection';
+} from '../../sources/model/connection';
 import { HumanError } from '../../sources/humanError';
 
 interface LinkTarget {

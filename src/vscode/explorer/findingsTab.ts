@@ -5,7 +5,7 @@ import {
 import type {
   ListLengths,
   FindingsViewModel,
-} from '../../answers/explorerModel/findings/shownFindings';
+} from '../../answers/explorerModel/findings/findingsViewModel';
 import { incidentTerm } from '../../log/search/searchTerms';
 import type { Verdict } from '../../cluster/findings/verdict';
 import {
@@ -13,17 +13,20 @@ import {
   proposeFamilyException,
   formatEffect,
 } from '../../cluster/findings/widerExceptions';
-import type { Incident } from '../../cluster/findings/words/incident';
-import { listExceptable, proposeException } from '../../cluster/findings/words/proposedExceptions';
-import { atOnce } from '../../log/slices';
+import type { Incident } from '../../cluster/findings/wording/incident';
+import {
+  listExceptable,
+  proposeException,
+} from '../../cluster/findings/wording/proposedExceptions';
+import { atOnce } from '../../log/collections/slices';
 import type {
   FindingsState,
   FromFindings,
   ToFindings,
 } from '../../webview/explorer/findings/findingsMessages';
-import { findingsStrings } from '../../webview/explorer/findings/findingsWords';
+import { findingsStrings } from '../../webview/explorer/findings/findingsStrings';
 import type { TabView, ViewContext } from './tabView';
-import { executeCommand } from '../commandIds';
+import { executeCommand } from '../platform/commandIds';
 
 /** The extension's half of the Findings view. */
 export class FindingsTab implements TabView<FromFindings, FindingsState> {

@@ -1,17 +1,20 @@
 import * as vscode from 'vscode';
 import { InventoryModel } from '../../answers/explorerModel/inventory/inventoryModel';
-import type { InventoryKind, Sorting } from '../../answers/explorerModel/inventory/shownInventory';
-import type { Steps } from '../../log/slices';
+import type {
+  InventoryKind,
+  Sorting,
+} from '../../answers/explorerModel/inventory/inventoryViewModel';
+import type { Steps } from '../../log/collections/slices';
 import type {
   FromInventory,
   InventoryState,
   ToInventory,
 } from '../../webview/explorer/inventory/inventoryMessages';
-import { inventoryStrings } from '../../webview/explorer/inventory/inventoryWords';
+import { inventoryStrings } from '../../webview/explorer/inventory/inventoryStrings';
 import { runListingAction } from './listingActions';
-import { firstScreenLines } from './modelWork';
+import { firstScreenLines } from './modelScheduler';
 import type { TabView, ViewContext } from './tabView';
-import { executeCommand } from '../commandIds';
+import { executeCommand } from '../platform/commandIds';
 
 /** The extension's half of the Users view and the Keys view. */
 export class InventoryTab implements TabView<FromInventory, InventoryState> {

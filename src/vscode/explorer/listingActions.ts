@@ -6,8 +6,8 @@ import { parseListingTime } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import type { ViewContext } from './tabView';
-import { askText, pickItem } from '../prompts';
-import { executeCommand } from '../commandIds';
+import { askText, pickItem } from '../ui/prompts';
+import { executeCommand } from '../platform/commandIds';
 
 type ListingContext = Pick<ViewContext, 'document' | 'host'>;
 

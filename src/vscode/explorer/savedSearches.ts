@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Suggestion } from '../../log/search/suggestions';
 import { printable } from '../../log/text/printable';
-import type { ConfigValue } from '../configValue';
+import type { ConfigValue } from '../platform/configValue';
 import { asJsonMembers } from '../../log/containers/json/parsedJson';
 
 const maxOffered = 50;

@@ -2,18 +2,18 @@ import * as vscode from 'vscode';
 import { openRulesAction } from '../../answers/explorerModel/findings/findingNotes';
 import { showGapAction } from '../../answers/explorerModel/missingEvents';
 import { parseSearchAction } from '../../answers/explorerModel/overview/emptyState';
-import { ReadAction } from '../../answers/reading/readableLogs';
+import { ReadAction } from '../../answers/loaders/logLoader';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { asHumanError } from '../../sources/humanError';
-import { noLogsUri } from '../documents/cluster/noLogsAddress';
+import { noLogsUri } from '../addresses/noLogsAddress';
 import type { ExplorerDocument } from './explorerSource';
 import type { TabHost } from './tabHost';
 import type { LiveSwitch } from './liveSwitch';
 import type { TabSearches } from './tabSearches';
 import type { TabTable } from './tabTable';
 import type { TabContext } from './tabView';
-import { remedyButton } from '../remedies';
-import { executeCommand } from '../commandIds';
+import { remedyButton } from '../ui/remedies';
+import { executeCommand } from '../platform/commandIds';
 
 interface ActionParts {
   readonly document: ExplorerDocument;

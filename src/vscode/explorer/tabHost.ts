@@ -1,8 +1,8 @@
 import type * as vscode from 'vscode';
-import type { ExplorerAddress } from '../documents/explorerAddress';
+import type { ExplorerAddress } from '../addresses/explorerAddress';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
-import type { AddedListings } from '../documents/addedListings';
-import type { ColumnSetting } from '../documents/asText/decodedDocuments';
+import type { AddedListings } from '../listings/addedListings';
+import type { ColumnSetting } from '../decodedText/decodedDocuments';
 import type { SearchSetting } from './savedSearches';
 
 /** What the extension offers a tab. */

@@ -9,7 +9,7 @@ import type { PageOutbox } from './pageOutbox';
 import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';
 import type { TabContext } from './tabView';
-import { askText } from '../prompts';
+import { askText } from '../ui/prompts';
 
 type SearchMessage = Extract<
   FromPage,

@@ -8,12 +8,12 @@ import {
   type TableLine,
   type Overview,
   toPlainText,
-} from '../../answers/explorerModel/shown';
+} from '../../answers/explorerModel/viewModel';
 import { describeRawField } from '../../answers/explorerModel/table/rawHover';
 import { describeClientRow } from '../../log/client/describeClientRow';
 import { formatTerm } from '../../log/search/searchTerms';
 import type { FromPage, PageState } from '../../webview/explorer/messages';
-import { firstScreenLines } from './modelWork';
+import { firstScreenLines } from './modelScheduler';
 import type { TabContext } from './tabView';
 
 /** More lines than this belong in a file. */

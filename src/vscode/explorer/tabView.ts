@@ -1,5 +1,5 @@
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import type { Steps } from '../../log/slices';
+import type { Steps } from '../../log/collections/slices';
 import type { Badge, ToPage } from '../../webview/explorer/messages';
 import type { ExplorerDocument } from './explorerSource';
 import type { TabRequest } from './tabRequest';

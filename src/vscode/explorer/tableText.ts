@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { toPlainText } from '../../answers/explorerModel/shown';
+import { toPlainText } from '../../answers/explorerModel/viewModel';
 import type { Search } from '../../log/search/search';
-import { hostSlicing, inSlices } from '../../log/slices';
+import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { printable } from '../../log/text/printable';
-import type { TabLoading } from './logReading';
+import type { TabLoading } from './tabLoading';
 
 const maxRows = 100_000;
 

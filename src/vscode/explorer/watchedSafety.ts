@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import type { PageNote } from '../../answers/explorerModel/shown';
-import { plainNote } from '../../answers/reading/readableLogs';
+import type { PageNote } from '../../answers/explorerModel/viewModel';
+import { plainNote } from '../../answers/loaders/logLoader';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** How long a result is cached. */

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../log/maps';
+import { groupBy } from '../../log/collections/maps';
 import { formatDecimal, formatAxisValue } from '../../log/text/quantities';
 import { metricLimitOf, type Metric } from '../../log/reference/metrics';
 import { printable } from '../../log/text/printable';
-import { displayedThreshold, comparisonSign } from '../../sources/clusterHealth/alarms';
-import type { ClusterAlarm } from '../../sources/clusterHealth/healthSource';
+import { displayedThreshold, comparisonSign } from '../../sources/model/alarms';
+import type { ClusterAlarm } from '../../sources/model/healthSource';
 import type { MetricChart, ThresholdMark } from '../../webview/health/messages';
 
 /**

@@ -7,14 +7,14 @@ import {
   type Metric,
   computeRates,
 } from '../../log/reference/metrics';
-import { estimateAlarmTimes } from '../../sources/clusterHealth/alarms';
+import { estimateAlarmTimes } from '../../sources/model/alarms';
 import type {
   ClusterMetrics,
   ClusterAlarm,
   MetricSeries,
   AlarmTime,
-} from '../../sources/clusterHealth/healthSource';
-import type { MsRange } from '../../sources/timeRange';
+} from '../../sources/model/healthSource';
+import type { MsRange } from '../../sources/model/timeRange';
 import type {
   MetricChart,
   ChartSeries,

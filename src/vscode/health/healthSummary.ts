@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { formatSome, joinSentences } from '../../cluster/findings/phrases';
+import { formatSome, joinSentences } from '../../cluster/phrases';
 import { formatList } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import {
@@ -8,11 +8,7 @@ import {
   type MetricReading,
   buildMetricReadings,
 } from '../../sources/clusterHealth/healthReading';
-import type {
-  ClusterAlarm,
-  ClusterFacts,
-  ClusterMetrics,
-} from '../../sources/clusterHealth/healthSource';
+import type { ClusterAlarm, ClusterFacts, ClusterMetrics } from '../../sources/model/healthSource';
 import type { Settled } from '../../sources/clusterHealth/settled';
 import type { HealthSummary } from '../../webview/health/messages';
 

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { csvByteOrderMark } from '../../log/export/csv';
 import { printable } from '../../log/text/printable';
-import { clusterId } from '../../sources/clusterHealth/healthSource';
+import { clusterId } from '../../sources/model/healthSource';
 import { asHumanError } from '../../sources/humanError';
-import { type LogSource, openHealthSource } from '../../sources/logSource';
-import { offerRemedy, showError } from '../remedies';
+import { type LogSource, openHealthSource } from '../../sources/model/logSource';
+import { offerRemedy, showError } from '../ui/remedies';
 import {
   healthSpans,
   type FromPage,
@@ -12,7 +12,7 @@ import {
   type HealthSpan,
   type ToPage,
 } from '../../webview/health/messages';
-import { healthStrings } from '../../webview/health/pageWords';
+import { healthStrings } from '../../webview/health/healthStrings';
 import { formatHealthCsv, decodePngUrl } from './healthExport';
 import { buildHealthPage, spanLengthMs } from './healthPage';
 import { loadHealthParts } from './pageLoading';
@@ -23,9 +23,9 @@ import {
   type TimelineEventLocation,
   type EventSources,
 } from './timelineEvents';
-import { showPage, zoneKey } from '../panelPage';
-import { type Cluster, clusterLabel } from '../../sources/logGroup';
-import type { MsRange } from '../../sources/timeRange';
+import { showPage, zoneKey } from '../ui/panelPage';
+import { type Cluster, clusterLabel } from '../../sources/model/logGroup';
+import type { MsRange } from '../../sources/model/timeRange';
 
 /** The cluster that a view shows. */
 export interface ViewedCluster {

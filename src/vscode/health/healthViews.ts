@@ -1,5 +1,5 @@
 import type * as vscode from 'vscode';
-import type { LogSource } from '../../sources/logSource';
+import type { LogSource } from '../../sources/model/logSource';
 import { HealthView, type ViewedCluster, type HealthActions } from './healthView';
 
 /** The open health views, one per cluster. */

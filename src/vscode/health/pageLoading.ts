@@ -5,10 +5,10 @@ import type {
   HealthSource,
   ClusterAlarm,
   AlarmTime,
-} from '../../sources/clusterHealth/healthSource';
+} from '../../sources/model/healthSource';
 import { asHumanError } from '../../sources/humanError';
-import type { Cluster } from '../../sources/logGroup';
-import type { MsRange } from '../../sources/timeRange';
+import type { Cluster } from '../../sources/model/logGroup';
+import type { MsRange } from '../../sources/model/timeRange';
 import { type HealthPageParts, spanLengthMs } from './healthPage';
 import { summariseHealth } from './healthSummary';
 import { type Settled, settleRequest } from '../../sources/clusterHealth/settled';

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd } from '../../log/collections/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { AuditLog } from '../../log/table/auditLog';
 import { categoryOf } from '../../log/event/category';
 import { printable } from '../../log/text/printable';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import type { TrailEvent } from '../../log/trail/trailEvent';
-import type { MsRange } from '../../sources/timeRange';
+import type { MsRange } from '../../sources/model/timeRange';
 import type { HealthTimeline } from '../../webview/health/messages';
 
 /** The lanes of the timeline, from top to bottom. */

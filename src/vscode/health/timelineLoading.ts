@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { AuditLog } from '../../log/table/auditLog';
 import { isoTime } from '../../log/time/moments';
 import { mayConcern, type TrailEvent } from '../../log/trail/trailEvent';
-import { clusterId, type HealthSource } from '../../sources/clusterHealth/healthSource';
+import { clusterId, type HealthSource } from '../../sources/model/healthSource';
 import {
   unreadTrailWarning,
   lookUpTrailEvents,
@@ -11,10 +11,10 @@ import {
 import { asHumanError, HumanError } from '../../sources/humanError';
 import { systemClock } from '../../sources/clock';
 import { findActiveStreams } from '../../sources/fetch/activeStreams';
-import type { LogSource } from '../../sources/logSource';
-import { collectPages } from '../../sources/listPage';
-import type { Cluster } from '../../sources/logGroup';
-import type { MsRange } from '../../sources/timeRange';
+import type { LogSource } from '../../sources/model/logSource';
+import { collectPages } from '../../sources/model/listPage';
+import type { Cluster } from '../../sources/model/logGroup';
+import type { MsRange } from '../../sources/model/timeRange';
 import { type StartTimeout, yieldWhenReady } from './pageLoading';
 import type { StreamLog } from './timelineEvents';
 import { settleRequest } from '../../sources/clusterHealth/settled';

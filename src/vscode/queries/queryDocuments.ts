@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { insightsLanguage } from '../editor/languages';
-import type { StoredLogs } from '../../sources/insights/insightsSource';
+import { insightsLanguage } from '../platform/languageIds';
+import type { StoredLogs } from '../../sources/model/insightsSource';
 import { estimateBytes } from '../../sources/insights/queryCost';
 import {
   parseQueryDocument,
@@ -8,9 +8,9 @@ import {
   type HeaderError,
   type RunnableQuery,
 } from '../../sources/insights/queryDocument';
-import type { FindSource } from '../documents/streams/streamDocuments';
-import { onEachDocument, rangeBetween } from '../openTexts';
-import { problemAt } from '../editor/problems/problemSource';
+import type { FindSource } from '../streams/streamDocuments';
+import { onEachDocument, rangeBetween } from '../platform/openTexts';
+import { problemAt } from '../problems/problemSource';
 
 /** Diagnostics and scan estimates for open query documents. */
 export class QueryDocuments implements vscode.Disposable {

@@ -11,8 +11,8 @@ import {
   queryCommandKeywords,
   queryFunctionKeywords,
   type QueryKeyword,
-} from './queryWords';
-import { commandLink, type CommandId } from '../commandIds';
+} from './queryKeywords';
+import { commandLink, type CommandId } from '../platform/commandIds';
 
 const { CompletionItemKind: Kind } = vscode;
 

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { formatTimeForFileName } from '../../log/time/moments';
-import type { VirtualFile, VirtualFileSource } from '../documents/files/readonlyFiles';
-import { tabName } from '../documents/files/tabName';
-import { LruCache } from '../documents/lruCache';
-import { resultScheme } from '../documents/schemes';
+import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
+import { tabName } from '../addresses/tabName';
+import { LruCache } from '../platform/lruCache';
+import { resultScheme } from '../addresses/schemes';
 import { HumanError } from '../../sources/humanError';
 import type { QueryResultStore, QueryResult } from '../../sources/insights/queryResultStore';
 import { renderQueryResult, type ResultText } from '../../sources/insights/resultText';

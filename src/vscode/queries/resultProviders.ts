@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { emptyCell } from '../../log/export/decodedCell';
-import { colourLegend } from '../editor/viewportColours';
+import { colourLegend } from '../editor/colours/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
 import { locateRowEvent, type RowSources } from './rowEvents';
 import { splitTableLine } from '../../log/text/tableCells';

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { eventGoneError } from '../documents/streams/fetchedLog';
-import { streamUri } from '../documents/streams/streamAddress';
-import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import { rangeAround } from '../../sources/timeRange';
+import { eventGoneError } from '../streams/fetchedLog';
+import { streamUri } from '../addresses/streamAddress';
+import type { FindSource, StreamDocuments } from '../streams/streamDocuments';
+import { rangeAround } from '../../sources/model/timeRange';
 import type { ResultRow } from './resultDocuments';
-import { accountOf, logGroupNameOf } from '../../sources/cloudwatch/arn';
+import { accountOf, logGroupNameOf } from '../../sources/model/arn';
 
 export interface RowSources {
   readonly sourceOf: FindSource;

@@ -1,6 +1,6 @@
-import type { Coverage, PageNote } from '../../answers/explorerModel/shown';
+import type { Coverage, PageNote } from '../../answers/explorerModel/viewModel';
 import { element } from '../rendering';
-import { renderNote, type LinkHost } from './wording';
+import { renderNote, type LinkHost } from './richText';
 
 /** Says what the views cover: a summary beside the tabs, and longer remarks below them. */
 export class CoverageLine {

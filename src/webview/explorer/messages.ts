@@ -1,7 +1,7 @@
 import type { HoverDescription } from '../../log/reference/hoverDescription';
 import type { Suggestion } from '../../log/search/suggestions';
-import type { EventDetails, TableLine, Overview } from '../../answers/explorerModel/shown';
-import type { explorerStrings } from './pageWords';
+import type { EventDetails, TableLine, Overview } from '../../answers/explorerModel/viewModel';
+import type { explorerStrings } from './explorerStrings';
 
 /** The messages between the explorer's page and the extension. The page gets display text and numbers, never a log. */
 

@@ -1,4 +1,4 @@
-import { type Overview, toPlainText } from '../../answers/explorerModel/shown';
+import { type Overview, toPlainText } from '../../answers/explorerModel/viewModel';
 import { adoptStyle, button, hasChangedParts, element, fillPlaceholders } from '../rendering';
 import { Announcer } from './announcer';
 import { CoverageLine } from './coverageLine';
@@ -24,7 +24,7 @@ import searchStyle from './searchLine.css';
 import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
-import type { LinkHost } from './wording';
+import type { LinkHost } from './richText';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;

@@ -1,6 +1,6 @@
-import type { Overview } from '../../answers/explorerModel/shown';
+import type { Overview } from '../../answers/explorerModel/viewModel';
 import type { ExplorerStrings } from './messages';
-import type { LinkHost } from './wording';
+import type { LinkHost } from './richText';
 
 /** What the page offers a view. Its `follow` leads to the Events view, and Escape there leads back. */
 export interface ViewHost<Sent = unknown, Saved = unknown> extends LinkHost {

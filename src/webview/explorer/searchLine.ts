@@ -1,5 +1,5 @@
 import type { Suggestion } from '../../log/search/suggestions';
-import type { Overview } from '../../answers/explorerModel/shown';
+import type { Overview } from '../../answers/explorerModel/viewModel';
 import { element } from '../rendering';
 import { svgIcon, iconButton } from './icon';
 import type { ExplorerStrings } from './messages';

@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../../log/ordering/binarySearch';
+import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { HealthTimeline } from './messages';
 import type { PlotRange } from './timelineScale';
 

@@ -1,4 +1,4 @@
-import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { button, element, formatPageCount, fillPlaceholders } from '../rendering';
 import type { HealthTimeline, HealthStrings } from './messages';
 import { renderHtmlTable, renderHtmlRow, type HtmlCell } from './table';

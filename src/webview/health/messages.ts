@@ -1,4 +1,4 @@
-import type { healthStrings } from './pageWords';
+import type { healthStrings } from './healthStrings';
 
 /** The messages between the health page and the extension. Everything must survive structured cloning. */
 

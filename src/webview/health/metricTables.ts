@@ -1,4 +1,4 @@
-import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { element, formatPageCount, fillPlaceholders } from '../rendering';
 import type { MetricChart, HealthStrings } from './messages';
 import { renderHtmlTable } from './table';

@@ -1,5 +1,5 @@
 import plotStyle from 'uplot/dist/uPlot.min.css';
-import { TimeFormatter } from '../../answers/explorerModel/clock';
+import { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import bannersStyle from '../explorer/events/banners.css';
 import explorerStyle from '../explorer/explorer.css';
 import controlsStyle from '../explorer/searchLine.css';

@@ -1,4 +1,4 @@
-import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import type { MetricChartView } from './chart';
 import type { MetricChart, HealthPage } from './messages';
 import { alarmDash, type Theme } from './theme';

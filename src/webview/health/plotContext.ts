@@ -1,4 +1,4 @@
-import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import type { TimeTick } from '../../answers/explorerModel/timeTicks';
 import type { HealthStrings } from './messages';
 import type { Theme } from './theme';

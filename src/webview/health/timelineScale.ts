@@ -1,4 +1,4 @@
-import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { type TimeTick, chooseTimeTicks } from '../../answers/explorerModel/timeTicks';
 
 /** In CSS pixels. */

@@ -1,4 +1,4 @@
-import { firstAtLeast } from '../../log/ordering/binarySearch';
+import { firstAtLeast } from '../../log/collections/binarySearch';
 import { findNearestRow, zoomRange } from './bins';
 import {
   formatPageCount,

@@ -1,4 +1,4 @@
-import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { formatDecimal, formatMetricValue } from '../../log/text/quantities';
 import type { MetricChart, HealthStrings } from './messages';
 import type { PlotRange } from './timelineScale';

@@ -1,10 +1,10 @@
 /** Times hovers on the same fields of the same events, in a raw log and in JSON. */
 import * as vscode from 'vscode';
 import { Locale } from '../../../src/log/time/moments';
-import { ConfigValue } from '../../../src/vscode/configValue';
-import { AuditHover } from '../../../src/vscode/editor/auditHover';
-import { buildEmbeddedHover } from '../../../src/vscode/editor/embeddedHover';
-import { ForeignDocumentHover } from '../../../src/vscode/editor/eventDocuments';
+import { ConfigValue } from '../../../src/vscode/platform/configValue';
+import { AuditHover } from '../../../src/vscode/hovers/auditHover';
+import { buildEmbeddedHover } from '../../../src/vscode/hovers/embeddedHover';
+import { ForeignDocumentHover } from '../../../src/vscode/hovers/foreignDocumentHover';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
 import { amount, median } from '../measure';
 import type { HoverTime } from './times';

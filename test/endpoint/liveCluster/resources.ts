@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { metricNamespace, newerHsmType } from '../../../src/log/reference/metrics';
-import { serviceRoleName } from '../../../src/sources/clusterHealth/healthSource';
+import { serviceRoleName } from '../../../src/sources/model/healthSource';
 import type { StoredTrailEvent, Surroundings } from '../surroundings';
 
 export const clusterId = 'cluster-livedemo234';

@@ -2,9 +2,9 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { Locale } from '../../../src/log/time/moments';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
-import { AuditHover } from '../../../src/vscode/editor/auditHover';
+import { AuditHover } from '../../../src/vscode/hovers/auditHover';
 import { auditLog, auditText, loginOf } from '../auditTexts';
-import { hoverAt } from './hovers';
+import { hoverAt } from '../hovers/hovers';
 import { languageReady, activeEditor, closeEditors, file, forgetLargeLogs } from '../openDocuments';
 
 const megabyte = 1 << 20;

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { DecodedView } from '../../../src/answers/decoded/decodedView';
-import { DecodedColours } from '../../../src/vscode/editor/decoded/decodedColours';
-import { colourLegend } from '../../../src/vscode/editor/viewportColours';
+import { DecodedColours } from '../../../src/vscode/editor/colours/decodedColours';
+import { colourLegend } from '../../../src/vscode/editor/colours/viewportColours';
 
 const lines = [
   'Time (UTC)                   Outcome  Opcode           User or key',

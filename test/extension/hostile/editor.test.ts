@@ -1,9 +1,9 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { RawLogLenses } from '../../../src/vscode/editor/endLenses';
+import { RawLogLenses } from '../../../src/vscode/streams/rawLogLenses';
 import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
-import { hoverAt, liveMarkup } from '../editor/hovers';
+import { hoverAt, liveMarkup } from '../hovers/hovers';
 import {
   activeEditor,
   closeEditors,

@@ -2,15 +2,15 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { formatTerm } from '../../../src/log/search/searchTerms';
 import { formatEventMarkdown, formatEventLine } from '../../../src/log/export/markdown';
-import { atOnce } from '../../../src/log/slices';
+import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { safeFileName } from '../../../src/log/text/printable';
-import { buildEvidenceFiles } from '../../../src/vscode/documents/export/evidenceFiles';
+import { buildEvidenceFiles } from '../../../src/vscode/export/evidenceFiles';
 import {
   exportSteps,
   type EventList,
   type ExportFormat,
-} from '../../../src/vscode/documents/export/exportedEvents';
+} from '../../../src/vscode/export/exportedEvents';
 import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
 

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { classicForm } from '../../fixtures/sample/eventText';
 import { auditLog, auditText, hostileNames, loginOf } from '../auditTexts';
-import { hoverOn, liveMarkup, type ShownHover } from '../editor/hovers';
+import { hoverOn, liveMarkup, type ShownHover } from '../hovers/hovers';
 import { activeEditor, closeEditors, file, languageReady, opened } from '../openDocuments';
 
 function isPlain(hover: ShownHover | undefined): void {

@@ -1,20 +1,20 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../../src/log/text/withoutLinks';
-import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
-import { clusterUri, logsUri } from '../../../src/vscode/documents/explorerAddress';
-import { noLogsUri } from '../../../src/vscode/documents/cluster/noLogsAddress';
-import { renderNoLogsReport } from '../../../src/vscode/documents/cluster/noLogsDocuments';
-import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
-import { trailUri } from '../../../src/vscode/documents/cluster/trailAddress';
-import { tailNotes } from '../../../src/answers/reading/clusterNotes';
+import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
+import { clusterUri, logsUri } from '../../../src/vscode/addresses/explorerAddress';
+import { noLogsUri } from '../../../src/vscode/addresses/noLogsAddress';
+import { renderNoLogsReport } from '../../../src/vscode/health/noLogsDocuments';
+import { streamUri } from '../../../src/vscode/addresses/streamAddress';
+import { trailUri } from '../../../src/vscode/addresses/trailAddress';
+import { tailNotes } from '../../../src/answers/loaders/clusterNotes';
 import { resultUri } from '../../../src/vscode/queries/resultDocuments';
 import { HumanError } from '../../../src/sources/humanError';
 import { isTextIn, type Surface, stringsIn } from '../../fixtures/hostileSurfaces';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { queryResult } from '../../fixtures/queryResults';
 import { FakeSource } from '../fakeSource';
-import { treeOf, type Row } from '../sidebar/treeRows';
+import { treeOf, type Row } from '../tree/treeRows';
 
 /** What a row says: to the eye, in its tooltip and to a screen reader. */
 function wordsOf({ label, item }: Row): readonly string[] {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { GetLogEventsCommand, FilterLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
-import type { EventPage, LogSource } from '../../../src/sources/logSource';
-import type { ListPage } from '../../../src/sources/listPage';
-import type { Cluster, LogStream, StoredEvent } from '../../../src/sources/logGroup';
+import type { EventPage, LogSource } from '../../../src/sources/model/logSource';
+import type { ListPage } from '../../../src/sources/model/listPage';
+import type { Cluster, LogStream, StoredEvent } from '../../../src/sources/model/logGroup';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpointClient } from '../../endpoint/endpointClient';
 import { essence, seededEvents } from '../../endpoint/seededEvents';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { ClusterRecord } from '../../../src/cluster/record/clusterRecord';
-import { type AuditEvent, fieldOf } from '../../../src/log/event/auditEvent';
+import { type AuditEvent, fieldOf } from '../../../src/log/syntax/auditEvent';
 import { sampleClusterName, type SampleStream } from '../../../src/sources/sample/sampleFiles';
 import { keyHandles } from '../../fixtures/sample/cast';
 import { commandTypes, logTypes, opcodes } from '../../fixtures/sample/codes';

@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import { ClientReader } from '../../../src/log/client/indexing/clientReader';
 import { LineMatcher } from '../../../src/log/client/indexing/lineMatcher';
 import { detectContainer, createUnwrapper } from '../../../src/log/containers/containers';
-import { atOnce } from '../../../src/log/slices';
+import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 

@@ -6,10 +6,10 @@ import { parseSearch } from '../../../src/log/search/parseSearch';
 import { isEmptySearch } from '../../../src/log/search/search';
 import { searchFieldOf } from '../../../src/log/search/searchFields';
 import { clockOfNow } from '../../../src/log/search/searchTimes';
-import { atOnce } from '../../../src/log/slices';
+import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
-import { collectPages } from '../../../src/sources/listPage';
+import { collectPages } from '../../../src/sources/model/listPage';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const captured = (text: string, pattern: RegExp): readonly string[] =>

@@ -88,7 +88,7 @@ describe('the layer rule', () => {
 
   it('says that a layer needs Node or VS Code if one of its imports does', () => {
     for (const [name, layer] of Object.entries(config.layers)) {
-      // The pages import only from `answers/explorerModel/shown.ts`, and are compiled without Node.
+      // The pages import only from `answers/explorerModel/viewModel.ts`, and are compiled without Node.
       for (const other of name === 'webview' ? [] : layer.imports) {
         const { node, vscode } = config.layers[other]!;
         assert.ok((layer.node || !node) && (layer.vscode || !vscode), `${name} → ${other}`);
@@ -126,7 +126,7 @@ describe('the layer rule', () => {
     assert.deepEqual(folders, stages.toSorted());
     const fileOf = (stage: string): string => `src/cluster/findings/${stage}/file.ts`;
     const modules = [...stages.map((stage) => `../${stage}/x`), '../verdict', '../../../cli/x'];
-    const files = stages.map((stage) => [fileOf(stage), ['../series', ...modules]] as const);
+    const files = stages.map((stage) => [fileOf(stage), ['../../series', ...modules]] as const);
     const refused = await refusalsOf(config, Object.fromEntries(files), 'import type');
     for (const [at, stage] of stages.entries())
       assert.deepEqual(refused(fileOf(stage)), modules.slice(at + 1), stage);

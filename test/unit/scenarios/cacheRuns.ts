@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
 import fc from 'fast-check';
-import { ArchivedStreams } from '../../../src/sources/archive/cachedStreams';
+import { ArchivedStreams } from '../../../src/sources/archive/archivedStreams';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { HumanError } from '../../../src/sources/humanError';
-import { listAllStreams } from '../../../src/sources/logSource';
-import { diskDirectory, CacheDirectory } from '../../../src/sources/spool/spoolDirectory';
-import { nodeCacheFiles } from '../../../src/sources/spool/spoolFiles';
-import { allTime } from '../../../src/sources/timeRange';
+import { listAllStreams } from '../../../src/sources/model/logSource';
+import { diskDirectory, CacheDirectory } from '../../../src/sources/cache/cacheDirectory';
+import { nodeCacheFiles } from '../../../src/sources/cache/cacheFiles';
+import { allTime } from '../../../src/sources/model/timeRange';
 import type { Endpoint } from '../../endpoint/server';
 import type { ChangingGroup } from '../../fixtures/changingGroup';
 import type { TabOptions } from '../../fixtures/clusterTab';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { buildDecodedView } from '../../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../../src/answers/decoded/viewBuilder';
 import type { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
-import { atOnce } from '../../../src/log/slices';
+import { atOnce } from '../../../src/log/collections/slices';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { hostileLabels, labelledExplorer, labelledLog } from '../../fixtures/labelledCluster';

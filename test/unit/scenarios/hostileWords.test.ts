@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { defaultColumns } from '../../../src/log/export/decodedColumns';
-import { buildDecodedView } from '../../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../../src/answers/decoded/viewBuilder';
 import { indexClientLog } from '../../../src/log/client/indexing/clientIndex';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
 import { bundledRules } from '../../../src/cluster/findings/rules/rule';
 import { formatSearchQuery } from '../../../src/log/cloudwatchSearch/searchQuery';
-import { atOnce } from '../../../src/log/slices';
+import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { parseTrailEvent } from '../../../src/log/trail/trailEvent';
 import { renderTrailText } from '../../../src/log/trail/trailText';

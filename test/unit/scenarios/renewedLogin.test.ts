@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { FetchedStream } from '../../../src/vscode/documents/streams/fetchedStream';
+import { FetchedStream } from '../../../src/vscode/streams/fetchedStream';
 import { RequestRates } from '../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { asHumanError } from '../../../src/sources/humanError';
@@ -10,7 +10,7 @@ import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { EagerClock } from '../../fixtures/eagerClock';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
 import { type ScratchCache, scratchCache } from '../sources/fetch/scratchSpool';
-import { keptStreams, State } from '../vscode/documents/streams/keptStreams';
+import { keptStreams, State } from '../vscode/streams/keptStreams';
 
 const start = Date.UTC(2026, 2, 12);
 const second = 1000;

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import type { Browser } from 'playwright-core';
-import { healthStrings } from '../../../src/webview/health/pageWords';
+import { healthStrings } from '../../../src/webview/health/healthStrings';
 import type {
   FromPage,
   HealthPage,

@@ -2,16 +2,16 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { TableLine, Overview, RichText } from '../../../src/answers/explorerModel/shown';
+import type { TableLine, Overview, RichText } from '../../../src/answers/explorerModel/viewModel';
 import type { ToFindings } from '../../../src/webview/explorer/findings/findingsMessages';
-import { findingsStrings } from '../../../src/webview/explorer/findings/findingsWords';
+import { findingsStrings } from '../../../src/webview/explorer/findings/findingsStrings';
 import type {
   InventoryLine,
   InventoryViewModel,
-} from '../../../src/answers/explorerModel/inventory/shownInventory';
+} from '../../../src/answers/explorerModel/inventory/inventoryViewModel';
 import type { ToInventory } from '../../../src/webview/explorer/inventory/inventoryMessages';
-import { inventoryStrings } from '../../../src/webview/explorer/inventory/inventoryWords';
-import { explorerStrings } from '../../../src/webview/explorer/pageWords';
+import { inventoryStrings } from '../../../src/webview/explorer/inventory/inventoryStrings';
+import { explorerStrings } from '../../../src/webview/explorer/explorerStrings';
 import type { FromPage, PageState, ToPage } from '../../../src/webview/explorer/messages';
 import { eventLine, incident, incidentDetails, incidentLines } from '../../fixtures/explorerPages';
 import { hostileTexts } from '../../fixtures/hostileTexts';

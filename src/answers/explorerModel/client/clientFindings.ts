@@ -4,9 +4,9 @@ import { failureFact, formatFailureTitle } from '../../../log/client/describeCli
 import { isConnecting, describeUnexplained } from '../../../log/client/lines/describeClientLine';
 import { withTerm, incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
-import type { TimeFormatter } from '../clock';
-import { type ExplorerFacts, findTimeEnds } from '../explored';
-import type { PageNote } from '../shown';
+import type { TimeFormatter } from '../timeFormatter';
+import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
+import type { PageNote } from '../viewModel';
 import type { FoundClientRows } from './clientSelection';
 import type { ExploredClients } from './exploredClients';
 import type { ClientTimeline } from './clientTimeline';

@@ -1,11 +1,11 @@
-import type { Steps } from '../../../log/slices';
-import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
-import { inBatches } from '../../../log/batches';
+import type { Steps } from '../../../log/collections/slices';
+import { lastAtOrBefore } from '../../../log/collections/binarySearch';
+import { inBatches } from '../../../log/collections/batches';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
-import type { TimeFormatter } from '../clock';
-import type { Overview } from '../shown';
+import type { TimeFormatter } from '../timeFormatter';
+import type { Overview } from '../viewModel';
 import type { ClientTimeline } from './clientTimeline';
 
 /** A failure that comes back within this many µs joins its line. */

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { shortHsm } from '../../../log/event/hsmId';
+import { shortHsm } from '../../../log/syntax/hsmId';
 import { timeTerms } from '../../../log/search/searchText';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { printable, printableLines } from '../../../log/text/printable';
@@ -13,8 +13,8 @@ import {
   type RichTextPart,
   type RichText,
   toPlainText,
-} from '../shown';
-import type { ExplorerFacts } from '../explored';
+} from '../viewModel';
+import type { ExplorerFacts } from '../explorerFacts';
 import { appendCitations } from '../table/sentences';
 import { searchAround } from '../surroundings';
 import { findErrorRows, explainRow } from '../../../log/client/errorRows';

@@ -1,5 +1,5 @@
-import type { Steps } from '../../../log/slices';
-import { inBatches } from '../../../log/batches';
+import type { Steps } from '../../../log/collections/slices';
+import { inBatches } from '../../../log/collections/batches';
 import type { Search } from '../../../log/search/search';
 import { outcomeValues } from '../../../log/search/searchText';
 import { clientOutcome } from '../../../log/client/lineRoles';

@@ -1,6 +1,6 @@
-import type { Steps } from '../../../log/slices';
-import { firstAtLeast, partitionPoint } from '../../../log/ordering/binarySearch';
-import { inBatches } from '../../../log/batches';
+import type { Steps } from '../../../log/collections/slices';
+import { firstAtLeast, partitionPoint } from '../../../log/collections/binarySearch';
+import { inBatches } from '../../../log/collections/batches';
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Term } from '../../../log/search/search';
 import { clientOutcome } from '../../../log/client/lineRoles';

@@ -1,6 +1,6 @@
-import type { Steps } from '../../../log/slices';
-import { getOrAdd } from '../../../log/maps';
-import { inBatches } from '../../../log/batches';
+import type { Steps } from '../../../log/collections/slices';
+import { getOrAdd } from '../../../log/collections/maps';
+import { inBatches } from '../../../log/collections/batches';
 import type { ClientLog, MixedValues } from '../../../log/client/clientLog';
 import { type CountedValues, findMostFrequent } from '../columns/valueCounts';
 

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../log/maps';
-import { hashOf } from '../../../cluster/findings/series';
+import { getOrAdd } from '../../../log/collections/maps';
+import { hashOf } from '../../../cluster/series';
 import type { ClientFailure } from '../../../log/client/clientFailures';
 import type { ClientLog } from '../../../log/client/clientLog';
 import { clientOutcome, errorKey, failureKey, isBareAnswer } from '../../../log/client/lineRoles';

@@ -1,4 +1,4 @@
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { connectionOfSession } from '../../../log/event/sessionHandle';
 import { Lockouts } from '../../../cluster/record/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
@@ -10,12 +10,12 @@ import {
   type EventRef,
   type RecordLog,
 } from '../../../cluster/record/recordLog';
-import { hsmOfRow } from '../../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../../cluster/record/replay/bootEvents';
 import { findExportOfStep, findWrappingStep } from '../../../cluster/record/wrappingKeys';
 import type { EventColumns } from './eventColumns';
-import { inBatches } from '../../../log/batches';
-import { growArray } from '../../../log/typedArrays';
-import { addTo } from '../../../log/maps';
+import { inBatches } from '../../../log/collections/batches';
+import { growArray } from '../../../log/collections/typedArrays';
+import { addTo } from '../../../log/collections/maps';
 
 /** About a millisecond of work. */
 const eventsPerStep = 1024;

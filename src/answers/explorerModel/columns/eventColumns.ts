@@ -1,14 +1,14 @@
-import { partitionPoint } from '../../../log/ordering/binarySearch';
-import type { LogRow } from '../../namedLog';
+import { partitionPoint } from '../../../log/collections/binarySearch';
+import type { LogRow } from '../../input/namedLog';
 import type { Shape } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { type EventKind, EventKinds, type LogPiece } from './eventKinds';
 import type { ExploredLog } from '../exploredLog';
-import { inBatches } from '../../../log/batches';
+import { inBatches } from '../../../log/collections/batches';
 import { orderByTime, compareTies, tieKeyOf } from '../../../log/ordering/orderByTime';
-import { KeyHandles } from './namedKeys';
+import { KeyHandles } from './keyHandles';
 import { DistinctEvents, rowsWithout, logIdentityOf } from '../../../log/ordering/distinctEvents';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 
 /** About a millisecond of work. */
 const eventsPerStep = 8192;

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../../log/ordering/binarySearch';
+import { lastNotAbove } from '../../../log/collections/binarySearch';
 import type { EventTable } from '../../../log/table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from '../exploredLog';

@@ -1,9 +1,9 @@
-import { getOrAdd } from '../../../log/maps';
-import type { CommandSender } from '../../../cluster/record/actors';
-import { printedSenderName } from '../../../log/event/who';
+import { getOrAdd } from '../../../log/collections/maps';
+import type { CommandSender } from '../../../cluster/record/senders';
+import { printedSenderName } from '../../../log/table/sender';
 import type { ReplayCommand } from '../../../log/reference/opcode';
 import { commandOf } from '../../../cluster/record/commands';
-import { hsmOfRow } from '../../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../../cluster/record/replay/bootEvents';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
@@ -13,7 +13,7 @@ import { formatAnyOfTerm } from '../../../log/search/searchText';
 import type { TypedValue } from '../../../log/search/searchTokens';
 import { hsmTest } from '../../../log/search/valueMatching';
 import type { TextTest } from '../../../log/text/wildcard';
-import { TupleInterner } from './combinations';
+import { TupleInterner } from './tupleInterner';
 import type { ExploredLog } from '../exploredLog';
 import { KindSamples } from './kindSamples';
 

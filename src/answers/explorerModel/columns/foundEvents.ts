@@ -1,9 +1,9 @@
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { toExactNumber } from '../../../log/text/exactNumber';
 import type { EventColumns } from './eventColumns';
-import { EventSet } from './eventMarks';
+import { EventSet } from './eventSet';
 import type { ExploredLog } from '../exploredLog';
-import { inBatches } from '../../../log/batches';
+import { inBatches } from '../../../log/collections/batches';
 import { findMatchingRows, textsPerStep } from '../../../log/search/matchingRows';
 import { parsePastedNumber } from '../../../log/search/valueMatching';
 import type { Search, Term, TermCondition } from '../../../log/search/search';

@@ -1,10 +1,10 @@
 import type { KeyEntry } from '../../../cluster/record/tables/keys';
-import type { LabelledKey } from '../../../log/listings/keyLabel';
+import type { LabelledKey } from '../../../log/event/keyLabel';
 import type { KnownValue } from '../../../log/search/suggestions';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { knownLabels } from '../../labelSearch';
-import type { ExplorerFacts } from '../explored';
-import { isLabelledEntry, lastSeen } from '../../../cluster/names/listedLives';
+import { knownLabels } from '../../logSet/labelSearch';
+import type { ExplorerFacts } from '../explorerFacts';
+import { isLabelledEntry, lastSeen } from '../../../cluster/record/names/listedKeys';
 
 type Labelled = Pick<ExplorerFacts, 'events' | 'names'>;
 

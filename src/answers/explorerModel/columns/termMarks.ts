@@ -1,14 +1,14 @@
-import { inBatches } from '../../../log/batches';
-import { getOrAdd } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { inBatches } from '../../../log/collections/batches';
+import { getOrAdd } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { EventColumns } from './eventColumns';
-import type { EventSet } from './eventMarks';
+import type { EventSet } from './eventSet';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
 import { findMatchesInSteps } from '../../../log/search/matchingRows';
 import type { Search } from '../../../log/search/search';
 import type { EventTable } from '../../../log/table/eventTable';
-import { parseDecimal } from '../../../log/text/values';
+import { parseDecimal } from '../../../log/syntax/values';
 import type { ExploredLog } from '../exploredLog';
 
 /** The matches of a term. An event matches if its kind, its keys or its row is marked. */

@@ -1,11 +1,11 @@
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { outcomeValue } from '../../../log/search/searchText';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
-import { EventSet } from './eventMarks';
-import { inBatches } from '../../../log/batches';
+import { EventSet } from './eventSet';
+import { inBatches } from '../../../log/collections/batches';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 
 export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';

@@ -1,14 +1,14 @@
 /** What the Findings view says above its incidents. */
 import * as l10n from '@vscode/l10n';
-import { formatLevelCounts } from '../../../cluster/findings/rules/ruleWords';
+import { formatLevelCounts } from '../../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
-import { ReadAction, plainNote, warningNote } from '../../reading/readableLogs';
+import { ReadAction, plainNote, warningNote } from '../../loaders/logLoader';
 import { whyNoRecord } from '../../questions/audit';
-import type { ExplorerFacts, ExplorerState } from '../explored';
+import type { ExplorerFacts, ExplorerState } from '../explorerFacts';
 import { searchAction } from '../overview/emptyState';
-import type { LocatedIncident } from '../overview/openIncidents';
-import type { PageAction, PageNote } from '../shown';
+import type { LocatedIncident } from '../overview/locatedIncidents';
+import type { PageAction, PageNote } from '../viewModel';
 
 /** Opens the rules file. */
 export const openRulesAction = 'openRules';

@@ -1,16 +1,16 @@
 import * as l10n from '@vscode/l10n';
 import { formatAssumptions } from '../../../cluster/findings/detect/assumptions/assumptions';
 import { groupIncidents } from '../../../cluster/findings/incidentGroups';
-import { ruleText } from '../../../cluster/findings/rules/ruleWords';
+import { ruleText } from '../../../cluster/findings/rules/ruleWording';
 import { summariseChanges, listPassedRules, type Verdict } from '../../../cluster/findings/verdict';
-import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
+import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
 import { isEmptySearch, searchedIncident } from '../../../log/search/search';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { listClientFindings } from '../client/clientFindings';
-import type { TimeFormatter } from '../clock';
-import type { ExplorerFacts } from '../explored';
+import type { TimeFormatter } from '../timeFormatter';
+import type { ExplorerFacts } from '../explorerFacts';
 import { findIncidentById } from '../incidentSearch';
-import { matchesFinding, type LocatedIncident } from '../overview/openIncidents';
+import { matchesFinding, type LocatedIncident } from '../overview/locatedIncidents';
 import type { SearchSelection } from '../selection';
 import {
   hiddenNotes,
@@ -20,21 +20,21 @@ import {
   waitingNote,
   whyNoVerdict,
 } from './findingNotes';
-import { buildFailureView, buildIncidentView } from './incidentStory';
+import { buildFailureView, buildIncidentView } from './incidentView';
 import { LocatedVerdict } from './locatedVerdict';
 import {
   buildAssumptionRow,
   buildChangeRow,
   buildRoutineRow,
   buildUntestedRows,
-} from './quietSections';
+} from './sectionRows';
 import type {
   TruncatedList,
   ListLengths,
   FindingsListName,
   FindingsViewModel,
   VerdictView,
-} from './shownFindings';
+} from './findingsViewModel';
 
 /** How many items a list has at first, and how many each request adds. */
 const pageLength = 50;

@@ -1,7 +1,7 @@
-import { formatName } from '../../../cluster/findings/phrases';
-import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
+import { formatName } from '../../../cluster/phrases';
+import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
 import { formatTerm } from '../../../log/search/searchTerms';
-import type { RichTextPart, RichText } from '../shown';
+import type { RichTextPart, RichText } from '../viewModel';
 
 const quotedName = String.raw`"(?:[^"\\]|\\.)*"`;
 /** Matches a name as `formatName` writes it: quoted, or plain without any trailing punctuation. */

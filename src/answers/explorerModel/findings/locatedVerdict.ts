@@ -1,14 +1,14 @@
 import type { Routine } from '../../../cluster/findings/activity/routine';
-import { visitInSteps } from '../../../cluster/findings/series';
+import { visitInSteps } from '../../../cluster/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
+import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
 import { logOf, rowOf, type EventRef } from '../../../cluster/record/recordLog';
-import { inBatches } from '../../../log/batches';
+import { inBatches } from '../../../log/collections/batches';
 import { isEmptySearch } from '../../../log/search/search';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { findRowPosition } from '../columns/eventIds';
-import type { ExplorerFacts } from '../explored';
-import { matchesFinding, type LocatedIncident } from '../overview/openIncidents';
+import type { ExplorerFacts } from '../explorerFacts';
+import { matchesFinding, type LocatedIncident } from '../overview/locatedIncidents';
 import type { SearchSelection } from '../selection';
 
 /** The parts of a verdict that a search touches, in the verdict's order. */

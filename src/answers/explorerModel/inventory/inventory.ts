@@ -2,19 +2,19 @@
 import * as l10n from '@vscode/l10n';
 import type { ActivityHistory } from '../../../cluster/findings/activity/history';
 import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
-import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
-import type { ClusterInventory as State } from '../../../cluster/names/inventory';
+import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
+import type { ClusterInventory as State } from '../../../cluster/findings/activity/inventory/inventory';
 import {
   type InventoryColumns,
   type InventoryCell,
   buildInventoryCell,
-} from '../../../cluster/names/inventoryColumns';
-import { addTo } from '../../../log/maps';
-import type { TimeFormatter } from '../clock';
-import type { RichTextPart, RichText } from '../shown';
-import type { CellView, IncidentLevel, ColumnView, GroupView } from './shownInventory';
+} from '../../../cluster/findings/activity/inventory/inventoryColumns';
+import { addTo } from '../../../log/collections/maps';
+import type { TimeFormatter } from '../timeFormatter';
+import type { RichTextPart, RichText } from '../viewModel';
+import type { CellView, IncidentLevel, ColumnView, GroupView } from './inventoryViewModel';
 
 /** A cluster at one time. */
 export interface InventoryFacts {

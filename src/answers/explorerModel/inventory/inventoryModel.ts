@@ -1,19 +1,22 @@
 import * as l10n from '@vscode/l10n';
 import { readActivityHistory } from '../../../cluster/findings/activity/history';
 import { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
-import { buildInventory, mayBePersistent } from '../../../cluster/names/inventory';
-import { type NamedState, buildNamedState } from '../../../cluster/names/namedState';
+import {
+  buildInventory,
+  mayBePersistent,
+} from '../../../cluster/findings/activity/inventory/inventory';
+import { type NamedState, buildNamedState } from '../../../cluster/record/names/namedState';
 import type { NamedListing } from '../../../log/listings/listing';
 import { type Search, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
-import type { Steps } from '../../../log/slices';
-import type { LogSet } from '../../logSet';
-import { plainNote, warningNote } from '../../reading/readableLogs';
+import type { Steps } from '../../../log/collections/slices';
+import type { LogSet } from '../../logSet/logSet';
+import { plainNote, warningNote } from '../../loaders/logLoader';
 import { whyNoRecord } from '../../questions/audit';
-import type { ExplorerFacts } from '../explored';
+import type { ExplorerFacts } from '../explorerFacts';
 import type { ExplorerModel } from '../explorerModel';
 import { searchAction } from '../overview/emptyState';
-import type { PageNote } from '../shown';
+import type { PageNote } from '../viewModel';
 import {
   type SummaryGroup,
   type InventoryContent,
@@ -35,7 +38,7 @@ import type {
   GroupView,
   InventoryViewModel,
   Sorting,
-} from './shownInventory';
+} from './inventoryViewModel';
 import { buildUserInventory } from './userInventory';
 
 /** A group lists this many members. The search finds the others. */

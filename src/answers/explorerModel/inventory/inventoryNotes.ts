@@ -3,17 +3,17 @@ import { basename, isAbsolute } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { offerRest } from '../findings/findingNotes';
 import { oneHsmReason } from '../../../cluster/findings/detect/needs';
-import { formatLostUsers } from '../../../cluster/findings/phrases';
-import type { ComparedListing } from '../../../cluster/names/comparedListings';
-import { keyListCommand } from '../../../cluster/names/listingNotes';
-import { userKey } from '../../../log/event/who';
+import { formatLostUsers } from '../../../cluster/phrases';
+import type { ComparedListing } from '../../../cluster/record/names/comparedListings';
+import { keyListCommand } from '../../../cluster/record/names/listingNotes';
+import { userKey } from '../../../log/table/sender';
 import type { NamedListing } from '../../../log/listings/listing';
 import { printable } from '../../../log/text/printable';
-import { plainNote, warningNote } from '../../reading/readableLogs';
-import type { ExplorerFacts } from '../explored';
-import type { PageNote, RichTextPart } from '../shown';
+import { plainNote, warningNote } from '../../loaders/logLoader';
+import type { ExplorerFacts } from '../explorerFacts';
+import type { PageNote, RichTextPart } from '../viewModel';
 import type { InventoryFacts } from './inventory';
-import type { InventoryKind, InventoryViewModel } from './shownInventory';
+import type { InventoryKind, InventoryViewModel } from './inventoryViewModel';
 
 /** The ids of actions. For `menu` and `time`, the listing's path is appended. */
 export const ListingAction = { add: 'addListing', menu: 'listing ', time: 'listingTime ' } as const;

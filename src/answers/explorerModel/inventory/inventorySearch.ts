@@ -1,5 +1,5 @@
 /** Applies the search to users and keys. They are listed as of the end of its time range; its start is ignored. */
-import { userKey } from '../../../log/event/who';
+import { userKey } from '../../../log/table/sender';
 import type { Search, TermCondition } from '../../../log/search/search';
 import {
   parseTypedNumber,
@@ -7,9 +7,9 @@ import {
   userTest,
   wordValue,
 } from '../../../log/search/valueMatching';
-import type { Steps } from '../../../log/slices';
-import type { EventSet } from '../columns/eventMarks';
-import type { ExplorerFacts } from '../explored';
+import type { Steps } from '../../../log/collections/slices';
+import type { EventSet } from '../columns/eventSet';
+import type { ExplorerFacts } from '../explorerFacts';
 import type { Searchable } from './inventory';
 
 export type ItemTest = (item: Searchable) => boolean;

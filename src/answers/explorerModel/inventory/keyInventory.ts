@@ -1,14 +1,20 @@
 /** The rows, columns and groups of the Keys view. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../../../cluster/findings/phrases';
-import { eachInSteps, visitInSteps } from '../../../cluster/findings/series';
-import { type InventoryKey, mayBePersistent } from '../../../cluster/names/inventory';
-import { keyColumns, buildInventoryCell } from '../../../cluster/names/inventoryColumns';
-import { describeCreation } from '../../../cluster/record/actors';
+import { formatName } from '../../../cluster/phrases';
+import { eachInSteps, visitInSteps } from '../../../cluster/series';
+import {
+  type InventoryKey,
+  mayBePersistent,
+} from '../../../cluster/findings/activity/inventory/inventory';
+import {
+  keyColumns,
+  buildInventoryCell,
+} from '../../../cluster/findings/activity/inventory/inventoryColumns';
+import { describeCreation } from '../../../cluster/record/senders';
 import { existsAt } from '../../../cluster/record/tables/presence';
-import { formatKeyLabel } from '../../../log/listings/keyLabel';
+import { formatKeyLabel } from '../../../log/event/keyLabel';
 import { formatTerm } from '../../../log/search/searchTerms';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { printable } from '../../../log/text/printable';
 import {
   type ItemColumn,
@@ -24,7 +30,7 @@ import {
   toSearchText,
 } from './inventory';
 import { groupSessionKeys } from './sessionKeys';
-import type { CellView } from './shownInventory';
+import type { CellView } from './inventoryViewModel';
 
 export interface KeyItem extends InventoryItem {
   readonly state: InventoryKey;

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { formatName, formatTimes } from '../../../cluster/findings/phrases';
-import { groupBy } from '../../../log/maps';
+import { formatName, formatTimes } from '../../../cluster/phrases';
+import { groupBy } from '../../../log/collections/maps';
 import { formatAnyOfTerm } from '../../../log/search/searchText';
 import { formatTerm } from '../../../log/search/searchTerms';
 import {

@@ -1,9 +1,9 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../../../cluster/findings/phrases';
-import { itemTimes } from '../../../cluster/findings/series';
+import { formatName } from '../../../cluster/phrases';
+import { itemTimes } from '../../../cluster/series';
 import { roleOfUserType } from '../../../cluster/record/clusterState';
-import { userKey } from '../../../log/event/who';
+import { userKey } from '../../../log/table/sender';
 import { termName } from '../../../log/reference/terms';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { capitalised, printable } from '../../../log/text/printable';

@@ -1,14 +1,17 @@
 /** The rows and columns of the Users view. */
 import * as l10n from '@vscode/l10n';
-import { formatName, formatTimes } from '../../../cluster/findings/phrases';
-import { visitInSteps } from '../../../cluster/findings/series';
-import { type InventoryUser, mayBePersistent } from '../../../cluster/names/inventory';
-import { userColumns } from '../../../cluster/names/inventoryColumns';
-import { userKey } from '../../../log/event/who';
-import { groupBy } from '../../../log/maps';
+import { formatName, formatTimes } from '../../../cluster/phrases';
+import { visitInSteps } from '../../../cluster/series';
+import {
+  type InventoryUser,
+  mayBePersistent,
+} from '../../../cluster/findings/activity/inventory/inventory';
+import { userColumns } from '../../../cluster/findings/activity/inventory/inventoryColumns';
+import { userKey } from '../../../log/table/sender';
+import { groupBy } from '../../../log/collections/maps';
 import { termName } from '../../../log/reference/terms';
 import { formatTerm } from '../../../log/search/searchTerms';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { capitalised } from '../../../log/text/printable';
 import {
   type ItemColumn,
@@ -22,7 +25,7 @@ import {
   quietText,
   toSearchText,
 } from './inventory';
-import type { CellView } from './shownInventory';
+import type { CellView } from './inventoryViewModel';
 import { buildUserGroups } from './userGroups';
 
 export interface UserItem extends InventoryItem {

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { firstAtLeast } from '../../../log/ordering/binarySearch';
-import type { Steps } from '../../../log/slices';
+import { firstAtLeast } from '../../../log/collections/binarySearch';
+import type { Steps } from '../../../log/collections/slices';
 import { countClientRows } from '../client/clientSelection';
-import type { EventSet } from '../columns/eventMarks';
-import { type ExplorerFacts, findTimeEnds } from '../explored';
+import type { EventSet } from '../columns/eventSet';
+import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
 import type { UsecsRange } from '../../../log/search/searchTimes';
 import type { SearchSelection } from '../selection';
-import type { EventChart } from '../shown';
+import type { EventChart } from '../viewModel';
 import { chooseTimeTicks } from '../timeTicks';
 import { isDate } from '../zoneDays';
 

@@ -2,14 +2,14 @@ import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
-import { plainNote, warningNote } from '../../reading/readableLogs';
+import { plainNote, warningNote } from '../../loaders/logLoader';
 import { clientClockNotes } from '../client/clientFindings';
-import type { TimeFormatter } from '../clock';
+import type { TimeFormatter } from '../timeFormatter';
 import { spanSeveralClusters } from '../exploredLog';
 import { fetchGapsAction, type MissingEvents, filterGaps, showGapAction } from '../missingEvents';
 import type { UsecsRange } from '../../../log/search/searchTimes';
-import type { Coverage, PageNote } from '../shown';
-import { type ExplorerFacts, unreadTimesOfSearch } from '../explored';
+import type { Coverage, PageNote } from '../viewModel';
+import { type ExplorerFacts, unreadTimesOfSearch } from '../explorerFacts';
 import type { SearchSelection } from '../selection';
 
 /** A date or a time of day that names no zone. */

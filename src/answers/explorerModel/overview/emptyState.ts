@@ -7,9 +7,9 @@ import {
   withoutTime,
 } from '../../../log/search/search';
 import { findCorrection, type KnownValue, formatCorrection } from '../../../log/search/suggestions';
-import { type ExplorerFacts, findTimeEnds } from '../explored';
-import type { PageAction, Overview } from '../shown';
-import { suggestColonSyntax } from '../../../log/search/meantSearch';
+import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
+import type { PageAction, Overview } from '../viewModel';
+import { suggestColonSyntax } from '../../../log/search/colonSyntax';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
 export function buildEmptyState(

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import { shortHsm } from '../../../log/event/hsmId';
+import { shortHsm } from '../../../log/syntax/hsmId';
 import { capitalised, printable } from '../../../log/text/printable';
 import { findTermState, formatTerm } from '../../../log/search/searchTerms';
-import type { Facet } from '../shown';
+import type { Facet } from '../viewModel';
 import type { CountedValues } from '../columns/valueCounts';
-import { formatKeyLabel } from '../../../log/listings/keyLabel';
+import { formatKeyLabel } from '../../../log/event/keyLabel';
 import type { Search } from '../../../log/search/search';
 import { hasWildcard } from '../../../log/search/searchTokens';
 import { toExactNumber } from '../../../log/text/exactNumber';
 import { labelOfHandle } from '../columns/keyLabels';
-import type { ExplorerFacts } from '../explored';
+import type { ExplorerFacts } from '../explorerFacts';
 
 /** In display order. */
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;

@@ -1,7 +1,7 @@
-import { distinct, visitInSteps } from '../../../cluster/findings/series';
-import type { Incident } from '../../../cluster/findings/words/incident';
+import { distinct, visitInSteps } from '../../../cluster/series';
+import type { Incident } from '../../../cluster/findings/wording/incident';
 import { logOf, rowOf, type EventRef } from '../../../cluster/record/recordLog';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import type { EventColumns } from '../columns/eventColumns';
 import { findRowPosition } from '../columns/eventIds';
 import type { ExploredLog } from '../exploredLog';

@@ -1,9 +1,9 @@
-import type { Incident } from '../../../cluster/findings/words/incident';
-import { inBatches } from '../../../log/batches';
-import type { Steps } from '../../../log/slices';
-import type { Banner } from '../shown';
+import type { Incident } from '../../../cluster/findings/wording/incident';
+import { inBatches } from '../../../log/collections/batches';
+import type { Steps } from '../../../log/collections/slices';
+import type { Banner } from '../viewModel';
 import type { EventFolds } from '../table/eventFolds';
-import type { LocatedIncident } from './openIncidents';
+import type { LocatedIncident } from './locatedIncidents';
 
 /** About a millisecond of work. */
 const eventsPerStep = 262_144;

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../../../log/search/search';
-import type { ExplorerFacts } from '../explored';
-import type { EventChart } from '../shown';
+import type { ExplorerFacts } from '../explorerFacts';
+import type { EventChart } from '../viewModel';
 
 type Lane = EventChart['lanes'][number];
 

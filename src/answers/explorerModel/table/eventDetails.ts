@@ -8,9 +8,9 @@ import {
   type LogEvent,
   type AuditField,
   type CertificateField,
-} from '../../../log/event/auditEvent';
+} from '../../../log/syntax/auditEvent';
 import { decodeEvent, maskEventSecrets } from '../../../log/event/decodeEvent';
-import { isSameUser } from '../../../log/event/who';
+import { isSameUser } from '../../../log/table/sender';
 import { outcomeOf } from '../../../log/event/outcome';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Verdict } from '../../../cluster/findings/verdict';
@@ -24,13 +24,13 @@ import {
 import { termName } from '../../../log/reference/terms';
 import { timeTerms } from '../../../log/search/searchText';
 import { printable, printableLines } from '../../../log/text/printable';
-import type { TimeFormatter } from '../clock';
-import type { ExplorerFacts } from '../explored';
+import type { TimeFormatter } from '../timeFormatter';
+import type { ExplorerFacts } from '../explorerFacts';
 import type { EventFolds } from './eventFolds';
 import { eventIdAt } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
-import type { LocatedIncident } from '../overview/openIncidents';
-import { summariseFold } from './lineEvents';
+import type { LocatedIncident } from '../overview/locatedIncidents';
+import { summariseFold } from './foldSummary';
 import { formatSenderCell, type TableContext } from './eventLines';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { describeEventAt } from './sentences';
@@ -40,7 +40,7 @@ import {
   type RawStyle,
   type RawPart,
   toPlainText,
-} from '../shown';
+} from '../viewModel';
 import { formatHex } from '../../../log/text/exactNumber';
 
 /** The details of the selected event: what it means, what to do, and how its actor is known. */

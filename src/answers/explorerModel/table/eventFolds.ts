@@ -1,12 +1,12 @@
-import { lastAtOrBefore, lastNotAbove } from '../../../log/ordering/binarySearch';
-import type { Steps } from '../../../log/slices';
+import { lastAtOrBefore, lastNotAbove } from '../../../log/collections/binarySearch';
+import type { Steps } from '../../../log/collections/slices';
 import type { EventColumns } from '../columns/eventColumns';
-import { FoldBuilder } from './folding';
+import { FoldBuilder } from './foldBuilder';
 import { gatherLines, type GatheredLines } from './gatheredLines';
-import { summariseFold, type FoldSummary } from './lineEvents';
-import type { EventSet } from '../columns/eventMarks';
-import { inBatches } from '../../../log/batches';
-import type { TimeFormatter } from '../clock';
+import { summariseFold, type FoldSummary } from './foldSummary';
+import type { EventSet } from '../columns/eventSet';
+import { inBatches } from '../../../log/collections/batches';
+import type { TimeFormatter } from '../timeFormatter';
 
 /** About a millisecond of work. */
 const eventsPerStep = 32_768;

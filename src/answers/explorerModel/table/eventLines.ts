@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
-import { shortHsm } from '../../../log/event/hsmId';
+import { shortHsm } from '../../../log/syntax/hsmId';
 import { formatTableCell } from '../../../log/export/decodedCell';
 import type { EventColumn } from '../../../log/export/decodedColumns';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
-import type { TimeFormatter } from '../clock';
+import type { TimeFormatter } from '../timeFormatter';
 import type { EventFolds } from './eventFolds';
 import { eventIdAt } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
-import type { FoldSummary } from './lineEvents';
+import type { FoldSummary } from './foldSummary';
 import type { MissingEvents } from '../missingEvents';
 import { type IncidentMarks, toneOf } from '../overview/incidentMarks';
-import type { LocatedIncident } from '../overview/openIncidents';
+import type { LocatedIncident } from '../overview/locatedIncidents';
 import { searchAround } from '../surroundings';
 import { describeEventAt, describeFold, userPart, type SentenceContext } from './sentences';
 import {
@@ -21,7 +21,7 @@ import {
   type RichTextPart,
   type RichText,
   toPlainText,
-} from '../shown';
+} from '../viewModel';
 
 export interface TableContext extends SentenceContext {
   readonly format: TimeFormatter;

@@ -1,16 +1,16 @@
-import { VisibleEvents } from '../../decoded/shownEvents';
+import { VisibleEvents } from '../../decoded/visibleEvents';
 import { buildClientLine, buildClientDetails } from '../client/clientLines';
 import type { ClientRow } from '../client/clientTimeline';
 import { buildEventDetails } from './eventDetails';
 import { findEventById } from '../columns/eventIds';
-import type { ExplorerFacts } from '../explored';
+import type { ExplorerFacts } from '../explorerFacts';
 import { findFailureMarks } from './failureMarks';
 import { buildKeyNotes } from '../overview/lanes';
 import { buildFoldLine, buildInnerLine, type TableContext, formatRepetition } from './eventLines';
 import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
 import { gapId, buildGapLine, filterGaps } from '../missingEvents';
 import type { SearchSelection } from '../selection';
-import type { EventDetails, TableLine, Overview } from '../shown';
+import type { EventDetails, TableLine, Overview } from '../viewModel';
 import { TableLines, type LineSlot, type InsertedLine } from './tableLines';
 
 /** With more gaps than this, they are only counted and get no lines. */

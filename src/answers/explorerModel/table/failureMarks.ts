@@ -1,7 +1,7 @@
-import { lastNotAbove } from '../../../log/ordering/binarySearch';
+import { lastNotAbove } from '../../../log/collections/binarySearch';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { countClientRows } from '../client/clientSelection';
-import type { ExplorerFacts } from '../explored';
+import type { ExplorerFacts } from '../explorerFacts';
 import type { SideFold } from './mergedFolds';
 import type { SearchSelection } from '../selection';
 

@@ -1,5 +1,5 @@
-import { getOrAdd } from '../../../log/maps';
-import { lastAtOrBefore, lastNotAbove } from '../../../log/ordering/binarySearch';
+import { getOrAdd } from '../../../log/collections/maps';
+import { lastAtOrBefore, lastNotAbove } from '../../../log/collections/binarySearch';
 
 /** Events that belong to an earlier line. They extend to the next line or the next moved events. */
 export interface MovedEvents {

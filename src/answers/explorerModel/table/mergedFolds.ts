@@ -1,4 +1,4 @@
-import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
+import { lastNotAbove, partitionPoint } from '../../../log/collections/binarySearch';
 import type { EventFolds } from './eventFolds';
 
 /** Folds in order of time. */

@@ -5,7 +5,7 @@ import type { HoverDescription } from '../../../log/reference/hoverDescription';
 import type { PhrasePart } from '../../../log/text/phrase';
 import { Locale } from '../../../log/time/moments';
 import { eventIdOfRow, findEventById } from '../columns/eventIds';
-import type { ExplorerFacts } from '../explored';
+import type { ExplorerFacts } from '../explorerFacts';
 import { searchAround } from '../surroundings';
 
 /**

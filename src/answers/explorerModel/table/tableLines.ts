@@ -1,7 +1,7 @@
-import { lastAtOrBefore, partitionPoint } from '../../../log/ordering/binarySearch';
-import type { TimeFormatter } from '../clock';
+import { lastAtOrBefore, partitionPoint } from '../../../log/collections/binarySearch';
+import type { TimeFormatter } from '../timeFormatter';
 import type { TimedFolds } from './mergedFolds';
-import type { TableLine } from '../shown';
+import type { TableLine } from '../viewModel';
 
 export type LineSlot =
   | { readonly kind: 'day'; readonly time: number }

@@ -1,7 +1,7 @@
-import type { Steps } from '../../../log/slices';
-import { partitionPoint } from '../../../log/ordering/binarySearch';
-import { EventSet } from '../columns/eventMarks';
-import type { ExplorerFacts } from '../explored';
+import type { Steps } from '../../../log/collections/slices';
+import { partitionPoint } from '../../../log/collections/binarySearch';
+import { EventSet } from '../columns/eventSet';
+import type { ExplorerFacts } from '../explorerFacts';
 import { EventFolds, type FoldOptions } from './eventFolds';
 
 /** The fraction of the matches to fold first, and the limit: they are folded again for the whole table. */

@@ -1,14 +1,14 @@
-import { firstAtLeast } from '../../../log/ordering/binarySearch';
+import { firstAtLeast } from '../../../log/collections/binarySearch';
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Verb } from '../../../log/reference/opcode';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { isUnknownOpcode } from '../../record/commands';
 import type { EventRef } from '../../record/recordLog';
 import { IntegerList, none, NumberList } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
-import { day, dayOf, eachInSteps, shortestSpan } from '../series';
-import { arePairs } from './actionWords';
+import { day, dayOf, eachInSteps, shortestSpan } from '../../series';
+import { arePairs } from './actionWording';
 import type { RecordFacts } from './recordFacts';
 import type { Sender } from './senders';
 import { ActionRow } from './tables/actionTable';

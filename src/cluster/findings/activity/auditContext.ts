@@ -1,5 +1,5 @@
-import { addTo, getOrAdd, groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { addTo, getOrAdd, groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import {
   resolveThresholds,
   type Review,
@@ -8,7 +8,7 @@ import {
   type RuleSet,
   type Thresholds,
 } from '../rules/rule';
-import { day, dayOf, countDays, endOf, splitRuns, startOf, type Timed } from '../series';
+import { day, dayOf, countDays, endOf, splitRuns, startOf, type Timed } from '../../series';
 import type { Activity, AccountFamily, ActivitySubject } from './activity';
 import type { ActivityHistory } from './history';
 import type { RecordFacts } from './recordFacts';

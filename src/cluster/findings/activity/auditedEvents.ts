@@ -1,13 +1,13 @@
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { ReplayCommand } from '../../../log/reference/opcode';
-import type { Steps } from '../../../log/slices';
-import { concatArrays } from '../../../log/typedArrays';
+import type { Steps } from '../../../log/collections/slices';
+import { concatArrays } from '../../../log/collections/typedArrays';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf } from '../../record/commands';
 import { type EventRefs, logOf, noEvent, type EventRef, rowOf } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import type { EventListName } from '../../record/tables/eventLists';
-import { eachInSteps } from '../series';
+import { eachInSteps } from '../../series';
 
 const rowsPerStep = 8192;
 

@@ -1,5 +1,5 @@
 /** How far the streams of a log group have been delivered. Files are assumed to be complete. */
-import { partitionPoint } from '../../../log/ordering/binarySearch';
+import { partitionPoint } from '../../../log/collections/binarySearch';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { copyDelayUsecs } from '../../record/tables/copies';
 import type { Hsm } from '../../record/tables/hsms';

@@ -1,16 +1,16 @@
 /** Finds the events that the replay could not make sense of. */
 import { OutcomeCode } from '../../../log/event/outcome';
-import { hsmIdIn } from '../../../log/event/hsmId';
-import { getOrAdd } from '../../../log/maps';
+import { hsmIdIn } from '../../../log/syntax/hsmId';
+import { getOrAdd } from '../../../log/collections/maps';
 import { opcodeByCode } from '../../../log/reference/opcodes';
 import { LacksCode, Has, type Shape, type ShapeFacts } from '../../../log/scan/shape';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { tallyOf } from '../../../log/table/pieceTally';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf, isUnknownOpcode, verbOf } from '../../record/commands';
 import { logOf, toEventRef, rowOf, type RecordLog } from '../../record/recordLog';
-import { hsmOfRow } from '../../record/replay/startEvents';
-import { dayOf } from '../series';
+import { hsmOfRow } from '../../record/replay/bootEvents';
+import { dayOf } from '../../series';
 import type { Fault } from './faults';
 
 type Defect = Pick<Fault, 'kind' | 'label'>;

@@ -1,9 +1,9 @@
-import { addTo, groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { addTo, groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { UserEntry } from '../../record/tables/users';
-import { formatName } from '../phrases';
+import { formatName } from '../../phrases';
 import type { Thresholds } from '../rules/rule';
-import { byTime, splitRuns, visitInSteps } from '../series';
+import { byTime, splitRuns, visitInSteps } from '../../series';
 import type { AccountFamily } from './activity';
 import type { AuditContext } from './auditContext';
 import type { ActivityHistory } from './history';

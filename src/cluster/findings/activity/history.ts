@@ -1,13 +1,13 @@
-import { getOrAdd, memoize } from '../../../log/maps';
+import { getOrAdd, memoize } from '../../../log/collections/maps';
 import type { ReplayCommand, Verb } from '../../../log/reference/opcode';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { commandOf } from '../../record/commands';
 import { type EventRefs, noEvent, type EventRef } from '../../record/recordLog';
 import type { EventReader } from '../../record/replay/eventReader';
 import { NumberList } from '../../record/tables/columns';
 import { Unsuccessful } from '../../record/tables/eventLists';
-import { eachInSteps } from '../series';
+import { eachInSteps } from '../../series';
 import { Activity, type Act, type ObjectClass, type ActivitySubject } from './activity';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';

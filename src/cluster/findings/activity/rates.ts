@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { firstAtLeast } from '../../../log/ordering/binarySearch';
+import { firstAtLeast } from '../../../log/collections/binarySearch';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatTimes } from '../phrases';
-import { day, dayOf, countDays, longestPause } from '../series';
+import { formatTimes } from '../../phrases';
+import { day, dayOf, countDays, longestPause } from '../../series';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 

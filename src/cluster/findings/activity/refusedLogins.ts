@@ -1,13 +1,13 @@
-import { addTo } from '../../../log/maps';
-import { firstAtLeast, partitionPoint } from '../../../log/ordering/binarySearch';
-import type { Steps } from '../../../log/slices';
+import { addTo } from '../../../log/collections/maps';
+import { firstAtLeast, partitionPoint } from '../../../log/collections/binarySearch';
+import type { Steps } from '../../../log/collections/slices';
 import { isMasked } from '../../../log/text/masking';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { wrongPasswordCode } from '../../record/lockouts';
 import { noEvent, type EventRef, rowOf, type TimedEvent } from '../../record/recordLog';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import type { EarlierEvents } from '../rules/values';
-import { eachInSteps, itemTimes } from '../series';
+import { eachInSteps, itemTimes } from '../../series';
 import type { AuditedEvents } from './auditedEvents';
 
 /** Limits the evidence to the most recent attempts. */

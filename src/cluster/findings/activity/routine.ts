@@ -1,6 +1,6 @@
 import type { EventRefs } from '../../record/recordLog';
 import type { Act } from './activity';
-import { nameDoer, formatActivity } from './activityWords';
+import { nameDoer, formatActivity } from './activityWording';
 import type { AuditContext } from './auditContext';
 import { formatRoutineRate } from './rates';
 import { formatDoer } from './wording';

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { normaliseOpcode, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
-import { isGuessedName } from '../../../log/event/hsmId';
+import { normaliseOpcode, opcodeNames } from '../../../log/search/opcodeInput';
+import { isGuessedName } from '../../../log/syntax/hsmId';
 import { userTypes } from '../../../log/reference/userTypes';
 import { parseTypedNumber, hsmTest, mayBeGuessedName } from '../../../log/search/valueMatching';
 import { editDistance } from '../../../log/text/editDistance';
@@ -16,7 +16,7 @@ import {
   type Condition,
   type Where,
 } from '../rules/values';
-import { distinct } from '../series';
+import { distinct } from '../../series';
 import type { RecordFacts } from './recordFacts';
 
 /** Conditions with their values spelt as in the tables, and a message for each value that can never match. */

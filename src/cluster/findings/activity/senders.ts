@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { logOf, rowOf, type EventRef } from '../../record/recordLog';
-import { formatName } from '../phrases';
+import { formatName } from '../../phrases';
 
 /**
  * A user's name. Without one, a symbol that is described by a user id or a connection, and so

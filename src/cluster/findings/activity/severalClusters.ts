@@ -1,11 +1,11 @@
 /** Warns of logs from two clusters. Clients log in to every HSM of a cluster, so its HSMs share their logins. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
-import { partitionPoint } from '../../../log/ordering/binarySearch';
+import { groupBy } from '../../../log/collections/maps';
+import { partitionPoint } from '../../../log/collections/binarySearch';
 import { streamsOf } from '../../../log/table/pieceTally';
 import { logOf, noEvent, type EventRef } from '../../record/recordLog';
-import { formatName } from '../phrases';
-import { hour } from '../series';
+import { formatName } from '../../phrases';
+import { hour } from '../../series';
 import type { RecordFacts } from './recordFacts';
 
 /** How many logins of an HSM are compared, at least and at most. */

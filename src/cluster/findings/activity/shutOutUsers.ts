@@ -1,10 +1,10 @@
 /** The users who cannot log in at the end of the period, whether or not a finding reports them. */
 import * as l10n from '@vscode/l10n';
-import { atOnce, type Steps } from '../../../log/slices';
-import { inventoryAtEnd, type InventoryUser } from '../../names/inventory';
+import { atOnce, type Steps } from '../../../log/collections/slices';
+import { inventoryAtEnd, type InventoryUser } from './inventory/inventory';
 import { lockoutThreshold } from '../../record/lockouts';
-import { joinNames } from '../phrases';
-import { endOf, longestPause, itemTimes, week } from '../series';
+import { joinNames } from '../../phrases';
+import { endOf, longestPause, itemTimes, week } from '../../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
 

@@ -1,14 +1,14 @@
 /** Builds the context of an audit, merging activities by subject: an account, a family or an unnamed sender. */
-import { groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import { resolveThresholds, type RuleSet } from '../rules/rule';
-import { day, hour, longestPause } from '../series';
+import { day, hour, longestPause } from '../../series';
 import { Activity } from './activity';
 import { AuditContext } from './auditContext';
 import { findFamilies } from './families';
 import { readActivityHistory, readOtherActivities } from './history';
 import type { RecordFacts } from './recordFacts';
-import { isOnOwnNewKeys } from './stakes';
+import { isOnOwnNewKeys } from './actRules';
 import type { ActionRow } from './tables/actionTable';
 
 /** A key that is destroyed this soon after a gap may be a session key from within it. */

@@ -1,10 +1,10 @@
 /** Keys that were copied to or from an HSM whose log is absent. */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { formatUtcDay } from '../../../log/time/moments';
 import { noEvent, type EventRef } from '../../record/recordLog';
 import { copyDelayUsecs } from '../../record/tables/copies';
-import { eachInSteps } from '../series';
+import { eachInSteps } from '../../series';
 import type { RecordFacts } from './recordFacts';
 
 /** The times of such copies, ascending, in Unix µs. */

@@ -1,6 +1,6 @@
 import { capitalised } from '../../../log/text/printable';
 import type { EventRef } from '../../record/recordLog';
-import type { Guidance } from '../rules/ruleWords';
+import type { Guidance } from '../rules/ruleWording';
 
 /** One line in the story of an incident. */
 export interface IncidentStep {

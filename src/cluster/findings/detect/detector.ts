@@ -1,4 +1,4 @@
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Grade, Lowering } from '../rules/levels';

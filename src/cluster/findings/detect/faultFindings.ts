@@ -1,15 +1,15 @@
 /** Turns the faults in the data into findings: one for each kind and HSM. */
 import * as l10n from '@vscode/l10n';
-import { lastPathPart } from '../../../log/containers/streamNames';
-import { hsmIdIn, isGuessedName } from '../../../log/event/hsmId';
-import { groupBy } from '../../../log/maps';
+import { lastPathPart } from '../../../log/syntax/streamNames';
+import { hsmIdIn, isGuessedName } from '../../../log/syntax/hsmId';
+import { groupBy } from '../../../log/collections/maps';
 import type { AuditContext } from '../activity/auditContext';
 import type { Fault } from '../activity/faults';
 import type { FactRow } from '../activity/tables/factRow';
 import { gradeFinding } from '../rules/levels';
 import type { ColumnOf } from '../rules/tableSchemas';
-import { byTime, dayOf, distinct } from '../series';
-import { describeFaults } from './faultWords';
+import { byTime, dayOf, distinct } from '../../series';
+import { describeFaults } from './faultWording';
 import type { ExceptionLookup, Finding } from './finding';
 import {
   listFormerFaults,

@@ -13,8 +13,8 @@ import {
   type Review,
   type RuleId,
 } from '../rules/rule';
-import { ruleText } from '../rules/ruleWords';
-import { day, distinct, startOf } from '../series';
+import { ruleText } from '../rules/ruleWording';
+import { day, distinct, startOf } from '../../series';
 
 /** The ways in which an activity can depart from its past. */
 export type Departure =

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
-import { formatLength } from '../phrases';
+import { formatLength } from '../../phrases';
 import type { Rule, Thresholds } from '../rules/rule';
 
 /** What a test may need from the logs. Each gives the reason why it cannot run, or false if it can. */

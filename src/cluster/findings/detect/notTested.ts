@@ -1,13 +1,13 @@
 /** Says where the log cannot decide a rule, so that "nothing found" is never claimed for it. */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
-import { ruleForAct } from '../activity/stakes';
+import { ruleForAct } from '../activity/actRules';
 import { warnOfUnseenHsms } from '../activity/unseenHsms';
-import { formatLength, formatNames } from '../phrases';
+import { formatLength, formatNames } from '../../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { parseAmount, isList } from '../rules/values';
 import { explainLack, lengthReason, oneHsmReason, findUnmetNeed, type NotTested } from './needs';

@@ -7,7 +7,7 @@ import type { Wording } from '../activity/wording';
 import { gradeFinding } from '../rules/levels';
 import type { Level, Rule } from '../rules/rule';
 import type { ColumnOf } from '../rules/tableSchemas';
-import { hashOf } from '../series';
+import { hashOf } from '../../series';
 import type { Finding } from './finding';
 import type { NotTested } from './needs';
 

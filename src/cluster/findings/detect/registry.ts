@@ -1,8 +1,8 @@
-import { returningAccounts } from './departures/back';
-import { differingHsms } from './departures/differing';
-import { failingCommands } from './departures/failing';
-import { longLogins } from './departures/longer';
-import { bursts, floods, sprees } from './departures/more';
+import { returningAccounts } from './departures/returningAccounts';
+import { differingHsms } from './departures/differingHsms';
+import { failingCommands } from './departures/failingCommands';
+import { longLogins } from './departures/longLogins';
+import { bursts, floods, sprees } from './departures/highVolume';
 import {
   firstOccasions,
   laterOccasions,
@@ -11,13 +11,13 @@ import {
 } from './departures/newActs';
 import { unusualHours } from './departures/offHours';
 import { outOfPattern } from './departures/outOfPattern';
-import { stoppedWork } from './departures/stopped';
+import { stoppedWork } from './departures/stoppedWork';
 import type { Detector } from './detector';
 import { deletedUserLogins, shortLivedUsers } from './events/accounts';
 import { changesOfControl } from './events/changesOfControl';
 import { fewHsms, hsmTransitions } from './events/hsmChanges';
 import { jumpingClocks } from './events/jumpingClocks';
-import { gapsInLogs } from './events/missing';
+import { gapsInLogs } from './events/missingEvents';
 import { refusedLogins } from './events/refusedLogins';
 import { silentHsms, stillSilentHsms } from './events/silentHsms';
 import { slowRefusals } from './events/slowRefusals';

@@ -1,13 +1,13 @@
 /** Says for which keys the log and the lists cannot decide a rule on `listCurrentKeys`. */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../log/slices';
-import type { ComparedListing } from '../../names/comparedListings';
-import { inventoryAtEnd, type ClusterInventory } from '../../names/inventory';
-import { keyListCommand } from '../../names/listingNotes';
-import { formatKeys } from '../activity/keyWords';
+import type { Steps } from '../../../log/collections/slices';
+import type { ComparedListing } from '../../record/names/comparedListings';
+import { inventoryAtEnd, type ClusterInventory } from '../activity/inventory/inventory';
+import { keyListCommand } from '../../record/names/listingNotes';
+import { formatKeys } from '../activity/keyWording';
 import type { RecordFacts } from '../activity/recordFacts';
 import { listCurrentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
-import { joinSentences } from '../phrases';
+import { joinSentences } from '../../phrases';
 import type { Rule } from '../rules/rule';
 import {
   compileMayMatch,
@@ -16,7 +16,7 @@ import {
   type FactValue,
   type Where,
 } from '../rules/values';
-import { visitInSteps } from '../series';
+import { visitInSteps } from '../../series';
 import type { NotTested } from './needs';
 
 export function* explainUndecidedKeys(

@@ -1,12 +1,12 @@
 /** Measures what findings involve, for a review or a baseline to record. */
 import type { AuditContext } from '../activity/auditContext';
-import { handleOfId, mentionId } from '../activity/keyWords';
-import { isOnOwnNewKeys } from '../activity/stakes';
+import { handleOfId, mentionId } from '../activity/keyWording';
+import { isOnOwnNewKeys } from '../activity/actRules';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
 import type { ReviewCounts } from '../rules/rule';
-import { distinct } from '../series';
+import { distinct } from '../../series';
 
 export type FootprintKind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles' | 'quorum';
 type RowValues = readonly (readonly [FootprintKind, readonly (string | undefined)[]])[];

@@ -5,7 +5,7 @@
 import type { AuditContext } from '../activity/auditContext';
 import { listInvolved, findingTime, type Finding } from '../detect/finding';
 import { incidentIdTime, type Review } from '../rules/rule';
-import { distinct, endOf, startOf, itemTimes } from '../series';
+import { distinct, endOf, startOf, itemTimes } from '../../series';
 import { countCovered, listRowEnds, isOfRefusals } from './coverage';
 import { idFromFinding, idFromTime } from './incidentIds';
 

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
 import { isOpen, findingTime, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
-import { distinct, flatMapInSteps, once } from '../series';
+import { distinct, flatMapInSteps, once } from '../../series';
 import { matchReviewsByEnd, listPossibleIds } from './formerIds';
 import { buildIncidentId } from './incidentIds';
 import { byStart, linkFindings } from './links';

@@ -3,7 +3,7 @@ import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
 import { evidenceOf, listInvolved, isState, findingTime, type Finding } from '../detect/finding';
 import { isSerious } from '../rules/rule';
-import { hashOf, startOf } from '../series';
+import { hashOf, startOf } from '../../series';
 
 /**
  * Names an incident after its first event, or the login just before it. Rules and users are left

@@ -1,7 +1,7 @@
-import { addTo, getOrAdd } from '../../../log/maps';
-import { atOnce, type Steps } from '../../../log/slices';
+import { addTo, getOrAdd } from '../../../log/collections/maps';
+import { atOnce, type Steps } from '../../../log/collections/slices';
 import type { EventRef } from '../../record/recordLog';
-import { mentionId } from '../activity/keyWords';
+import { mentionId } from '../activity/keyWording';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import {
   actsOf,
@@ -12,7 +12,7 @@ import {
   type InvolvedParties,
 } from '../detect/finding';
 import { isSerious, type Thresholds } from '../rules/rule';
-import { distinct, endOf, visitInSteps } from '../series';
+import { distinct, endOf, visitInSteps } from '../../series';
 
 /**
  * How close a link must be. Each kind includes those before it.

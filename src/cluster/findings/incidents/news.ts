@@ -1,16 +1,16 @@
 /** Compares findings with what a review or a baseline has seen of them. Anything new reopens their incident. */
 import * as l10n from '@vscode/l10n';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
-import { formatUsers } from '../activity/actionWords';
+import { formatUsers } from '../activity/actionWording';
 import type { AuditContext } from '../activity/auditContext';
-import { formatKeys, handleOfId } from '../activity/keyWords';
-import { firstPerKey, manyKeys } from '../activity/stakes';
+import { formatKeys, handleOfId } from '../activity/keyWording';
+import { firstPerKey, manyKeys } from '../activity/actRules';
 import { actionsIn } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, laterRowsOf, type Finding } from '../detect/finding';
-import { formatNames } from '../phrases';
+import { formatNames } from '../../phrases';
 import { isRule, type ReviewCounts } from '../rules/rule';
-import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimes, week } from '../series';
+import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimes, week } from '../../series';
 import {
   amountsOf,
   countCovered,

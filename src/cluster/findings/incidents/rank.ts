@@ -7,7 +7,7 @@ import {
   type UrgencyGroup,
   type Review,
 } from '../rules/rule';
-import { distinct } from '../series';
+import { distinct } from '../../series';
 
 /**
  * An incident is happening now if any of its findings is. It is only a change to confirm if it is

@@ -1,6 +1,6 @@
 /** Groups the repeats of one incident. Anything that could be someone else's doing stays separate. */
-import { getOrAdd } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { getOrAdd } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { AccountFamily } from '../activity/activity';
 import { isOfFamily } from '../activity/families';
@@ -13,7 +13,7 @@ import {
   type Finding,
 } from '../detect/finding';
 import { isRule } from '../rules/rule';
-import { distinct, visitInSteps } from '../series';
+import { distinct, visitInSteps } from '../../series';
 import { collectFootprint } from './coverage';
 
 /** A recurrence of this size, and this many times the largest before, is an incident of its own. */

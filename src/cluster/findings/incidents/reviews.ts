@@ -5,7 +5,7 @@ import type { AuditContext } from '../activity/auditContext';
 import { isState, laterRowsOf, findingTime, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
 import { byLevel, isSerious, incidentIdTime, type ReviewCounts, type Review } from '../rules/rule';
-import { distinct, endOf, startOf } from '../series';
+import { distinct, endOf, startOf } from '../../series';
 import { countCovered, listRowEnds, isOfRefusals } from './coverage';
 import { listNews } from './news';
 import { listPossibleIds } from './formerIds';

@@ -1,9 +1,9 @@
 /** Keeps one finding where several report the same thing. */
-import { addTo, getOrAdd, groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { addTo, getOrAdd, groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { EventRef } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
-import { ruleForAct, rankAct } from '../activity/stakes';
+import { ruleForAct, rankAct } from '../activity/actRules';
 import type { FactRow } from '../activity/tables/factRow';
 import {
   lastingLevelOf,
@@ -13,7 +13,7 @@ import {
   type Departure,
 } from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
-import { endOf, flatMapInSteps, startOf } from '../series';
+import { endOf, flatMapInSteps, startOf } from '../../series';
 
 export function* dropDuplicates(
   findings: readonly Finding[],

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { addTo, getOrAdd, groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { addTo, getOrAdd, groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
@@ -15,7 +15,7 @@ import {
 } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, compileWhere } from '../rules/values';
-import { day, flatMapInSteps, once, splitRuns } from '../series';
+import { day, flatMapInSteps, once, splitRuns } from '../../series';
 
 /** Splits each finding into the rows that each exception covers, and the rest. */
 export function applyExceptions(

@@ -1,16 +1,16 @@
 /** Replaces the findings that a failed assumption explains with one finding about that assumption. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
+import { groupBy } from '../../../log/collections/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import { formatHeldCount, type Assumption } from '../detect/assumptions/assumptions';
 import { listInvolved, type ExceptionLookup, type Finding } from '../detect/finding';
-import { formatNames, joinSentences } from '../phrases';
+import { formatNames, joinSentences } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
-import { guidanceOf } from '../rules/ruleWords';
-import { byTime, distinct, endOf, firstOfEach } from '../series';
+import { guidanceOf } from '../rules/ruleWording';
+import { byTime, distinct, endOf, firstOfEach } from '../../series';
 
 /**
  * The new finding has the highest level of those that it replaces, so that an attacker gains nothing

@@ -1,9 +1,9 @@
 /** Cuts findings to the audited period. This comes after grouping, so that ids do not depend on the period. */
-import { groupBy } from '../../../log/maps';
+import { groupBy } from '../../../log/collections/maps';
 import type { FactRow } from '../activity/tables/factRow';
 import { isOpen, laterRowsOf, withRows, type Finding } from '../detect/finding';
 import { isSerious } from '../rules/rule';
-import { endOf } from '../series';
+import { endOf } from '../../series';
 
 /**
  * Drops what was over before the period, and routine work that is in no incident. A habit that began

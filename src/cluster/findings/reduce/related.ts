@@ -1,19 +1,19 @@
 /** Finds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
-import { groupBy } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { groupBy } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { EventRef } from '../../record/recordLog';
-import { describeActions } from '../activity/actionWords';
+import { describeActions } from '../activity/actionWording';
 import type { Activity } from '../activity/activity';
-import { describeActs } from '../activity/activityWords';
+import { describeActs } from '../activity/activityWording';
 import type { AuditContext } from '../activity/auditContext';
-import { isHarmful, mergeKeyOf, ruleForAct } from '../activity/stakes';
+import { isHarmful, mergeKeyOf, ruleForAct } from '../activity/actRules';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
 import { actsOf, isState, findingTime, type Finding } from '../detect/finding';
 import { gradeFinding } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
-import { day, dayOf, endOf, startOf } from '../series';
+import { day, dayOf, endOf, startOf } from '../../series';
 
 /**
  * Finds routine exports, shares and deletions in the login of a serious finding, or just after a password

@@ -1,6 +1,6 @@
 /** Reports a habit once: a finding that keeps coming back keeps its level only the first time. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
+import { groupBy } from '../../../log/collections/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
@@ -11,9 +11,9 @@ import {
   type Finding,
   type Reasons,
 } from '../detect/finding';
-import { formatTimes } from '../phrases';
+import { formatTimes } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
-import { byTime, countDays, once, startOf } from '../series';
+import { byTime, countDays, once, startOf } from '../../series';
 
 /** A repeat of this many times the largest before keeps its level. */
 const largerFactor = 3;

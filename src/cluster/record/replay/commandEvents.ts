@@ -1,7 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import { knownResponse } from '../../../log/search/shapeWords';
+import { knownResponse } from '../../../log/search/searchableTexts';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { findHsmLogin, printedUserId } from '../actors';
+import { findHsmLogin, printedUserId } from '../senders';
 import { wrongPasswordCode } from '../lockouts';
 import { documentedName, opcodesWithVerbs } from '../commands';
 import type { EventRef } from '../recordLog';

@@ -1,8 +1,8 @@
-import { inBatches } from '../../../log/batches';
-import { getOrAdd } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { inBatches } from '../../../log/collections/batches';
+import { getOrAdd } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { RecordLog } from '../recordLog';
-import { hsmOfRow } from './startEvents';
+import { hsmOfRow } from './bootEvents';
 
 /** Spreads events over this many maps, because one holds at most 16 million. */
 const mapCount = 64;

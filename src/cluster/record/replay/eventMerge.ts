@@ -1,8 +1,8 @@
-import { MergeHeap } from '../../../log/ordering/mergeHeap';
+import { MergeHeap } from '../../../log/collections/mergeHeap';
 import { EventReader } from './eventReader';
 import { noEvent, toEventRef, type RecordLog } from '../recordLog';
 import type { RowRuns } from './rowRuns';
-import { sequenceAfter } from './startEvents';
+import { sequenceAfter } from './bootEvents';
 import type { ReplayEvent, ReplayBoot } from './replayEvent';
 import type { UserNames } from '../tables/userNames';
 

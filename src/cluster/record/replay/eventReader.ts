@@ -1,11 +1,11 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import { Has, Shape } from '../../../log/scan/shape';
 import { TablePiece } from '../../../log/scan/tablePiece';
 import { Vocabulary } from '../../../log/scan/vocabulary';
 import { EventTable } from '../../../log/table/eventTable';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { parseNamed } from '../../../log/text/values';
+import { parseNamed } from '../../../log/syntax/values';
 import {
   buildCommandFacts,
   createdTypeOf,

@@ -1,9 +1,9 @@
-import { median } from '../../../log/ordering/median';
-import type { Steps } from '../../../log/slices';
+import { median } from '../../../log/collections/median';
+import type { Steps } from '../../../log/collections/slices';
 import type { RecordLog } from '../recordLog';
 import { copyDelayUsecs } from '../tables/copies';
-import { bootId, type BootEvents } from './startEvents';
-import { BootLogins } from './startLogins';
+import { bootId, type BootEvents } from './bootEvents';
+import { BootLogins } from './bootLogins';
 
 /* Times are in µs. */
 

@@ -1,7 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { sessionInConnection } from '../../../log/event/sessionHandle';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { findSender, printedUserId } from '../actors';
+import { findSender, printedUserId } from '../senders';
 import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Connection } from '../tables/connections';
 import type { RecordTables } from '../tables/recordTables';

@@ -1,11 +1,11 @@
-import { guessedHsm, hsmIdIn } from '../../../log/event/hsmId';
+import { guessedHsm, hsmIdIn } from '../../../log/syntax/hsmId';
 import { partitionOf } from '../../../log/event/sessionHandle';
-import { areOfOneHsm } from '../../subjects/hsmStarts';
+import { areOfOneHsm } from './singleHsm';
 import { RowKind, type EventTable } from '../../../log/table/eventTable';
 import { tallyOf } from '../../../log/table/pieceTally';
 import type { RecordLog } from '../recordLog';
 import { formatHex } from '../../../log/text/exactNumber';
-import { growArray } from '../../../log/typedArrays';
+import { growArray } from '../../../log/collections/typedArrays';
 
 /** The events of one start whose session handles share their first byte. */
 interface PartitionRows {

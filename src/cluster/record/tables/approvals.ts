@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Change } from './presence';
 import type { EventRef } from '../recordLog';

@@ -1,5 +1,5 @@
-import { lastNotAbove } from '../../../log/ordering/binarySearch';
-import { type Float64ArrayOf, growArray } from '../../../log/typedArrays';
+import { lastNotAbove } from '../../../log/collections/binarySearch';
+import { type Float64ArrayOf, growArray } from '../../../log/collections/typedArrays';
 
 /** The index that means "no row". */
 export const none = -1;

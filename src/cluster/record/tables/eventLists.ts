@@ -1,7 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import type { ShapeFacts } from '../../../log/scan/shape';
-import { knownResponse } from '../../../log/search/shapeWords';
+import { knownResponse } from '../../../log/search/searchableTexts';
 import { documentedName, type CommandFacts } from '../commands';
 import type { EventRef } from '../recordLog';
 import { NumberList } from './columns';

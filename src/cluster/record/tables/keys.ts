@@ -1,5 +1,5 @@
 import { connectionOfSession, sessionInConnection } from '../../../log/event/sessionHandle';
-import { addTo } from '../../../log/maps';
+import { addTo } from '../../../log/collections/maps';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Connection } from './connections';
 import type { Hsm, HsmEntry } from './hsms';

@@ -1,5 +1,5 @@
 import { connectionOfSession } from '../../../log/event/sessionHandle';
-import { UserIds } from '../actors';
+import { UserIds } from '../senders';
 import { Approvals } from './approvals';
 import type { Connection } from './connections';
 import { Copies } from './copies';

@@ -1,6 +1,6 @@
 import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Connection } from './connections';
-import { AssumptionTally } from './occasions';
+import { AssumptionTally } from './assumptionTally';
 
 /**
  * Tests whether a session handle names its connection as the replay assumes. AWS does not document that, and every

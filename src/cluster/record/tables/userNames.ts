@@ -1,5 +1,5 @@
-import { getOrAdd } from '../../../log/maps';
-import { userKey } from '../../../log/event/who';
+import { getOrAdd } from '../../../log/collections/maps';
+import { userKey } from '../../../log/table/sender';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
 import { isMasked } from '../../../log/text/masking';
 

@@ -1,13 +1,13 @@
 /** All that is not an open incident: routine, minor changes, and what has been accepted. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
+import { groupBy } from '../../../log/collections/maps';
 import { capitalised } from '../../../log/text/printable';
-import { shortHsm } from '../../../log/event/hsmId';
+import { shortHsm } from '../../../log/syntax/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { byTime, dayOf } from '../../findings/series';
+import { byTime, dayOf } from '../../series';
 import type { Verdict } from '../../findings/verdict';
-import type { DescribedFinding } from '../../findings/words/describedFinding';
+import type { DescribedFinding } from '../../findings/wording/describedFinding';
 import type { EventRef } from '../../record/recordLog';
 import { hsmsInPeriod } from '../periodFacts';
 import { type Inline, inlinesOf, type DocSection, type DocText } from './document';

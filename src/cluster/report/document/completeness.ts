@@ -1,6 +1,6 @@
 /** The first page's timeline of the HSMs' logs. */
 import * as l10n from '@vscode/l10n';
-import { lastPathPart } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/syntax/streamNames';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import {
@@ -12,8 +12,8 @@ import {
 import { isChangedOrMissing } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
-import { joinSentences } from '../../findings/phrases';
-import { day, distinct } from '../../findings/series';
+import { joinSentences } from '../../phrases';
+import { day, distinct } from '../../series';
 import { type Hsm, countMissingEvents } from '../../record/tables/hsms';
 import { hsmsInPeriod } from '../periodFacts';
 import type { DocSection, BarSegment, DocText, TimelineBlock } from './document';

@@ -1,6 +1,6 @@
 /** The report for people, independent of HTML and Markdown. All its strings are untrusted text. */
-import type { IncidentFooter } from '../../findings/words/incidentFrame';
-import type { IncidentChart } from '../../findings/words/incidentChart';
+import type { IncidentFooter } from '../../findings/wording/incidentFooter';
+import type { IncidentChart } from '../../findings/wording/incidentChart';
 import type { Level } from '../../findings/rules/rule';
 import type { EventRef } from '../../record/recordLog';
 

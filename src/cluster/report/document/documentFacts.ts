@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { lastPathPart } from '../../../log/containers/streamNames';
-import { shortHsm } from '../../../log/event/hsmId';
-import { getOrAdd } from '../../../log/maps';
+import { lastPathPart } from '../../../log/syntax/streamNames';
+import { shortHsm } from '../../../log/syntax/hsmId';
+import { getOrAdd } from '../../../log/collections/maps';
 import { printable } from '../../../log/text/printable';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import type { IncidentStep } from '../../findings/activity/wording';
-import { distinct } from '../../findings/series';
-import type { ClusterInventory } from '../../names/inventory';
+import { distinct } from '../../series';
+import type { ClusterInventory } from '../../findings/activity/inventory/inventory';
 import type { EventRef } from '../../record/recordLog';
 import type { LoginCounts } from '../periodFacts';
 import type { ReportRequest } from '../report';

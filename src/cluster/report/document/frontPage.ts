@@ -4,9 +4,9 @@ import { printable } from '../../../log/text/printable';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
 import { groupIncidents } from '../../findings/incidentGroups';
-import { formatLength, formatLostUsers, formatNames, joinSentences } from '../../findings/phrases';
+import { formatLength, formatLostUsers, formatNames, joinSentences } from '../../phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
-import { day, distinct } from '../../findings/series';
+import { day, distinct } from '../../series';
 import { openIncidents } from '../../findings/verdict';
 import type { Change } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
@@ -15,7 +15,7 @@ import { type FrontPage, inlinesOf, type DocSection, type DocText } from './docu
 import { type DocumentFacts, isDated } from './documentFacts';
 import { buildIncidentLines } from './incidents';
 import { formatKeyCount } from './inventory';
-import { listUnloggedDays, isPartlyRead, describeLogIntegrity } from './logSentence';
+import { listUnloggedDays, isPartlyRead, describeLogIntegrity } from './logIntegrity';
 import { rulesTurnedOff, testedRules } from './rules';
 import { muted } from './wording';
 

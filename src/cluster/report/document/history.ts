@@ -1,10 +1,10 @@
 /** The appendix that lists each change, whether it is a finding or not. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
+import { groupBy } from '../../../log/collections/maps';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatActions } from '../../findings/activity/actionWords';
+import { formatActions } from '../../findings/activity/actionWording';
 import type { Activity } from '../../findings/activity/activity';
-import { day, distinct, hour, splitRuns, startOf } from '../../findings/series';
+import { day, distinct, hour, splitRuns, startOf } from '../../series';
 import type { ActionRow } from '../../findings/activity/tables/actionTable';
 import { listBackupEvents } from '../periodFacts';
 import type { DocBlock, Inline, DocSection } from './document';

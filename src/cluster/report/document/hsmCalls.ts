@@ -1,10 +1,10 @@
 /** Who added and deleted each HSM, according to CloudTrail. */
 import * as l10n from '@vscode/l10n';
-import { lastPathPart } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/syntax/streamNames';
 import { printable } from '../../../log/text/printable';
-import { formatCaller } from '../../findings/detect/calls/callWords';
-import { formatSome } from '../../findings/phrases';
-import type { ClusterCall } from '../../names/clusterCalls';
+import { formatCaller } from '../../findings/detect/calls/callWording';
+import { formatSome } from '../../phrases';
+import type { ClusterCall } from '../../record/names/clusterCalls';
 import { hsmsInPeriod } from '../periodFacts';
 import type { DocBlock } from './document';
 import type { DocumentFacts } from './documentFacts';

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { buildIncidentChart } from '../../findings/words/incidentChart';
-import { buildIncidentFooter } from '../../findings/words/incidentFrame';
-import type { Incident } from '../../findings/words/incident';
-import { dayOf } from '../../findings/series';
+import { buildIncidentChart } from '../../findings/wording/incidentChart';
+import { buildIncidentFooter } from '../../findings/wording/incidentFooter';
+import type { Incident } from '../../findings/wording/incident';
+import { dayOf } from '../../series';
 import { groupTitle, groupIncidents } from '../../findings/incidentGroups';
 import { openIncidents } from '../../findings/verdict';
 import {

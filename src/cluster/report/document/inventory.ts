@@ -3,9 +3,9 @@ import * as l10n from '@vscode/l10n';
 import { openIncidents } from '../../findings/verdict';
 import { formatList } from '../../../log/text/lists';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
-import { formatNames } from '../../findings/phrases';
-import { dayOf } from '../../findings/series';
-import type { InventoryKey, InventoryUser } from '../../names/inventory';
+import { formatNames } from '../../phrases';
+import { dayOf } from '../../series';
+import type { InventoryKey, InventoryUser } from '../../findings/activity/inventory/inventory';
 import {
   keyColumns,
   type KeyColumn,
@@ -13,12 +13,12 @@ import {
   buildInventoryCell,
   type UserColumn,
   userColumns,
-} from '../../names/inventoryColumns';
+} from '../../findings/activity/inventory/inventoryColumns';
 import type { UserEntry } from '../../record/tables/users';
 import { userRole } from '../periodFacts';
 import type { DocBlock, DocColumn, Inline, DocSection, DocText } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { isPartlyRead } from './logSentence';
+import { isPartlyRead } from './logIntegrity';
 import { column, heading, muted, note, buildDocTable } from './wording';
 
 /** The most rows in the tables of users and keys. Further rows go in an appendix. */

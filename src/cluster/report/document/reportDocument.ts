@@ -1,7 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../log/slices';
-import { inventoryAtEnd, buildInventory, mayBePersistent } from '../../names/inventory';
-import { buildNamedState } from '../../names/namedState';
+import type { Steps } from '../../../log/collections/slices';
+import {
+  inventoryAtEnd,
+  buildInventory,
+  mayBePersistent,
+} from '../../findings/activity/inventory/inventory';
+import { buildNamedState } from '../../record/names/namedState';
 import { lastMomentWithHsm } from '../../record/tables/presence';
 import { countLogins, coveredStart } from '../periodFacts';
 import { type ReportRequest, shortHash } from '../report';

@@ -1,6 +1,6 @@
 /** What was and was not tested, and which requirements that answers. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
+import { groupBy } from '../../../log/collections/maps';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
 import { formatUtcDay } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';

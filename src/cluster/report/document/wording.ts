@@ -4,7 +4,7 @@ import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { Level } from '../../findings/rules/rule';
-import { formatLevel } from '../../findings/rules/ruleWords';
+import { formatLevel } from '../../findings/rules/ruleWording';
 import type { DocBlock, DocColumn, Inline, DocText } from './document';
 
 /** Not from `Intl`, whose names differ between versions of Node.js. */

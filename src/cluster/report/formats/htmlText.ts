@@ -1,5 +1,5 @@
 import { printable } from '../../../log/text/printable';
-import type { IncidentChart } from '../../findings/words/incidentChart';
+import type { IncidentChart } from '../../findings/wording/incidentChart';
 import { type Inline, inlinesOf, type DocText } from '../document/document';
 import { formatCitations } from './citedEvents';
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../log/maps';
-import { formatHexRange } from '../../findings/phrases';
-import type { DescribedFinding } from '../../findings/words/describedFinding';
+import { groupBy } from '../../../log/collections/maps';
+import { formatHexRange } from '../../phrases';
+import type { DescribedFinding } from '../../findings/wording/describedFinding';
 import type { HsmGap } from '../../record/tables/hsms';
 import type { CellObject, RecordRow } from '../recordTable';
 import { forms, type ReportTable, type TableFacts } from './tableFacts';

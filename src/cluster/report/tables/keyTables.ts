@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../log/slices';
+import type { Steps } from '../../../log/collections/slices';
 import type { Verb } from '../../../log/reference/opcode';
 import { ActionRow } from '../../findings/activity/tables/actionTable';
-import { eachInSteps } from '../../findings/series';
+import { eachInSteps } from '../../series';
 import { verbOf } from '../../record/commands';
-import { mayBePersistent } from '../../names/inventory';
+import { mayBePersistent } from '../../findings/activity/inventory/inventory';
 import { noEvent } from '../../record/recordLog';
 import type { RecordRow } from '../recordTable';
 import {

@@ -1,6 +1,6 @@
-import type { Steps } from '../../../log/slices';
-import { inventoryAtEnd, buildInventory } from '../../names/inventory';
-import { buildNamedState } from '../../names/namedState';
+import type { Steps } from '../../../log/collections/slices';
+import { inventoryAtEnd, buildInventory } from '../../findings/activity/inventory/inventory';
+import { buildNamedState } from '../../record/names/namedState';
 import type { EventRefs } from '../../record/recordLog';
 import { listStateChanges } from '../../record/stateChanges';
 import { listControls } from '../controls';

@@ -1,7 +1,7 @@
-import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
+import { lastAtOrBefore } from '../../../log/collections/binarySearch';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
-import type { ClusterInventory } from '../../names/inventory';
-import { keyColumns, userColumns } from '../../names/inventoryColumns';
+import type { ClusterInventory } from '../../findings/activity/inventory/inventory';
+import { keyColumns, userColumns } from '../../findings/activity/inventory/inventoryColumns';
 import type { EventRefs, EventRef } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
 import type { ColumnForms, RecordRow } from '../recordTable';

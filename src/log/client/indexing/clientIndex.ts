@@ -1,6 +1,6 @@
-import { lastNotAbove } from '../../ordering/binarySearch';
-import { looksLikeAuditLog } from '../../text/looksLikeAuditLog';
-import { growArray } from '../../typedArrays';
+import { lastNotAbove } from '../../collections/binarySearch';
+import { looksLikeAuditLog } from '../../table/looksLikeAuditLog';
+import { growArray } from '../../collections/typedArrays';
 import { ClientFailures } from '../clientFailures';
 import { sourceKeyOfThread } from '../lines/lineSource';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';

@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../maps';
+import { getOrAdd } from '../../collections/maps';
 import { clientOutcome, errorKey, isBareAnswer } from '../lineRoles';
 import type { MixedValues } from '../clientLog';
 import { memoizeByLine, type ClientLine } from '../lines/clientLine';

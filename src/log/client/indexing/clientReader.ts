@@ -1,4 +1,4 @@
-import { appendBytes } from '../../containers/records/byteText';
+import { appendBytes } from '../../syntax/byteText';
 import { ClientPiece } from './clientPiece';
 import { LineDecoder } from './lineDecoder';
 import { RowTimes } from './rowTimes';

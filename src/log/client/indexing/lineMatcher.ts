@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../maps';
+import { getOrAdd } from '../../collections/maps';
 import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
 import { learnLinePattern, type LinePattern } from './linePattern';

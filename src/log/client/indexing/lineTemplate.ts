@@ -1,4 +1,4 @@
-import { appendBytes } from '../../containers/records/byteText';
+import { appendBytes } from '../../syntax/byteText';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine } from '../lines/decodeClientLine';
 import type { LinePattern } from './linePattern';

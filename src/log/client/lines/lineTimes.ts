@@ -1,5 +1,5 @@
 import { parseAwsCliRow } from '../../containers/text/awsCliText';
-import { memoize } from '../../maps';
+import { memoize } from '../../collections/maps';
 import { zoneHours } from '../../time/ambiguousTimes';
 import { parseMonthName } from '../../time/calendarNames';
 import { parseOffsetMinutes } from '../../time/typedDate';

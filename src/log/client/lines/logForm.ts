@@ -2,7 +2,7 @@
  * Tells a log from a document or source code that mentions or quotes one. Only the editor asks,
  * because it sees every file. The command line reads whatever it is given.
  */
-import { hostSlicing, inSlices, type Steps } from '../../slices';
+import { hostSlicing, inSlices, type Steps } from '../../collections/slices';
 import { lineFormLength, markedLine, proseWord, sourceCodeLine } from '../../text/writtenLines';
 import { hsmFailurePattern } from '../reference/messages';
 import { isTypedCommand, isStackFrame } from './errorForms';

@@ -1,4 +1,4 @@
-import { memoize } from '../../maps';
+import { memoize } from '../../collections/maps';
 import { freezeRows } from '../../reference/table';
 import { listSpellings } from './spellings';
 import { callMessages } from './callMessages';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../maps';
+import { groupBy } from '../../collections/maps';
 import { freezeRows } from '../../reference/table';
 import { gcmIv, readOnlySession, sessionCallback, weakHash } from './callMessages';
 import { documented, inferred, reported, type ClientFact } from './clientMessage';

@@ -1,7 +1,7 @@
 import type { ContainerSink, ReaderOptions } from '../unwrapper';
 import { findRecordOrigin, type RecordOrigin } from '../fields/recordOrigin';
 import type { RecordTemplates } from '../records/recordTemplates';
-import type { ByteText } from '../records/byteText';
+import type { ByteText } from '../../syntax/byteText';
 import { RecordReader } from '../records/recordReader';
 import { SplitEvents } from '../records/splitEvents';
 import { rebuildFromCells, hasMoreNames, isHeader, findMessageColumn } from './columns';

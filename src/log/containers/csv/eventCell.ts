@@ -1,4 +1,4 @@
-import { knownLabel, lineEnd } from '../../text/fieldLine';
+import { knownLabel, lineEnd } from '../../syntax/fieldLine';
 import type { CsvCell, CsvRecord } from './csvRecord';
 
 /** An escaped newline after the time indicates a JSON string instead. */

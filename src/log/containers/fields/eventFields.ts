@@ -1,5 +1,5 @@
-import { parseHex } from '../../text/values';
-import { fieldLabels, type FieldLabel } from '../../text/labels';
+import { parseHex } from '../../syntax/values';
+import { fieldLabels, type FieldLabel } from '../../syntax/labels';
 import { tryParseJson } from '../json/parsedJson';
 import { dropNullPlaceholders } from './nullPlaceholders';
 import { renderEventLines, type LabelledValue } from './eventLines';

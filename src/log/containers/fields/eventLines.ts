@@ -1,4 +1,4 @@
-import { maxLabelLength } from '../../text/labels';
+import { maxLabelLength } from '../../syntax/labels';
 
 export type LabelledValue = readonly [label: string, value: string];
 

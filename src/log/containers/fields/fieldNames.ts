@@ -1,4 +1,4 @@
-import { fieldLabels, type FieldLabel } from '../../text/labels';
+import { fieldLabels, type FieldLabel } from '../../syntax/labels';
 
 /** A JSON member or CSV cell. Nested members have dotted names; `null` becomes undefined. */
 export type RecordEntry = readonly [name: string, text: string | undefined];

@@ -1,4 +1,4 @@
-import type { FieldLabel } from '../../text/labels';
+import type { FieldLabel } from '../../syntax/labels';
 import { fieldForName, type RecordEntry } from './fieldNames';
 
 /** Null placeholders written by databases, data frames and reports. */

@@ -1,7 +1,7 @@
-import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../event/hsmId';
+import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../syntax/hsmId';
 import { terminalCodes } from '../../text/printable';
 import { isNullPlaceholder } from './nullPlaceholders';
-import { findClusterId } from '../streamNames';
+import { findClusterId } from '../../syntax/streamNames';
 import { fieldForName, type RecordEntry } from './fieldNames';
 
 /** Where a container says its events come from. */

@@ -1,4 +1,4 @@
-import { isEventStart, lineEnd } from '../../text/fieldLine';
+import { isEventStart, lineEnd } from '../../syntax/fieldLine';
 import { rebuildEvent, type RebuiltEvent } from '../fields/eventFields';
 import {
   mayNameOrigin,
@@ -7,7 +7,7 @@ import {
   type RecordOrigin,
 } from '../fields/recordOrigin';
 import { isFieldAlone } from '../records/splitEvents';
-import { findClusterId } from '../streamNames';
+import { findClusterId } from '../../syntax/streamNames';
 import type { JsonValue } from './jsonValue';
 import { readNamedValues, flattenMembers } from './flattenMembers';
 import { otherGroup } from '../notes/readResult';

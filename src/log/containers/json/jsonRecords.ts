@@ -1,6 +1,6 @@
 import type { Container } from '../container';
 import { findRecordOrigin, mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
-import { ForeignTextBuffer } from '../notes/otherText';
+import { ForeignTextBuffer } from '../notes/foreignTextBuffer';
 import { parsePageClaims, type PageClaims, parseSearchClaims } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';
 import { SplitEvents } from '../records/splitEvents';

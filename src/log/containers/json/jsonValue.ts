@@ -1,6 +1,6 @@
 import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser';
-import type { ByteText } from '../records/byteText';
-import type { Locate, SourceLocation } from '../sourcePlace';
+import type { ByteText } from '../../syntax/byteText';
+import type { Locate, SourceLocation } from '../sourceLocation';
 import { tryParseJson } from './parsedJson';
 
 const noMembers: ReadonlyMap<string, JsonValue> = new Map();

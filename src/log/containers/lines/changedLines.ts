@@ -1,6 +1,6 @@
-import { isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
-import { countLineEnds } from '../../text/linePlaces';
-import { isGrepSeparator } from '../../text/segments';
+import { isEventStart, lineEnd, skipBlanks } from '../../syntax/fieldLine';
+import { countLineEnds } from '../../syntax/textPositions';
+import { isGrepSeparator } from '../../syntax/segments';
 import type { Container } from '../container';
 import { RecordReader } from '../records/recordReader';
 import { continuesLine, detectLineChange, type LineChange } from './lineChange';

@@ -1,4 +1,4 @@
-import { contentStart, newFieldLine, readFieldLine, visitLines } from '../../text/fieldLine';
+import { contentStart, newFieldLine, readFieldLine, visitLines } from '../../syntax/fieldLine';
 import { terminalCodes } from '../../text/printable';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';

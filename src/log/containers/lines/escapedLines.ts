@@ -1,10 +1,10 @@
 import { type RecordOrigin, findOriginInCells, findOriginInPrefix } from '../fields/recordOrigin';
-import { findLine, lineEnd } from '../../text/fieldLine';
-import { alwaysStartsEvent } from '../../text/segments';
+import { findLine, lineEnd } from '../../syntax/fieldLine';
+import { alwaysStartsEvent } from '../../syntax/segments';
 import type { Container } from '../container';
 import { RecordReader } from '../records/recordReader';
 import { escapedEvent } from '../records/escapedEvents';
-import { isoTimePattern } from '../text/prefixForms';
+import { isoTimePattern } from '../../syntax/prefixForms';
 
 /** The syslog header: time, host and program. A non-ASCII space takes two or three bytes. */
 const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTimePattern}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {0,3}`;

@@ -1,4 +1,4 @@
-import { decodeByteText } from '../records/byteText';
+import { decodeByteText } from '../../syntax/byteText';
 import { findLabelInLine } from './repeatedPrefix';
 
 /** What a tool has done to the lines of a log. */

@@ -1,8 +1,8 @@
-import { hasHsmId } from '../../event/hsmId';
-import { lineEnd } from '../../text/fieldLine';
+import { hasHsmId } from '../../syntax/hsmId';
+import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
 import { findOriginInPrefix } from '../fields/recordOrigin';
-import { readPrefix } from '../text/linePrefix';
+import { readPrefix } from '../../syntax/linePrefix';
 import { findLabelInLine, maxPrefixLength } from './repeatedPrefix';
 import { type Remove, Stripper, unwrapWithStripper } from './stripper';
 

@@ -1,4 +1,4 @@
-import { lineEnd } from '../../text/fieldLine';
+import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
 import { findLabelInLine, maxPrefixLength, RepeatedPrefix } from './repeatedPrefix';

@@ -1,5 +1,5 @@
 import { blankClass } from '../../text/blanks';
-import { labelPattern, fieldLabels } from '../../text/labels';
+import { labelPattern, fieldLabels } from '../../syntax/labels';
 import { type RecordOrigin, findOriginInPrefix } from '../fields/recordOrigin';
 
 const labelAnywhere = new RegExp(

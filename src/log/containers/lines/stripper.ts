@@ -1,6 +1,6 @@
-import { lastAtOrBefore } from '../../ordering/binarySearch';
+import { lastAtOrBefore } from '../../collections/binarySearch';
 import type { Container } from '../container';
-import type { NoteLocation } from '../sourcePlace';
+import type { NoteLocation } from '../sourceLocation';
 import { mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
 import { TextRecords } from '../text/textRecords';

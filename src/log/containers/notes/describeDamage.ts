@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { NoteLocation } from '../sourcePlace';
+import type { NoteLocation } from '../sourceLocation';
 
 /** Damage at one place, after which reading resumes if possible. */
 const partMessages = {

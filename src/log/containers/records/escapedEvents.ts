@@ -1,5 +1,5 @@
 import { blankClass } from '../../text/blanks';
-import { splitSegments } from '../../text/segments';
+import { splitSegments } from '../../syntax/segments';
 
 const time = `Time${blankClass}*:${blankClass}*\\d\\d/\\d\\d/\\d\\d${blankClass}{1,3}\\d\\d:\\d\\d:\\d\\d\\.\\d{1,6},${blankClass}*usecs:\\d{1,19}`;
 const lineEnd = String.raw`(?:\\{1,4}[nr]|#01[25])`;

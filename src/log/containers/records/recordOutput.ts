@@ -1,14 +1,14 @@
 import { fromBase64 } from '../../text/base64';
-import { contentStart, skipBlanks } from '../../text/fieldLine';
-import { splitSegments } from '../../text/segments';
+import { contentStart, skipBlanks } from '../../syntax/fieldLine';
+import { splitSegments } from '../../syntax/segments';
 import type { ContainerSink, ReaderOptions } from '../unwrapper';
-import type { SourceLocation } from '../sourcePlace';
+import type { SourceLocation } from '../sourceLocation';
 import type { Damage } from '../notes/describeDamage';
-import { readPrefix } from '../text/linePrefix';
+import { readPrefix } from '../../syntax/linePrefix';
 import { mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
 import { strayLength } from '../../table/logPart';
-import { utf8Length } from './byteText';
-import { expandRuns, type RecordRun } from './eventRun';
+import { utf8Length } from '../../syntax/byteText';
+import { expandRuns, type RecordRun } from './recordRun';
 import { unescapeEvent } from './escapedEvents';
 
 /** Nesting limit for containers, more than any service produces. */

@@ -1,8 +1,8 @@
-import { countLineEnds } from '../../text/linePlaces';
+import { countLineEnds } from '../../syntax/textPositions';
 import type { ContainerSink, ReaderOptions, Unwrapper } from '../unwrapper';
-import type { SourceLocation } from '../sourcePlace';
+import type { SourceLocation } from '../sourceLocation';
 import type { Damage } from '../notes/describeDamage';
-import { ByteText, concatBytes } from './byteText';
+import { ByteText, concatBytes } from '../../syntax/byteText';
 import { RecordOutput } from './recordOutput';
 import { RecordTemplates } from './recordTemplates';
 

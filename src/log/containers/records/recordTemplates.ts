@@ -1,12 +1,12 @@
-import { getOrAdd } from '../../maps';
+import { getOrAdd } from '../../collections/maps';
 import { PrintMemory } from '../../print/printMemory';
 import { Hole, withOperand, deriveTextTemplate, type TemplatePart } from '../../print/textTemplate';
 import { blankLine, startsEvent } from '../../table/joinedLog';
 import { AsciiBytes } from '../../text/asciiBytes';
-import { countLineEnds } from '../../text/linePlaces';
+import { countLineEnds } from '../../syntax/textPositions';
 import type { ContainerSink, Unwrapper } from '../unwrapper';
-import { utf8Length } from './byteText';
-import type { RunOrigin, EventRecord } from './eventRun';
+import { utf8Length } from '../../syntax/byteText';
+import type { RunOrigin, EventRecord } from './recordRun';
 import type { RecordOutput } from './recordOutput';
 
 /** What all records that match one template share. */

@@ -1,5 +1,5 @@
-import { lineEnd, newFieldLine, readFieldLine } from '../../text/fieldLine';
-import type { SourceLocation } from '../sourcePlace';
+import { lineEnd, newFieldLine, readFieldLine } from '../../syntax/fieldLine';
+import type { SourceLocation } from '../sourceLocation';
 import type { RecordOrigin } from '../fields/recordOrigin';
 import type { RecordOutput } from './recordOutput';
 

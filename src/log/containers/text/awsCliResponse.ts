@@ -2,7 +2,7 @@ import { rebuildEvent } from '../fields/eventFields';
 import { findOriginInCells, findRecordOrigin } from '../fields/recordOrigin';
 import { parsePageClaims } from '../notes/pages';
 import type { RecordOutput } from '../records/recordOutput';
-import type { SourceLocation } from '../sourcePlace';
+import type { SourceLocation } from '../sourceLocation';
 import type { ContainerSink } from '../unwrapper';
 
 /** A value that the AWS CLI has printed. Its name is empty if `--query` has made a list of it. */

@@ -1,10 +1,10 @@
-import { findLine, isEventStart, knownLabel, lineEnd } from '../../text/fieldLine';
+import { findLine, isEventStart, knownLabel, lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
-import { decodeByteText } from '../records/byteText';
+import { decodeByteText } from '../../syntax/byteText';
 import { escapedEvent } from '../records/escapedEvents';
 import { RecordReader } from '../records/recordReader';
 import { findOriginInCells, type RecordOrigin, mergeOrigins } from '../fields/recordOrigin';
-import { findClusterId } from '../streamNames';
+import { findClusterId } from '../../syntax/streamNames';
 
 /**
  * `aws logs get-log-events` and `filter-log-events` with `--output text`. Members are tab-separated

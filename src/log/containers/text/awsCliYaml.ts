@@ -1,6 +1,6 @@
-import { lineEnd } from '../../text/fieldLine';
+import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
-import { utf8Length } from '../records/byteText';
+import { utf8Length } from '../../syntax/byteText';
 import { RecordReader } from '../records/recordReader';
 import {
   AwsCliResponse,

@@ -1,5 +1,5 @@
 import type { Unwrapper } from '../unwrapper';
-import { ByteText, appendBytes } from '../records/byteText';
+import { ByteText, appendBytes } from '../../syntax/byteText';
 
 /** Bytes sampled to detect CR-only line endings. */
 const lineEndSample = 1 << 16;

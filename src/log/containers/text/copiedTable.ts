@@ -1,4 +1,4 @@
-import { lineEnd } from '../../text/fieldLine';
+import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
 import { findRecordOrigin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';

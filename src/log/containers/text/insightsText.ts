@@ -1,4 +1,4 @@
-import { lineEnd } from '../../text/fieldLine';
+import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
 import { statisticsRow } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';

@@ -1,7 +1,7 @@
-import { findLine, isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
-import { splitSegments } from '../../text/segments';
+import { findLine, isEventStart, lineEnd, skipBlanks } from '../../syntax/fieldLine';
+import { splitSegments } from '../../syntax/segments';
 import type { Container } from '../container';
-import { readPrefix } from './linePrefix';
+import { readPrefix } from '../../syntax/linePrefix';
 import { TextRecords } from './textRecords';
 
 /** A container whose events are read in place. */

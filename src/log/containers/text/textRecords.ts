@@ -1,8 +1,14 @@
-import { contentStart, isEventStart, lineEnd, skipBlanks, trimBlanks } from '../../text/fieldLine';
-import { splitSegments, type Segment } from '../../text/segments';
-import { type ByteText, decodeByteText } from '../records/byteText';
-import { readPrefix, type LinePrefix } from './linePrefix';
-import { ForeignTextBuffer } from '../notes/otherText';
+import {
+  contentStart,
+  isEventStart,
+  lineEnd,
+  skipBlanks,
+  trimBlanks,
+} from '../../syntax/fieldLine';
+import { splitSegments, type Segment } from '../../syntax/segments';
+import { type ByteText, decodeByteText } from '../../syntax/byteText';
+import { readPrefix, type LinePrefix } from '../../syntax/linePrefix';
+import { ForeignTextBuffer } from '../notes/foreignTextBuffer';
 import { RecordReader } from '../records/recordReader';
 
 /**

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import type { AwsCredentialIdentityProvider, MetadataBearer, MiddlewareStack } from '@smithy/types';
-import { MfaSessions } from '../mfaSessions';
+import { MfaSessions } from '../credentials/mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import { noEndpointVariants, type ServiceConnection } from './serviceConnection';
 import { quietLogger } from './quietLogger';
-import { nonEmpty, readProfileSettings } from '../profiles';
+import { nonEmpty, readProfileSettings } from '../credentials/profiles';
 
 /** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
 const timeouts = {

@@ -4,7 +4,7 @@ import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import * as http from 'node:http';
 import * as https from 'node:https';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import { HumanError } from '../../humanError';
 import type { ProxyChoice } from './proxyChoice';
 

@@ -1,4 +1,4 @@
-import { nonEmpty, type Environment } from '../profiles';
+import { nonEmpty, type Environment } from '../credentials/profiles';
 
 /** Returns the proxy URL for a request, or undefined to connect directly. */
 export type ProxyChoice = (url: URL) => string | undefined;

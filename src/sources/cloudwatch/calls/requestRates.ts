@@ -1,6 +1,6 @@
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import type { Clock } from '../../clock';
-import type { AwsConnection } from '../../connections/connection';
+import type { AwsConnection } from '../../model/connection';
 import { AdaptiveRate } from './adaptiveRate';
 
 /** The rate limiters of one connection, by operation. */

@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
-import type { AwsConnection } from '../../connections/connection';
-import type { Retries } from '../../fetch/retries';
-import { collectPages, type ListPage } from '../../listPage';
+import type { AwsConnection } from '../../model/connection';
+import type { Retries } from '../../retries';
+import { collectPages, type ListPage } from '../../model/listPage';
 import { PageGuard } from '../../pageGuard';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, explainAwsError, isAbort } from '../errors/awsErrors';
-import { findProfileInUse, type ProfileInUse } from '../profiles';
+import { findProfileInUse, type ProfileInUse } from '../credentials/profiles';
 import type { AwsOperation, AwsServicePrefix } from './awsServices';
 import type { ClientOptions, SdkOperation } from './clientSettings';
 import { resolveEndpoint, type ServiceConnection } from './serviceConnection';

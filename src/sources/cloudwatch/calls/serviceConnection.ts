@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../log/maps';
-import type { AwsConnection, EndpointOverride } from '../../connections/connection';
+import { getOrAdd } from '../../../log/collections/maps';
+import type { AwsConnection, EndpointOverride } from '../../model/connection';
 import { isEndpoint } from '../../connections/connectionCheck';
 import { HumanError } from '../../humanError';
-import { type Environment, readProfileSettings, nonEmpty } from '../profiles';
+import { type Environment, readProfileSettings, nonEmpty } from '../credentials/profiles';
 import { type AwsServicePrefix, serviceIds, serviceTitles } from './awsServices';
 
 /** A connection with one service's endpoint, which may come from the environment or the profile. */

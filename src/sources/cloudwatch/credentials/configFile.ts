@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFile } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
 import { hasOpenQuote, withoutComment } from './shellWords';

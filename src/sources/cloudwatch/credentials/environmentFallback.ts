@@ -1,9 +1,9 @@
 import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
-import type { AwsConnection } from '../../connections/connection';
+import type { AwsConnection } from '../../model/connection';
 import { HumanError } from '../../humanError';
 import { classifyAwsError, awsErrorOf } from '../errors/awsErrorKind';
-import { hasKeys } from '../profiles';
+import { hasKeys } from './profiles';
 
 /** A profile lacks a code or a sign-in that we cannot ask for. */
 export class SignInNeeded extends HumanError {}

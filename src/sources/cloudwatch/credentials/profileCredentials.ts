@@ -4,7 +4,7 @@ import * as sdk from '@aws-sdk/credential-providers';
 import { externalDataInterceptor } from '@smithy/core/config';
 import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
-import type { AwsConnection } from '../../connections/connection';
+import type { AwsConnection } from '../../model/connection';
 import { quietLogger as logger } from '../calls/quietLogger';
 import {
   isLogsEndpoint,
@@ -20,7 +20,7 @@ import {
   type SignInMethod,
   signInOf,
   usesEnvironmentKeys,
-} from '../profiles';
+} from './profiles';
 import { configError } from './configFile';
 import { type AwsConfiguration, type MergedProfile, readAwsConfiguration } from './configuration';
 import { fromProcess, type ProcessInput } from './credentialProcess';

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { connectionLabel, formatSetting } from '../../connections/connection';
+import { connectionLabel, formatSetting } from '../../model/connection';
 import { type ErrorNature, HumanError } from '../../humanError';
 import {
   type AwsError,
@@ -31,7 +31,7 @@ import {
   explainGatewayFailure,
 } from './serviceAdvice';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
-import type { ProfileInUse } from '../profiles';
+import type { ProfileInUse } from '../credentials/profiles';
 
 /** In characters. No message with ordinary names is this long. */
 const maxSentenceLength = 1000;

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { unprintable } from '../../../log/text/printable';
-import { type AwsConnection, connectionLabel, formatSetting } from '../../connections/connection';
+import { type AwsConnection, connectionLabel, formatSetting } from '../../model/connection';
 import type { ErrorSummary, Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
 import { summarizeAwsError } from './errorSummaries';
-import type { ProfileInUse } from '../profiles';
+import type { ProfileInUse } from '../credentials/profiles';
 
 /** An error message. On its own, it comes with the button to try again. */
 export type ErrorAdvice = string | AdviceWithRemedy;

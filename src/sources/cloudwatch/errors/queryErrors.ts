@@ -2,7 +2,7 @@ import type { MalformedQueryException } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
-import { OutsideRetentionError, QuerySyntaxError } from '../../insights/insightsSource';
+import { OutsideRetentionError, QuerySyntaxError } from '../../model/insightsSource';
 import { awsCauseOf } from './awsErrorKind';
 
 /** In characters. The service quotes the query, which can be long. */

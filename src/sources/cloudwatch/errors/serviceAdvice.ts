@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { formatSetting } from '../../connections/connection';
+import { formatSetting } from '../../model/connection';
 import type { Remedy } from '../../humanError';
 import { servicePrefix, serviceTitle, dataOf } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';

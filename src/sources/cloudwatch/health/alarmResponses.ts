@@ -10,10 +10,10 @@ import {
   metricByName,
   metricNamespace,
 } from '../../../log/reference/metrics';
-import type { AlarmChange } from '../../clusterHealth/alarms';
-import type { ClusterAlarm } from '../../clusterHealth/healthSource';
+import type { AlarmChange } from '../../model/alarms';
+import type { ClusterAlarm } from '../../model/healthSource';
 import { dimensionValue } from './metricQueries';
-import { logGroupNameOf, withoutWildcard } from '../arn';
+import { logGroupNameOf, withoutWildcard } from '../../model/arn';
 
 /** Returns the alarm's metric, or the inputs of its expression. */
 function metricsOf(

@@ -1,8 +1,8 @@
 import type { AlarmType } from '@aws-sdk/client-cloudwatch';
-import { alarmTimesFromHistory, type AlarmChange } from '../../clusterHealth/alarms';
-import { clusterId, type ClusterAlarm, type AlarmTime } from '../../clusterHealth/healthSource';
-import type { Cluster } from '../../logGroup';
-import type { MsRange } from '../../timeRange';
+import { alarmTimesFromHistory, type AlarmChange } from '../../model/alarms';
+import { clusterId, type ClusterAlarm, type AlarmTime } from '../../model/healthSource';
+import type { Cluster } from '../../model/logGroup';
+import type { MsRange } from '../../model/timeRange';
 import type { ServiceClient } from '../calls/serviceClient';
 import { awsCauseOf } from '../errors/awsErrorKind';
 import {

@@ -1,5 +1,5 @@
 import type { Cluster } from '@aws-sdk/client-cloudhsm-v2';
-import type { ClusterFacts } from '../../clusterHealth/healthSource';
+import type { ClusterFacts } from '../../model/healthSource';
 import {
   bindSdkCommand,
   type ClientOptions,

@@ -2,7 +2,7 @@ import type { GetMetricDataOutput, MetricDataResult } from '@aws-sdk/client-clou
 import * as l10n from '@vscode/l10n';
 import { metrics } from '../../../log/reference/metrics';
 import { printable } from '../../../log/text/printable';
-import type { ClusterMetrics, MetricSeries } from '../../clusterHealth/healthSource';
+import type { ClusterMetrics, MetricSeries } from '../../model/healthSource';
 import { buildMetricDataQueries, type MetricId } from './metricQueries';
 
 /** The data received so far for one metric. */

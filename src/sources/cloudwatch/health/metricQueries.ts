@@ -5,7 +5,7 @@ import {
   metrics,
   type HsmMetricName,
 } from '../../../log/reference/metrics';
-import type { MsRange } from '../../timeRange';
+import type { MsRange } from '../../model/timeRange';
 
 /**
  * Limit per request. Source: CloudWatch API Reference, GetMetricData. A full cluster of 28 HSMs has

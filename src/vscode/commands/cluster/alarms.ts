@@ -8,20 +8,20 @@ import {
 import { planSearchAlarm, type WatchedSearch } from '../../../cluster/alarms/searchAlarm';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
-import { parseSearchUri } from '../../documents/asText/legacyAddresses';
-import { parseExplorerUri } from '../../documents/explorerAddress';
-import { type ClusterNode, connectionNodeOf, type HealthNode } from '../../sidebar/nodes';
-import { accountOf, logGroupNameOf } from '../../../sources/cloudwatch/arn';
-import { clusterId } from '../../../sources/clusterHealth/healthSource';
-import type { AwsConnection } from '../../../sources/connections/connection';
+import { parseSearchUri } from '../../addresses/legacyAddresses';
+import { parseExplorerUri } from '../../addresses/explorerAddress';
+import { type ClusterNode, connectionNodeOf, type HealthNode } from '../../tree/nodes';
+import { accountOf, logGroupNameOf } from '../../../sources/model/arn';
+import { clusterId } from '../../../sources/model/healthSource';
+import type { AwsConnection } from '../../../sources/model/connection';
 import { HumanError } from '../../../sources/humanError';
-import { type Cluster, clusterFromLogGroup } from '../../../sources/logGroup';
+import { type Cluster, clusterFromLogGroup } from '../../../sources/model/logGroup';
 import type { CommandFactory, CommandContext } from '../context';
-import { withCancellableProgress } from '../progress';
+import { withCancellableProgress } from '../../ui/progress';
 import { pickClusterRow } from '../pickers/rowPick';
 import { activeLogTextUri, decodedAddressOf, resolveExplorerTarget } from '../views/explorerTarget';
 import { tryOrWarn } from '../errorReporting';
-import { pickItem } from '../../prompts';
+import { pickItem } from '../../ui/prompts';
 
 /** Opens a document with the alarms that AWS advises for a cluster. */
 export const writeAlarms: CommandFactory =

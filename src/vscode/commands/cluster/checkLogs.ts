@@ -1,16 +1,16 @@
 import * as vscode from 'vscode';
-import { noLogsUri } from '../../documents/cluster/noLogsAddress';
-import type { ClusterNode, ConnectionNode } from '../../sidebar/nodes';
-import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
+import { noLogsUri } from '../../addresses/noLogsAddress';
+import type { ClusterNode, ConnectionNode } from '../../tree/nodes';
+import { defaultLogGroupPrefix } from '../../../sources/model/connection';
 import type { CommandFactory, CommandContext } from '../context';
 import { createClusterRanker } from '../pickers/activeCluster';
 import { pickOrType } from '../pickers/pickOrType';
-import { withCancellableProgress } from '../progress';
+import { withCancellableProgress } from '../../ui/progress';
 import { pickConnectionRow } from '../pickers/rowPick';
-import { plainLabel } from '../../editor/plainLabel';
+import { plainLabel } from '../../ui/plainLabel';
 import { tryOrWarn } from '../errorReporting';
-import { openHealthSource } from '../../../sources/logSource';
-import type { ClusterAddress } from '../../documents/explorerAddress';
+import { openHealthSource } from '../../../sources/model/logSource';
+import type { ClusterAddress } from '../../addresses/explorerAddress';
 
 /** Checks why a cluster has no logs, step by step, and shows the report. */
 export const diagnoseMissingLogs: CommandFactory =

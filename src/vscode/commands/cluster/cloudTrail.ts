@@ -1,18 +1,18 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { looksLikeTrail } from '../../../log/trail/trailRecords';
-import { readToStart } from '../../documents/streams/fetchedLog';
-import { streamUri } from '../../documents/streams/streamAddress';
-import { parseTrailUri, trailUri } from '../../documents/cluster/trailAddress';
+import { readToStart } from '../../streams/fetchedLog';
+import { streamUri } from '../../addresses/streamAddress';
+import { parseTrailUri, trailUri } from '../../addresses/trailAddress';
 import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/decoded/trailLens';
-import { type ClusterNode, type ConnectionNode, connectionNodeOf } from '../../sidebar/nodes';
-import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
+import { type ClusterNode, type ConnectionNode, connectionNodeOf } from '../../tree/nodes';
+import { defaultLogGroupPrefix } from '../../../sources/model/connection';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { showAt } from '../goTo/showAt';
-import { withCancellableProgress } from '../progress';
+import { withCancellableProgress } from '../../ui/progress';
 import { pickConnectionRow, pickListRow } from '../pickers/rowPick';
-import { pickFiles } from '../../prompts';
+import { pickFiles } from '../../ui/prompts';
 
 /** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =

@@ -1,16 +1,16 @@
 import { setTimeout } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import { type LogRow } from '../../../answers/namedLog';
-import { type EventOrder } from '../../../answers/timeline';
-import { hostSlicing, inSlices } from '../../../log/slices';
-import { timelineOptionsOf } from '../../documents/asText/decodedAddress';
-import type { EventList } from '../../documents/export/exportedEvents';
+import { type LogRow } from '../../../answers/input/namedLog';
+import { type EventOrder } from '../../../answers/input/timeline';
+import { hostSlicing, inSlices } from '../../../log/collections/slices';
+import { timelineOptionsOf } from '../../addresses/decodedAddress';
+import type { EventList } from '../../export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
 import { getActiveLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
-import { LogSet } from '../../../answers/logSet';
+import { LogSet } from '../../../answers/logSet/logSet';
 import type { ExplorerTab } from '../../explorer/explorerTab';
-import { withCancellableProgress } from '../progress';
-import { pickItem } from '../../prompts';
+import { withCancellableProgress } from '../../ui/progress';
+import { pickItem } from '../../ui/prompts';
 
 /** @throws HumanError if the active editor shows no log, or only client logs without `takesClients` */
 export async function getChosenEvents(

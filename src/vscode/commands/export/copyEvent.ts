@@ -1,16 +1,16 @@
 import * as vscode from 'vscode';
-import { hostSlicing, inSlices } from '../../../log/slices';
+import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import { formatEventMarkdown, formatEventLine } from '../../../log/export/markdown';
 import { formatEventJson } from '../../../log/export/ndjson';
-import { exportOriginOf } from '../../documents/export/exportedEvents';
+import { exportOriginOf } from '../../export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
 import { requireSelection } from '../activeLog';
 import { getChosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
-import { LogSet } from '../../../answers/logSet';
+import { LogSet } from '../../../answers/logSet/logSet';
 import type { CellContext } from '../../../log/export/decodedCell';
 import type { EventOrigin } from '../../../log/export/exportedEvent';
-import type { LogEvent } from '../../../log/event/auditEvent';
+import type { LogEvent } from '../../../log/syntax/auditEvent';
 
 /** More events belong in a file, and overflow the clipboard on some systems. */
 const maxCopiedEvents = 1000;

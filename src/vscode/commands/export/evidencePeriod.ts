@@ -2,17 +2,17 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { UsecsRange } from '../../../log/search/searchTimes';
-import { clusterUri } from '../../documents/explorerAddress';
-import { pickItem } from '../../prompts';
+import { clusterUri } from '../../addresses/explorerAddress';
+import { pickItem } from '../../ui/prompts';
 import type { ChosenEvents } from '../activeLog';
 import type { CommandContext } from '../context';
-import { loadWholeCluster } from '../record/shownRecord';
+import { loadWholeCluster } from '../record/activeRecord';
 import {
   stateKeyFor,
   activeLogUri,
   findStoredOrigins,
   type LogOrigins,
-} from '../record/verifiedLogs';
+} from '../record/logOrigins';
 import { getChosenEvents, getContiguousEvents } from './chosenEvents';
 
 interface LastPeriod {

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { inBatches } from '../../../log/batches';
+import { inBatches } from '../../../log/collections/batches';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import {
   exportSteps,
@@ -8,16 +8,16 @@ import {
   type EventList,
   type ExportedRow,
   type ExportFormat,
-} from '../../documents/export/exportedEvents';
-import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
-import { baseName, bareName } from '../../documents/files/tabName';
-import { writeFileAtomically } from '../../documents/files/atomicFiles';
+} from '../../export/exportedEvents';
+import { hostSlicing, inSlices, type Steps } from '../../../log/collections/slices';
+import { baseName, bareName } from '../../addresses/tabName';
+import { writeFileAtomically } from '../../files/atomicFiles';
 import type { VisibleClientRows } from '../../../answers/explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
 import { askForExportChoice, waitForEvents } from './chosenEvents';
 import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
-import { withCancellableProgress } from '../progress';
-import { pickItem } from '../../prompts';
+import { withCancellableProgress } from '../../ui/progress';
+import { pickItem } from '../../ui/prompts';
 
 /** Writes the events and client lines that the editor shows, or the selected ones, into a file. */
 export const exportEvents: CommandFactory = (context) => async () => {

@@ -1,19 +1,19 @@
 import * as vscode from 'vscode';
-import { LogSet } from '../../../answers/logSet';
-import { buildEvidenceFiles } from '../../documents/export/evidenceFiles';
-import { hostSlicing } from '../../../log/slices';
-import { baseName } from '../../documents/files/tabName';
-import { writeFolderAtomically } from '../../documents/files/atomicFiles';
+import { LogSet } from '../../../answers/logSet/logSet';
+import { buildEvidenceFiles } from '../../export/evidenceFiles';
+import { hostSlicing } from '../../../log/collections/slices';
+import { baseName } from '../../addresses/tabName';
+import { writeFolderAtomically } from '../../files/atomicFiles';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { askForExportChoice } from './chosenEvents';
 import { askForEvidenceEvents } from './evidencePeriod';
 import { proposeFolder, offerToOpen } from './exportTarget';
-import { withCancellableProgress } from '../progress';
-import { readSourceSafety } from '../record/shownSafety';
+import { withCancellableProgress } from '../../ui/progress';
+import { readSourceSafety } from '../record/sourceSafety';
 import { readRawSources } from './rawSource';
-import { findOpenDocument } from '../../openTexts';
-import { pickFiles } from '../../prompts';
+import { findOpenDocument } from '../../platform/openTexts';
+import { pickFiles } from '../../ui/prompts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
-import { bareName, baseName } from '../../documents/files/tabName';
-import { writeFileAtomically } from '../../documents/files/atomicFiles';
+import { bareName, baseName } from '../../addresses/tabName';
+import { writeFileAtomically } from '../../files/atomicFiles';
 import { csvByteOrderMark } from '../../../log/export/csv';
 import { HumanError } from '../../../sources/humanError';
-import type { InsightsTable } from '../../../sources/insights/insightsTable';
+import type { InsightsTable } from '../../../sources/model/insightsTable';
 import { resultCsv, resultNdjson } from '../../../sources/insights/tableText';
 import type { CommandFactory } from '../context';
 import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
-import { pickItem } from '../../prompts';
+import { pickItem } from '../../ui/prompts';
 
 /** Writes the whole result of a query into a file, as CSV or JSON lines. */
 export const exportResult: CommandFactory =

@@ -2,9 +2,9 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { isStoredFile, findUnusedFile } from '../../documents/files/atomicFiles';
-import { originsOf } from '../record/verifiedLogs';
-import { withFocus } from '../../prompts';
+import { isStoredFile, findUnusedFile } from '../../files/atomicFiles';
+import { originsOf } from '../record/logOrigins';
+import { withFocus } from '../../ui/prompts';
 
 /**
  * Proposes a folder for an export: the parent of the tab's file or folder, or else the workspace or home folder. A

@@ -1,24 +1,24 @@
 import { buffer } from 'node:stream/consumers';
 import * as vscode from 'vscode';
 import { createNodeDisk } from '../../../answers/input/disk';
-import type { NamedLog } from '../../../answers/namedLog';
+import type { NamedLog } from '../../../answers/input/namedLog';
 import { formatSearchQuery } from '../../../log/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../../log/time/moments';
 import {
   parseSearchUri,
   parseRangeUri,
   type SearchResultAddress,
-} from '../../documents/asText/legacyAddresses';
-import type { SourceLog } from '../../documents/asText/sourceLogs';
-import type { RawSource } from '../../documents/export/evidenceFiles';
-import type { SourceRange } from '../../documents/export/manifest';
-import { parseStreamUri, type StreamAddress } from '../../documents/streams/streamAddress';
+} from '../../addresses/legacyAddresses';
+import type { SourceLog } from '../../decodedText/sourceLogs';
+import type { RawSource } from '../../export/evidenceFiles';
+import type { SourceRange } from '../../export/manifest';
+import { parseStreamUri, type StreamAddress } from '../../addresses/streamAddress';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
-import { endOfTime, type MsRange } from '../../../sources/timeRange';
+import { endOfTime, type MsRange } from '../../../sources/model/timeRange';
 import type { CommandContext } from '../context';
-import { getOrAdd } from '../../../log/maps';
-import { logGroupNameOf } from '../../../sources/cloudwatch/arn';
+import { getOrAdd } from '../../../log/collections/maps';
+import { logGroupNameOf } from '../../../sources/model/arn';
 
 type Sources = Pick<CommandContext, 'arnOf'> & {
   readonly streams: Pick<CommandContext['streams'], 'open'>;

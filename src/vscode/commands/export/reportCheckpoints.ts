@@ -4,11 +4,11 @@ import { readCheckpoint } from '../../../answers/questions/references';
 import { type Renewal, renewCheckpoint } from '../../../answers/questions/renewal';
 import type { Checkpoint } from '../../../cluster/checkpoints/checkpoint';
 import { formatCheckpoint } from '../../../cluster/checkpoints/checkpointFile';
-import { findUnusedFile, writeFileAtomically } from '../../documents/files/atomicFiles';
+import { findUnusedFile, writeFileAtomically } from '../../files/atomicFiles';
 import type { CommandContext } from '../context';
-import { findCheckpointFile, rememberReference } from '../record/references';
-import { compareStored } from '../record/storedLogs';
-import type { LogOrigins } from '../record/verifiedLogs';
+import { findCheckpointFile, rememberReference } from '../record/referencePick';
+import { compareStored } from '../record/storedComparison';
+import type { LogOrigins } from '../record/logOrigins';
 
 /**
  * @param reference a checkpoint or an evidence folder

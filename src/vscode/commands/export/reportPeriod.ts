@@ -4,7 +4,7 @@ import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePeriod, periodAt, type PeriodUnit } from '../../../log/time/calendarPeriods';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
 import { parseTimeRange, type InclusiveUsecsRange } from '../../../log/time/timeRange';
-import { askText, pickItem } from '../../prompts';
+import { askText, pickItem } from '../../ui/prompts';
 
 export interface ReportPeriod extends InclusiveUsecsRange {
   /** The period as it appears in the report's file name. */

@@ -1,15 +1,15 @@
 import * as vscode from 'vscode';
 import type { CheckpointTest } from '../../../cluster/checkpoints/checkpointTest';
-import type { Incident } from '../../../cluster/findings/words/incident';
+import type { Incident } from '../../../cluster/findings/wording/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { claimVerification } from '../../../cluster/report/document/logSentence';
+import { claimVerification } from '../../../cluster/report/document/logIntegrity';
 import { Calendar } from '../../../cluster/report/document/wording';
 import { formatUtc } from '../../../log/time/moments';
-import { baseName } from '../../documents/files/tabName';
-import { plainLabel } from '../../editor/plainLabel';
+import { baseName } from '../../addresses/tabName';
+import { plainLabel } from '../../ui/plainLabel';
 import { showVerificationResult } from '../record/verify';
-import { pickItem } from '../../prompts';
-import { executeCommand } from '../../commandIds';
+import { pickItem } from '../../ui/prompts';
+import { executeCommand } from '../../platform/commandIds';
 
 /**
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { writeFileAtomically } from '../../documents/files/atomicFiles';
-import { baseName } from '../../documents/files/tabName';
-import { findOpenDocument } from '../../openTexts';
+import { writeFileAtomically } from '../../files/atomicFiles';
+import { baseName } from '../../addresses/tabName';
+import { findOpenDocument } from '../../platform/openTexts';
 import type { CommandFactory } from '../context';
 import { exportEvents } from './exportEvents';
 import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';

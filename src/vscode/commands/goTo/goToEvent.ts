@@ -3,7 +3,7 @@ import {
   type SequenceQuery,
   hasFailed,
   type VisibleEvents,
-} from '../../../answers/decoded/shownEvents';
+} from '../../../answers/decoded/visibleEvents';
 import { searchOfTime } from '../../../log/search/searchText';
 import { joinSearches, withoutTime } from '../../../log/search/search';
 import { type EventSubject, findSubjectAt } from '../../../cluster/subjects/eventSubject';
@@ -15,7 +15,7 @@ import { HumanError } from '../../../sources/humanError';
 import { getActiveLog, requireSelection } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
-import { askText } from '../../prompts';
+import { askText } from '../../ui/prompts';
 
 type Kind = EventSubject['kind'];
 

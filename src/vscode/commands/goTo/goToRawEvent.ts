@@ -1,21 +1,17 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { printable } from '../../../log/text/printable';
-import { parseSearchUri } from '../../documents/asText/legacyAddresses';
-import { eventGoneError } from '../../documents/streams/fetchedLog';
-import {
-  parseStreamUri,
-  type StreamAddress,
-  streamUri,
-} from '../../documents/streams/streamAddress';
-import { activeTabUri } from '../../openTexts';
+import { parseSearchUri } from '../../addresses/legacyAddresses';
+import { eventGoneError } from '../../streams/fetchedLog';
+import { parseStreamUri, type StreamAddress, streamUri } from '../../addresses/streamAddress';
+import { activeTabUri } from '../../platform/openTexts';
 import { resultId } from '../../queries/resultDocuments';
 import { HumanError } from '../../../sources/humanError';
-import { rangeAround } from '../../../sources/timeRange';
+import { rangeAround } from '../../../sources/model/timeRange';
 import { requireSelection } from '../activeLog';
 import type { CommandFactory, CommandContext } from '../context';
 import { getChosenEvents } from '../export/chosenEvents';
-import { withCancellableProgress } from '../progress';
+import { withCancellableProgress } from '../../ui/progress';
 import { showAt, showInText } from './showAt';
 import { locateRowEvent } from '../../queries/rowEvents';
 

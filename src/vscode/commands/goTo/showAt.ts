@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
-import { waitForLineCount } from '../../documents/readingPlaces';
+import { waitForLineCount } from '../../streams/editorPositions';
 
 /**
  * Shows a document at a position, even a file that is too large for extensions (over 50 MB).

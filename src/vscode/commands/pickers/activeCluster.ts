@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { parseDecodedUri } from '../../documents/asText/decodedAddress';
-import { parseTrailUri } from '../../documents/cluster/trailAddress';
-import { parseExplorerUri } from '../../documents/explorerAddress';
-import { parseStreamUri } from '../../documents/streams/streamAddress';
+import { parseDecodedUri } from '../../addresses/decodedAddress';
+import { parseTrailUri } from '../../addresses/trailAddress';
+import { parseExplorerUri } from '../../addresses/explorerAddress';
+import { parseStreamUri } from '../../addresses/streamAddress';
 import type { CommandContext } from '../context';
 
 /** Ranks a picker's rows: the active tab's cluster, the rest of its connection, then the others. */

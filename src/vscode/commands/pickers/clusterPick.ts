@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
-import { plainLabel } from '../../editor/plainLabel';
+import { plainLabel } from '../../ui/plainLabel';
 import type { ViewedCluster } from '../../health/healthView';
-import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
-import { sampleConnectionName } from '../../../sources/connections/connection';
+import { unloggedAmong, unloggedCluster } from '../../tree/resourceState';
+import { sampleConnectionName } from '../../../sources/model/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
-import { collectPages } from '../../../sources/listPage';
-import { type Cluster, clusterLabel } from '../../../sources/logGroup';
+import { collectPages } from '../../../sources/model/listPage';
+import { type Cluster, clusterLabel } from '../../../sources/model/logGroup';
 import type { CommandContext } from '../context';
-import { createPick, withFocus } from '../../prompts';
+import { createPick, withFocus } from '../../ui/prompts';
 import { createClusterRanker } from './activeCluster';
 
 interface Item extends vscode.QuickPickItem {

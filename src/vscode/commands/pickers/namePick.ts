@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
-import { plainLabel } from '../../editor/plainLabel';
-import { pickItem } from '../../prompts';
+import { plainLabel } from '../../ui/plainLabel';
+import { pickItem } from '../../ui/prompts';
 
 /** Shows untrusted names as plain text. Returns undefined on Escape. */
 export async function pickName(

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
-import { plainLabel } from '../../editor/plainLabel';
-import { createPick, withFocus } from '../../prompts';
+import { plainLabel } from '../../ui/plainLabel';
+import { createPick, withFocus } from '../../ui/prompts';
 
 export interface PickOrTypeOptions {
   readonly title: string;

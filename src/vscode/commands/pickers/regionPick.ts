@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { printable } from '../../../log/text/printable';
 import { resolveEndpoint } from '../../../sources/cloudwatch/calls/serviceConnection';
-import { findDefaultRegion } from '../../../sources/cloudwatch/profiles';
+import { findDefaultRegion } from '../../../sources/cloudwatch/credentials/profiles';
 import { regions, regionsToSearch } from '../../../sources/cloudwatch/regions';
 import {
   openRegionSearch,
@@ -12,12 +12,12 @@ import {
   type AwsConnection,
   defaultLogGroupPrefix,
   regionName,
-} from '../../../sources/connections/connection';
+} from '../../../sources/model/connection';
 import { asHumanError } from '../../../sources/humanError';
-import { plainLabel } from '../../editor/plainLabel';
-import { confirm, createPick, withFocus } from '../../prompts';
+import { plainLabel } from '../../ui/plainLabel';
+import { confirm, createPick, withFocus } from '../../ui/prompts';
 import type { CommandContext } from '../context';
-import { withCancellableProgress } from '../progress';
+import { withCancellableProgress } from '../../ui/progress';
 import { pickOrType } from './pickOrType';
 
 type RegionContext = Pick<CommandContext, 'clientOptions' | 'connections' | 'log'>;

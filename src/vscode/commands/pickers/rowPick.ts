@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
-import { plainLabel } from '../../editor/plainLabel';
-import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
-import { connectionNodeOf, parentNodeOf } from '../../sidebar/nodes';
-import { collectPages } from '../../../sources/listPage';
+import { plainLabel } from '../../ui/plainLabel';
+import type { ClusterNode, ConnectionNode, StreamNode } from '../../tree/nodes';
+import { connectionNodeOf, parentNodeOf } from '../../tree/nodes';
+import { collectPages } from '../../../sources/model/listPage';
 import type { CommandContext } from '../context';
-import { withCancellableProgress } from '../progress';
+import { withCancellableProgress } from '../../ui/progress';
 import { createClusterRanker } from './activeCluster';
 import { listClustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
-import { pickItem } from '../../prompts';
-import { clusterLabel } from '../../../sources/logGroup';
+import { pickItem } from '../../ui/prompts';
+import { clusterLabel } from '../../../sources/model/logGroup';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined

@@ -9,20 +9,25 @@ import {
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import { isUrgent } from '../../../cluster/findings/rules/rule';
 import type { ExceptionOffer } from '../../../cluster/findings/widerExceptions';
-import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
-import type { Incident } from '../../../cluster/findings/words/incident';
-import { proposeException } from '../../../cluster/findings/words/proposedExceptions';
+import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
+import type { Incident } from '../../../cluster/findings/wording/incident';
+import { proposeException } from '../../../cluster/findings/wording/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
-import { escapeNonAscii } from '../../../sources/files/editedJson';
+import { escapeNonAscii } from '../../../sources/files/writing/editedJson';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { findOpenDocument } from '../../openTexts';
+import { findOpenDocument } from '../../platform/openTexts';
 import type { CommandFactory, CommandContext } from '../context';
 import { withErrorReporting } from '../errorReporting';
 import { proposeFolder } from '../export/exportTarget';
-import { defaultRulesFile, rulesReadError, rulesWriteError, type TeamRules } from './teamRules';
-import { askForAnswer, confirm, withFocus } from '../../prompts';
-import { askForExceptions } from './exceptionQuestions';
+import {
+  defaultRulesFile,
+  rulesReadError,
+  rulesWriteError,
+  type TeamRules,
+} from '../../problems/teamRules';
+import { askForAnswer, confirm, withFocus } from '../../ui/prompts';
+import { askForExceptions } from './exceptionPrompts';
 
 type RulesEdit = (text: string) => string;
 type RulesEditRequest = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };

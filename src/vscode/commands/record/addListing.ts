@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { listingProblems } from '../../../answers/reading/listedLogs';
+import { listingProblems } from '../../../answers/loaders/loaderWithListings';
 import { isEmptyListing } from '../../../log/listings/readListing';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { HumanError } from '../../../sources/humanError';
-import { readAddedFile } from '../../documents/addedListings';
-import { pickFiles } from '../../prompts';
+import { readAddedFile } from '../../listings/addedListings';
+import { pickFiles } from '../../ui/prompts';
 import type { CommandFactory } from '../context';
 import { updateExplorer } from '../views/explore';
 

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { describeShapes } from '../../../answers/questions/shapes';
-import { hostSlicing, inSlices } from '../../../log/slices';
+import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import type { CommandFactory } from '../context';
-import { withCancellableProgress } from '../progress';
-import { replayActiveLogs } from './shownRecord';
+import { withCancellableProgress } from '../../ui/progress';
+import { replayActiveLogs } from './activeRecord';
 
 /** Copies what `check --shapes` prints. */
 export const copyShapes: CommandFactory = (context) => async () => {

@@ -1,21 +1,21 @@
 import * as vscode from 'vscode';
 import { buildStateAnswer } from '../../../answers/questions/state';
-import type { ClusterInventory } from '../../../cluster/names/inventory';
+import type { ClusterInventory } from '../../../cluster/findings/activity/inventory/inventory';
 import { renderStateDocument } from '../../../cluster/report/stateText';
 import { formatUtc } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { type LogTimes, parseMoment } from '../../../log/time/timeInput';
 import { parseTimeRange } from '../../../log/time/timeRange';
-import { writeScratchFile } from '../../documents/files/scratchTexts';
+import { writeScratchFile } from '../../files/scratchTexts';
 import type { CommandFactory, CommandContext } from '../context';
-import { replayActiveLogs } from './shownRecord';
+import { replayActiveLogs } from './activeRecord';
 import { joinSearches, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
 import { updateExplorer } from '../views/explore';
-import { LogSet, listUnreadReasons } from '../../../answers/logSet';
-import { noteText } from '../../../answers/note';
-import { atOnce } from '../../../log/slices';
-import { askText } from '../../prompts';
+import { LogSet, listUnreadReasons } from '../../../answers/logSet/logSet';
+import { noteText } from '../../../answers/input/note';
+import { atOnce } from '../../../log/collections/slices';
+import { askText } from '../../ui/prompts';
 
 /** The moment to show, and an earlier one to compare it with. Unix µs. */
 interface Moments {

@@ -7,13 +7,13 @@ import {
 } from '../../../answers/questions/verificationReports';
 import { verifyLogs } from '../../../answers/questions/verify';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { writeScratchFile } from '../../documents/files/scratchTexts';
-import { baseName } from '../../documents/files/tabName';
-import type { ClusterNode } from '../../sidebar/nodes';
+import { writeScratchFile } from '../../files/scratchTexts';
+import { baseName } from '../../addresses/tabName';
+import type { ClusterNode } from '../../tree/nodes';
 import type { CommandFactory } from '../context';
-import { askForReference, rememberReference } from './references';
-import { compareStored } from './storedLogs';
-import { chooseLogsToVerify } from './verifiedLogs';
+import { askForReference, rememberReference } from './referencePick';
+import { compareStored } from './storedComparison';
+import { chooseLogsToVerify } from './logOrigins';
 
 /** Compares the open logs, or a cluster, with an evidence folder or a checkpoint. */
 export const verifyChosenLogs: CommandFactory =

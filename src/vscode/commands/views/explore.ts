@@ -8,17 +8,17 @@ import { findFieldAt } from '../../../log/embedded/embeddedFields';
 import { holdsEvents } from '../../../answers/input/textKind';
 import { AuditLog } from '../../../log/table/auditLog';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import type { DecodedAddress } from '../../documents/asText/decodedAddress';
-import { clusterUri } from '../../documents/explorerAddress';
-import { baseName } from '../../documents/files/tabName';
-import { findEventPiece } from '../../editor/documentPieces';
-import { clientLanguage, isAudit, mayHoldEvents } from '../../editor/languages';
+import type { DecodedAddress } from '../../addresses/decodedAddress';
+import { clusterUri } from '../../addresses/explorerAddress';
+import { baseName } from '../../addresses/tabName';
+import { findEventPiece } from '../../editor/reading/documentPieces';
+import { clientLanguage, isAudit, mayHoldEvents } from '../../platform/languageIds';
 import type { TabRequest } from '../../explorer/tabRequest';
-import { ReadAction } from '../../../answers/reading/readableLogs';
+import { ReadAction } from '../../../answers/loaders/logLoader';
 import { clientLineId } from '../../../answers/explorerModel/client/clientTimeline';
 import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
-import type { TreeNode } from '../../sidebar/nodes';
-import { sampleConnectionName } from '../../../sources/connections/connection';
+import type { TreeNode } from '../../tree/nodes';
+import { sampleConnectionName } from '../../../sources/model/connection';
 import type { FileHead } from '../../../sources/files/fileHead';
 import { findCursorEvent } from '../activeLog';
 import type { CommandFactory, CommandContext } from '../context';
@@ -32,9 +32,9 @@ import {
   isTrailFile,
 } from './explorerTarget';
 import { openDecodedText } from './openAsText';
-import { sameUri, textTabUris } from '../../openTexts';
-import { findInPages } from '../../../sources/listPage';
-import { executeCommand } from '../../commandIds';
+import { sameUri, textTabUris } from '../../platform/openTexts';
+import { findInPages } from '../../../sources/model/listPage';
+import { executeCommand } from '../../platform/commandIds';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 

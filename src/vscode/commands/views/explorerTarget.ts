@@ -4,28 +4,28 @@ import { holdsEvents } from '../../../answers/input/textKind';
 import { formatAnyOfTerm, searchOfTime } from '../../../log/search/searchText';
 import { joinSearches } from '../../../log/search/search';
 import { formatTerm } from '../../../log/search/searchTerms';
-import { type DecodedAddress, parseDecodedUri } from '../../documents/asText/decodedAddress';
-import { parseRangeUri, parseSearchUri } from '../../documents/asText/legacyAddresses';
+import { type DecodedAddress, parseDecodedUri } from '../../addresses/decodedAddress';
+import { parseRangeUri, parseSearchUri } from '../../addresses/legacyAddresses';
 import {
   clusterUri,
   logsUri,
   parseExplorerUri,
   exploredSources,
   streamsTabUri,
-} from '../../documents/explorerAddress';
-import { explorerScheme } from '../../documents/schemes';
-import { streamUri, parseStreamUri } from '../../documents/streams/streamAddress';
-import { auditLanguage, decodedLanguage, clientLanguage } from '../../editor/languages';
-import { type ClusterNode, type StreamNode, connectionNodeOf } from '../../sidebar/nodes';
+} from '../../addresses/explorerAddress';
+import { explorerScheme } from '../../addresses/schemes';
+import { streamUri, parseStreamUri } from '../../addresses/streamAddress';
+import { auditLanguage, decodedLanguage, clientLanguage } from '../../platform/languageIds';
+import { type ClusterNode, type StreamNode, connectionNodeOf } from '../../tree/nodes';
 import { readListingFile } from '../../../sources/files/listingFile';
 import { HumanError } from '../../../sources/humanError';
-import { toSearchedTime, allTime } from '../../../sources/timeRange';
+import { toSearchedTime, allTime } from '../../../sources/model/timeRange';
 import { activeFile } from '../activeLog';
 import type { CommandContext } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
-import { tryStat } from '../../documents/files/atomicFiles';
-import { pickFiles, pickItem } from '../../prompts';
-import { sameUri } from '../../openTexts';
+import { tryStat } from '../../files/atomicFiles';
+import { pickFiles, pickItem } from '../../ui/prompts';
+import { sameUri } from '../../platform/openTexts';
 
 /** The argument that a menu passes to a command. */
 export type LogArgument = vscode.Uri | ClusterNode | StreamNode;

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { prepareSingleLogRecord } from '../../../cluster/subjects/ownRecord';
-import { streamOfRow } from '../../../answers/namedLog';
+import { prepareSingleLogRecord } from '../../../cluster/subjects/singleLogRecord';
+import { streamOfRow } from '../../../answers/input/namedLog';
 import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
 import { formatAnyOfTerm, timeTerm } from '../../../log/search/searchText';
 import { joinSearches } from '../../../log/search/search';
@@ -8,7 +8,7 @@ import { formatTerm } from '../../../log/search/searchTerms';
 import { formatHex } from '../../../log/text/exactNumber';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
 import { findSession } from '../../../cluster/subjects/relations';
-import { hostSlicing, inSlices } from '../../../log/slices';
+import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { EventTable } from '../../../log/table/eventTable';
 import { sessionBits } from '../../../log/event/sessionHandle';

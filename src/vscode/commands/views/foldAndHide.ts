@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { auditLanguage } from '../../editor/languages';
-import { findingSource, problemCode, problemSource } from '../../editor/problems/problemSource';
+import { auditLanguage } from '../../platform/languageIds';
+import { findingSource, problemCode, problemSource } from '../../problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
-import { pickItem } from '../../prompts';
+import { pickItem } from '../../ui/prompts';
 
 export const foldSuccessfulEvents = createFoldCommand('editor.fold');
 export const unfoldSuccessfulEvents = createFoldCommand('editor.unfold');

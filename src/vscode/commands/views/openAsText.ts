@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import type { LogRow } from '../../../answers/namedLog';
-import { type DecodedAddress, decodedViewUri } from '../../documents/asText/decodedAddress';
-import { explorerUri } from '../../documents/explorerAddress';
+import type { LogRow } from '../../../answers/input/namedLog';
+import { type DecodedAddress, decodedViewUri } from '../../addresses/decodedAddress';
+import { explorerUri } from '../../addresses/explorerAddress';
 import { HumanError } from '../../../sources/humanError';
 import { findCursorEvent } from '../activeLog';
 import type { CommandContext, CommandFactory } from '../context';

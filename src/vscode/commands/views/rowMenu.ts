@@ -1,6 +1,6 @@
 import type { ExplorerTab } from '../../explorer/explorerTab';
 import type { CommandFactory } from '../context';
-import type { CommandId } from '../../commandIds';
+import type { CommandId } from '../../platform/commandIds';
 
 function item(chosen: Parameters<ExplorerTab['runMenuItem']>[0]): CommandFactory {
   return (context) => () => context.activeExplorer()?.runMenuItem(chosen);

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
-import type { LogRow } from '../../../answers/namedLog';
-import { VisibleEvents } from '../../../answers/decoded/shownEvents';
+import type { LogRow } from '../../../answers/input/namedLog';
+import { VisibleEvents } from '../../../answers/decoded/visibleEvents';
 import { logOf, rowOf } from '../../../cluster/record/recordLog';
 import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import { eventRange } from '../eventRange';
-import { showStatusNote } from '../statusBar/notice';
+import { showStatusNote } from '../../ui/statusNote';
 import { cellAt, type DecodedLookup } from './decodedViews';
 
 /** The login that identifies an event's sender, unless it is the event itself. */

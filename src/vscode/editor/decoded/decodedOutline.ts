@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { formatDayNumber } from '../../../cluster/checkpoints/checkpoint';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { inSlices, backgroundSlicing, type Steps } from '../../../log/slices';
+import { inSlices, backgroundSlicing, type Steps } from '../../../log/collections/slices';
 import { EventNames } from '../symbols/eventName';
 import { splitRowRuns } from '../symbols/outlineGroups';
 import type { DecodedLookup } from './decodedViews';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { decodedLanguage } from '../languages';
+import { decodedLanguage } from '../../platform/languageIds';
 import type { DecodedLookup } from './decodedViews';
 
 /** Marks the failed events of a decoded view: a bar before the line and a mark in the scroll bar. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { commandLink, type CommandId } from '../../commandIds';
+import { commandLink, type CommandId } from '../../platform/commandIds';
 import type { TrailText } from '../../../log/trail/trailText';
 
 /** Returns the content of an open CloudTrail document. */

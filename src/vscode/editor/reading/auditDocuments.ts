@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
-import { hostSlicing, type Slicing } from '../../../log/slices';
-import { DocumentIndexer } from './documentReading';
+import { hostSlicing, type Slicing } from '../../../log/collections/slices';
+import { DocumentIndexer } from './documentIndexer';
 import type { OpenSaved } from './savedBytes';
 
 /** After this many restarts caused by edits, a document is read synchronously. */

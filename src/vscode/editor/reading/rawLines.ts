@@ -2,8 +2,8 @@ import type * as vscode from 'vscode';
 import { headLength, detectWrappingContainer } from '../../../log/containers/containers';
 import { findLabelInLine } from '../../../log/containers/lines/repeatedPrefix';
 import { escapedEvent } from '../../../log/containers/records/escapedEvents';
-import { knownLabel } from '../../../log/text/fieldLine';
-import { rangeBetween } from '../../openTexts';
+import { knownLabel } from '../../../log/syntax/fieldLine';
+import { rangeBetween } from '../../platform/openTexts';
 
 const escapedTime = new RegExp(`^${escapedEvent}`);
 

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { findSubjectAt } from '../../../cluster/subjects/eventSubject';
-import { findSubjectSpans } from '../../../cluster/subjects/subjectPlaces';
+import { findSubjectSpans } from '../../../cluster/subjects/subjectSpans';
 import { findSubjectRows, nearestRows } from '../../../cluster/subjects/subjectRows';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOfSpan } from '../eventRange';

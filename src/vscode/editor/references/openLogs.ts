@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import { clusterInPath } from '../../../log/containers/streamNames';
-import { looksLikeAuditLog } from '../../../log/text/looksLikeAuditLog';
+import { clusterInPath } from '../../../log/syntax/streamNames';
+import { looksLikeAuditLog } from '../../../log/table/looksLikeAuditLog';
 import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { isAudit } from '../languages';
-import { showStatusNote } from '../statusBar/notice';
-import { rangeBetween, sameUri, textTabUris, waitFor } from '../../openTexts';
+import { isAudit } from '../../platform/languageIds';
+import { showStatusNote } from '../../ui/statusNote';
+import { rangeBetween, sameUri, textTabUris, waitFor } from '../../platform/openTexts';
 
 /** The logs to search. */
 export interface OpenLogs {

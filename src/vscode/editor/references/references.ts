@@ -2,12 +2,12 @@ import * as vscode from 'vscode';
 import { findSubjectAt } from '../../../cluster/subjects/eventSubject';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
 import { findSession } from '../../../cluster/subjects/relations';
-import { findOpcodeSpan } from '../../../cluster/subjects/subjectPlaces';
+import { findOpcodeSpan } from '../../../cluster/subjects/subjectSpans';
 import { findSubjectRows } from '../../../cluster/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOfSpan } from '../eventRange';
-import { showStatusNote } from '../statusBar/notice';
+import { showStatusNote } from '../../ui/statusNote';
 import { noOpenLogs, readOtherClusterLogs, reportSkippedLogs } from './openLogs';
 
 /**

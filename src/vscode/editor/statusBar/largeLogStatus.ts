@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { activeTabUri } from '../../openTexts';
-import type { CommandId } from '../../commandIds';
+import { activeTabUri } from '../../platform/openTexts';
+import type { CommandId } from '../../platform/commandIds';
 
 /**
  * Offers the explorer in the status bar while the active log is too large for extensions. A

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { formatDuration } from '../../../log/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import type { DecodedLookup } from '../decoded/decodedViews';
-import { auditLanguage } from '../languages';
+import { auditLanguage } from '../../platform/languageIds';
 import { selectedLines, selectedRows } from '../selectedEvents';
 import { tallyEvents, type EventTally } from '../../../answers/decoded/eventTally';
 

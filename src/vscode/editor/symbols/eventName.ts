@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd } from '../../../log/collections/maps';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { OpcodeCategory } from '../../../log/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../../log/reference/opcodes';
-import { plainLabel } from '../plainLabel';
+import { plainLabel } from '../../ui/plainLabel';
 import { readPrintedKeys } from '../../../cluster/record/commands';
-import { type LabelAt, labelledHandle } from '../../../log/listings/keyLabel';
+import { type LabelAt, labelledHandle } from '../../../log/event/keyLabel';
 
 const usecsPerDay = 86_400_000_000;
 

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { backgroundSlicing, inSlices, type Steps } from '../../../log/slices';
+import { backgroundSlicing, inSlices, type Steps } from '../../../log/collections/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { lastLine } from '../eventRange';

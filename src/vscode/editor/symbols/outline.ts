@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { formatDayNumber } from '../../../cluster/checkpoints/checkpoint';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { backgroundSlicing, inSlices, type Steps } from '../../../log/slices';
+import { backgroundSlicing, inSlices, type Steps } from '../../../log/collections/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { EventNames } from './eventName';
@@ -15,7 +15,7 @@ import {
   splitRowRuns,
   type OutlineGroup,
 } from './outlineGroups';
-import type { LabelSource } from '../reading/labelSource';
+import type { LabelSource } from '../../listings/labelSource';
 
 /** More events than this are grouped. */
 const maxUngrouped = 2000;

@@ -1,9 +1,12 @@
 import * as vscode from 'vscode';
 import { formatDayNumber } from '../../../cluster/checkpoints/checkpoint';
-import { getSingleLogRecord, prepareSingleLogRecord } from '../../../cluster/subjects/ownRecord';
+import {
+  getSingleLogRecord,
+  prepareSingleLogRecord,
+} from '../../../cluster/subjects/singleLogRecord';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { addTo } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { addTo } from '../../../log/collections/maps';
+import type { Steps } from '../../../log/collections/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { findSessionLogin } from '../../../cluster/subjects/relations';
 import { formatSymbolTime, type EventNames } from './eventName';

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
-import { findOpcodeSpan, findSubjectSpans } from '../../../cluster/subjects/subjectPlaces';
+import { findOpcodeSpan, findSubjectSpans } from '../../../cluster/subjects/subjectSpans';
 import { findSubjectOrigin, findSubjectRows } from '../../../cluster/subjects/subjectRows';
 import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOfSpan } from '../eventRange';
 import { readOpenLogs, skippedTabMessages } from '../references/openLogs';
-import { showStatusNote } from '../statusBar/notice';
-import { plainLabel } from '../plainLabel';
+import { showStatusNote } from '../../ui/statusNote';
+import { plainLabel } from '../../ui/plainLabel';
 
 const maxSymbols = 500;
 

@@ -1,7 +1,7 @@
-import { type Banner, type Overview, toPlainText } from '../../../answers/explorerModel/shown';
+import { type Banner, type Overview, toPlainText } from '../../../answers/explorerModel/viewModel';
 import { button, element } from '../../rendering';
 import { levelIcon } from '../icon';
-import { renderRichText, type LinkHost } from '../wording';
+import { renderRichText, type LinkHost } from '../richText';
 
 export interface BannerHost extends LinkHost {
   readonly showFindings: () => void;

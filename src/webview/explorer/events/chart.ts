@@ -1,4 +1,4 @@
-import type { EventChart } from '../../../answers/explorerModel/shown';
+import type { EventChart } from '../../../answers/explorerModel/viewModel';
 import { element, formatPageCount, makeSlider, placeTip, setSlider } from '../../rendering';
 import { hatchPattern, renderLanes, lanesHeight, namesWidth, renderLabelRow } from './chartLanes';
 import { svgElement } from '../icon';

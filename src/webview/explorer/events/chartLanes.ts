@@ -1,4 +1,4 @@
-import type { EventChart } from '../../../answers/explorerModel/shown';
+import type { EventChart } from '../../../answers/explorerModel/viewModel';
 import { svgElement } from '../icon';
 
 type Lane = EventChart['lanes'][number];

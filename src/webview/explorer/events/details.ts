@@ -1,8 +1,8 @@
-import type { EventDetails, RawPart } from '../../../answers/explorerModel/shown';
+import type { EventDetails, RawPart } from '../../../answers/explorerModel/viewModel';
 import { hasChangedParts, element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { ExplorerStrings } from '../messages';
-import { actionButton, renderParagraph } from '../wording';
+import { actionButton, renderParagraph } from '../richText';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
 /** An HSM puts its colons in this column. A longer label moves only its own value. */

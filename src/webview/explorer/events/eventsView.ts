@@ -1,9 +1,9 @@
-import type { Overview } from '../../../answers/explorerModel/shown';
+import type { Overview } from '../../../answers/explorerModel/viewModel';
 import { button, hasChangedParts, element, fillPlaceholders } from '../../rendering';
 import { svgIcon } from '../icon';
 import type { PageState, ToPage } from '../messages';
 import type { PageView } from '../pageView';
-import { actionButton, renderRichText } from '../wording';
+import { actionButton, renderRichText } from '../richText';
 import { Banners, type BannerHost } from './banners';
 import { HistogramView } from './chart';
 import bannersStyle from './banners.css';

@@ -1,7 +1,7 @@
-import type { Facet } from '../../../answers/explorerModel/shown';
+import type { Facet } from '../../../answers/explorerModel/viewModel';
 import { element, fillPlaceholders, formatPageCount, button } from '../../rendering';
 import type { ExplorerStrings } from '../messages';
-import type { LinkHost } from '../wording';
+import type { LinkHost } from '../richText';
 
 export interface FacetHost extends LinkHost {
   readonly strings: ExplorerStrings;

@@ -1,7 +1,7 @@
-import type { RichText } from '../../../answers/explorerModel/shown';
+import type { RichText } from '../../../answers/explorerModel/viewModel';
 import { element } from '../../rendering';
 import type { HoverRequest, ToPage } from '../messages';
-import { renderParagraph, type LinkHost } from '../wording';
+import { renderParagraph, type LinkHost } from '../richText';
 
 export interface FieldHoverHost extends LinkHost {
   readonly send: (request: HoverRequest) => void;

@@ -4,10 +4,10 @@ import {
   type Overview,
   toPlainText,
   type RichText,
-} from '../../../answers/explorerModel/shown';
+} from '../../../answers/explorerModel/viewModel';
 import { element } from '../../rendering';
 import { svgIcon, levelIcon } from '../icon';
-import { actionButton, renderRichText, type LinkHost } from '../wording';
+import { actionButton, renderRichText, type LinkHost } from '../richText';
 
 export interface LineState {
   /** Its index in the table. */

@@ -1,4 +1,4 @@
-import type { EventLineView } from '../../../answers/explorerModel/shown';
+import type { EventLineView } from '../../../answers/explorerModel/viewModel';
 import { type FromPage, rowFields, type RowItem } from '../messages';
 
 export interface RowMenuHost {

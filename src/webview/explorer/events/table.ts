@@ -1,4 +1,8 @@
-import { type TableLine, type Overview, toPlainText } from '../../../answers/explorerModel/shown';
+import {
+  type TableLine,
+  type Overview,
+  toPlainText,
+} from '../../../answers/explorerModel/viewModel';
 import { element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from './drawnRows';
 import type { FromPage, ExplorerStrings, RowItem } from '../messages';
@@ -8,7 +12,7 @@ import { RowMenu } from './rowMenu';
 import { TableHead } from './tableHead';
 import { ScrollBar } from '../scrollBar';
 import { Scroller } from '../scroller';
-import type { LinkHost } from '../wording';
+import type { LinkHost } from '../richText';
 
 /** In CSS pixels; must match the style sheet. */
 const lineHeight = 22;

@@ -1,4 +1,4 @@
-import type { Overview } from '../../../answers/explorerModel/shown';
+import type { Overview } from '../../../answers/explorerModel/viewModel';
 import { button, element } from '../../rendering';
 import type { FromPage, ExplorerStrings } from '../messages';
 import { ZoneSwitch } from '../zoneSwitch';

@@ -1,4 +1,4 @@
-import type { IncidentChartView } from '../../../answers/explorerModel/findings/shownFindings';
+import type { IncidentChartView } from '../../../answers/explorerModel/findings/findingsViewModel';
 import { svgElement } from '../icon';
 
 /**

@@ -2,8 +2,8 @@
 import type {
   ListLengths,
   FindingsViewModel,
-} from '../../../answers/explorerModel/findings/shownFindings';
-import type { findingsStrings } from './findingsWords';
+} from '../../../answers/explorerModel/findings/findingsViewModel';
+import type { findingsStrings } from './findingsStrings';
 
 export type FindingsStrings = Readonly<ReturnType<typeof findingsStrings>>;
 

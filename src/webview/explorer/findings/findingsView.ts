@@ -1,19 +1,23 @@
 import type {
   FindingsViewModel,
   VerdictView,
-} from '../../../answers/explorerModel/findings/shownFindings';
-import { type PageNote, type Overview, toPlainText } from '../../../answers/explorerModel/shown';
+} from '../../../answers/explorerModel/findings/findingsViewModel';
+import {
+  type PageNote,
+  type Overview,
+  toPlainText,
+} from '../../../answers/explorerModel/viewModel';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
-import { renderNote } from '../wording';
-import { renderDisclosure, renderLengthLinks, type RenderContext } from './drawing';
+import { renderNote } from '../richText';
+import { renderDisclosure, renderLengthLinks, type RenderContext } from './renderContext';
 import { levelIcon } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
 import { renderIncidentCard } from './incidentCard';
 import { renderSections } from './sections';
 import sectionsStyle from './sections.css';
-import { ReviewCheckboxes } from './ticks';
+import { ReviewCheckboxes } from './reviewCheckboxes';
 
 /** From this width on, all but the changes to confirm are expanded. Must match the style sheets. */
 const wideQuery = '(width >= 1400px)';

@@ -2,12 +2,12 @@ import type {
   IncidentChartView,
   IncidentView,
   StepView,
-} from '../../../answers/explorerModel/findings/shownFindings';
+} from '../../../answers/explorerModel/findings/findingsViewModel';
 import { button, element } from '../../rendering';
 import { levelIcon } from '../icon';
-import { renderParagraph } from '../wording';
+import { renderParagraph } from '../richText';
 import { renderBarChart } from './barChart';
-import { renderDisclosure, renderSentence, type RenderContext } from './drawing';
+import { renderDisclosure, renderSentence, type RenderContext } from './renderContext';
 
 /** An incident: one line, which expands to its story. */
 export function renderIncidentCard(

@@ -5,11 +5,16 @@ import type {
   RoutineView,
   UntestedView,
   VerdictView,
-} from '../../../answers/explorerModel/findings/shownFindings';
+} from '../../../answers/explorerModel/findings/findingsViewModel';
 import { button, element, fillPlaceholders } from '../../rendering';
-import { renderRichText } from '../wording';
+import { renderRichText } from '../richText';
 import { renderBarChart } from './barChart';
-import { renderDisclosure, renderLengthLinks, renderSentence, type RenderContext } from './drawing';
+import {
+  renderDisclosure,
+  renderLengthLinks,
+  renderSentence,
+  type RenderContext,
+} from './renderContext';
 
 export function renderSections(
   context: RenderContext,

@@ -4,8 +4,8 @@ import type {
   InventoryLine,
   InventoryViewModel,
   Sorting,
-} from '../../../answers/explorerModel/inventory/shownInventory';
-import type { inventoryStrings } from './inventoryWords';
+} from '../../../answers/explorerModel/inventory/inventoryViewModel';
+import type { inventoryStrings } from './inventoryStrings';
 
 export type InventoryStrings = Readonly<ReturnType<typeof inventoryStrings>>;
 

@@ -2,11 +2,11 @@ import type {
   CellView,
   InventoryLine,
   ColumnView,
-} from '../../../answers/explorerModel/inventory/shownInventory';
-import { toPlainText, type RichText } from '../../../answers/explorerModel/shown';
+} from '../../../answers/explorerModel/inventory/inventoryViewModel';
+import { toPlainText, type RichText } from '../../../answers/explorerModel/viewModel';
 import { element } from '../../rendering';
 import { svgIcon, levelIcon } from '../icon';
-import { type LinkHost, renderRichText } from '../wording';
+import { type LinkHost, renderRichText } from '../richText';
 import type { InventoryStrings } from './inventoryMessages';
 
 export interface InventoryRowContext {

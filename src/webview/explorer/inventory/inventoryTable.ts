@@ -3,13 +3,13 @@ import type {
   InventoryRow,
   ColumnView,
   Sorting,
-} from '../../../answers/explorerModel/inventory/shownInventory';
+} from '../../../answers/explorerModel/inventory/inventoryViewModel';
 import { button, hasChangedParts, element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from '../events/drawnRows';
 import { LineStore } from '../events/lineStore';
 import { ScrollBar } from '../scrollBar';
 import { Scroller } from '../scroller';
-import type { LinkHost } from '../wording';
+import type { LinkHost } from '../richText';
 import type { FromInventory, InventoryUpdate } from './inventoryMessages';
 import { renderInventoryRow, type InventoryRowContext } from './inventoryRow';
 

@@ -1,12 +1,12 @@
 import type {
   InventoryKind,
   GroupView,
-} from '../../../answers/explorerModel/inventory/shownInventory';
-import type { PageNote } from '../../../answers/explorerModel/shown';
+} from '../../../answers/explorerModel/inventory/inventoryViewModel';
+import type { PageNote } from '../../../answers/explorerModel/viewModel';
 import { button, hasChangedParts, element } from '../../rendering';
 import { svgIcon } from '../icon';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
-import { actionButton, renderNote, renderRichText, type LinkHost } from '../wording';
+import { actionButton, renderNote, renderRichText, type LinkHost } from '../richText';
 import style from './inventory.css';
 import type {
   FromInventory,

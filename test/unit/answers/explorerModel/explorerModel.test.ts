@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { VisibleEvents, hasFailed } from '../../../../src/answers/decoded/shownEvents';
+import { VisibleEvents, hasFailed } from '../../../../src/answers/decoded/visibleEvents';
 import { eventIdOfRow } from '../../../../src/answers/explorerModel/columns/eventIds';
 import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLog, loginOf, someTime } from '../../../extension/auditTexts';
 import { seededRandom } from '../../../fixtures/sample/random';
@@ -24,7 +24,7 @@ import {
   textOf,
 } from '../../../fixtures/exploredCluster';
 import { slowlyFinds } from '../../../fixtures/slowSearch';
-import { LogSet } from '../../../../src/answers/logSet';
+import { LogSet } from '../../../../src/answers/logSet/logSet';
 
 const searches = [
   '',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
-import { LogSet } from '../../../../src/answers/logSet';
+import { LogSet } from '../../../../src/answers/logSet/logSet';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { exploredCluster } from '../../../fixtures/exploredCluster';
 

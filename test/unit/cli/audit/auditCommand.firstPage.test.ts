@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import { logFiles } from '../../../fixtures/cluster/clusterStory';
 import { projectRoot } from '../../../host/projectPaths';

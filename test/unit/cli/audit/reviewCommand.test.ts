@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import { tellStory } from '../../../fixtures/sample/story';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';

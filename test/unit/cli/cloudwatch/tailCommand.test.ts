@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import type { Io } from '../../../../src/cli/io';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';

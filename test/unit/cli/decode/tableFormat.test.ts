@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { columnTitle, defaultColumns } from '../../../../src/log/export/decodedColumns';
 import { textWidth } from '../../../../src/log/text/textWidth';
 import type { Io } from '../../../../src/cli/io';
-import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import { runCommand } from '../fakeIo';
 

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import type { ClientOptions, JSONRPCMessage, Transport } from '@modelcontextprotocol/client';
 import { createNodeDisk } from '../../../../src/answers/input/disk';
-import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import { serveMcp } from '../../../../src/cli/mcp/server';
 import { unprintable } from '../../../../src/log/text/printable';

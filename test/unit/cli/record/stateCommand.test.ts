@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { auditLog, certificateText } from '../../../extension/auditTexts';
-import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import { isoMicroseconds } from '../../../../src/log/time/moments';
 import { clusterStory, hsmNames } from '../../../fixtures/cluster/clusterStory';

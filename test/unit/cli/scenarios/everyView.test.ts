@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { isoMicroseconds } from '../../../../src/log/time/moments';
 import { applications, randomCluster } from '../../../fixtures/cluster/randomCluster';

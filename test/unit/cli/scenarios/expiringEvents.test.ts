@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { once } from '../../../../src/cluster/findings/series';
+import { once } from '../../../../src/cluster/series';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { daily, exportKeys, play, visit } from '../../cluster/findings/scenarios/scenario';
 import { runCommand } from '../fakeIo';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { smallCluster, work } from '../../../fixtures/cluster/clusterStory';
 import { guideEvents } from '../../../fixtures/guideEvents';

@@ -3,7 +3,7 @@ import { scriptedLogs, scriptedTexts } from '../../../fixtures/cluster/scriptedL
 import { eventLinesOf, sentenceOf } from '../../../fixtures/exploredCluster';
 import { keyList, verboseKey } from '../../../fixtures/listings';
 import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 type Script = readonly string[];

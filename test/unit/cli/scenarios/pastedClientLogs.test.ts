@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { explainArguments } from '../../../../src/answers/explain';
+import { explainArguments } from '../../../../src/answers/questions/explain';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { auditText } from '../../../extension/auditTexts';
 import { failuresIn } from '../../../fixtures/clientFailures';
 import { clientRecord } from '../../../fixtures/clientLines';

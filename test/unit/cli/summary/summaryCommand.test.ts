@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { outcomeOf } from '../../../../src/log/event/outcome';
-import { fieldOf } from '../../../../src/log/event/auditEvent';
+import { fieldOf } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { LogSummary } from '../../../../src/answers/questions/summary';
 import { renderSummaryText } from '../../../../src/cli/summary/summaryText';

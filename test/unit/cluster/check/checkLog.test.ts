@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { CheckOptions, CheckFinding } from '../../../../src/cluster/check/findings';
+import type { CheckOptions, CheckFinding } from '../../../../src/cluster/check/checkFindings';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { checkLog, checkLogInSteps } from '../../../../src/cluster/check/checkLog';
 import { type EventFacts, clockText } from '../../../fixtures/sample/eventText';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { explainArguments } from '../../../../src/answers/explain';
+import { explainArguments } from '../../../../src/answers/questions/explain';
 
 async function titlesOf(text: string): Promise<readonly string[]> {
   return (await explainArguments([text])).descriptions.map(({ title }) => title);

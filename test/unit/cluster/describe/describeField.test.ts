@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FieldId } from '../../../../src/log/event/auditEvent';
+import type { FieldId } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { fieldHovers } from '../../../fixtures/hoverText';
 

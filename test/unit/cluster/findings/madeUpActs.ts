@@ -1,6 +1,6 @@
 import { describeClause, type Wording } from '../../../../src/cluster/findings/activity/wording';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
-import { once } from '../../../../src/cluster/findings/series';
+import { once } from '../../../../src/cluster/series';
 import { commandsIn, scripted } from './scriptedAudit';
 
 /** bob exports at seconds 100, 200, 300 and 900, and at 400 in another login. Then he resets a password. */

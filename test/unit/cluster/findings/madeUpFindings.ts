@@ -5,7 +5,7 @@ import type { FactRow, Involved } from '../../../../src/cluster/findings/activit
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { gradeFinding } from '../../../../src/cluster/findings/rules/levels';
 import { bundledRules, type RuleId } from '../../../../src/cluster/findings/rules/rule';
-import { hour, once } from '../../../../src/cluster/findings/series';
+import { hour, once } from '../../../../src/cluster/series';
 import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { judge } from './scenarios/scenario';
 

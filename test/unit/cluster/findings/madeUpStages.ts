@@ -1,13 +1,13 @@
-import * as headlines from '../../../../src/cluster/findings/words/headlines';
+import * as headlines from '../../../../src/cluster/findings/wording/headlines';
 import type { Activity, Act } from '../../../../src/cluster/findings/activity/activity';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { groupFindings } from '../../../../src/cluster/findings/incidents/grouping';
 import type { Review } from '../../../../src/cluster/findings/rules/rule';
-import { once } from '../../../../src/cluster/findings/series';
+import { once } from '../../../../src/cluster/series';
 import { rankFindings, type Verdict } from '../../../../src/cluster/findings/verdict';
-import { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
+import { DescribedFinding } from '../../../../src/cluster/findings/wording/describedFinding';
 import { toEventRef } from '../../../../src/cluster/record/recordLog';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { activity, at, finding } from './madeUpFindings';
 import { judge } from './scenarios/scenario';
 

@@ -5,7 +5,7 @@ import { buildVerdict } from '../../../../src/cluster/findings/findings';
 import { groupIncidents } from '../../../../src/cluster/findings/incidentGroups';
 import { idFromTime } from '../../../../src/cluster/findings/incidents/incidentIds';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
-import { hashOf } from '../../../../src/cluster/findings/series';
+import { hashOf } from '../../../../src/cluster/series';
 import {
   decideGate,
   narrowVerdict,
@@ -14,9 +14,9 @@ import {
   type Verdict,
   type VerdictScope,
 } from '../../../../src/cluster/findings/verdict';
-import { noteFormerIncidents } from '../../../../src/cluster/findings/words/formerIncidents';
+import { noteFormerIncidents } from '../../../../src/cluster/findings/wording/formerIncidents';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { second, secondOf, type Scope } from './detect/contexts';

@@ -7,7 +7,7 @@ import {
 import {
   proposeException,
   type ExceptionProposal,
-} from '../../../../src/cluster/findings/words/proposedExceptions';
+} from '../../../../src/cluster/findings/wording/proposedExceptions';
 import { formatUtcDay } from '../../../../src/log/time/moments';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import {

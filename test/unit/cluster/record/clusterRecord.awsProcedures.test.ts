@@ -2,16 +2,19 @@ import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { buildClusterState } from '../../../../src/cluster/record/clusterState';
 import { toEventRef, rowOf } from '../../../../src/cluster/record/recordLog';
-import { listHistoryEvents, summariseLifetimes } from '../../../../src/cluster/record/subjectLife';
+import {
+  listHistoryEvents,
+  summariseLifetimes,
+} from '../../../../src/cluster/record/subjectHistory';
 import { countMissingEvents } from '../../../../src/cluster/record/tables/hsms';
 import { findSubjectRows } from '../../../../src/cluster/subjects/subjectRows';
 import { findMatchingRows } from '../../../../src/log/search/matchingRows';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedRecord, scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
-import { LogSet } from '../../../../src/answers/logSet';
+import { LogSet } from '../../../../src/answers/logSet/logSet';
 
 /** The events of one HSM, a second apart. */
 const onOne = (...lines: readonly string[]): string[] =>

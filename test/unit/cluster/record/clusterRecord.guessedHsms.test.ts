@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { logsOf, onEach } from '../findings/detect/scripts';
 
 function unnamedLog(name: string, start: number) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { buildClusterState } from '../../../../src/cluster/record/clusterState';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { recordLogs, twinClients } from '../../../fixtures/cluster/clusterStory';
 import { scriptedLogs, scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import { seededRandom } from '../../../fixtures/sample/random';

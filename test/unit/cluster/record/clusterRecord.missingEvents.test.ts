@@ -3,7 +3,7 @@ import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { buildClusterState } from '../../../../src/cluster/record/clusterState';
 import { rowOf } from '../../../../src/cluster/record/recordLog';
 import { listStateChanges } from '../../../../src/cluster/record/stateChanges';
-import { listHistoryEvents } from '../../../../src/cluster/record/subjectLife';
+import { listHistoryEvents } from '../../../../src/cluster/record/subjectHistory';
 import { hsmNames, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent, SimulatedHsm } from '../../../fixtures/cluster/simulatedHsm';

@@ -3,7 +3,7 @@ import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { ClusterRecords } from '../../../../src/cluster/record/clusterRecords';
 import { buildClusterState } from '../../../../src/cluster/record/clusterState';
 import { findHoldingHsms, type Lifetime } from '../../../../src/cluster/record/tables/presence';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { seededRandom } from '../../../fixtures/sample/random';

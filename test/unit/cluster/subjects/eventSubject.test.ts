@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { TextSpan } from '../../../../src/log/event/auditEvent';
+import type { TextSpan } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import {
   findSubjectAt,
   findSubjectOfKind,
   type EventSubject,
 } from '../../../../src/cluster/subjects/eventSubject';
-import { findOpcodeSpan, findSubjectSpans } from '../../../../src/cluster/subjects/subjectPlaces';
+import { findOpcodeSpan, findSubjectSpans } from '../../../../src/cluster/subjects/subjectSpans';
 import { findSubjectOrigin, findSubjectRows } from '../../../../src/cluster/subjects/subjectRows';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { caseCount } from '../../../host/caseCount';

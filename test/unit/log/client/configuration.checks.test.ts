@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
 import { checkAddresses, parseClientConfiguration } from '../../../../src/log/client/configuration';
-import { isUnwritable } from '../../../../src/sources/clientSetup';
+import { isUnwritable } from '../../../../src/sources/clusterHealth/clientSetup';
 
 const listed = [
   { id: 'cluster-a', hsms: [{ id: 'hsm-a', address: '10.0.1.1', addressV6: 'fd00::1' }] },

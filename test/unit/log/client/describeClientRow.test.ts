@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describeClientRow } from '../../../../src/log/client/describeClientRow';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { hoverText } from '../../../fixtures/hoverText';
 
 const header = '2026-03-12T03:12:07.140Z ERROR [7] ThreadId(1)';

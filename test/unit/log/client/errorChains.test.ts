@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { explainArguments } from '../../../../src/answers/explain';
+import { explainArguments } from '../../../../src/answers/questions/explain';
 import type { ClientFailure } from '../../../../src/log/client/clientFailures';
 import { describeClientFailure } from '../../../../src/log/client/describeClientFailure';
 import { findRemedyFromCause } from '../../../../src/log/client/failureCauses';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { failuresIn } from '../../../fixtures/clientFailures';
 import { clientRecord, connected } from '../../../fixtures/clientLines';
 import { runCommand } from '../../cli/fakeIo';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describeTextBefore } from '../../../../src/answers/decoded/decodedNote';
 import { maskEventSecrets } from '../../../../src/log/event/decodeEvent';
 import { formatEventMarkdown } from '../../../../src/log/export/markdown';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLog, auditText, loginOf, someTime } from '../../../extension/auditTexts';
 import { recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';

@@ -6,7 +6,7 @@ import {
   type CertificateEvent,
   type LogEvent,
   type TextSpan,
-} from '../../../../src/log/event/auditEvent';
+} from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { outcomeOf } from '../../../../src/log/event/outcome';
 import { decodedText } from '../../../fixtures/decodedText';

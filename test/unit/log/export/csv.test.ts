@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
-import { fieldOf } from '../../../../src/log/event/auditEvent';
+import { fieldOf } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import type { csvColumns } from '../../../../src/log/export/csv';
 import { csvCell, csvHeader, formatCsvEvent } from '../../../../src/log/export/csv';

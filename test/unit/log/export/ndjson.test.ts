@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { fieldOf, type AuditEvent, type FieldId } from '../../../../src/log/event/auditEvent';
+import { fieldOf, type AuditEvent, type FieldId } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { formatEventJson, formatNdjsonEvent } from '../../../../src/log/export/ndjson';
 import { isoMicroseconds } from '../../../../src/log/time/moments';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { MergeHeap } from '../../../../src/log/ordering/mergeHeap';
+import { MergeHeap } from '../../../../src/log/collections/mergeHeap';
 import { orderByTime } from '../../../../src/log/ordering/orderByTime';
-import { atOnce } from '../../../../src/log/slices';
+import { atOnce } from '../../../../src/log/collections/slices';
 
 const times = fc.array(fc.oneof(fc.nat(20), fc.constant(-Infinity)), {
   maxLength: 200,

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference/fields';
-import { fieldLabels } from '../../../../src/log/text/labels';
+import { fieldLabels } from '../../../../src/log/syntax/labels';
 
 describe('the fields', () => {
   it('should cover every label, as it is printed, and unknown ones', () => {

@@ -1,4 +1,4 @@
-import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
+import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/cache/cacheFiles';
 
 /** A disk that is `briefly full` refuses only a few writes. A `killed` process does nothing more. */
 export type DiskFault = 'full' | 'briefly full' | 'denied' | 'killed';

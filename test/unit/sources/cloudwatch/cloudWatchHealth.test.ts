@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { CloudWatchHealth } from '../../../../src/sources/cloudwatch/cloudWatchHealth';
-import type { AwsConnection } from '../../../../src/sources/connections/connection';
+import type { AwsConnection } from '../../../../src/sources/model/connection';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster } from '../../../../src/sources/logGroup';
+import type { Cluster } from '../../../../src/sources/model/logGroup';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';

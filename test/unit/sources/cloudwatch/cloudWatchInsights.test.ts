@@ -9,11 +9,8 @@ import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchS
 import type { LogsApi, openLogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import { HumanError } from '../../../../src/sources/humanError';
 import { type InsightsProgress, runInsights } from '../../../../src/sources/insights/insightsRun';
-import {
-  QuerySyntaxError,
-  type InsightsQuery,
-} from '../../../../src/sources/insights/insightsSource';
-import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
+import { QuerySyntaxError, type InsightsQuery } from '../../../../src/sources/model/insightsSource';
+import type { InsightsTable } from '../../../../src/sources/model/insightsTable';
 import { eventBytes } from '../../../endpoint/pageRoom';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
 import { EagerClock } from '../../../fixtures/eagerClock';

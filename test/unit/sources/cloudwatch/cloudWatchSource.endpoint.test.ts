@@ -7,15 +7,15 @@ import {
   paginateDescribeLogGroups,
   paginateDescribeLogStreams,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { accountOf } from '../../../../src/sources/cloudwatch/arn';
+import { accountOf } from '../../../../src/sources/model/arn';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import type { AwsConnection } from '../../../../src/sources/connections/connection';
+import type { AwsConnection } from '../../../../src/sources/model/connection';
 import { HumanError } from '../../../../src/sources/humanError';
 import {
   type Cluster,
   type LogStream,
   clusterFromLogGroup,
-} from '../../../../src/sources/logGroup';
+} from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { readHealth } from '../../../../src/sources/clusterHealth/healthReading';
-import type { Cluster } from '../../../../src/sources/logGroup';
+import type { Cluster } from '../../../../src/sources/model/logGroup';
 import type { Dialect } from '../../../endpoint/dialect';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';

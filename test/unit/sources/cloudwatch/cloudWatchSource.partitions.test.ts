@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { accountOf, logStreamArn, consoleLink } from '../../../../src/sources/cloudwatch/arn';
+import { accountOf, logStreamArn, consoleLink } from '../../../../src/sources/model/arn';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import {
   environmentProxy,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { LiveOptions, LiveUpdate } from '../../../../src/sources/logSource';
+import type { LiveOptions, LiveUpdate } from '../../../../src/sources/model/logSource';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
 import { until } from '../../../host/until';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { MfaSessions } from '../../../../src/sources/cloudwatch/mfaSessions';
+import { MfaSessions } from '../../../../src/sources/cloudwatch/credentials/mfaSessions';
 import { openRegionSearch } from '../../../../src/sources/cloudwatch/regionSearch';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { useShortBackoff } from '../../../fixtures/shortBackoff';

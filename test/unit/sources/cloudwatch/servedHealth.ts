@@ -1,4 +1,4 @@
-import type { HealthSource } from '../../../../src/sources/clusterHealth/healthSource';
+import type { HealthSource } from '../../../../src/sources/model/healthSource';
 import { CloudWatchHealth } from '../../../../src/sources/cloudwatch/cloudWatchHealth';
 import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { clusterFromLogGroup, type StoredEvent } from '../../../../src/sources/logGroup';
-import { readFirstPage, type StreamReadOptions } from '../../../../src/sources/logSource';
+import { clusterFromLogGroup, type StoredEvent } from '../../../../src/sources/model/logGroup';
+import { readFirstPage, type StreamReadOptions } from '../../../../src/sources/model/logSource';
 import type { Endpoint } from '../../../endpoint/server';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
 import { eagerRates } from '../../../fixtures/eagerRates';

@@ -14,7 +14,7 @@ import type {
   HsmFacts,
   ClusterAlarm,
   MetricSeries,
-} from '../../../../src/sources/clusterHealth/healthSource';
+} from '../../../../src/sources/model/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../../fixtures/listedItems';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { changeNames } from '../../../../src/log/reference/trailEvents';
-import type { TrailOptions, TrailPage } from '../../../../src/sources/clusterHealth/healthSource';
+import type { TrailOptions, TrailPage } from '../../../../src/sources/model/healthSource';
 import { lookUpTrailEvents } from '../../../../src/sources/clusterHealth/trailReading';
 import { HumanError } from '../../../../src/sources/humanError';
 

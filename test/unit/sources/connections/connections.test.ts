@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import type { AwsConnection } from '../../../../src/sources/connections/connection';
+import type { AwsConnection } from '../../../../src/sources/model/connection';
 import { checkConnections } from '../../../../src/sources/connections/connectionCheck';
 import {
   Connections,
   type ConnectionSettings,
 } from '../../../../src/sources/connections/connections';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { LogSource } from '../../../../src/sources/logSource';
+import type { LogSource } from '../../../../src/sources/model/logSource';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 
 class FakeSettings implements ConnectionSettings {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { CatchUpDetector } from '../../../../src/sources/fetch/catchingUp';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 
 const now = 1_750_000_000_000;
 const day = 86_400_000;

@@ -1,4 +1,4 @@
-import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
+import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/cache/cacheFiles';
 
 /** A disk that is full after `room` bytes, until space is freed. */
 export function fullAfter(room: number): CacheFiles & {

@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import { FileTooShort, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
+import { FileTooShort, type CacheFiles } from '../../../../src/sources/cache/cacheFiles';
 
 interface MemoryFile {
   readonly bytes: Buffer;

@@ -1,6 +1,10 @@
-import type { EventPage, LogSource, StreamReadOptions } from '../../../../src/sources/logSource';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
-import { allTime } from '../../../../src/sources/timeRange';
+import type {
+  EventPage,
+  LogSource,
+  StreamReadOptions,
+} from '../../../../src/sources/model/logSource';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
+import { allTime } from '../../../../src/sources/model/timeRange';
 
 /** An in-memory stream, ordered as in CloudWatch: by time, then by arrival. */
 export class MemorySource implements LogSource {

@@ -8,10 +8,10 @@ import {
 import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/rangeFetch';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
-import { parseIndexFileName } from '../../../../src/sources/spool/segment';
-import type { StreamCache } from '../../../../src/sources/spool/streamSpool';
-import { allTime } from '../../../../src/sources/timeRange';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
+import { parseIndexFileName } from '../../../../src/sources/cache/segment';
+import type { StreamCache } from '../../../../src/sources/cache/streamCache';
+import { allTime } from '../../../../src/sources/model/timeRange';
 import type { Fault, FaultScope } from '../../../endpoint/faults';
 import { startEndpoint, type Endpoint, type EndpointOptions } from '../../../endpoint/server';
 import { EagerClock } from '../../../fixtures/eagerClock';

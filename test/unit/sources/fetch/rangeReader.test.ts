@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
-import { endOfTime } from '../../../../src/sources/timeRange';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
+import { endOfTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from './memorySource';
 import { scratchCache, stream, type ScratchCache } from './scratchSpool';

@@ -2,11 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import type { Clock } from '../../../../src/sources/clock';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
-import { EventCache, type EventCacheOptions } from '../../../../src/sources/spool/spool';
-import { nodeCacheFiles } from '../../../../src/sources/spool/spoolFiles';
-import type { StreamCache } from '../../../../src/sources/spool/streamSpool';
-import { allTime, type MsRange } from '../../../../src/sources/timeRange';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
+import { EventCache, type EventCacheOptions } from '../../../../src/sources/cache/eventCache';
+import { nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
+import type { StreamCache } from '../../../../src/sources/cache/streamCache';
+import { allTime, type MsRange } from '../../../../src/sources/model/timeRange';
 
 export const stream = {
   cluster: { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined },

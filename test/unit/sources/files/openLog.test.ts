@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describeDamage } from '../../../../src/log/containers/notes/describeDamage';
 import { listLogFiles } from '../../../../src/sources/files/logFiles';
-import { expandRuns } from '../../../../src/log/containers/records/eventRun';
+import { expandRuns } from '../../../../src/log/containers/records/recordRun';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { mutatedContainer } from '../../../fuzz/checkContainer';

@@ -9,9 +9,9 @@ import {
   OutsideRetentionError,
   QuerySyntaxError,
   type InsightsQuery,
-} from '../../../../src/sources/insights/insightsSource';
-import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
-import { endOfTime } from '../../../../src/sources/timeRange';
+} from '../../../../src/sources/model/insightsSource';
+import type { InsightsTable } from '../../../../src/sources/model/insightsTable';
+import { endOfTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { type KnownEvent, MemoryInsights } from './memoryInsights';
 

@@ -7,7 +7,7 @@ import {
   type StoredLogs,
   type InsightsQuery,
   rowsPerPage,
-} from '../../../../src/sources/insights/insightsSource';
+} from '../../../../src/sources/model/insightsSource';
 
 /** An event's time and result row. */
 export interface KnownEvent {

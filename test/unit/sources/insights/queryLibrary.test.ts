@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { categoryOf } from '../../../../src/log/event/category';
-import { fieldOf } from '../../../../src/log/event/auditEvent';
+import { fieldOf } from '../../../../src/log/syntax/auditEvent';
 import { OutcomeCode } from '../../../../src/log/event/outcome';
 import type { AuditLog } from '../../../../src/log/table/auditLog';
 import { RowKind } from '../../../../src/log/table/eventTable';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { auditParseCommands } from '../../../../src/log/cloudwatchSearch/auditParse';
-import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
+import type { InsightsTable } from '../../../../src/sources/model/insightsTable';
 import { runInsights } from '../../../../src/sources/insights/insightsRun';
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { unprintable } from '../../../../src/log/text/printable';
-import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
+import type { InsightsTable } from '../../../../src/sources/model/insightsTable';
 import {
   QueryResultStore,
   type QueryResult,

@@ -1,13 +1,10 @@
 import assert from 'node:assert/strict';
-import type {
-  ClusterFacts,
-  HealthSource,
-} from '../../../../src/sources/clusterHealth/healthSource';
+import type { ClusterFacts, HealthSource } from '../../../../src/sources/model/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { CheckStep } from '../../../../src/sources/noLogs/checkStep';
 import { runLogChecks, summarizeSteps } from '../../../../src/sources/noLogs/logCheck';
-import type { LogSource, SearchOptions } from '../../../../src/sources/logSource';
-import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
+import type { LogSource, SearchOptions } from '../../../../src/sources/model/logSource';
+import type { Cluster, LogStream } from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 
 const now = Date.UTC(2026, 2, 12);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { StreamReadOptions } from '../../../../src/sources/logSource';
-import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
+import type { StreamReadOptions } from '../../../../src/sources/model/logSource';
+import type { Cluster, LogStream } from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';

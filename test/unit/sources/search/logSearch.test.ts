@@ -9,11 +9,11 @@ import {
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { systemClock } from '../../../../src/sources/clock';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { LogSource } from '../../../../src/sources/logSource';
-import type { Cluster, StoredEvent } from '../../../../src/sources/logGroup';
+import type { LogSource } from '../../../../src/sources/model/logSource';
+import type { Cluster, StoredEvent } from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { filterByQuery, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
-import { endOfTime } from '../../../../src/sources/timeRange';
+import { endOfTime } from '../../../../src/sources/model/timeRange';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 import { eagerRates } from '../../../fixtures/eagerRates';

@@ -1,5 +1,5 @@
 import type { Clock } from '../../../../src/sources/clock';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import type { LiveSource } from './liveSource';
 
 export const now = 1_750_000_000_000;

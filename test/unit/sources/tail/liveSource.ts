@@ -6,9 +6,9 @@ import type {
   LiveUpdate,
   LogSource,
   StreamReadOptions,
-} from '../../../../src/sources/logSource';
-import type { ListPage } from '../../../../src/sources/listPage';
-import type { LogStream, StoredEvent, StreamName } from '../../../../src/sources/logGroup';
+} from '../../../../src/sources/model/logSource';
+import type { ListPage } from '../../../../src/sources/model/listPage';
+import type { LogStream, StoredEvent, StreamName } from '../../../../src/sources/model/logGroup';
 import { MemorySource } from '../fetch/memorySource';
 
 export const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { liveForOneSession } from '../../../../src/sources/tail/livePolicy';
 import { tailEvents, type TailState } from '../../../../src/sources/tail/tail';
-import type { StoredEvent } from '../../../../src/sources/logGroup';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { HumanError } from '../../../../src/sources/humanError';
-import { endOfTime } from '../../../../src/sources/timeRange';
+import { endOfTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { VirtualClock } from '../../../fixtures/virtualClock';
 import { MemorySource } from '../fetch/memorySource';

@@ -3,7 +3,7 @@ import type {
   ClusterAlarm,
   ClusterFacts,
   MetricSeries,
-} from '../../../../src/sources/clusterHealth/healthSource';
+} from '../../../../src/sources/model/healthSource';
 import { summariseHealth } from '../../../../src/vscode/health/healthSummary';
 import { minute, sessionAlarm, sessionsOf } from '../../../fixtures/healthPages';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { loadTimelineEvents } from '../../../../src/vscode/health/timelineLoading';
-import type { HealthSource } from '../../../../src/sources/clusterHealth/healthSource';
+import type { HealthSource } from '../../../../src/sources/model/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { LogSource } from '../../../../src/sources/logSource';
-import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
+import type { LogSource } from '../../../../src/sources/model/logSource';
+import type { Cluster, LogStream } from '../../../../src/sources/model/logGroup';
 import { endless, lastOf } from '../../../fixtures/lastOf';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { QueryRuns } from '../../../../src/vscode/queries/queryRuns';
 import { runInsights } from '../../../../src/sources/insights/insightsRun';
-import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
+import type { InsightsTable } from '../../../../src/sources/model/insightsTable';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemoryInsights } from '../../sources/insights/memoryInsights';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { TimeFormatter } from '../../../../src/answers/explorerModel/clock';
+import { TimeFormatter } from '../../../../src/answers/explorerModel/timeFormatter';
 import * as fc from 'fast-check';
 import {
   leftMargin,

@@ -3,7 +3,7 @@ import type { EventRef } from '../../../record/recordLog';
 import type { HsmGap } from '../../../record/tables/hsms';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { FactValue, Where } from '../../rules/values';
-import { byTime } from '../../series';
+import { byTime } from '../../../series';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, TableRows } from './factRow';
 

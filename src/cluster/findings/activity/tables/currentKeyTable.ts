@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
-import type { NamedKey } from '../../../names/clusterNames';
-import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../../../names/inventory';
-import { keyColumns, buildInventoryCell } from '../../../names/inventoryColumns';
-import { endsBeforeListing, firstSeen } from '../../../names/listedLives';
+import type { NamedKey } from '../../../record/names/clusterNames';
+import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../inventory/inventory';
+import { keyColumns, buildInventoryCell } from '../inventory/inventoryColumns';
+import { endsBeforeListing, firstSeen } from '../../../record/names/listedKeys';
 import type { EventRef } from '../../../record/recordLog';
-import { formatLength } from '../../phrases';
+import { formatLength } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { DurationBounds, FactValue, Where } from '../../rules/values';
-import { day, distinct, hour } from '../../series';
-import { formatKeys, type MentionedKey } from '../keyWords';
+import { day, distinct, hour } from '../../../series';
+import { formatKeys, type MentionedKey } from '../keyWording';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 

@@ -1,7 +1,7 @@
 import type { EventRef } from '../../../record/recordLog';
 import type { HsmGap } from '../../../record/tables/hsms';
 import type { ReviewCounts } from '../../rules/rule';
-import type { Guidance } from '../../rules/ruleWords';
+import type { Guidance } from '../../rules/ruleWording';
 import type { FactValue, Where } from '../../rules/values';
 
 /** A login, by the event that recorded it first. */

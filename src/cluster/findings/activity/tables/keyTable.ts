@@ -4,11 +4,11 @@ import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { KeyEntry } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
-import { formatNames, formatSender } from '../../phrases';
+import { formatNames, formatSender } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { compileCondition, type FactValue, type Where } from '../../rules/values';
-import { eachInSteps } from '../../series';
-import { formatKeys } from '../keyWords';
+import { eachInSteps } from '../../../series';
+import { formatKeys } from '../keyWording';
 import { reconnectUsecs, type RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { memoize } from '../../../../log/maps';
+import { memoize } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import { roleOfUserType } from '../../../record/clusterState';
 import type { EventRef } from '../../../record/recordLog';
 import type { Login } from '../../../record/tables/loginColumns';
-import { formatLength, formatName } from '../../phrases';
+import { formatLength, formatName } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { compileCondition, type FactValue, type Where } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';

@@ -14,11 +14,11 @@ import {
   type Change,
 } from '../../../record/tables/presence';
 import type { UserEntry } from '../../../record/tables/users';
-import { formatName, formatNames } from '../../phrases';
-import type { Guidance } from '../../rules/ruleWords';
+import { formatName, formatNames } from '../../../phrases';
+import type { Guidance } from '../../rules/ruleWording';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { FactValue, Where } from '../../rules/values';
-import { hour } from '../../series';
+import { hour } from '../../../series';
 import type { RecordFacts } from '../recordFacts';
 import { describeClause } from '../wording';
 import type { FactRow, Involved, TableRows } from './factRow';

@@ -3,15 +3,15 @@
  * every log, because a real cluster may differ from the simulated ones.
  */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
-import { joinSentences } from '../../phrases';
-import type { AssumptionTally } from '../../../record/tables/occasions';
+import { joinSentences } from '../../../phrases';
+import type { AssumptionTally } from '../../../record/tables/assumptionTally';
 import type { AuditContext } from '../../activity/auditContext';
-import { keyRules } from '../../activity/stakes';
+import { keyRules } from '../../activity/actRules';
 import type { RuleId } from '../../rules/rule';
-import { endOf } from '../../series';
-import { filterExplanation } from '../events/missing';
+import { endOf } from '../../../series';
+import { filterExplanation } from '../events/missingEvents';
 import * as explained from './explained';
 import * as measures from './measures';
 

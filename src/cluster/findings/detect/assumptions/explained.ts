@@ -1,8 +1,8 @@
 /** Which findings of its rules the failure of an assumption would explain. */
 import type { AuditContext } from '../../activity/auditContext';
-import { keyRules } from '../../activity/stakes';
+import { keyRules } from '../../activity/actRules';
 import { isRule } from '../../rules/rule';
-import { distinct } from '../../series';
+import { distinct } from '../../../series';
 import { listInvolved, type Finding } from '../finding';
 
 /** If only this many users send an unknown command, it is no trait of the HSMs, and stays a finding. */

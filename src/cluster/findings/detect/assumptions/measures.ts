@@ -1,17 +1,17 @@
 /** Counts how often each assumption holds in a log, up to the end of the period. */
 import { partitionOf } from '../../../../log/event/sessionHandle';
-import { groupBy } from '../../../../log/maps';
-import { firstAtLeast } from '../../../../log/ordering/binarySearch';
+import { groupBy } from '../../../../log/collections/maps';
+import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { ReplayCommand } from '../../../../log/reference/opcode';
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import { commandOf, isUnknownOpcode } from '../../../record/commands';
 import { logOf, noEvent, type EventRef, rowOf } from '../../../record/recordLog';
 import { copyDelayUsecs } from '../../../record/tables/copies';
-import { AssumptionTally } from '../../../record/tables/occasions';
+import { AssumptionTally } from '../../../record/tables/assumptionTally';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { day, dayOf, eachInSteps, startOf, visitInSteps } from '../../series';
+import { day, dayOf, eachInSteps, startOf, visitInSteps } from '../../../series';
 import { findHsmSilences } from '../events/silentHsms';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */

@@ -1,14 +1,14 @@
 /** The findings in CloudHSM's own calls. Without CloudTrail, see `answers/questions/unaskedRules.ts`. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/collections/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
-import type { ClusterCalls } from '../../../names/clusterCalls';
+import type { ClusterCalls } from '../../../record/names/clusterCalls';
 import type { EventRefs } from '../../../record/recordLog';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatRate } from '../../activity/rates';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Routine } from '../../activity/routine';
-import { formatNames, formatSender } from '../../phrases';
+import { formatNames, formatSender } from '../../../phrases';
 import { isSerious } from '../../rules/rule';
 import {
   day,
@@ -19,11 +19,11 @@ import {
   splitRuns,
   startOf,
   itemTimes,
-} from '../../series';
+} from '../../../series';
 import { isOpen, findingTime, type Finding } from '../finding';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import { callRules, classifyCalls, explainUncountedHsms, type ClassifiedCall } from './callRules';
-import { describeCalls } from './callWords';
+import { describeCalls } from './callWording';
 
 /** An occasion of more than this many times an identity's usual calls is not routine. */
 const manyCallsFactor = 3;

@@ -1,6 +1,6 @@
 /** Which rule a call in CloudTrail falls under. */
 import * as l10n from '@vscode/l10n';
-import { hsmId, type ClusterCall, type ClusterCalls } from '../../../names/clusterCalls';
+import { hsmId, type ClusterCall, type ClusterCalls } from '../../../record/names/clusterCalls';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Level, RuleId } from '../../rules/rule';
 import { explainLack } from '../needs';

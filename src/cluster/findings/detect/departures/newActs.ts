@@ -1,18 +1,18 @@
 /** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/collections/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
-import { nameSenders } from '../../activity/actionWords';
+import { nameSenders } from '../../activity/actionWording';
 import type { Activity, ActRange } from '../../activity/activity';
-import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
+import { describeActs, formatActivity, formatSubject } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
-import { isOnOwnNewKeys, keyRules, ruleForAct } from '../../activity/stakes';
+import { isOnOwnNewKeys, keyRules, ruleForAct } from '../../activity/actRules';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatTimes } from '../../phrases';
+import { formatTimes } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { day, countDays, endOf, once, startOf, week } from '../../series';
+import { day, countDays, endOf, once, startOf, week } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';

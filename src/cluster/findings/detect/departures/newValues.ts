@@ -1,8 +1,8 @@
-import { firstAtLeast } from '../../../../log/ordering/binarySearch';
-import type { Steps } from '../../../../log/slices';
+import { firstAtLeast } from '../../../../log/collections/binarySearch';
+import type { Steps } from '../../../../log/collections/slices';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, countDays, eachInSteps, splitRuns } from '../../series';
+import { day, dayOf, countDays, eachInSteps, splitRuns } from '../../../series';
 
 /** An occasion on which a routine used a new key, or one that it had not used for a long time. */
 export interface NewValue {

@@ -1,16 +1,25 @@
 /** Finds logins at a time of day that no earlier day shares. */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import { formatUtc } from '../../../../log/time/moments';
-import { formatUsers } from '../../activity/actionWords';
+import { formatUsers } from '../../activity/actionWording';
 import { Activity, type ActRange } from '../../activity/activity';
-import { formatSubject } from '../../activity/activityWords';
+import { formatSubject } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, toStep, type Wording } from '../../activity/wording';
-import { formatLength } from '../../phrases';
+import { formatLength } from '../../../phrases';
 import type { Thresholds } from '../../rules/rule';
-import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } from '../../series';
+import {
+  day,
+  dayOf,
+  distinct,
+  eachInSteps,
+  firstOfEach,
+  hour,
+  startOf,
+  week,
+} from '../../../series';
 import type { Detector } from '../detector';
 import type { Reasons } from '../finding';
 

@@ -1,7 +1,7 @@
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import type { ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { eachInSteps } from '../../series';
+import { eachInSteps } from '../../../series';
 
 /** What is known of logins that began before the log or in a gap, and whose end is in the log. */
 export interface OlderLogins {

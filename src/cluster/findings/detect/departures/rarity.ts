@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import type { Activity } from '../../activity/activity';
-import { formatActivity, formatSubject } from '../../activity/activityWords';
+import { formatActivity, formatSubject } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
-import { rankAct } from '../../activity/stakes';
-import { formatLength } from '../../phrases';
-import { countDays } from '../../series';
+import { rankAct } from '../../activity/actRules';
+import { formatLength } from '../../../phrases';
+import { countDays } from '../../../series';
 import type { Reasons } from '../finding';
 
 /** Says how rare some work of `count` acts is, and what its subject usually does. */

@@ -1,9 +1,9 @@
-import { inBatches } from '../../../../log/batches';
-import { firstAtLeast } from '../../../../log/ordering/binarySearch';
-import type { Steps } from '../../../../log/slices';
+import { inBatches } from '../../../../log/collections/batches';
+import { firstAtLeast } from '../../../../log/collections/binarySearch';
+import type { Steps } from '../../../../log/collections/slices';
 import type { ActRange } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, countDays, once } from '../../series';
+import { day, dayOf, countDays, once } from '../../../series';
 import type { Measure } from '../finding';
 
 /** A range of acts with far more in one window of time than in any earlier window. */

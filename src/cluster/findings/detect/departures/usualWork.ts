@@ -1,8 +1,8 @@
-import { firstAtLeast } from '../../../../log/ordering/binarySearch';
-import { median } from '../../../../log/ordering/median';
+import { firstAtLeast } from '../../../../log/collections/binarySearch';
+import { median } from '../../../../log/collections/median';
 import type { Activity } from '../../activity/activity';
 import type { Thresholds } from '../../rules/rule';
-import { day } from '../../series';
+import { day } from '../../../series';
 
 /** Work that rests on most days shows what is usual once its weekday has this many samples. */
 const minWeeks = 3;

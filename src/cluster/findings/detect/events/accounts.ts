@@ -2,12 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../../log/time/moments';
 import { copyDelayUsecs } from '../../../record/tables/copies';
-import { formatSenders, nameSenders } from '../../activity/actionWords';
+import { formatSenders, nameSenders } from '../../activity/actionWording';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, formatDoer, toStep, type Wording } from '../../activity/wording';
-import { formatLength, formatName } from '../../phrases';
-import { distinct } from '../../series';
+import { formatLength, formatName } from '../../../phrases';
+import { distinct } from '../../../series';
 import type { Detector } from '../detector';
 
 export const shortLivedUsers: Detector<ActionRow> = {

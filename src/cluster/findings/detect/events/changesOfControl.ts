@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { describeActions } from '../../activity/actionWords';
+import { describeActions } from '../../activity/actionWording';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { ruleForAct } from '../../activity/stakes';
+import { ruleForAct } from '../../activity/actRules';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatRarity } from '../departures/rarity';
 import type { Detector } from '../detector';

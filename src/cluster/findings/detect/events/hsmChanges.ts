@@ -5,11 +5,11 @@ import type { Hsm, HsmTransition } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
-import { byTime, day, endOf, hour, lengthOf, week } from '../../series';
-import { formatCaller } from '../calls/callWords';
+import { formatLength, formatName, formatTimes, joinSentences } from '../../../phrases';
+import { byTime, day, endOf, hour, lengthOf, week } from '../../../series';
+import { formatCaller } from '../calls/callWording';
 import type { Detector } from '../detector';
-import { buildAbsenceRow } from './missing';
+import { buildAbsenceRow } from './missingEvents';
 
 /** How long it takes to replace an HSM. The new one may restart in that time. */
 const replacementUsecs = hour;

@@ -5,8 +5,8 @@
  */
 import * as l10n from '@vscode/l10n';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatName, formatTimes } from '../../phrases';
-import { lengthOf } from '../../series';
+import { formatLength, formatName, formatTimes } from '../../../phrases';
+import { lengthOf } from '../../../series';
 import type { Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
 

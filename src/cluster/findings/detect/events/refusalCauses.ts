@@ -1,9 +1,9 @@
 /** What explains refused logins, other than someone guessing. */
-import { lastNotAbove } from '../../../../log/ordering/binarySearch';
+import { lastNotAbove } from '../../../../log/collections/binarySearch';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RuleId } from '../../rules/rule';
-import { day, endOf, startOf, week } from '../../series';
+import { day, endOf, startOf, week } from '../../../series';
 import type { FindingAlias, Finding } from '../finding';
 import type { Refusal, RefusalSeries } from './refusals';
 

@@ -1,5 +1,5 @@
-import { knownResponse } from '../../../../log/search/shapeWords';
-import type { Steps } from '../../../../log/slices';
+import { knownResponse } from '../../../../log/search/searchableTexts';
+import type { Steps } from '../../../../log/collections/slices';
 import { roleOfUserType } from '../../../record/clusterState';
 import { wrongPasswordCode } from '../../../record/lockouts';
 import { rowOf, type EventRef } from '../../../record/recordLog';
@@ -19,7 +19,7 @@ import {
   startOf,
   itemTimes,
   type Timed,
-} from '../../series';
+} from '../../../series';
 
 /** Why a login was refused. With `other`, the HSM may or may not have tested the password. */
 export type RefusalCause = 'wrong password' | 'wrong role' | 'no such user' | 'other';

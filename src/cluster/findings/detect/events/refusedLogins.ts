@@ -1,15 +1,15 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../../log/maps';
-import type { Steps } from '../../../../log/slices';
+import { groupBy } from '../../../../log/collections/maps';
+import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
-import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
+import { formatLength, formatName, formatTimes, joinSentences } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { byTime, endOf, hour, lengthOf, splitRuns, startOf } from '../../series';
+import { byTime, endOf, hour, lengthOf, splitRuns, startOf } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { findPasswordChange, listFormerAliases, isOutage, linkRefusals } from './refusalCauses';
 import {
@@ -21,7 +21,7 @@ import {
   formatOtherRefusals,
   formatNextLogin,
   refusalGuidance,
-} from './refusalWords';
+} from './refusalWording';
 import { findRefusalSeries, type Refusal, type RefusalSeries } from './refusals';
 
 /** An application that is refused for longer than this has lost work. */

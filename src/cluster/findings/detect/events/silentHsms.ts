@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { firstAtLeast } from '../../../../log/ordering/binarySearch';
-import type { Steps } from '../../../../log/slices';
+import { firstAtLeast } from '../../../../log/collections/binarySearch';
+import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { TimedEvent } from '../../../record/recordLog';
 import { copyDelayUsecs } from '../../../record/tables/copies';
@@ -8,11 +8,11 @@ import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
-import { formatLength, formatName } from '../../phrases';
-import { byTime, day, isMajority, lengthOf, startOf, visitInSteps } from '../../series';
+import { formatLength, formatName } from '../../../phrases';
+import { byTime, day, isMajority, lengthOf, startOf, visitInSteps } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
-import { buildAbsenceRow } from './missing';
+import { buildAbsenceRow } from './missingEvents';
 
 type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
 

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { formatLength, formatTimes, joinSentences } from '../../phrases';
-import { byTime, endOf, startOf, itemTimes, type Timed } from '../../series';
+import { formatLength, formatTimes, joinSentences } from '../../../phrases';
+import { byTime, endOf, startOf, itemTimes, type Timed } from '../../../series';
 import { surgeMeasure, findSurges, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import { linkRefusals } from './refusalCauses';
-import { describeSpray, formatAbsentUser, refusalGuidance } from './refusalWords';
+import { describeSpray, formatAbsentUser, refusalGuidance } from './refusalWording';
 import { isStillGoing, type Refusal, type RefusalSeries } from './refusals';
 import { classifyRefusals, claimRefusals, endsInLogin } from './refusedLogins';
 

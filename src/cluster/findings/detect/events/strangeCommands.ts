@@ -1,18 +1,18 @@
 /** Finds commands that no other rule can judge. They need no past to be a finding. */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/collections/slices';
 import { commandOf } from '../../../record/commands';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
-import { nameSenders } from '../../activity/actionWords';
+import { nameSenders } from '../../activity/actionWording';
 import type { Activity } from '../../activity/activity';
-import { describeActs } from '../../activity/activityWords';
+import { describeActs } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
-import { formatKeys } from '../../activity/keyWords';
+import { formatKeys } from '../../activity/keyWording';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import type { RuleId } from '../../rules/rule';
-import { day, countDays, hour, once, week } from '../../series';
+import { day, countDays, hour, once, week } from '../../../series';
 import { readExtractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
 

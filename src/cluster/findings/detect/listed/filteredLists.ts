@@ -1,6 +1,6 @@
 /** Detects key lists saved with `--filter`. It leaves no trace, but the keys that it lets through are alike. */
 import type { ListedKey } from '../../../../log/listings/listing';
-import type { KeyList } from '../../../names/comparedListings';
+import type { KeyList } from '../../../record/names/comparedListings';
 import type { ClusterRecord } from '../../../record/clusterRecord';
 import { rowOf } from '../../../record/recordLog';
 import type { KeyEntry } from '../../../record/tables/keys';

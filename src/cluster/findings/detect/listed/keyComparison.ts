@@ -1,24 +1,24 @@
 /** Where lists of keys and the log disagree. Session keys never count. */
 import * as l10n from '@vscode/l10n';
-import { isSameUser } from '../../../../log/event/who';
+import { isSameUser } from '../../../../log/table/sender';
 import type { ListedKey } from '../../../../log/listings/listing';
-import { addTo } from '../../../../log/maps';
+import { addTo } from '../../../../log/collections/maps';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { formatUtcDay } from '../../../../log/time/moments';
-import type { ComparedListing, KeyList } from '../../../names/comparedListings';
+import type { ComparedListing, KeyList } from '../../../record/names/comparedListings';
 import {
   compareKey,
   creatorOf,
   endsBeforeListing,
   firstSeen,
   type ComparedKey,
-} from '../../../names/listedLives';
+} from '../../../record/names/listedKeys';
 import { commandOf, opcodesWithVerbs } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
 import type { KeyEntry } from '../../../record/tables/keys';
 import { findInitialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { day, dayOf, once } from '../../series';
+import { day, dayOf, once } from '../../../series';
 import { firstDayReason, explainLack, oneHsmReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { groupBy } from '../../../../log/maps';
-import type { ComparedListing } from '../../../names/comparedListings';
-import { formatKeys, type MentionedKey } from '../../activity/keyWords';
+import { groupBy } from '../../../../log/collections/maps';
+import type { ComparedListing } from '../../../record/names/comparedListings';
+import { formatKeys, type MentionedKey } from '../../activity/keyWording';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
-import { formatNames } from '../../phrases';
-import { distinct } from '../../series';
+import { formatNames } from '../../../phrases';
+import { distinct } from '../../../series';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import {
   findVanishedKeys,
@@ -15,7 +15,7 @@ import {
   type KeyComparison,
   type KeyDifference,
 } from './keyComparison';
-import { explainCutLists, describeListed, unmatchedReason } from './listingWords';
+import { explainCutLists, describeListed, unmatchedReason } from './listingWording';
 
 const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone', 'key-inconsistent'];
 

@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import { userKey } from '../../../../log/event/who';
+import { userKey } from '../../../../log/table/sender';
 import type { ListedUser } from '../../../../log/listings/listing';
-import type { ComparedListing } from '../../../names/comparedListings';
-import { formatUsers } from '../../activity/actionWords';
+import type { ComparedListing } from '../../../record/names/comparedListings';
+import { formatUsers } from '../../activity/actionWording';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { formatNames } from '../../phrases';
+import { formatNames } from '../../../phrases';
 import { isSerious } from '../../rules/rule';
-import { distinct, endOf } from '../../series';
+import { distinct, endOf } from '../../../series';
 import { listInvolved, findingTime, type Finding } from '../finding';
 import { explainLack } from '../needs';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import { explainEarlyEnd } from './keyComparison';
-import { explainCutLists, describeListed, unmatchedReason } from './listingWords';
+import { explainCutLists, describeListed, unmatchedReason } from './listingWording';
 
 const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'];
 const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray']);

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { formatKeyLabel } from '../../../../log/listings/keyLabel';
-import { groupBy } from '../../../../log/maps';
+import { formatKeyLabel } from '../../../../log/event/keyLabel';
+import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { KeyStore } from '../../../names/keyStore';
+import type { KeyStore } from '../../../record/names/keyStore';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
-import { formatSome, joinSentences } from '../../phrases';
-import { dayOf } from '../../series';
+import { formatSome, joinSentences } from '../../../phrases';
+import { dayOf } from '../../../series';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 
 const rule = 'kms-material-left';

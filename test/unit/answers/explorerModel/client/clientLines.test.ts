@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { buildFindingsBadge } from '../../../../../src/answers/explorerModel/findings/findingsModel';
 import { shownFindings } from '../../../../fixtures/shownFindings';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { seededRandom } from '../../../../fixtures/sample/random';

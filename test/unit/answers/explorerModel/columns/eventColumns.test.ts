@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { EventColumns } from '../../../../../src/answers/explorerModel/columns/eventColumns';
 import { auditLogText } from '../../../../bench/fixtures/auditLog';

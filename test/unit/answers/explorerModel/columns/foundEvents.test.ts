@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { findMatchingRows } from '../../../../../src/log/search/matchingRows';
 import { parseSearch } from '../../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../../src/log/search/searchTimes';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { EventColumns } from '../../../../../src/answers/explorerModel/columns/eventColumns';
 import { findMatchingEvents } from '../../../../../src/answers/explorerModel/columns/foundEvents';

@@ -6,19 +6,19 @@ import {
   buildFindingsBadge,
   FindingsModel,
 } from '../../../../../src/answers/explorerModel/findings/findingsModel';
-import type { FindingsViewModel } from '../../../../../src/answers/explorerModel/findings/shownFindings';
-import { toPlainText } from '../../../../../src/answers/explorerModel/shown';
-import { LogSet } from '../../../../../src/answers/logSet';
-import type { NamedLog } from '../../../../../src/answers/namedLog';
+import type { FindingsViewModel } from '../../../../../src/answers/explorerModel/findings/findingsViewModel';
+import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel';
+import { LogSet } from '../../../../../src/answers/logSet/logSet';
+import type { NamedLog } from '../../../../../src/answers/input/namedLog';
 import { auditLogs, type AuditOptions } from '../../../../../src/answers/questions/audit';
-import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { ReadAction } from '../../../../../src/answers/loaders/logLoader';
 import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withException } from '../../../../../src/cluster/findings/rules/editRules';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import { buildIncidentFooter } from '../../../../../src/cluster/findings/words/incidentFrame';
-import { locateIncidents } from '../../../../../src/answers/explorerModel/overview/openIncidents';
-import { atOnce } from '../../../../../src/log/slices';
+import { buildIncidentFooter } from '../../../../../src/cluster/findings/wording/incidentFooter';
+import { locateIncidents } from '../../../../../src/answers/explorerModel/overview/locatedIncidents';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { auditLog, certificateText } from '../../../../extension/auditTexts';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';

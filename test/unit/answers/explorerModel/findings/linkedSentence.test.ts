@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createLinker } from '../../../../../src/answers/explorerModel/findings/linkedSentence';
-import { toPlainText } from '../../../../../src/answers/explorerModel/shown';
+import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel';
 
 describe('the links in the sentence of a finding', () => {
   const linked = createLinker({

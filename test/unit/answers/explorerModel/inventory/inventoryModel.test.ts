@@ -1,11 +1,11 @@
 import * as assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
-import { toPlainText } from '../../../../../src/answers/explorerModel/shown';
-import { readLogs } from '../../../../../src/answers/reading/fileReading';
-import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel';
+import { readLogs } from '../../../../../src/answers/loaders/fileReading';
+import { ReadAction } from '../../../../../src/answers/loaders/logLoader';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';
 import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { scriptedLogs } from '../../../../fixtures/cluster/scriptedLog';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { linesOf, textOf } from '../../../../fixtures/exploredCluster';
 import { logsOf, onEach } from '../../../cluster/findings/detect/scripts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { loginOf } from '../../../../extension/auditTexts';
 import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { findWrappingKey } from '../../../../../src/cluster/record/wrappingKeys';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedTexts, scriptStart } from '../../../../fixtures/cluster/scriptedLog';
 import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { busyDays } from '../../../../fixtures/cluster/clusterStory';
 import { eventLinesOf, exploredCluster, linesOf } from '../../../../fixtures/exploredCluster';

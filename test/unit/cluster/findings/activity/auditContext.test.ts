@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { findInitialisation } from '../../../../../src/cluster/findings/activity/auditContext';
 import { formatUsualRate } from '../../../../../src/cluster/findings/activity/rates';
 import { listRoutines } from '../../../../../src/cluster/findings/activity/routine';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { second, secondOf } from '../detect/contexts';
 import { aDay, anHour, times } from '../scenarios/scenario';
 import { alive, lateStart, scripted, secondsOf } from '../scriptedAudit';

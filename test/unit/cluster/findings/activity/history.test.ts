@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import {
   formatActivity,
   formatSubject,
-} from '../../../../../src/cluster/findings/activity/activityWords';
+} from '../../../../../src/cluster/findings/activity/activityWording';
 import { Activity } from '../../../../../src/cluster/findings/activity/activity';
-import { day } from '../../../../../src/cluster/findings/series';
-import { atOnce } from '../../../../../src/log/slices';
+import { day } from '../../../../../src/cluster/series';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { contextOn, second, secondOf } from '../detect/contexts';

@@ -5,9 +5,9 @@ import {
   mergeKeyOf,
   rankAct,
   isOnOwnNewKeys,
-} from '../../../../../src/cluster/findings/activity/stakes';
-import { isAttempt } from '../../../../../src/cluster/findings/detect/departures/failing';
-import { hour, once } from '../../../../../src/cluster/findings/series';
+} from '../../../../../src/cluster/findings/activity/actRules';
+import { isAttempt } from '../../../../../src/cluster/findings/detect/departures/failingCommands';
+import { hour, once } from '../../../../../src/cluster/series';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { activity } from '../madeUpFindings';
 import {

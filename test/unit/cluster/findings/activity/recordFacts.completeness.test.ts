@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { estimateDelivery } from '../../../../../src/cluster/findings/activity/delivery';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
-import { hour } from '../../../../../src/cluster/findings/series';
-import { atOnce } from '../../../../../src/log/slices';
+import { hour } from '../../../../../src/cluster/series';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { scriptedRecord } from '../../../../fixtures/cluster/scriptedLog';
 import { second, secondOf, type Scope } from '../detect/contexts';
 import { aDay, anHour, judge, visit } from '../scenarios/scenario';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
-import { day } from '../../../../../src/cluster/findings/series';
+import { day } from '../../../../../src/cluster/series';
 import { Unsuccessful } from '../../../../../src/cluster/record/tables/eventLists';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { responses } from '../../../../fixtures/sample/codes';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Act } from '../../../../../src/cluster/findings/activity/activity';
-import { formatSubject } from '../../../../../src/cluster/findings/activity/activityWords';
+import { formatSubject } from '../../../../../src/cluster/findings/activity/activityWording';
 import {
   isOnOwnNewKeys,
   mergeKeyOf,
   ruleForAct,
   rankAct,
-} from '../../../../../src/cluster/findings/activity/stakes';
+} from '../../../../../src/cluster/findings/activity/actRules';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { second } from '../detect/contexts';
 import { activity } from '../madeUpFindings';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
 import { findUnseenCopies } from '../../../../../src/cluster/findings/activity/unseenHsms';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { second, secondOf } from '../detect/contexts';
 import { alive, gap, scripted, withUnclearHsms } from '../scriptedAudit';
 

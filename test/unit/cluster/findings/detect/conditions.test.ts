@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { applyConditions } from '../../../../../src/cluster/findings/detect/conditions';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { aDay, times } from '../scenarios/scenario';
 import { secondOf } from './contexts';
 import { outcomes } from './departures/departures';

@@ -6,7 +6,7 @@ import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import type { RecordLog } from '../../../../../src/cluster/record/recordLog';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { scriptStart } from '../../../../fixtures/cluster/scriptedLog';
 
 export interface Scope {

@@ -6,7 +6,7 @@ import { readContext } from '../../../../../src/cluster/findings/activity/subjec
 import type { Detection, Detector } from '../../../../../src/cluster/findings/detect/detector';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { aDay, play, times, visit, type Scenario } from '../scenarios/scenario';

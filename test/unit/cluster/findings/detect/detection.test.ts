@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
 import { listReasons, type Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { guidanceOf, ruleText } from '../../../../../src/cluster/findings/rules/ruleWords';
-import { atOnce } from '../../../../../src/log/slices';
+import { guidanceOf, ruleText } from '../../../../../src/cluster/findings/rules/ruleWording';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { keyList, verboseKey } from '../../../../fixtures/listings';
 import { aDay, anHour, times } from '../scenarios/scenario';
 import { outcomes } from './departures/departures';

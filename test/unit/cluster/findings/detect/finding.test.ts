@@ -18,7 +18,7 @@ import {
   type ObservationGroup,
 } from '../../../../../src/cluster/findings/detect/observations';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { activity, at, finding, hoursOf, row } from '../madeUpFindings';
 import { aDay } from '../scenarios/scenario';
 import { second } from './contexts';

@@ -5,8 +5,8 @@ import { lastingLevelOf } from '../../../../../src/cluster/findings/detect/findi
 import { lengthReason, findUnmetNeed } from '../../../../../src/cluster/findings/detect/needs';
 import { listVerdictNotes } from '../../../../../src/cluster/findings/detect/notTested';
 import { bundledRules } from '../../../../../src/cluster/findings/rules/rule';
-import { day, hour } from '../../../../../src/cluster/findings/series';
-import { atOnce } from '../../../../../src/log/slices';
+import { day, hour } from '../../../../../src/cluster/series';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import {
   aDay,

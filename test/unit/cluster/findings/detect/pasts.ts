@@ -4,7 +4,7 @@ import {
   type Act,
   type ActivitySubject,
 } from '../../../../../src/cluster/findings/activity/activity';
-import { hour } from '../../../../../src/cluster/findings/series';
+import { hour } from '../../../../../src/cluster/series';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';

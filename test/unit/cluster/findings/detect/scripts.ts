@@ -11,7 +11,7 @@ import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import type { EventRef, RecordLog } from '../../../../../src/cluster/record/recordLog';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { namedListings } from '../../../../fixtures/listings';

@@ -1,13 +1,13 @@
 /** The thresholds of other rules, which a detector's numbers are easily mistaken for. */
-import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/back';
-import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failing';
+import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/returningAccounts';
+import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failingCommands';
 import {
   laterOccasions,
   newCommands,
 } from '../../../../../src/cluster/findings/detect/departures/newActs';
 import { unusualHours } from '../../../../../src/cluster/findings/detect/departures/offHours';
 import { outOfPattern } from '../../../../../src/cluster/findings/detect/departures/outOfPattern';
-import { stoppedWork } from '../../../../../src/cluster/findings/detect/departures/stopped';
+import { stoppedWork } from '../../../../../src/cluster/findings/detect/departures/stoppedWork';
 import type { Detector } from '../../../../../src/cluster/findings/detect/detector';
 import { fewHsms } from '../../../../../src/cluster/findings/detect/events/hsmChanges';
 import { silentHsms } from '../../../../../src/cluster/findings/detect/events/silentHsms';

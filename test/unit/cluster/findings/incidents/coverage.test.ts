@@ -8,7 +8,7 @@ import type {
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { countCovered, listRowEnds } from '../../../../../src/cluster/findings/incidents/coverage';
 import { listNews, type SeenExtent } from '../../../../../src/cluster/findings/incidents/news';
-import { byTime, once } from '../../../../../src/cluster/findings/series';
+import { byTime, once } from '../../../../../src/cluster/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { Activity } from '../../../../../src/cluster/findings/activity/activity';
 import type { Involved } from '../../../../../src/cluster/findings/activity/tables/factRow';

@@ -7,7 +7,7 @@ import {
   judgeNovelty,
   isCovered,
   type BaselineEntry,
-} from '../../../../../src/cluster/findings/incidents/reported';
+} from '../../../../../src/cluster/findings/incidents/baselineEntries';
 import { applyReviews, measureExtent } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
 import { at, finding, quietContext, row } from '../madeUpFindings';

@@ -11,7 +11,7 @@ import {
   findExpiredEntry,
   judgeNovelty,
   type BaselineEntry,
-} from '../../../../../src/cluster/findings/incidents/reported';
+} from '../../../../../src/cluster/findings/incidents/baselineEntries';
 import {
   measureExtent,
   applyReviews,
@@ -19,7 +19,7 @@ import {
 } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { contextWith } from '../madeUpContext';
 

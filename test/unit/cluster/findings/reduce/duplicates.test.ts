@@ -5,7 +5,7 @@ import {
   dropDuplicates,
   dropRequested,
 } from '../../../../../src/cluster/findings/reduce/duplicates';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { activity, at, finding, quietContext, summaries } from '../madeUpFindings';
 import { setRule } from '../madeUpContext';
 

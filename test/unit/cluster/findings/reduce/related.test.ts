@@ -6,8 +6,8 @@ import {
   findBackgroundWork,
   findSameLoginWork,
 } from '../../../../../src/cluster/findings/reduce/related';
-import { day, dayOf, hour, once } from '../../../../../src/cluster/findings/series';
-import { atOnce } from '../../../../../src/log/slices';
+import { day, dayOf, hour, once } from '../../../../../src/cluster/series';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { finding, row } from '../madeUpFindings';
 import { aDay, anHour, judge, makeKeys, visit, type Scenario } from '../scenarios/scenario';

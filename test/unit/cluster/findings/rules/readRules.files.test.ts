@@ -3,7 +3,7 @@ import { withItem, withoutReviews } from '../../../../../src/cluster/findings/ru
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { isOfCluster, resolveThresholds } from '../../../../../src/cluster/findings/rules/rule';
 import { RulesError } from '../../../../../src/cluster/findings/rules/ruleReader';
-import { hour } from '../../../../../src/cluster/findings/series';
+import { hour } from '../../../../../src/cluster/series';
 
 const own = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: {} };
 const review = { incident: 'a', reason: 'Drill', findings: 1 };

@@ -10,7 +10,7 @@ import {
   escapeWildcards,
   compileCondition,
 } from '../../../../../src/cluster/findings/rules/values';
-import { formatReview } from '../../../../../src/cluster/findings/words/incidentFrame';
+import { formatReview } from '../../../../../src/cluster/findings/wording/incidentFooter';
 import { projectRoot } from '../../../../host/projectPaths';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
 

@@ -3,14 +3,14 @@ import type { Finding } from '../../../../../src/cluster/findings/detect/finding
 import { gradeFinding } from '../../../../../src/cluster/findings/rules/levels';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { usesCondition } from '../../../../../src/cluster/findings/rules/rule';
-import { guidanceOf } from '../../../../../src/cluster/findings/rules/ruleWords';
+import { guidanceOf } from '../../../../../src/cluster/findings/rules/ruleWording';
 import {
   compileCondition,
   compileMayMatch,
   exactValues,
   compileWhere,
 } from '../../../../../src/cluster/findings/rules/values';
-import { hour } from '../../../../../src/cluster/findings/series';
+import { hour } from '../../../../../src/cluster/series';
 import { at } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 

@@ -9,7 +9,7 @@ import {
   describeRule,
   guidanceOf,
   ruleText,
-} from '../../../../../src/cluster/findings/rules/ruleWords';
+} from '../../../../../src/cluster/findings/rules/ruleWording';
 import {
   exactForm,
   exactValues,
@@ -17,7 +17,7 @@ import {
   compileWhere,
   compileCondition,
 } from '../../../../../src/cluster/findings/rules/values';
-import { hour } from '../../../../../src/cluster/findings/series';
+import { hour } from '../../../../../src/cluster/series';
 import { finding } from '../madeUpFindings';
 import { setRule } from '../madeUpContext';
 

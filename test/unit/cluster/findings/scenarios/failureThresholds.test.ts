@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failing';
+import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failingCommands';
 import { refusedLogins } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/slowRefusals';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';

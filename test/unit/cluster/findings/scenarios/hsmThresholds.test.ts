@@ -1,9 +1,9 @@
-import { differingHsms } from '../../../../../src/cluster/findings/detect/departures/differing';
+import { differingHsms } from '../../../../../src/cluster/findings/detect/departures/differingHsms';
 import {
   fewHsms,
   hsmTransitions,
 } from '../../../../../src/cluster/findings/detect/events/hsmChanges';
-import { gapsInLogs } from '../../../../../src/cluster/findings/detect/events/missing';
+import { gapsInLogs } from '../../../../../src/cluster/findings/detect/events/missingEvents';
 import {
   silentHsms,
   stillSilentHsms,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import type { Incident } from '../../../../../src/cluster/findings/words/incident';
+import type { Incident } from '../../../../../src/cluster/findings/wording/incident';
 import { formatRate } from '../../../../../src/cluster/findings/activity/rates';
-import { day } from '../../../../../src/cluster/findings/series';
+import { day } from '../../../../../src/cluster/series';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import {

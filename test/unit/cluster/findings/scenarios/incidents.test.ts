@@ -9,7 +9,7 @@ import {
   withoutReported,
 } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { schemaFaults } from '../../../../fixtures/reportSchema';

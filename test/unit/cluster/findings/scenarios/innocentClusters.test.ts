@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
-import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
+import type { DescribedFinding } from '../../../../../src/cluster/findings/wording/describedFinding';
 import { logOf, rowOf, type EventRef } from '../../../../../src/cluster/record/recordLog';
 import { innocentCluster, repairedUser } from '../../../../fixtures/cluster/innocentCluster';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';

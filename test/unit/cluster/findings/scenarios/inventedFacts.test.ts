@@ -3,7 +3,7 @@ import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
 import { decideGate } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import { opcodes } from '../../../../fixtures/sample/codes';

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
-import { LogSet } from '../../../../../src/answers/logSet';
+import { LogSet } from '../../../../../src/answers/logSet/logSet';
 import { auditLogs } from '../../../../../src/answers/questions/audit';
 import { buildStateAnswer } from '../../../../../src/answers/questions/state';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
-import { userColumns } from '../../../../../src/cluster/names/inventoryColumns';
+import { userColumns } from '../../../../../src/cluster/findings/activity/inventory/inventoryColumns';
 import { buildClusterState } from '../../../../../src/cluster/record/clusterState';
 import { listStateChanges } from '../../../../../src/cluster/record/stateChanges';
 import { formatStateHeader } from '../../../../../src/cluster/report/stateText';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import {
   scriptedLogs,

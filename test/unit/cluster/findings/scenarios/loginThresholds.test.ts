@@ -1,5 +1,5 @@
-import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/back';
-import { longLogins } from '../../../../../src/cluster/findings/detect/departures/longer';
+import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/returningAccounts';
+import { longLogins } from '../../../../../src/cluster/findings/detect/departures/longLogins';
 import { unusualHours } from '../../../../../src/cluster/findings/detect/departures/offHours';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { aDay, anHour, daily, onDays, times, visit } from './scenario';

@@ -5,7 +5,7 @@ import { buildReview } from '../../../../../src/cluster/findings/incidents/revie
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { decideGate, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { aDay, anHour, daily, judge, makeKeys, visit } from './scenario';
 import { activity, at, finding, hoursOf, quietContext, row, summaries } from '../madeUpFindings';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { projectRoot } from '../../../../host/projectPaths';
 import type { Assumption } from '../../../../../src/cluster/findings/detect/assumptions/assumptions';
 import {

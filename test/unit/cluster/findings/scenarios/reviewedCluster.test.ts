@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { LogSet } from '../../../../../src/answers/logSet';
+import { LogSet } from '../../../../../src/answers/logSet/logSet';
 import { auditLogs } from '../../../../../src/answers/questions/audit';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withoutReviews } from '../../../../../src/cluster/findings/rules/editRules';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { tellStory } from '../../../../fixtures/sample/story';
 

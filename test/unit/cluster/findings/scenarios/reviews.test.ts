@@ -8,9 +8,9 @@ import { idFromTime } from '../../../../../src/cluster/findings/incidents/incide
 import { withReview, buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
 import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/verdict';
-import { buildIncidentFooter } from '../../../../../src/cluster/findings/words/incidentFrame';
+import { buildIncidentFooter } from '../../../../../src/cluster/findings/wording/incidentFooter';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { formatUtc } from '../../../../../src/log/time/moments';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';

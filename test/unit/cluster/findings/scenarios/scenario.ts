@@ -2,7 +2,7 @@ import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { UserIds } from '../../../../../src/cluster/record/actors';
+import { UserIds } from '../../../../../src/cluster/record/senders';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { aDay, anHour, daily, play, times, verdictOn, visit } from './scenario';

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { LogSet } from '../../../../../src/answers/logSet';
-import type { NamedLog } from '../../../../../src/answers/namedLog';
+import { LogSet } from '../../../../../src/answers/logSet/logSet';
+import type { NamedLog } from '../../../../../src/answers/input/namedLog';
 import { auditLogs } from '../../../../../src/answers/questions/audit';
-import { readLogs } from '../../../../../src/answers/reading/fileReading';
+import { readLogs } from '../../../../../src/answers/loaders/fileReading';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';
 import { assertStoredVerdict } from '../../../../fixtures/verdictSnapshot';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { decideGate, type Verdict } from '../../../../../src/cluster/findings/verdict';
-import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
+import type { DescribedFinding } from '../../../../../src/cluster/findings/wording/describedFinding';
 import { projectRoot } from '../../../../host/projectPaths';
 import {
   alarms,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { parseSearch } from '../../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../../src/log/search/searchTimes';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ClientLog } from '../../../../../src/log/client/clientLog';
 import { matchClientRows } from '../../../../../src/log/client/clientSearch';

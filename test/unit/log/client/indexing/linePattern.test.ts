@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parseSearch } from '../../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../../src/log/search/searchTimes';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { ClientBatch } from '../../../../../src/answers/input/clientBatch';
 import { FormattedOutput } from '../../../../../src/cli/decode/formattedOutput';
 import { csvFormat, ndjsonFormat } from '../../../../../src/cli/decode/format';

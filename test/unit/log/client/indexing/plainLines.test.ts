@@ -5,7 +5,7 @@ import { LineMatcher } from '../../../../../src/log/client/indexing/lineMatcher'
 import { detectClientFileForm } from '../../../../../src/log/client/indexing/rowTexts';
 import { errorKey, lineRoleOf } from '../../../../../src/log/client/lineRoles';
 import { formClues, errorFormOf } from '../../../../../src/log/client/lines/errorForms';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { piecesIn } from '../../../../fixtures/clientFailures';
 
 const time = '2026-03-12T03:12:07.140Z';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { atOnce } from '../../../../../src/log/slices';
+import { atOnce } from '../../../../../src/log/collections/slices';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import { inferLogClock, readLineStamp } from '../../../../../src/log/client/lines/lineTimes';
 import { clientRecord } from '../../../../fixtures/clientLines';

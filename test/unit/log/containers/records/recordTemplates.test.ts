@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { indexUnwrapped } from '../../../../../src/log/containers/unwrappedPart';
 import type { LogPart } from '../../../../../src/log/table/logPart';
-import { expandRuns } from '../../../../../src/log/containers/records/eventRun';
+import { expandRuns } from '../../../../../src/log/containers/records/recordRun';
 import { RecordTemplates } from '../../../../../src/log/containers/records/recordTemplates';
 import { decodeEvent } from '../../../../../src/log/event/decodeEvent';
 import { csvHeader, formatCsvEvent } from '../../../../../src/log/export/csv';

@@ -3,7 +3,7 @@ import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWat
 import type { AwsServicePrefix } from '../../../../../src/sources/cloudwatch/calls/awsServices';
 import { resolveEndpoint } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
 import { HumanError } from '../../../../../src/sources/humanError';
-import type { LogSource } from '../../../../../src/sources/logSource';
+import type { LogSource } from '../../../../../src/sources/model/logSource';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
 import { listedItems } from '../../../../fixtures/listedItems';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';

@@ -6,8 +6,11 @@ import {
   type AwsCall,
 } from '../../../../../src/sources/cloudwatch/errors/awsErrorKind';
 import { explainAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
-import type { ProfileInUse, SignInMethod } from '../../../../../src/sources/cloudwatch/profiles';
-import type { AwsConnection } from '../../../../../src/sources/connections/connection';
+import type {
+  ProfileInUse,
+  SignInMethod,
+} from '../../../../../src/sources/cloudwatch/credentials/profiles';
+import type { AwsConnection } from '../../../../../src/sources/model/connection';
 import { HumanError, type Remedy } from '../../../../../src/sources/humanError';
 
 export const plain: AwsConnection = { name: 'production', region: 'eu-central-1' };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { convertMetricAlarm } from '../../../../../src/sources/cloudwatch/health/alarmResponses';
-import { estimateAlarmTimes } from '../../../../../src/sources/clusterHealth/alarms';
+import { estimateAlarmTimes } from '../../../../../src/sources/model/alarms';
 
 const metric = (id: string, hsm: string) => ({
   Id: id,

@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict';
 import type { GetMetricDataOutput, MetricDataResult } from '@aws-sdk/client-cloudwatch';
 import { metricNames } from '../../../../../src/log/reference/metrics';
-import type {
-  ClusterMetrics,
-  MetricSeries,
-} from '../../../../../src/sources/clusterHealth/healthSource';
+import type { ClusterMetrics, MetricSeries } from '../../../../../src/sources/model/healthSource';
 import type { CloudWatchHealth } from '../../../../../src/sources/cloudwatch/cloudWatchHealth';
 import { sampleNow } from '../../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../../endpoint/server';

@@ -6,7 +6,7 @@ import { mock } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { findArchiveCopies } from '../../../../../src/answers/input/archiveCopies';
 import { createNodeDisk } from '../../../../../src/answers/input/disk';
-import { FileReading } from '../../../../../src/answers/reading/fileReading';
+import { FileReading } from '../../../../../src/answers/loaders/fileReading';
 import { assertWithinLimits } from '../../../../../src/sources/files/archives/archiveLimits';
 import { RawFile } from '../../../../../src/sources/files/indexedFile';
 import { archiveForms, packed, zipOf } from '../../../../fixtures/archives';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
-import { getSingleLogRecord } from '../../../../../src/cluster/subjects/ownRecord';
+import { getSingleLogRecord } from '../../../../../src/cluster/subjects/singleLogRecord';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { AuditDocuments } from '../../../../../src/vscode/editor/reading/auditDocuments';
 import { auditLogText } from '../../../../bench/fixtures/auditLog';

@@ -3,7 +3,7 @@ import { buildVerdict } from '../../../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
 import { decideGate, type VerdictScope } from '../../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { scriptedLogs, scriptStart } from '../../../../../fixtures/cluster/scriptedLog';
 import { keyList, namedListings, plainKey, verboseKey } from '../../../../../fixtures/listings';
 import { aDay, judgeListed, makeKeys, play } from '../../scenarios/scenario';

@@ -7,7 +7,7 @@ import {
   type AssumptionId,
 } from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
 import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { finding, row } from '../../madeUpFindings';
 import { aDay, times } from '../../scenarios/scenario';
 import { outcomes } from '../departures/departures';

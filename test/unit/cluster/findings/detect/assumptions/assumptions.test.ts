@@ -8,7 +8,7 @@ import {
   isSmallGap,
 } from '../../../../../../src/cluster/findings/detect/assumptions/explained';
 import { isNear } from '../../../../../../src/cluster/findings/detect/assumptions/measures';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { finding, quietContext, row } from '../../madeUpFindings';
 import { anHour, daily, makeKeys, times, visit, type Scenario } from '../../scenarios/scenario';
 import { contextOf, every, lose, user, type Options } from '../detected';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { formatHeldCount } from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
 import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { aDay, times } from '../../scenarios/scenario';
 import { gap } from '../../scriptedAudit';
 import { second } from '../contexts';

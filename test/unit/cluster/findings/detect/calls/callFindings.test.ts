@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { observeCalls } from '../../../../../../src/cluster/findings/detect/calls/callFindings';
 import type { Finding } from '../../../../../../src/cluster/findings/detect/finding';
 import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
-import { once } from '../../../../../../src/cluster/findings/series';
+import { once } from '../../../../../../src/cluster/series';
 import type { RecordLog } from '../../../../../../src/cluster/record/recordLog';
 import type { NamedListing } from '../../../../../../src/log/listings/listing';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';

@@ -11,10 +11,10 @@ import { readContext } from '../../../../../../src/cluster/findings/activity/sub
 import type { FactRow } from '../../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Detector } from '../../../../../../src/cluster/findings/detect/detector';
 import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
-import { hour } from '../../../../../../src/cluster/findings/series';
+import { hour } from '../../../../../../src/cluster/series';
 import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
 import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { recordLogs } from '../../../../../fixtures/cluster/clusterStory';
 import { at, quietContext } from '../../madeUpFindings';
 import { play, times, type Scenario } from '../../scenarios/scenario';

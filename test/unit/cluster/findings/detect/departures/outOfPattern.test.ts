@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { outOfPattern } from '../../../../../../src/cluster/findings/detect/departures/outOfPattern';
-import { day } from '../../../../../../src/cluster/findings/series';
+import { day } from '../../../../../../src/cluster/series';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import { aDay, command, daily, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';

@@ -8,9 +8,9 @@ import {
   measureUsualWork,
   type DayComparison,
 } from '../../../../../../src/cluster/findings/detect/departures/usualWork';
-import { day, hour } from '../../../../../../src/cluster/findings/series';
+import { day, hour } from '../../../../../../src/cluster/series';
 import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { activity, at, quietContext } from '../../madeUpFindings';
 import { times } from '../../scenarios/scenario';
 

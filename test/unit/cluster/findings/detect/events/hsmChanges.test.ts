@@ -5,7 +5,7 @@ import {
   hsmTransitions,
 } from '../../../../../../src/cluster/findings/detect/events/hsmChanges';
 import { jumpingClocks } from '../../../../../../src/cluster/findings/detect/events/jumpingClocks';
-import { atOnce } from '../../../../../../src/log/slices';
+import { atOnce } from '../../../../../../src/log/collections/slices';
 import { aDay, anHour } from '../../scenarios/scenario';
 import { second, secondOf } from '../contexts';
 import { outcomes, worded } from '../departures/departures';

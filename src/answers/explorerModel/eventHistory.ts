@@ -1,0 +1,129 @@
+import * as l10n from '@vscode/l10n';
+import type { RuleSet } from '../../cluster/findings/rules/rule';
+import { byTime } from '../../cluster/series';
+import type { Incident } from '../../cluster/findings/wording/incident';
+import { noSearch, type Search, type TermCondition, limitToPeriod } from '../../log/search/search';
+import type { UsecsRange } from '../../log/search/searchTimes';
+import type { Steps } from '../../log/collections/slices';
+import { printable } from '../../log/text/printable';
+import type { LogSet } from '../logSet/logSet';
+import { auditLogs } from '../questions/audit';
+import type { HistorySubject } from '../questions/subjectHistory';
+import type { TimeFormatter } from './timeFormatter';
+import { EventActions } from './columns/eventActions';
+import { EventColumns } from './columns/eventColumns';
+import { EventSet } from './columns/eventSet';
+import { findMatchingEvents } from './columns/foundEvents';
+import { toExploredLog } from './exploredLog';
+import { locateIncidentEvents } from './overview/incidentEvents';
+import { IncidentMarks } from './overview/incidentMarks';
+import { buildKeyNotes } from './overview/lanes';
+import { locateIncidents } from './overview/locatedIncidents';
+import { type SearchSubject, buildSubjectBanner, searchSubjectsOf } from './overview/subjectBanner';
+import type { RichText } from './viewModel';
+import { EventFolds } from './table/eventFolds';
+import type { TableContext } from './table/eventLines';
+import { type HistoryLine, buildHistoryLines } from './historyLines';
+
+/** What the explorer shows for a key, a user or an incident. */
+export interface EventHistory {
+  /** A summary of the user or key. If several keys share a label, each has one. */
+  readonly about: readonly RichText[];
+  /** Oldest first. */
+  readonly lines: readonly HistoryLine[];
+  /** All incidents of the logs. */
+  readonly incidents: readonly Incident[];
+}
+
+/**
+ * @param period limits the lines. They are still explained by all events.
+ * @throws HumanError if the logs are not those of one cluster
+ */
+export function* buildEventHistory(
+  set: LogSet,
+  subject: HistorySubject,
+  {
+    rules,
+    format,
+    period,
+  }: { rules: RuleSet; format: TimeFormatter; period: UsecsRange | undefined },
+): Steps<EventHistory> {
+  const explored = yield* buildFacts(set, format);
+  const { logs, events, record } = explored;
+  const verdict = yield* auditLogs(set, rules);
+  const { incidents } = yield* locateIncidents(verdict, explored);
+  const incidentMarks = yield* IncidentMarks.build(incidents, events.length);
+  const terms = [{ wanted: conditionOf(subject), isNot: false, from: 0, to: 0 }];
+  const search: Search = limitToPeriod(yield* set.withLabels({ ...noSearch, terms }), period);
+  const lines = yield* buildLines(
+    explored,
+    yield* findMatchingEvents(search, logs, events),
+    incidentMarks,
+  );
+  const notes = buildKeyNotes(explored, search).map(({ time, line }) => ({ time, line: line() }));
+  return {
+    about: searchSubjectsOf(search).flatMap((one) =>
+      one ? [buildSubjectBanner(one, record, explored)?.words ?? describeUnknown(one)] : [],
+    ),
+    lines: [...lines, ...notes].sort(byTime),
+    incidents: verdict.incidents,
+  };
+}
+
+/** The events of each incident, as the explorer shows them. The incidents must come from this set. */
+export function* buildIncidentHistories(
+  set: LogSet,
+  incidents: readonly Incident[],
+  format: TimeFormatter,
+): Steps<readonly EventHistory[]> {
+  const explored = yield* buildFacts(set, format);
+  const histories: EventHistory[] = [];
+  for (const incident of incidents) {
+    const found = new EventSet(0, explored.events.length);
+    found.keepPositions((yield* locateIncidentEvents(incident, explored)).events, false);
+    const lines = yield* buildLines(explored, found, new IncidentMarks());
+    histories.push({ about: [], lines: lines.toSorted(byTime), incidents });
+  }
+  return histories;
+}
+
+function* buildFacts(set: LogSet, format: TimeFormatter) {
+  const record = yield* set.record();
+  // The record has an empty table for a log without times.
+  const logs = set.logs
+    .map(toExploredLog)
+    .map((log, at) => ({ ...log, table: record.logs[at]?.table ?? log.table }));
+  const events = new EventColumns();
+  yield* events.read(logs);
+  const actions = new EventActions(events);
+  yield* actions.annotate(record);
+  return { logs, events, record, names: record.names, format, locked: actions.lockouts.locked };
+}
+
+function* buildLines(
+  explored: Pick<TableContext, 'logs' | 'record' | 'names' | 'format' | 'locked'> & {
+    events: EventColumns;
+  },
+  found: EventSet,
+  incidentMarks: IncidentMarks,
+): Steps<readonly HistoryLine[]> {
+  const order = 'oldest';
+  const folds = yield* EventFolds.build(explored, found, { order, alone: explored.locked });
+  return buildHistoryLines({ ...explored, folds, order, incidentMarks, columns: [], missing: [] });
+}
+
+function describeUnknown({ key, user }: SearchSubject): RichText {
+  const text =
+    user === undefined
+      ? l10n.t('Key {0}: this log does not show that it existed.', String(key))
+      : l10n.t('User {0}: this log does not show that it existed.', printable(user, 64));
+  return [{ text }];
+}
+
+function conditionOf(subject: HistorySubject): TermCondition {
+  const exactly = (text: string) => [{ text, typed: text, isQuoted: true }];
+  if ('label' in subject) return { kind: 'key', numbers: [], labels: exactly(subject.label) };
+  return subject.user === undefined
+    ? { kind: 'key', numbers: [BigInt(subject.key)] }
+    : { kind: 'user', values: exactly(subject.user) };
+}

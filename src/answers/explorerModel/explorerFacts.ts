@@ -1,0 +1,87 @@
+import { lastNotAbove } from '../../log/collections/binarySearch';
+import type { EventColumn } from '../../log/export/decodedColumns';
+import type { Verdict } from '../../cluster/findings/verdict';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import type { ExploredClients } from './client/exploredClients';
+import type { TimeFormatter } from './timeFormatter';
+import type { EventColumns } from './columns/eventColumns';
+import type { ExploredLog } from './exploredLog';
+import type { MissingEvents } from './missingEvents';
+import type { IncidentMarks } from './overview/incidentMarks';
+import type { LocatedIncidents } from './overview/locatedIncidents';
+import type { Overview } from './viewModel';
+import type { KindCounts } from './columns/valueCounts';
+import { isDate } from './zoneDays';
+import type { ClusterNames } from '../../cluster/record/names/clusterNames';
+import { type Search, searchedStreams } from '../../log/search/search';
+import type { UsecsRange } from '../../log/search/searchTimes';
+
+/** Loading progress, supplied by the code that reads the logs. */
+export interface LoadProgress {
+  readonly isReading: boolean;
+  /** `Read up to 03:14:20`, or the progress so far. */
+  readonly readTo: string;
+  /** Whether missing events can be fetched. */
+  readonly canFetch: boolean;
+  /** Times that were not read, oldest first. Their events do not count as missing. */
+  readonly unread?: readonly UsecsRange[];
+}
+
+/** State that the tab supplies. */
+export interface ExplorerState extends LoadProgress {
+  readonly live: Overview['live'];
+  /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
+  readonly currentHsms?: readonly string[] | undefined;
+  /** Extra columns after the built-in ones. */
+  readonly columns?: readonly EventColumn[];
+}
+
+/** Everything known about the logs that does not depend on the search. */
+export interface ExplorerFacts extends LocatedIncidents {
+  readonly logs: readonly ExploredLog[];
+  readonly events: EventColumns;
+  readonly clients: ExploredClients;
+  readonly counts: KindCounts;
+  /** Undefined until the replay has finished. */
+  readonly record: ClusterRecord | undefined;
+  /** The labels as of the last replay, kept while the next one runs. Undefined without listings. */
+  readonly names: ClusterNames | undefined;
+  readonly missing: readonly MissingEvents[];
+  /** The latest verdict; undefined until the rules have been checked. The logs may have grown since. */
+  readonly verdict: Verdict | undefined;
+  readonly incidentMarks: IncidentMarks;
+  readonly state: ExplorerState;
+  readonly format: TimeFormatter;
+}
+
+/** The first and the last time of all events and client rows, Unix µs; undefined if none has a time. */
+export function findTimeEnds({
+  events,
+  clients,
+}: ExplorerFacts): readonly [number, number] | undefined {
+  const ends = [events.columns.times.subarray(0, events.length), clients.rows.times]
+    .flatMap((times) => {
+      const untimed = lastNotAbove(times.length, (position) => times[position] ?? 0, -Infinity);
+      return [times[untimed + 1] ?? NaN, times.at(-1) ?? NaN];
+    })
+    .filter(isDate);
+  return ends.length === 0 ? undefined : [Math.min(...ends), Math.max(...ends)];
+}
+
+/** The times that were not read of an HSM. A chosen stream is read further than the others. */
+export function unreadTimesOfHsm(
+  { logs, state }: ExplorerFacts,
+  hsm: string,
+): readonly UsecsRange[] {
+  return logs.find(({ stream }) => stream === hsm)?.unread ?? state.unread ?? [];
+}
+
+/** The times that were not read of the streams that a search shows. */
+export function unreadTimesOfSearch(
+  explored: ExplorerFacts,
+  search: Search,
+): readonly UsecsRange[] {
+  const [only, other] = searchedStreams(search);
+  const isOneStream = only !== undefined && other === undefined;
+  return isOneStream ? unreadTimesOfHsm(explored, only) : (explored.state.unread ?? []);
+}

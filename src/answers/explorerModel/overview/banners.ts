@@ -1,0 +1,77 @@
+import * as l10n from '@vscode/l10n';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWording';
+import { searchedIncident } from '../../../log/search/search';
+import { listClientFindings, type ClientFinding } from '../client/clientFindings';
+import type { TimeFormatter } from '../timeFormatter';
+import type { ExplorerFacts } from '../explorerFacts';
+import { spanSeveralClusters } from '../exploredLog';
+import { findIncidentById } from '../incidentSearch';
+import type { SearchSelection } from '../selection';
+import type { Banner } from '../viewModel';
+import { toneOf } from './incidentMarks';
+import { type LocatedIncident, showEventsLabel, matchesFinding } from './locatedIncidents';
+import { buildSubjectBanner, searchSubjectOf } from './subjectBanner';
+
+const maxBanners = 3;
+
+/**
+ * Chooses the banners at the top of the page: the history of the searched key or user, the
+ * verdict's first incident that the search touches, then what failed in client logs. What is failing
+ * now comes before what is over.
+ */
+export function chooseBanners(
+  explored: ExplorerFacts,
+  { search, folds, found, clientRows }: SearchSelection,
+): readonly Banner[] {
+  const { logs, record, incidents, format } = explored;
+  const subject = searchSubjectOf(search);
+  const history =
+    subject === undefined || record === undefined || folds.length === 0 || spanSeveralClusters(logs)
+      ? undefined
+      : buildSubjectBanner(subject, record, explored);
+  const note = search.notes?.join(' ');
+  const about: Banner | undefined = note
+    ? { words: [{ text: note }], level: 'low', search: '', link: '' }
+    : history;
+  const leading = about === undefined ? [] : [about];
+  const id = searchedIncident(search);
+  const matching =
+    id === undefined
+      ? incidents.filter((one) => matchesFinding(search, found, one))
+      : [findIncidentById(id, explored) ?? []].flat();
+  const ofClients = listClientFindings(explored, clientRows, search.text);
+  const visible = [
+    ...matching.slice(0, 1).map((one) => [incidentBanner(one, format), one.incident] as const),
+    ...ofClients.map((one) => [clientBanner(one), one] as const),
+  ]
+    .sort(([, one], [, other]) => Number(other.isOngoing) - Number(one.isOngoing))
+    .slice(0, maxBanners - leading.length)
+    .map(([banner]) => banner);
+  const left = matching.length + ofClients.length - visible.length;
+  const more = left === 0 ? {} : { more: l10n.t('and {0} more', format.count(left)) };
+  return [
+    ...leading,
+    ...visible.map((one) => (one === visible.at(-1) ? { ...one, ...more } : one)),
+  ];
+}
+
+function incidentBanner(located: LocatedIncident, format: TimeFormatter): Banner {
+  const { incident, search } = located;
+  const { level, headline, time, isOngoing } = incident;
+  return {
+    incident: {
+      badge: formatLevel(level),
+      when: isOngoing ? l10n.t('{0}, ongoing', format.dayAndTime(time)) : format.dayAndTime(time),
+    },
+    words: [{ text: headline, look: 'strong' }],
+    level: toneOf(incident),
+    search,
+    link: showEventsLabel(located, format),
+  };
+}
+
+function clientBanner(finding: ClientFinding): Banner {
+  const { headline, sentence, meaning, advice, level, search, link } = finding;
+  const text = `${sentence} ${meaning || advice}`.trim();
+  return { words: [{ text: `${headline}: `, look: 'strong' }, { text }], level, search, link };
+}

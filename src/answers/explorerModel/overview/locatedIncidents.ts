@@ -1,0 +1,78 @@
+import * as l10n from '@vscode/l10n';
+import type { Incident } from '../../../cluster/findings/wording/incident';
+import type { Verdict } from '../../../cluster/findings/verdict';
+import type { Search } from '../../../log/search/search';
+import { findTermState, formatTerm, incidentTerm } from '../../../log/search/searchTerms';
+import type { Steps } from '../../../log/collections/slices';
+import type { TimeFormatter } from '../timeFormatter';
+import type { EventSet } from '../columns/eventSet';
+import { searchAround } from '../surroundings';
+import { locateIncidentEvents, type IncidentEvents, type MergedLogs } from './incidentEvents';
+
+/** An incident, located among the explorer's events. */
+export interface LocatedIncident extends IncidentEvents {
+  readonly incident: Incident;
+  /** The time of its last step, Unix µs. */
+  readonly to: number;
+  /** The search for its events. If it has none, like a call in CloudTrail, for those around its time. */
+  readonly search: string;
+}
+
+export interface LocatedIncidents {
+  /** The incidents that no review has closed, and the others. */
+  readonly incidents: readonly LocatedIncident[];
+  readonly reviewed: readonly LocatedIncident[];
+}
+
+/** Looks up the events of the incidents, once for all searches. Keeps the verdict's order. */
+export function* locateIncidents(
+  { incidents }: Verdict,
+  explored: MergedLogs,
+): Steps<LocatedIncidents> {
+  const all: LocatedIncident[] = [];
+  for (const incident of incidents) {
+    const own = yield* locateIncidentEvents(incident, explored);
+    const { id, last: to } = incident;
+    const search = own.events.length > 0 ? incidentTerm(id) : searchAround(own.from, to);
+    all.push({ ...own, incident, to, search });
+  }
+  return {
+    incidents: all.filter(({ incident }) => incident.review === undefined),
+    reviewed: all.filter(({ incident }) => incident.review !== undefined),
+  };
+}
+
+/** The label of the link to an incident's `search`. */
+export function showEventsLabel(
+  { events: { length } }: LocatedIncident,
+  format: TimeFormatter,
+): string {
+  if (length === 0) return l10n.t('Show surrounding events');
+  return format.plural(length, 'Show 1 event', 'Show {0} events');
+}
+
+/** What a search needs to know of an incident or a finding. */
+export interface LocatedFinding extends Pick<LocatedIncident, 'positions' | 'from' | 'to'> {
+  readonly incident: Pick<Incident, 'users' | 'keys'>;
+}
+
+/**
+ * Whether a search finds one of an incident's events or, if it has only times, overlaps it. An
+ * incident without events is found by its users and keys, and always if it has neither.
+ */
+export function matchesFinding(
+  { text, terms, time }: Search,
+  found: EventSet,
+  { incident, positions, from, to }: LocatedFinding,
+): boolean {
+  const isInTime = to >= time.from && from < time.to;
+  if (terms.length === 0) return isInTime;
+  if (positions.length > 0) return positions.some((position) => found.has(position));
+  const named = [
+    ...incident.users.map((name) => formatTerm('user', name)),
+    ...incident.keys.map((handle) => formatTerm('key', handle)),
+  ];
+  return (
+    isInTime && (named.length === 0 || named.some((term) => findTermState(text, term) === 'only'))
+  );
+}

@@ -1,0 +1,161 @@
+import * as l10n from '@vscode/l10n';
+import { categoryOf } from '../../../log/event/category';
+import { OutcomeCode } from '../../../log/event/outcome';
+import { isSameUser } from '../../../log/table/sender';
+import { findUserLoss } from '../../../cluster/record/lostUsers';
+import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
+import { summariseLifetimes, type LifetimeSummary } from '../../../cluster/record/subjectHistory';
+import { termName } from '../../../log/reference/terms';
+import { toExactNumber, type ExactNumber } from '../../../log/text/exactNumber';
+import { printable } from '../../../log/text/printable';
+import type { TimeFormatter } from '../timeFormatter';
+import type { EventColumns } from '../columns/eventColumns';
+import type { EventKind } from '../columns/eventKinds';
+import type { Search } from '../../../log/search/search';
+import { hasWildcard } from '../../../log/search/searchTokens';
+import { fillSentence } from '../../../log/text/phrase';
+import type { Banner, RichTextPart, RichText } from '../viewModel';
+import { labelledHandle, type LabelledKey } from '../../../log/event/keyLabel';
+import { lastLabelOf, keysWithHandle } from '../columns/keyLabels';
+import type { ExplorerFacts } from '../explorerFacts';
+
+/** The single key or user that a search is about. */
+export type SearchSubject =
+  /** `only` is set if a label selects one of the keys that have had the handle. */
+  | { readonly key: ExactNumber; readonly only?: LabelledKey; readonly user?: never }
+  | { readonly user: string; readonly key?: never; readonly only?: never };
+
+export function searchSubjectOf(search: Search): SearchSubject | undefined {
+  const subjects = searchSubjectsOf(search);
+  return subjects.length === 1 ? subjects[0] : undefined;
+}
+
+/** The keys and users that a search names, with undefined for each name that has a wildcard. */
+export function searchSubjectsOf({ terms }: Search): readonly (SearchSubject | undefined)[] {
+  return terms.flatMap(({ wanted, isNot }): (SearchSubject | undefined)[] => {
+    if (isNot) return [];
+    if (wanted.kind === 'user')
+      return wanted.values.map((value) => (hasWildcard(value) ? undefined : { user: value.text }));
+    if (wanted.kind !== 'key') return [];
+    return [
+      ...wanted.numbers.map((key) => ({ key: toExactNumber(key) })),
+      ...(wanted.labelled ?? []).map((only) => ({ key: only.handle, only })),
+    ];
+  });
+}
+
+/** Up to this many exports are listed by date. */
+const maxNamed = 2;
+
+/** Summarises the history of a key or user; undefined if the record does not have it. */
+export function buildSubjectBanner(
+  subject: SearchSubject,
+  record: ClusterRecord,
+  explored: Pick<ExplorerFacts, 'events' | 'format' | 'names'>,
+): Banner | undefined {
+  const { events, format } = explored;
+  const keys = keysWithHandle(explored, subject.key ?? 0, subject.only).slice(-1);
+  const history = summariseLifetimes(record, subject, keys).at(-1);
+  if (history === undefined) return undefined;
+  const exports =
+    subject.key === undefined
+      ? []
+      : findExportTimes(subject.key, history, events, subject.only?.to);
+  const { type, owner } = (keys[0] && explored.names?.keyOf(keys[0])) ?? {};
+  const sentences: RichText[] = [
+    [...describeType(type, owner), ...describeCreation(history, format)],
+  ];
+  if (exports.length > 0) {
+    const when = exports.slice(0, maxNamed).map((time) => format.date(time));
+    const text =
+      exports.length > maxNamed
+        ? l10n.t('exported {0} times', exports.length)
+        : l10n.t('exported on {0}', [...new Set(when)].join(', '));
+    sentences.push([{ text }]);
+  }
+  if (history.deleted !== null) sentences.push(describeDeletion(history, format));
+  const user = record.users.findLast(
+    (one) => subject.user !== undefined && isSameUser(one.name, subject.user),
+  );
+  const loss = user && findUserLoss(record, user, record.last);
+  if (loss !== undefined)
+    sentences.push([{ text: l10n.t('unknown on every HSM since {0}', format.date(loss.time)) }]);
+  const name: RichTextPart = {
+    text:
+      subject.key === undefined
+        ? printable(subject.user, 64)
+        : labelledHandle(subject.key, keys[0] && lastLabelOf(explored, keys[0])),
+    look: 'strong',
+  };
+  const where = format.plural(history.on.length, 'It is on 1 HSM', 'It is on {0} HSMs');
+  const on = history.deleted !== null || history.on.length === 0 ? [] : [{ text: `. ${where}` }];
+  const about = subject.key === undefined ? l10n.t('User {0}: ') : l10n.t('Key {0}: ');
+  const parts = sentences.flatMap((words, index) =>
+    index === 0 ? words : [{ text: ', ' }, ...words],
+  );
+  return {
+    words: [...fillSentence(about, name), ...parts, ...on, { text: '.' }],
+    level: 'low',
+    search: '',
+    link: '',
+  };
+}
+
+export function isExport({ facts }: EventKind): boolean {
+  return facts.ended === OutcomeCode.success && categoryOf(facts.opcode ?? '') === 'key export';
+}
+
+/** The times of a key's exports, Unix µs, regardless of the search. */
+function findExportTimes(
+  key: ExactNumber,
+  { made }: LifetimeSummary,
+  events: EventColumns,
+  end = Infinity,
+): readonly number[] {
+  const { keys, rootDistance } = events.columns;
+  return [...events.findByKind(isExport, made ?? -Infinity)]
+    .filter(
+      (position) =>
+        rootDistance[position] === 0 &&
+        events.keyHandles.handles(keys[position] ?? 0).includes(key),
+    )
+    .map((position) => events.timeAt(position))
+    .filter((time) => !(time >= end));
+}
+
+/** What a key list says of a key. */
+function describeType(type: string | undefined, owner: string | undefined): RichText {
+  if (type === undefined) return [];
+  const text =
+    owner === undefined
+      ? l10n.t('{0} key', printable(type, 64))
+      : l10n.t('{0} key of {1}', printable(type, 64), printable(owner, 64));
+  return [{ text: `${text}, ` }];
+}
+
+function describeCreation(
+  { made, madeBy, role, origin }: LifetimeSummary,
+  format: TimeFormatter,
+): RichText {
+  const kind: RichText = role === null ? [] : [{ text: `${termName(role)}, ` }];
+  if (made === null) return [...kind, { text: l10n.t('older than this log') }];
+  const date = format.date(made);
+  const isImported = origin === 'imported';
+  if (madeBy === null) {
+    const text = isImported ? l10n.t('imported on {0}', date) : l10n.t('created on {0}', date);
+    return [...kind, { text }];
+  }
+  const by: RichTextPart = { text: printable(madeBy, 64), look: 'strong' };
+  const sentence = isImported ? l10n.t('imported on {0} by {1}') : l10n.t('created on {0} by {1}');
+  return [...kind, ...fillSentence(sentence, date, by)];
+}
+
+function describeDeletion(
+  { deleted, deletedBy }: LifetimeSummary,
+  format: TimeFormatter,
+): RichText {
+  const date = format.date(deleted ?? NaN);
+  if (deletedBy === null) return [{ text: l10n.t('deleted on {0}', date) }];
+  const by: RichTextPart = { text: printable(deletedBy, 64), look: 'strong' };
+  return fillSentence(l10n.t('deleted on {0} by {1}'), date, by);
+}

@@ -1,0 +1,183 @@
+import * as l10n from '@vscode/l10n';
+import type { RichText } from './viewModel';
+import { isDate, ZoneDays } from './zoneDays';
+
+export interface TimeFormatOptions {
+  /** Unix ms. */
+  readonly now: () => number;
+  /** A BCP 47 tag. */
+  readonly locale: string;
+  /** An IANA time zone; undefined for UTC. */
+  readonly zone?: string | undefined;
+}
+
+/** Formats event times, Unix µs. Holds on to its `Intl` formats, which are slow to create. */
+export class TimeFormatter {
+  /** Undefined for UTC, which also stands in for a zone that this machine does not know. */
+  readonly zone: string | undefined;
+  private readonly days: ZoneDays;
+  readonly now: () => number;
+  private readonly timeFormat: Intl.DateTimeFormat;
+  private readonly minuteFormat: Intl.DateTimeFormat;
+  private readonly dayFormat: Intl.DateTimeFormat;
+  private readonly shortDayFormat: Intl.DateTimeFormat;
+  private readonly dayOfYearFormat: Intl.DateTimeFormat;
+  private readonly dateFormat: Intl.DateTimeFormat;
+  private briefFormats: readonly Intl.DateTimeFormat[] | undefined;
+  private readonly briefFormat: (year?: 'numeric') => Intl.DateTimeFormat;
+  private readonly numberFormat: Intl.NumberFormat;
+
+  constructor({ now, locale, zone }: TimeFormatOptions) {
+    this.zone = zone !== undefined && isZone(zone) ? zone : undefined;
+    this.days = new ZoneDays(this.zone);
+    this.now = now;
+    const make = (options: Intl.DateTimeFormatOptions, language = locale): Intl.DateTimeFormat =>
+      new Intl.DateTimeFormat(language, { ...options, timeZone: this.zone ?? 'UTC' });
+    const minute = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
+    const day = { day: 'numeric', month: 'long' } as const;
+    this.timeFormat = make({ ...minute, second: '2-digit' }, 'en-GB');
+    this.minuteFormat = make(minute, 'en-GB');
+    this.dayFormat = make({ ...day, weekday: 'long' });
+    this.dayOfYearFormat = make({ ...day, weekday: 'long', year: 'numeric' });
+    this.shortDayFormat = make(day);
+    this.dateFormat = make({ ...day, year: 'numeric' });
+    this.briefFormat = (year) => make({ day: 'numeric', month: 'short', year });
+    this.numberFormat = new Intl.NumberFormat(locale);
+  }
+
+  count(value: number): string {
+    return this.numberFormat.format(value);
+  }
+
+  /** Translates one of two forms, in which `{0}` is the count. */
+  plural(value: number, one: string, many: string): string {
+    return l10n.t(value === 1 ? one : many, this.count(value));
+  }
+
+  /** `2 of 6`, or `6` if that is all. */
+  share(part: number, whole: number): string {
+    const all = this.count(whole);
+    return part === whole ? all : l10n.t('{0} of {1}', this.count(part), all);
+  }
+
+  /** `03:14:13` */
+  time(usecs: number): string {
+    return isDate(usecs) ? this.timeFormat.format(usecs / 1000) : '';
+  }
+
+  /** `03:14` */
+  minute(usecs: number): string {
+    return isDate(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
+  }
+
+  /** `12 March 2026, 03:14:13.094218 UTC` */
+  full(usecs: number, precision: 'seconds' | 'microseconds' = 'microseconds'): string {
+    if (!isDate(usecs)) return l10n.t('no time');
+    const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');
+    const time = precision === 'seconds' ? this.time(usecs) : `${this.time(usecs)}.${fraction}`;
+    return `${this.dateFormat.format(usecs / 1000)}, ${time} ${this.days.offsetName(usecs)}`;
+  }
+
+  /** `Saturday, 18 April`, with the year unless it is the current one. */
+  day(usecs: number): string {
+    if (!isDate(usecs)) return l10n.t('Without a time');
+    return (this.isThisYear(usecs) ? this.dayFormat : this.dayOfYearFormat).format(usecs / 1000);
+  }
+
+  private year(ms: number): number {
+    return new Date(this.days.dayOf(ms * 1000).number * 86_400_000).getUTCFullYear();
+  }
+
+  private isThisYear(usecs: number): boolean {
+    return this.year(usecs / 1000) === this.year(this.now());
+  }
+
+  /** The day, followed by `today` or `yesterday` if that applies. */
+  heading(usecs: number): RichText {
+    const name = { text: this.day(usecs), look: 'strong' } as const;
+    const days = this.daysAgo(usecs);
+    if (days === 0) return [name, { text: l10n.t('today'), look: 'quiet' }];
+    if (days === 1) return [name, { text: l10n.t('yesterday'), look: 'quiet' }];
+    return [name];
+  }
+
+  /** `03:05` for today, `yesterday 03:14`, `12 March, 03:12`. */
+  moment(usecs: number): string {
+    if (!isDate(usecs)) return l10n.t('an unknown time');
+    const days = this.daysAgo(usecs);
+    if (days === 0) return this.minute(usecs);
+    if (days === 1) return l10n.t('yesterday {0}', this.minute(usecs));
+    return l10n.t('{0}, {1}', this.date(usecs), this.minute(usecs));
+  }
+
+  /** Always names the day: `today at 03:05`, `yesterday at 03:14`, `12 March at 03:12`. */
+  dayAndTime(usecs: number): string {
+    const days = this.daysAgo(usecs);
+    if (!isDate(usecs) || days === 1) return this.at(usecs);
+    const day = days === 0 ? l10n.t('today') : this.date(usecs);
+    return l10n.t('{0} at {1}', day, this.minute(usecs));
+  }
+
+  /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`; within a minute `12 March, 03:05`. */
+  span(first: number, last: number): string {
+    if (this.year(first / 1000) < this.year(last / 1000)) {
+      return [first, last].map((usecs) => this.dateFormat.format(usecs / 1000)).join(' – ');
+    }
+    if (this.dayStart(first) !== this.dayStart(last))
+      return `${this.date(first)} – ${this.date(last)}`;
+    const [start, end] = [this.moment(first), this.minute(last)];
+    return end === this.minute(first) ? start : `${start} – ${end}`;
+  }
+
+  /** For use in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
+  at(usecs: number): string {
+    if (!isDate(usecs)) return l10n.t('at an unknown time');
+    const days = this.daysAgo(usecs);
+    const minute = this.minute(usecs);
+    if (days === 0) return l10n.t('at {0}', minute);
+    if (days === 1) return l10n.t('yesterday at {0}', minute);
+    return l10n.t('on {0} at {1}', this.date(usecs), minute);
+  }
+
+  /** `12 March`, with the year unless it is the current one. */
+  date(usecs: number): string {
+    if (!isDate(usecs)) return l10n.t('an unknown day');
+    return (this.isThisYear(usecs) ? this.shortDayFormat : this.dateFormat).format(usecs / 1000);
+  }
+
+  /** For a narrow column: `12 Mar`, with the year unless it is the current one. */
+  shortDate(usecs: number): string {
+    if (!isDate(usecs)) return '';
+    const [own, other] = (this.briefFormats ??= [this.briefFormat(), this.briefFormat('numeric')]);
+    return (this.isThisYear(usecs) ? own : other)?.format(usecs / 1000) ?? '';
+  }
+
+  /** `12 Mar 03:12`, or only the date if that needs a year. */
+  shortMoment(usecs: number): string {
+    const isThisYear = isDate(usecs) && this.isThisYear(usecs);
+    return isThisYear ? `${this.shortDate(usecs)} ${this.minute(usecs)}` : this.shortDate(usecs);
+  }
+
+  /** The preceding midnight, Unix µs. */
+  dayStart(usecs: number): number {
+    return this.days.dayOf(usecs).from;
+  }
+
+  /** The next midnight, Unix µs. */
+  nextDay(usecs: number): number {
+    return this.days.dayOf(usecs).to;
+  }
+
+  /** 0 for today, 1 for yesterday. */
+  private daysAgo(usecs: number): number {
+    return this.days.dayOf(this.now() * 1000).number - this.days.dayOf(usecs).number;
+  }
+}
+
+function isZone(timeZone: string): boolean {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
+  } catch {
+    return false;
+  }
+}

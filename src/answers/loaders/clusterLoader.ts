@@ -1,0 +1,326 @@
+import * as l10n from '@vscode/l10n';
+import type { NamedListing } from '../../log/listings/listing';
+import { type Search, searchedStreams } from '../../log/search/search';
+import { formatFetchProgress, type FetchTotals } from '../../sources/fetch/fetchMessages';
+import type { CachingFetcher } from '../../sources/fetch/cachingFetcher';
+import { HumanError } from '../../sources/humanError';
+import type { LogStream } from '../../sources/model/logGroup';
+import type { SearchProgress } from '../../sources/search/logSearch';
+import {
+  allTime,
+  toSearchedTime,
+  toMsRange,
+  type MsRange,
+  subtractRanges,
+} from '../../sources/model/timeRange';
+import { parseGapsAction } from '../explorerModel/missingEvents';
+import type { PageNote } from '../explorerModel/viewModel';
+import { withListings } from '../input/namedLog';
+import {
+  cacheNotes,
+  otherStreamNotes,
+  tailNotes,
+  type TailStatus,
+  unreadNotes,
+} from './clusterNotes';
+import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
+import { followCluster } from './clusterTail';
+import {
+  type TailViewer,
+  type LogLoader,
+  ReadAction,
+  type LoadListener,
+  type LoadedLogs,
+  warningNote,
+} from './logLoader';
+import {
+  charactersRead,
+  selectStreams,
+  defaultAllowance,
+  nextPart,
+  nextPartWithin,
+  type ReadingState,
+  TimeSlicer,
+} from './readingPlan';
+import { UnreadSearches } from './unreadSearches';
+
+/** A search fetches new events if the last read is older than this, in ms. */
+const freshMs = 60_000;
+
+/** State that survives a window reload. */
+export interface ClusterMemory {
+  /** The last listed streams, used to read the disk cache offline. */
+  readonly streams?: readonly string[];
+  /** How many characters of a searched time range to read. */
+  readonly allowance?: number;
+  /** The terms of searches that the user sent to CloudWatch. */
+  readonly asked?: readonly string[];
+}
+
+export interface ClusterLoaderHost extends ClusterAccess {
+  /** The lists of the cluster's keys and users. */
+  readonly listings?: readonly NamedListing[] | undefined;
+  /** Creates a fetcher that uses the disk cache. */
+  readonly reader: () => Promise<CachingFetcher>;
+  readonly memory: { get(): ClusterMemory; update(change: ClusterMemory): void };
+  /** Whether someone is using the window. */
+  readonly isActive: () => boolean;
+}
+
+/**
+ * The events of all streams of a cluster. A search's time range is read backwards from its end, up
+ * to an allowance. CloudWatch searches the rest, and `notes` reports what remains unread.
+ */
+export class ClusterLoader implements LogLoader {
+  readonly canFetch = true;
+  private readonly streams: ClusterStreams;
+  private readonly searches: UnreadSearches;
+  /** When new events were last looked for, by the service's clock. Unix ms. */
+  private askedAt: number | undefined;
+  /** The last `askedAt` for which every stream has answered. */
+  private readAt: number | undefined;
+  private allowance: number;
+  private readonly gaps: (MsRange & { readonly hsm: string })[] = [];
+  private isGapEmpty = false;
+  private isReloadWanted = true;
+  /** Whether to look for late events everywhere. Only Reload does, because opening a cached cluster must be quick. */
+  private isThorough = false;
+  private isCompared = false;
+  /** Lifts the allowance. It is not remembered, so the cluster opens as quickly the next time. */
+  private isRestWanted = false;
+  private isReading = false;
+  private doneSearch: LoadedLogs['doneSearch'];
+  private tailStatus: TailStatus | undefined;
+
+  constructor(private readonly host: ClusterLoaderHost) {
+    const { allowance = defaultAllowance, asked = [] } = host.memory.get();
+    this.allowance = allowance;
+    this.streams = new ClusterStreams(host);
+    this.searches = new UnreadSearches(host, this.streams, asked);
+  }
+
+  /** The parts of a range that were not read: of the streams that a search shows, or of any. */
+  unread(range = allTime, search?: Search): readonly MsRange[] {
+    return this.streams.unread(range, search && selectStreams(search, this.streams.all));
+  }
+
+  /** A stream's text for the contiguous read range that contains the given one; undefined if part of it is unread. */
+  contiguousText(
+    stream: string,
+    { from, to }: MsRange,
+  ): { readonly range: MsRange; readonly text: string } | undefined {
+    const range = subtractRanges(allTime, this.unread()).find(
+      (one) => one.from <= from && one.to >= to,
+    );
+    return range && { range, text: this.streams.logs.textIn(stream, range) };
+  }
+
+  needsRead(search: Search): boolean {
+    return (
+      this.isStale ||
+      !this.isCompared ||
+      this.gaps.length > 0 ||
+      nextPart(this.state, search) !== undefined ||
+      this.searches.needs(search)
+    );
+  }
+
+  request(action: string, search: Search): void {
+    this.gaps.push(...parseGapsAction(action));
+    if (action === ReadAction.reload) this.isReloadWanted = this.isThorough = true;
+    else if (action === ReadAction.rest) this.isRestWanted = true;
+    else if (action === ReadAction.search) this.searches.ask(search);
+    else if (action === ReadAction.more) {
+      const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>
+        charactersRead({ ...this.state, streams }, toMsRange(search.time)),
+      );
+      this.allowance = Math.max(this.allowance, 2 * Math.max(...read));
+    }
+    this.host.memory.update({ allowance: this.allowance, asked: this.searches.asked });
+  }
+
+  notes(search: Search): readonly PageNote[] {
+    return [
+      ...this.unreadNotes(search),
+      ...cacheNotes(this.streams),
+      ...(this.isGapEmpty
+        ? [warningNote(l10n.t('The events of a gap are missing in CloudWatch, too.'))]
+        : []),
+      ...(this.tailStatus === undefined ? [] : tailNotes(this.tailStatus)),
+    ];
+  }
+
+  async read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+    const { streams, host } = this;
+    const begun = host.clock.now();
+    const onProgress = (sum: FetchTotals): void => {
+      const seconds = (host.clock.now() - begun) / 1000;
+      if (seconds > 1) onRead(this.snapshot(formatFetchProgress(sum, seconds, host.source().pace)));
+    };
+    const onFound = ({ found }: SearchProgress): void =>
+      onRead(this.snapshot(l10n.t('Searching CloudWatch: {0} found', found)));
+    this.isGapEmpty = false;
+    this.isReading = true;
+    try {
+      await Promise.all([this.preview(search, onRead, signal), this.list(search, signal)]);
+      const reader = await host.reader();
+      const fetching = { reader, signal, onProgress, isThorough: this.isThorough };
+      if (this.isStale) this.markOutdated(this.toServiceTime(begun));
+      for (const { hsm, ...range } of [...this.gaps]) {
+        if (!(await streams.readGap(hsm, range, fetching))) this.isGapEmpty = true;
+        this.gaps.shift();
+      }
+      await this.readParts(search, fetching, onRead);
+      await this.searches.run(search, onFound, signal);
+      if (!this.isCompared) await streams.compareCache(fetching);
+      this.isCompared = true;
+      this.isThorough &&= this.isReloadWanted;
+    } finally {
+      this.isReading = false;
+      this.doneSearch = undefined;
+      await this.publish(onRead);
+    }
+  }
+
+  async follow(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+    // Reload too: a tail misses late events that arrived before it started.
+    this.isReloadWanted = true;
+    const status = (this.tailStatus = { audience });
+    try {
+      await followCluster(this.streams.logs, status, {
+        ...this.host,
+        readAt: this.readAt,
+        onStatus: () => onRead(this.snapshot()),
+        onEvents: () => this.publish(onRead),
+        signal,
+      });
+    } finally {
+      if (this.tailStatus === status) this.tailStatus = undefined;
+      onRead(this.snapshot());
+    }
+  }
+
+  private get state(): ReadingState {
+    const { all, logs } = this.streams;
+    return {
+      streams: all,
+      allowance: this.isRestWanted ? Infinity : this.allowance,
+      charactersIn: ({ streams, range }) =>
+        streams.reduce((sum, { name }) => sum + logs.charactersIn(name, range), 0),
+    };
+  }
+
+  private get isStale(): boolean {
+    const { askedAt = 0, tailStatus, host } = this;
+    return (
+      this.isReloadWanted ||
+      (tailStatus === undefined && this.toServiceTime(host.clock.now()) - askedAt > freshMs)
+    );
+  }
+
+  private markOutdated(now: number): void {
+    this.streams.markOutdated(this.isReloadWanted ? 0 : (this.askedAt ?? 0));
+    if (this.isReloadWanted) this.searches.markOutdated();
+    this.isReloadWanted = false;
+    this.isCompared = false;
+    this.askedAt = now;
+  }
+
+  /** Lists the unread times. Empty while reading, when they change with each step and the progress is shown. */
+  private unreadNotes(search: Search): readonly PageNote[] {
+    if (this.isReading || this.streams.all.every(({ read }) => read.length === 0)) return [];
+    const time = toMsRange(search.time);
+    const unread = this.unread(time, search);
+    if (unread.length === 0) return otherStreamNotes(this.unread(time));
+    return unreadNotes(unread, this.searches.stateOf(search));
+  }
+
+  private async preview(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+    const [name] = searchedStreams(search);
+    if (name && (await this.streams.preview(name, toMsRange(search.time), signal)))
+      await this.publish(onRead);
+  }
+
+  /** If listing fails, loads the disk cache before it throws. */
+  private async list({ time }: Search, signal: AbortSignal): Promise<void> {
+    const { memory, reader } = this.host;
+    try {
+      memory.update({ streams: (await this.streams.list(signal)).map(({ name }) => name) });
+    } catch (error) {
+      if (signal.aborted || this.streams.isListed) throw error;
+      const { streams: names = [] } = memory.get();
+      await this.streams.readCached(names, toMsRange(time), await reader());
+      throw error;
+    }
+  }
+
+  private async readParts(
+    search: Search,
+    fetching: FetchContext,
+    onRead: LoadListener,
+  ): Promise<void> {
+    const slices = new TimeSlicer(this.toServiceTime(this.host.clock.now()));
+    const all = this.streams.all.map(({ stream }) => stream);
+    const prefetched = new Set<LogStream>();
+    for (let part = nextPart(this.state, search); part; part = nextPart(this.state, search)) {
+      await this.publishIfDone(search, onRead);
+      const streams = part.streams.filter((stream) => !prefetched.has(stream));
+      await fetching.reader.prefetch({ ...fetching, streams, range: allTime });
+      for (const stream of streams) prefetched.add(stream);
+      const slice = slices.next(part);
+      if (await this.streams.read(slice, fetching)) {
+        slices.grow(this.state.charactersIn({ ...slice, streams: all }), this.allowance);
+        if (this.streams.isUpToDate) this.readAt = this.askedAt;
+        if (await this.streams.logs.index()) onRead(this.snapshot());
+      } else if (!slices.shrink()) {
+        throw new HumanError(
+          l10n.t('This log is too dense to be read here. Use cloudhsm-logs fetch.'),
+        );
+      }
+    }
+  }
+
+  /** Reports, once, that the searched streams are fully read, so that an export can begin. */
+  private async publishIfDone(search: Search, onRead: LoadListener): Promise<void> {
+    if (this.doneSearch !== undefined) return;
+    const time = toMsRange(search.time);
+    const streams = selectStreams(search, this.streams.all);
+    if (nextPartWithin({ ...this.state, streams }, time) !== undefined) return;
+    if (this.unread(time, search).length > 0 && this.searches.needs(search)) return;
+    await this.streams.logs.index();
+    this.doneSearch = search.text;
+    onRead(this.snapshot());
+  }
+
+  /** Converts this machine's time to CloudWatch's clock, which dates the events. Unix ms. */
+  private toServiceTime(time: number): number {
+    return time + (this.host.source().clockAhead ?? 0);
+  }
+
+  private async publish(onRead: LoadListener): Promise<void> {
+    await this.streams.logs.index();
+    onRead(this.snapshot());
+  }
+
+  private snapshot(readTo = this.progressMessage): LoadedLogs {
+    const { indexed } = this.streams.logs;
+    // The sample's times are fixed, so it has no time of reading to measure a silence against.
+    const readAt =
+      this.host.source().settings === undefined
+        ? undefined
+        : (this.tailStatus?.readAt ?? this.readAt);
+    const logs = indexed.logs.map((log) => ({
+      ...withListings(log, this.host.listings ?? []),
+      readAt,
+      unread: this.streams.unreadOf(log.origin).map(toSearchedTime),
+    }));
+    const { doneSearch } = this;
+    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(toSearchedTime) };
+  }
+
+  private get progressMessage(): string {
+    if (this.streams.isFromCache) return l10n.t('As fetched earlier');
+    if (this.readAt === undefined || this.tailStatus !== undefined) return '';
+    return l10n.t('Read up to {0}', new Date(this.readAt).toISOString().slice(11, 19));
+  }
+}

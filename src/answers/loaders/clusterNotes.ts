@@ -1,0 +1,153 @@
+import * as l10n from '@vscode/l10n';
+import type { PageAction, PageNote } from '../explorerModel/viewModel';
+import { printable } from '../../log/text/printable';
+import { formatUtc } from '../../log/time/moments';
+import { maxSearchResults } from '../../sources/search/logSearch';
+import { liveCost } from '../../sources/tail/livePolicy';
+import type { TailState } from '../../sources/tail/tail';
+import { type MsRange, endOfTime } from '../../sources/model/timeRange';
+import type { ClusterStreams } from './clusterStreams';
+import { type TailViewer, warningNote, ReadAction, plainNote } from './logLoader';
+
+/** The status of a running tail. */
+export interface TailStatus {
+  readonly audience: TailViewer;
+  state?: TailState;
+  /** When the tail was last reported to have caught up, by CloudWatch's clock. Unix ms. */
+  readAt?: number;
+  /** The number of late events and the time of the last, Unix ms. They sort among older rows and are easy to miss. */
+  late?: { readonly count: number; readonly last: number };
+}
+
+/** Notes on a tail's cost, errors and late events. */
+export function tailNotes({ audience, state, late }: TailStatus): readonly PageNote[] {
+  const notes: PageNote[] = [];
+  if (state?.trouble !== undefined) {
+    const { message } = state.trouble;
+    notes.push(
+      warningNote(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
+    );
+  } else if (state?.way === 'polling') {
+    const resume = audience.wantsLive()
+      ? undefined
+      : { id: ReadAction.live, label: l10n.t('Resume') };
+    notes.push(
+      plainNote(
+        l10n.t(
+          'Polling. {0} For events that are over an hour late, click Reload Events.',
+          printable(state.reason ?? '', 400),
+        ),
+        resume,
+      ),
+    );
+  } else if (state?.way === 'live') notes.push(plainNote(liveCost()));
+  if (state?.unasked !== undefined) notes.push(warningNote(state.unasked));
+  if (state?.isSampled === true) {
+    notes.push(
+      warningNote(
+        l10n.t(
+          'Above 500 events a second CloudWatch sends only some live. The others follow within half a minute.',
+        ),
+      ),
+    );
+  } else if (late !== undefined) {
+    const time = formatUtc(late.last * 1000);
+    notes.push(
+      warningNote(
+        late.count === 1
+          ? l10n.t('An event arrived late and is listed at its original time, {0}.', time)
+          : l10n.t(
+              '{0} events arrived late and are listed at their original times, the last at {1}.',
+              late.count,
+              time,
+            ),
+      ),
+    );
+  }
+  return notes;
+}
+
+/** How far CloudWatch has searched the unread ranges. */
+export type UnreadSearchState = 'no terms' | 'not yet' | 'capped' | 'all';
+
+/** Lists the unread ranges of a search and offers to read them. */
+export function unreadNotes(
+  unread: readonly MsRange[],
+  searched: UnreadSearchState,
+): readonly PageNote[] {
+  const more = readMore();
+  const notRead = warningNote(unreadSentence(unread), more);
+  switch (searched) {
+    case 'no terms':
+      return [notRead];
+    case 'not yet':
+      return [notRead, plainNote('', { id: ReadAction.search, label: l10n.t('Search that time') })];
+    case 'capped':
+      return [
+        notRead,
+        warningNote(
+          l10n.t(
+            'The search of that time stopped at {0} events. Narrow it.',
+            maxSearchResults.toLocaleString('en-US'),
+          ),
+        ),
+      ];
+    case 'all':
+      return [
+        plainNote(
+          l10n.t('Searched by event text only, not fully read: {0}.', formatRanges(unread)),
+          more,
+        ),
+      ];
+  }
+}
+
+/** Notes the unread times of streams that the search does not show. Those only add senders and findings. */
+export function otherStreamNotes(unread: readonly MsRange[]): readonly PageNote[] {
+  if (unread.length === 0) return [];
+  return [
+    plainNote(l10n.t('Not read in the other streams: {0}.', formatRanges(unread)), readMore()),
+  ];
+}
+
+/** Says how the cached events differ from those in CloudWatch. */
+export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly PageNote[] {
+  const notes: PageNote[] = [];
+  const [first] = deleted;
+  if (first !== undefined) {
+    const text =
+      deleted.length === 1
+        ? l10n.t(
+            'The stream {0} was deleted. Its old events are left out.',
+            printable(first.stream, 64),
+          )
+        : l10n.t('{0} streams were deleted. Their old events are left out.', deleted.length);
+    const details = deleted.slice(0, maxNamed).map(({ sentence }) => sentence);
+    notes.push({ ...warningNote(text), title: details.join('\n') });
+  }
+  if (hasExpired)
+    notes.push(
+      plainNote(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),
+    );
+  return notes;
+}
+
+function readMore(): PageAction {
+  return { id: ReadAction.more, label: l10n.t('Read more') };
+}
+
+export function unreadSentence(unread: readonly MsRange[]): string {
+  return l10n.t('Not read: {0}.', formatRanges(unread));
+}
+
+const maxNamed = 3;
+
+function formatRanges(ranges: readonly MsRange[]): string {
+  const time = (ms: number): string => new Date(ms).toISOString().slice(0, 16).replace('T', ' ');
+  const named = ranges.slice(-maxNamed).map(({ from, to }) => {
+    if (to === endOfTime) return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));
+    return from === 0 ? l10n.t('before {0}', time(to)) : l10n.t('{0} to {1}', time(from), time(to));
+  });
+  if (ranges.length > maxNamed) named.push(l10n.t('{0} more parts', ranges.length - maxNamed));
+  return named.join('; ');
+}

@@ -1,0 +1,191 @@
+import type { Clock } from '../../sources/clock';
+import { sortStoredEvents } from '../../sources/model/storedEvents';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import type { GroupRead, CachingFetcher, GroupRequest } from '../../sources/fetch/cachingFetcher';
+import { maxLateMs } from '../../sources/fetch/refetchPlan';
+import { Retries } from '../../sources/retries';
+import { type DeletedStream, identityOf } from '../../sources/fetch/streamFolders';
+import { HumanError } from '../../sources/humanError';
+import type { Cluster, LogStream } from '../../sources/model/logGroup';
+import { listAllStreams, readFirstPage, type LogSource } from '../../sources/model/logSource';
+import { settleMs } from '../../sources/cache/streamCache';
+import {
+  allTime,
+  endOfTime,
+  mergeRanges,
+  intersectRanges,
+  type MsRange,
+  subtractRanges,
+} from '../../sources/model/timeRange';
+import { type StreamsRange, type StreamProgress, findUnreadRanges } from './readingPlan';
+import { StreamIndexes } from './streamIndexes';
+
+export interface ClusterAccess {
+  readonly cluster: Cluster;
+  readonly source: () => LogSource;
+  readonly clock: Clock;
+}
+
+/** What one reading of a cluster passes to each fetch. */
+export interface FetchContext extends Required<
+  Pick<GroupRequest, 'signal' | 'onProgress' | 'isThorough'>
+> {
+  readonly reader: CachingFetcher;
+}
+
+/** The streams of a cluster: their events so far, and which times those cover. */
+export class ClusterStreams {
+  readonly logs = new StreamIndexes();
+  /** Cached streams that were deleted in CloudWatch before their events expired. They are left out. */
+  deleted: readonly DeletedStream[] = [];
+  /** Whether CloudWatch no longer has the oldest event. */
+  hasExpired = false;
+  /** Whether the events are from the cache alone, because the streams could not be listed. */
+  isFromCache = false;
+  private listed: Map<string, StreamProgress> | undefined;
+
+  constructor(private readonly access: ClusterAccess) {}
+
+  get isListed(): boolean {
+    return this.listed !== undefined;
+  }
+
+  get all(): readonly StreamProgress[] {
+    return [...(this.listed?.values() ?? [])];
+  }
+
+  /** The parts of a range that any of the streams lacks. */
+  unread(range = allTime, streams = this.all): readonly MsRange[] {
+    return this.isListed ? findUnreadRanges(streams, range) : [range];
+  }
+
+  /** The times that a stream lacks. */
+  unreadOf(name: string): readonly MsRange[] {
+    const one = this.listed?.get(name);
+    return this.unread(allTime, one && [one]);
+  }
+
+  /** Whether the newest events of every stream are up to date. */
+  get isUpToDate(): boolean {
+    const hasEnd = (ranges: readonly MsRange[]): boolean => ranges.at(-1)?.to === endOfTime;
+    return this.all.every(({ read, outdated }) => hasEnd(read) && !hasEnd(outdated));
+  }
+
+  /** Lists the streams, and forgets the events of those that were deleted or replaced. */
+  async list(signal: AbortSignal): Promise<readonly LogStream[]> {
+    // Take the names before listing: a stream that a tail adds meanwhile must not be removed.
+    const obsolete = new Set(this.logs.names);
+    const streams = await listAllStreams(this.access.source(), this.access.cluster, signal);
+    const listed = new Map<string, StreamProgress>();
+    for (const stream of streams) {
+      const known = this.listed?.get(stream.name);
+      const isSame = known && String(identityOf(known.stream)) === String(identityOf(stream));
+      listed.set(stream.name, isSame ? { ...known, stream } : { stream, read: [], outdated: [] });
+      if (isSame) obsolete.delete(stream.name);
+    }
+    for (const name of obsolete) this.logs.remove(name);
+    this.logs.arn = streams[0]?.arn;
+    this.listed = listed;
+    this.isFromCache = false;
+    return streams;
+  }
+
+  /**
+   * Marks the ranges to fetch again for events that arrived since a time. A busy stream looks back only an hour, to
+   * stay quick; an event that is later than that shows as a gap.
+   */
+  markOutdated(since: number): void {
+    const recent = { from: since - settleMs, to: endOfTime };
+    for (const one of this.all) {
+      const isBusy = this.logs.charactersIn(one.stream.name, recent) > 0;
+      const range = isBusy ? recent : { ...recent, from: since - maxLateMs };
+      const parts = one.read.flatMap((part) => intersectRanges(part, range) ?? []);
+      this.listed?.set(one.stream.name, {
+        ...one,
+        outdated: mergeRanges([...one.outdated, ...parts]),
+      });
+    }
+  }
+
+  /**
+   * Takes a stream's newest page of a range, which needs neither the list nor the cache.
+   * @returns whether it had new events
+   */
+  async preview(name: string, range: MsRange, signal: AbortSignal): Promise<boolean> {
+    const { source, cluster } = this.access;
+    if (this.logs.charactersIn(name, range) > 0) return false;
+    // A failure is reported when the stream itself is read.
+    const events = await readFirstPage(source(), { cluster, name }, signal, { range }).catch(
+      () => [],
+    );
+    return this.logs.add(name, sortStoredEvents(events)).length > 0;
+  }
+
+  /** Loads the cached events, without a request. */
+  async readCached(
+    names: readonly string[],
+    range: MsRange,
+    reader: CachingFetcher,
+  ): Promise<void> {
+    for (const name of names) {
+      const streams = [{ cluster: this.access.cluster, name }];
+      const cached = await reader.read({ streams, range, signal: AbortSignal.abort() });
+      if (this.addEvents(cached)) this.isFromCache = true;
+    }
+  }
+
+  /** @returns false if the part is too large for one step */
+  async read(part: StreamsRange, fetching: FetchContext): Promise<boolean> {
+    const result = await fetching.reader.read({ ...fetching, ...part });
+    fetching.signal.throwIfAborted();
+    if (result.isTooLong) return false;
+    this.addEvents(result);
+    const { failure, unread } = result;
+    for (const stream of part.streams) {
+      const { read = [], outdated = [] } = this.listed?.get(stream.name) ?? {};
+      const missing = unread.flatMap((one) => (one.stream === stream ? one.range : []));
+      const got = subtractRanges(part.range, missing);
+      this.listed?.set(stream.name, {
+        stream,
+        read: mergeRanges([...read, ...got]),
+        // After a failure the events may be those of the cache.
+        outdated: failure
+          ? mergeRanges([...outdated, ...got])
+          : outdated.flatMap((one) => subtractRanges(one, got)),
+      });
+    }
+    if (failure !== undefined) throw failure;
+    if (unread.length > 0) throw new HumanError(unreadMessages(unread).join(' '), 'retry');
+    return true;
+  }
+
+  /** @returns whether the gap has new events */
+  async readGap(name: string, range: MsRange, fetching: FetchContext): Promise<boolean> {
+    const streams = this.all.flatMap(({ stream }) => (stream.name === name ? stream : []));
+    const result = await fetching.reader.read({ ...fetching, streams, range, again: range });
+    fetching.signal.throwIfAborted();
+    const hasNew = this.addEvents(result);
+    if (result.failure !== undefined) throw result.failure;
+    return hasNew;
+  }
+
+  /** Finds out how the cache differs from the log group. */
+  async compareCache({ reader, signal }: FetchContext): Promise<void> {
+    const { source, cluster, clock } = this.access;
+    const streams = this.all.map(({ stream }) => stream);
+    const deleted = await reader.folders.findDeleted(streams, clock.now());
+    this.deleted = deleted.filter(({ hasExpired }) => !hasExpired);
+    this.hasExpired = false;
+    const { oldest } = this.logs;
+    if (oldest === undefined) return;
+    // Ask for the oldest event. The retention period cannot tell, because it may have been raised since.
+    const range = { from: oldest.time, to: oldest.time + 1 };
+    const ask = () => readFirstPage(source(), { cluster, name: oldest.name }, signal, { range });
+    this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;
+  }
+
+  /** @returns whether there were new events */
+  private addEvents({ events }: GroupRead): boolean {
+    return [...events].filter(([name, own]) => this.logs.add(name, own).length > 0).length > 0;
+  }
+}

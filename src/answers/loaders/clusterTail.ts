@@ -1,0 +1,63 @@
+import { settleMs } from '../../sources/cache/streamCache';
+import { LivePolicy } from '../../sources/tail/livePolicy';
+import { tailEvents } from '../../sources/tail/tail';
+import type { TailStatus } from './clusterNotes';
+import type { ClusterAccess } from './clusterStreams';
+import type { StreamIndexes } from './streamIndexes';
+
+/** The polling interval while no tab shows the tail, in ms. */
+const hiddenPollMs = 30_000;
+/** How often the rules are checked again while a tail brings no events. */
+const recheckMs = 300_000;
+
+export interface FollowOptions extends ClusterAccess {
+  /** Whether someone is using the window. */
+  readonly isActive: () => boolean;
+  /** When the logs were read, by the service's clock. Unix ms. */
+  readonly readAt: number | undefined;
+  /** Called when the status has changed. */
+  readonly onStatus: () => void;
+  readonly onEvents: () => Promise<void>;
+  readonly signal: AbortSignal;
+}
+
+/** Adds events to the logs as they arrive, and keeps the status up to date, until aborted. */
+export async function followCluster(
+  logs: StreamIndexes,
+  status: TailStatus,
+  { cluster, source, clock, isActive, readAt, onStatus, onEvents, signal }: FollowOptions,
+): Promise<void> {
+  const { audience } = status;
+  const policy = new LivePolicy(clock, () => audience.isVisible() && isActive());
+  const batches = tailEvents({
+    source: source(),
+    cluster,
+    since: (now) => (readAt ?? now) - settleMs,
+    interval: () => (audience.isVisible() ? 0 : hiddenPollMs),
+    whyNotLive: () => {
+      policy.isAsked = audience.wantsLive();
+      return policy.whyNotLive;
+    },
+    onState: (state) => {
+      status.state = state;
+      onStatus();
+    },
+    // Report the time even without events, so that the rules can notice a silent HSM.
+    onCurrent: () => {
+      const now = clock.now() + (source().clockAhead ?? 0);
+      if (now - (status.readAt ?? readAt ?? now) < recheckMs) return;
+      status.readAt = now;
+      onStatus();
+    },
+    clock,
+    signal,
+  });
+  for await (const batch of batches) {
+    const fresh = new Set(logs.addMixed(batch.map(({ stream, event }) => [stream.name, event])));
+    for (const { event, isLate } of batch) {
+      if (isLate && fresh.has(event))
+        status.late = { count: (status.late?.count ?? 0) + 1, last: event.timestamp };
+    }
+    if (fresh.size > 0) await onEvents();
+  }
+}

@@ -1,0 +1,70 @@
+import * as l10n from '@vscode/l10n';
+import type { Search } from '../../log/search/search';
+import type { PageNote as ShownNote } from '../explorerModel/viewModel';
+import { type LogLoader, ReadAction, warningNote, type LoadListener } from './logLoader';
+import { type FileInput, FileReading } from './fileReading';
+
+/** Further notes appear only in Show as Text. */
+const maxNotes = 3;
+
+/** Logs from files of any size and format, folders and editor documents. */
+export class FileLoader implements LogLoader {
+  readonly canFetch = false;
+  private isStale = true;
+  private edition = 0;
+  private pageNotes: readonly ShownNote[] = [];
+  /** Releases the temporary files of the latest reading. */
+  private release: (() => void) | undefined;
+
+  /** @param isBesideCluster whether the audit logs come from CloudWatch */
+  constructor(
+    private readonly inputs: () => readonly FileInput[],
+    private readonly isBesideCluster = false,
+  ) {}
+
+  needsRead(): boolean {
+    return this.isStale;
+  }
+
+  request(action: string): void {
+    if (action === ReadAction.reload || action === ReadAction.reloadFiles) this.isStale = true;
+  }
+
+  notes(_search?: Search, isComplete = false): readonly ShownNote[] {
+    const rest = this.pageNotes.length - maxNotes;
+    if (isComplete || rest <= 0) return this.pageNotes;
+    const more = warningNote(l10n.t('{0} more notes: Show as Text lists them.', rest));
+    return [...this.pageNotes.slice(0, maxNotes), more];
+  }
+
+  /** @param signal also ends the life of the logs that were read */
+  async read(_search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+    this.isStale = false;
+    const edition = this.edition++;
+    // On a reload the old rows stay until all new ones are read.
+    const reading: FileReading = new FileReading(
+      signal,
+      (read) => edition === 0 && onRead({ ...read, edition, hold: reading.hold }),
+      this.isBesideCluster,
+    );
+    const release = reading.hold();
+    try {
+      await reading.read(this.inputs());
+      const { logs, clients, listings, readTo, hold } = reading;
+      this.pageNotes = reading.pageNotes;
+      onRead({ logs, clients, listings, edition, readTo, hold });
+    } catch (error) {
+      // The rows of the previous edition would read their text from a file that is gone.
+      if (edition > 0 && !signal.aborted) onRead({ logs: [], edition, readTo: '' });
+      throw error;
+    } finally {
+      // Not earlier, because threads may read the files until the reading has stopped.
+      this.release?.();
+      this.release = release;
+      if (signal.aborted) release();
+      else signal.addEventListener('abort', this.onAbort);
+    }
+  }
+
+  private readonly onAbort = (): void => this.release?.();
+}

@@ -1,0 +1,85 @@
+import type { NamedLog } from '../input/namedLog';
+import type { NamedListing } from '../../log/listings/listing';
+import type { Search } from '../../log/search/search';
+import type { UsecsRange } from '../../log/search/searchTimes';
+import type { AuditLog } from '../../log/table/auditLog';
+import { beginsClientLog } from '../../log/client/indexing/clientIndex';
+import type { ClientInput } from '../explorerModel/client/exploredClients';
+import type { PageNote, PageAction } from '../explorerModel/viewModel';
+
+/** A log and its origin: a stream name, or the URI of a file or document. */
+export interface LoadedLog extends NamedLog {
+  readonly origin: string;
+}
+
+/** The logs read so far. */
+export interface LoadedLogs extends ClientInput {
+  readonly logs: readonly LoadedLog[];
+  /** The lists of keys and users among files, for logs that come from elsewhere. */
+  readonly listings?: readonly NamedListing[];
+  /** Within one edition, logs and rows are only appended. */
+  readonly edition: number;
+  /** The progress as text: `1.0 GB`, `Read up to 03:14:20`. */
+  readonly readTo: string;
+  /** Times that were not read, oldest first. */
+  readonly unread?: readonly UsecsRange[];
+  /** The search whose own streams are fully read, while other streams are still loading. */
+  readonly doneSearch?: string | undefined;
+  /**
+   * Keeps the temporary files with the text of these logs, which otherwise go on a reload or when the tab closes.
+   * @returns a function that releases them
+   */
+  readonly hold?: (() => () => void) | undefined;
+}
+
+/** Called whenever more has been read. */
+export type LoadListener = (read: LoadedLogs) => void;
+
+/** A viewer of new events. AWS charges for a live tail, so it runs only while one has asked for it and can see it. */
+export interface TailViewer {
+  readonly wantsLive: () => boolean;
+  readonly isVisible: () => boolean;
+}
+
+/** The source of an explorer's events. */
+export interface LogLoader {
+  /** Whether it fetches per search. Otherwise everything is read up front. */
+  readonly canFetch: boolean;
+  /** Whether `read` has anything to do. */
+  needsRead(search: Search): boolean;
+  /** @throws if the read is incomplete; logs already published remain valid */
+  read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void>;
+  /** Publishes new events until aborted. Absent if the source cannot be tailed. */
+  follow?(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void>;
+  /**
+   * Notes for a search: what was not read or not understood, and the state of the tail.
+   *
+   * @param isComplete lists all notes, not only those that fit above the table
+   */
+  notes(search: Search, isComplete?: boolean): readonly PageNote[];
+  /** Records an action for the next `read`. */
+  request(action: string, search: Search): void;
+}
+
+/** Ids of actions that both the page and commands ask for. */
+export const ReadAction = {
+  reload: 'reload',
+  reloadFiles: 'reloadFiles',
+  more: 'more',
+  rest: 'rest',
+  search: 'searchUnread',
+  live: 'live',
+} as const;
+
+export function warningNote(text: string, action?: PageAction): PageNote {
+  return { words: [{ text }], isWarning: true, ...(action && { action }) };
+}
+
+export function plainNote(text: string, action?: PageAction): PageNote {
+  return { ...warningNote(text, action), isWarning: false };
+}
+
+/** Whether a text that was read for audit events is a client log instead. */
+export function isClientText(log: AuditLog): boolean {
+  return beginsClientLog(log.content.slice(0, 1 << 20));
+}

@@ -1,0 +1,80 @@
+import { createHash } from 'node:crypto';
+import * as l10n from '@vscode/l10n';
+import type { HashFactory } from '../../cluster/checkpoints/canonicalForm';
+import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
+import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
+import {
+  computeExpiry,
+  type Retention,
+  describeShortening,
+} from '../../cluster/checkpoints/retention';
+import { printable } from '../../log/text/printable';
+import type { TextSpill } from '../../sources/files/textSpill';
+import { HumanError } from '../../sources/humanError';
+import type { Batch } from '../input/eventBatch';
+import type { InputNotes } from '../input/inputNotes';
+import type { LogFile } from '../input/logFile';
+import { type GroupedLogs, LogGrouper } from './logGrouper';
+
+export const newHash: HashFactory = () => createHash('sha256');
+
+/** A file, or a log group, whose events may expire. */
+export interface ExpiringLog extends LogFile {
+  /** Only for a log group that was read. Resolves to undefined if the period is unknown. */
+  readonly retention?: () => Promise<Retention | undefined>;
+}
+
+/**
+ * Reads logs for hashing. Their text stays in the files, or goes to `spill`.
+ * @throws HumanError if they are of several clusters
+ */
+export async function readGroupedLogs(
+  files: readonly LogFile[],
+  notes: InputNotes,
+  spill: TextSpill,
+  onBatch?: (batch: Batch) => void,
+): Promise<GroupedLogs> {
+  const filing = new LogGrouper();
+  for (const file of files) {
+    await notes.readAll(file, (batch) => {
+      onBatch?.(batch);
+      filing.add(file, batch);
+      if (batch.client === undefined) spill.add(batch.log.content);
+    });
+  }
+  return filing.result(notes);
+}
+
+export interface GroupExpiry {
+  /** Undefined if nothing is known of the retention. */
+  readonly expiry: Expiry | undefined;
+  /** A sentence, if the retention has become too short since the checkpoint. */
+  readonly shortened: string | undefined;
+}
+
+/** Asks the log group among the logs for its retention; undefined if they are all files. */
+export async function fetchGroupExpiry(
+  files: readonly ExpiringLog[],
+  { boots }: GroupedLogs,
+  saved: Checkpoint | undefined,
+): Promise<GroupExpiry | undefined> {
+  const group = files.find(({ retention }) => retention !== undefined);
+  if (group === undefined) return undefined;
+  const present = await group.retention?.();
+  return {
+    expiry: computeExpiry(saved?.expiry, present, findEarliestTime(boots) / 1000),
+    shortened: saved && describeShortening(saved, present),
+  };
+}
+
+/** @throws HumanError if both clusters are known, and differ */
+export function assertOneCluster(reference: string | undefined, found: string | undefined): void {
+  if (reference === undefined || found === undefined || reference === found) return;
+  throw new HumanError(
+    l10n.t(
+      'The logs are from {0} and cannot be compared with a checkpoint or copy of {1}. Use one of the same cluster.',
+      found,
+      printable(reference, 64),
+    ),
+  );
+}

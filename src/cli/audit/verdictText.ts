@@ -1,0 +1,190 @@
+import * as l10n from '@vscode/l10n';
+import { hashRulesInEffect } from '../../answers/questions/rulesHash';
+import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
+import { groupIncidents } from '../../cluster/findings/incidentGroups';
+import { isUrgent } from '../../cluster/findings/rules/rule';
+import { formatLevel } from '../../cluster/findings/rules/ruleWording';
+import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
+import { formatFindingTotals } from '../../cluster/findings/wording/describedFinding';
+import type { Incident } from '../../cluster/findings/wording/incident';
+import { formatReview } from '../../cluster/findings/wording/incidentFooter';
+import { countMissingEvents } from '../../cluster/record/tables/hsms';
+import { formatMissingTotal } from '../../cluster/report/periodFacts';
+import { shortHash } from '../../cluster/report/report';
+import { groupBy } from '../../log/collections/maps';
+import { formatList } from '../../log/text/lists';
+import { pluraliseOrNone, formatInteger } from '../../log/text/quantities';
+import { styled } from '../terminal/colours';
+import { wrapParagraph } from '../terminal/terminalText';
+import { version } from '../version';
+import { shortId } from '../options/incidentOption';
+import {
+  alignRows,
+  formatIncidentStep,
+  renderIncidentSteps,
+  type AuditTextStyle,
+  formatIncidentTitle,
+} from './incidentText';
+
+type Lines = readonly string[];
+
+/**
+ * Renders a verdict as text: incidents first, then changes, routine and what was not tested.
+ * @param whole the verdict without a baseline, in which a short id must be unique too
+ * @param isBrief prints the steps of the first incident only, and only counts the minor sections
+ */
+export function renderVerdict(
+  verdict: Verdict,
+  whole: Verdict,
+  style: AuditTextStyle,
+  isBrief: boolean,
+): string {
+  const open = openIncidents(verdict);
+  const idOf = ({ id }: Incident): string => shortId(id, whole);
+  const none =
+    verdict.isUnmatched === true
+      ? l10n.t('No event matches the search, so it says nothing about incidents.')
+      : verdict.isNews === true
+        ? l10n.t('No new incidents.')
+        : l10n.t('No open incidents.');
+  const renderIncident = (incident: Incident): Lines => [
+    formatIncidentTitle(incident, style),
+    ...renderIncidentSteps(incident, style),
+  ];
+  const groups = groupIncidents(open, verdict, style.clock).flatMap(({ title, members, note }) => {
+    const [first = [], ...others] = isBrief
+      ? [members.flatMap(briefFormatter(verdict, idOf, style))]
+      : members.map(renderIncident);
+    const notes = note ? [wrapParagraph(style.io, note, '  ')] : [];
+    return [[styled(style.io, 'bold', title), ...notes, ...first], ...others];
+  });
+  const rules = shortHash(hashRulesInEffect(verdict));
+  const hint = 'Open an incident with --incident {0}, and close it with “cloudhsm-logs review”.';
+  const end = [
+    formatFindingTotals(verdict.findings).join(' '),
+    ...(isBrief
+      ? describeOmitted(verdict)
+      : [
+          formatAssumptions(verdict.assumptions),
+          l10n.t('Audited by cloudhsm-logs {0} with rules {1}.', version, rules),
+        ]),
+    ...open.slice(0, 1).map((one) => l10n.t(hint, idOf(one))),
+    l10n.t('For the full report with its evidence, use --format html.'),
+  ];
+  return joinBlocks([
+    renderAuditHeader(verdict, style),
+    open.length === 0 ? [wrapParagraph(style.io, none)] : [],
+    ...groups,
+    ...(isBrief ? [] : quietSections(verdict, style)),
+    // A rule that cannot be used is a mistake to correct, so it is never only counted.
+    notTestedLines(
+      verdict.notTested.filter(({ cause }) => !isBrief || cause !== 'log'),
+      style,
+    ),
+    end.map((line) => wrapParagraph(style.io, line)),
+  ]);
+}
+
+export function joinBlocks(blocks: readonly Lines[]): string {
+  const texts = blocks.filter(({ length }) => length > 0).map((lines) => lines.join('\n'));
+  return `${texts.join('\n\n')}\n`;
+}
+
+/** What was audited, and what limits the verdict. A saved audit is recognised by its first line. */
+export function renderAuditHeader(
+  { from, to, facts, notes }: Verdict,
+  { io, clock, isLocal }: AuditTextStyle,
+): Lines {
+  const { record } = facts;
+  const [begin, end] = [Math.max(from, record.first), Math.min(to, record.last)];
+  const isWhole = !record.isMixed && countMissingEvents(facts.gapsBetween(begin, end)) === 0n;
+  const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
+  const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
+  // Scripts read the first line of a pipe, which therefore has only the period.
+  const title = io.isTerminal
+    ? [isLocal ? period : `${period} UTC`, ...cluster].join(' · ')
+    : period;
+  const lines = [title, ...(isWhole ? [] : [formatMissingTotal(facts)])];
+  return [...lines, ...notes].map((line) => wrapParagraph(io, line));
+}
+
+/** Returns a formatter for the brief list: one line for each incident, followed by the steps for the first. */
+function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style: AuditTextStyle) {
+  const { io, clock } = style;
+  const open = openIncidents(verdict);
+  const widest = (textOf: (one: Incident) => string): number =>
+    open.reduce((most, one) => Math.max(most, textOf(one).length), 0);
+  const [levels, ids] = [widest(({ level }) => formatLevel(level)), widest(idOf)];
+  const year = clock(verdict.facts.end).slice(0, 5);
+  const isOneYear = open.every(({ time }) => clock(time).startsWith(year));
+  return (incident: Incident): Lines => {
+    const { level, time, headline } = incident;
+    const word = formatLevel(level).padEnd(levels);
+    const cells = [
+      isUrgent(level) ? styled(io, 'red', word) : word,
+      styled(io, 'bold', idOf(incident).padEnd(ids)),
+      styled(
+        io,
+        'dim',
+        clock(time)
+          .slice(isOneYear ? year.length : 0, 16)
+          .replace('T', ' '),
+      ),
+    ];
+    const line = wrapParagraph(io, headline, `${cells.join('  ')}  `);
+    return incident === open[0] ? [line, ...renderIncidentSteps(incident, style)] : [line];
+  };
+}
+
+function describeOmitted({ incidents, changes, routine, notTested }: Verdict): Lines {
+  const reviewed = incidents.filter(({ review }) => review);
+  const untested = notTested.filter(({ cause }) => cause === 'log');
+  const parts = [
+    pluraliseOrNone(reviewed.length, '', '1 reviewed incident', '{0} reviewed incidents'),
+    pluraliseOrNone(changes.length, '', '1 minor change', '{0} minor changes'),
+    pluraliseOrNone(routine.length, '', '1 routine', '{0} routines'),
+    pluraliseOrNone(untested.length, '', '1 untested rule', '{0} untested rules'),
+  ].filter((part) => part !== '');
+  return parts.length === 0 ? [] : [l10n.t('Use --all to see {0}.', formatList(parts))];
+}
+
+function quietSections(
+  { incidents, changes, routine }: Verdict,
+  style: AuditTextStyle,
+): readonly Lines[] {
+  const { clock } = style;
+  const reviewed = incidents.flatMap(({ id, headline, review }) =>
+    review ? [[id, l10n.t('{0}. Reason: {1}', headline, formatReview(review))]] : [],
+  );
+  const minor = changes.map((one) => [
+    clock(one.time),
+    `${formatIncidentStep(one)} [${one.rule.id}]`,
+  ]);
+  const usual = routine.map(({ who, what, howOften, first, last }) => {
+    const [from = '', to = ''] = [first, last].map((time) => clock(time).slice(0, 10));
+    return [l10n.t('{0} to {1}', from, to), `${who} ${what}, ${howOften}`];
+  });
+  return [
+    renderCountedSection(l10n.t('Reviewed'), alignRows(reviewed, style), style),
+    renderCountedSection(l10n.t('Minor changes'), alignRows(minor, style), style),
+    renderCountedSection(l10n.t('Routine'), alignRows(usual, style), style),
+  ];
+}
+
+function notTestedLines(notTested: Verdict['notTested'], style: AuditTextStyle): Lines {
+  const lines = Array.from(
+    groupBy(notTested, ({ reason }) => reason),
+    ([reason, own]) =>
+      wrapParagraph(style.io, `${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
+  );
+  return renderCountedSection(l10n.t('Not tested'), lines, style, notTested.length);
+}
+
+export function renderCountedSection(
+  title: string,
+  lines: Lines,
+  { io }: AuditTextStyle,
+  count = lines.length,
+): Lines {
+  return count === 0 ? [] : [styled(io, 'bold', `${title} (${formatInteger(count)})`), ...lines];
+}

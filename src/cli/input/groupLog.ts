@@ -1,0 +1,167 @@
+import * as l10n from '@vscode/l10n';
+import { parseAmount } from '../../cluster/findings/rules/values';
+import { systemClock } from '../../sources/clock';
+import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { ArchivedStreams } from '../../sources/archive/archivedStreams';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import { HumanError } from '../../sources/humanError';
+import { type LogSource, listAllStreams } from '../../sources/model/logSource';
+import { allTime, type MsRange } from '../../sources/model/timeRange';
+import { ClientBatch } from '../../answers/input/clientBatch';
+import type { Note } from '../../answers/input/note';
+import type { ExpiringLog } from '../../answers/questions/groupedLogs';
+import { fetchGroupRetention } from '../../answers/input/groupLog';
+import { UnfetchedParts } from '../../answers/input/inputErrors';
+import { type CommandArgs, stringValue } from '../command';
+import { type Io, printNote } from '../io';
+import {
+  resolveConnection,
+  namedStreams,
+  listRequestedStreams,
+  retryReporter,
+  connectToCloudWatch,
+} from '../connection/connectionOptions';
+import { parseGroupOperand, validateGroups } from '../connection/groupOperands';
+import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
+import { ClientLineSplitter } from './clientLineSplitter';
+import { PeriodFetch } from './periodFetch';
+import { OrderedFetch } from '../../sources/fetch/orderedFetch';
+
+type GroupFetch = OrderedFetch | PeriodFetch | ArchivedStreams;
+
+interface GroupOptions {
+  /** Whether to read client logs; otherwise their lines are stray text. */
+  readonly hasClients?: boolean;
+  /** Leaves out events with an earlier timestamp, unless there is a cache. Unix ms. */
+  readonly since?: number | undefined;
+  /** The printed times that are needed, if not all are. */
+  readonly period?: MsRange | undefined;
+  readonly onFetched?: ((events: number) => void) | undefined;
+}
+
+/**
+ * Presents a log group, in time order, as a file that can be read once.
+ * @param args supplies the connection options, `--stream`, `--cache`, `--refetch` and `--no-cloudtrail`
+ */
+export function openGroupLog(
+  name: string,
+  args: CommandArgs,
+  io: Io,
+  options: GroupOptions,
+): ExpiringLog {
+  let source: LogSource | undefined;
+  let fetched: GroupFetch | undefined;
+  const asksTrail = args.values['no-cloudtrail'] !== true;
+  const begun = io.now?.() ?? systemClock.now();
+  return {
+    name,
+    isOnce: true,
+    isPartial: options.period !== undefined,
+    get readAt() {
+      return begun + (source?.clockAhead ?? 0);
+    },
+    lapses: () => (fetched instanceof ArchivedStreams ? fetched.lapses : []),
+    notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
+    async hsms() {
+      const health = await source?.health?.();
+      return (await health?.facts(parseGroupOperand(name)))?.hsms;
+    },
+    safety: async (hasKeyStore) =>
+      source && readGroupSafety(source, parseGroupOperand(name), hasKeyStore, undefined, asksTrail),
+    retention: async () =>
+      source &&
+      fetchGroupRetention(source, parseGroupOperand(name), (sentence) => printNote(io, sentence)),
+    async *batches() {
+      const stopping = new AbortController();
+      const { signal } = stopping;
+      const removeHandler = io.onInterrupt(() => stopping.abort());
+      let mayBePath =
+        !/^(?:arn:|\/aws\/cloudhsm\/)/.test(name) && io.identify?.(name) === undefined;
+      try {
+        const own: CommandArgs = { ...args, operands: [name] };
+        const mistake = validateGroups(own);
+        if (mistake !== undefined) throw new HumanError(`${mistake}.`);
+        source = await connectToCloudWatch(own, io, signal);
+        fetched = await createGroupFetch(source, own, io, signal, options);
+        // Named streams are not listed, so the log group may not exist.
+        mayBePath &&= namedStreams(own) !== undefined;
+        const clients = options.hasClients ? new ClientLineSplitter() : undefined;
+        for await (const events of fetched.events()) {
+          mayBePath = false;
+          if (omissionNotes(name, fetched).length > 0) io.requireExitCode?.();
+          options.onFetched?.(events.length);
+          for (const run of clients?.split(events) ?? [events])
+            yield run instanceof ClientBatch ? run : indexFetchedEvents(run);
+        }
+        if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
+      } catch (error) {
+        if (mayBePath && !signal.aborted)
+          printNote(
+            io,
+            l10n.t('{0}: there is no such file or folder, so it was taken for a log group.', name),
+          );
+        if (!signal.aborted || error instanceof HumanError || error instanceof UnfetchedParts) {
+          throw error;
+        }
+        throw new HumanError(l10n.t('It was interrupted.'), undefined, { cause: error });
+      } finally {
+        removeHandler();
+        stopping.abort();
+      }
+    },
+  };
+}
+
+/** Says what is missing among the events that have been yielded so far. */
+function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
+  const { deleted = [], damage = [] } = fetched instanceof ArchivedStreams ? fetched : {};
+  return [
+    ...unreadMessages(fetched.unread).map((sentence): Note => ({ code: 'unread', file, sentence })),
+    ...deleted.map(({ stream: hsm, sentence, hasExpired }): Note => {
+      return { code: hasExpired ? 'skipped' : 'deleted-stream', file: undefined, hsm, sentence };
+    }),
+    ...damage.map((one): Note => ({ code: 'damaged-cache', file: undefined, ...one })),
+  ];
+}
+
+/** @param args whose one operand is the log group */
+async function createGroupFetch(
+  source: LogSource,
+  args: CommandArgs,
+  io: Io,
+  signal: AbortSignal,
+  { since = allTime.from, period }: GroupOptions,
+): Promise<GroupFetch> {
+  const cluster = parseGroupOperand(args.operands[0] ?? '');
+  const folder = stringValue(args, 'cache');
+  const refetch = stringValue(args, 'refetch');
+  if (folder === undefined) {
+    if (refetch !== undefined) printNote(io, l10n.t('--refetch has no effect without --cache.'));
+    const streams = await listRequestedStreams(args, source, cluster, signal);
+    const request = { source, streams, signal, onTrouble: retryReporter(io) };
+    return period === undefined
+      ? new OrderedFetch({ ...request, range: { ...allTime, from: since } })
+      : new PeriodFetch({ ...request, range: period });
+  }
+  // Always list the streams: the cache needs their ARNs and their creation and ingestion times.
+  const listed = await listAllStreams(source, cluster, signal);
+  const streams = namedStreams(args)?.map(
+    (name) => listed.find((stream) => stream.name === name) ?? { cluster, name },
+  );
+  const { region, endpoint = '' } = await resolveConnection(args);
+  const redirected = (await source.endpoints?.()) ?? [];
+  return new ArchivedStreams({
+    source,
+    folder,
+    key: [region, endpoint, ...redirected.map(({ url }) => url)],
+    cluster,
+    streams: streams ?? listed,
+    listed,
+    refetchMs: refetch === undefined ? undefined : Math.ceil(parseAmount(refetch) / 1000),
+    clock: systemClock,
+    random: () => Math.random(),
+    signal,
+    onTrouble: retryReporter(io),
+    tell: (sentence) => printNote(io, sentence),
+  });
+}

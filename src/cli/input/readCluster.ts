@@ -1,0 +1,192 @@
+import * as l10n from '@vscode/l10n';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { trailFile } from '../../sources/sample/sampleFiles';
+import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
+import type { InputProblems } from './inputProblems';
+import type { Batch } from '../../answers/input/eventBatch';
+import { type LogFile, resolveLogFiles } from '../../answers/input/logFile';
+import { printNote, type Io } from '../io';
+import { localOption, validateLocal } from '../terminal/localTime';
+import { trackReading, runWithStatus } from '../terminal/progress';
+import { cacheOption, connectionOptions, refetchOption } from '../connection/connectionOptions';
+import { openGroupLog } from './groupLog';
+import { parseGroupOperand } from '../connection/groupOperands';
+import { splitOperands } from './operands';
+import { allTime, toMsRange } from '../../sources/model/timeRange';
+import { formatOption, sampleOption, validateFiles } from '../options/inputOptions';
+import type { LogSet } from '../../answers/logSet/logSet';
+import { listedAtOption, buildListedSet } from './listings';
+import type { NamedLog } from '../../answers/input/namedLog';
+import { whyNoRecord } from '../../answers/questions/audit';
+import { readLog } from '../../answers/input/readLog';
+import { TextSpill } from '../../sources/files/textSpill';
+import { periodOptions, resolvePeriod } from './periodOptions';
+import { atOnce } from '../../log/collections/slices';
+import { findTypedConflict, possiblePeriods } from '../options/period';
+
+export const clusterOperands = 'FILE…|GROUP';
+
+export const clusterOptions: Readonly<Record<string, CliOption>> = {
+  stream: {
+    value: 'NAME',
+    about: () =>
+      l10n.t(
+        'the log stream (HSM) to assume for files that name none; for a log group, the only stream to read',
+      ),
+  },
+  'listed-at': listedAtOption,
+  sample: sampleOption,
+  cache: cacheOption,
+  refetch: refetchOption,
+  ...connectionOptions,
+};
+
+interface ReadingOptions {
+  /** Whether client logs are read too. */
+  readonly hasClients?: boolean | undefined;
+  /** Whether a pipe's lines are printed as they arrive. */
+  readonly isStreamed?: boolean;
+  /** Whether events outside the period can affect the output. By default they can. */
+  readonly needsHistory?: boolean;
+}
+
+/** Resolves operands to a cluster's logs. */
+export async function openOperands(
+  args: CommandArgs,
+  io: Io,
+  problems: InputProblems,
+  { hasClients = false, isStreamed = false, needsHistory = true }: ReadingOptions = {},
+): Promise<readonly LogFile[]> {
+  const { groups, files } = await splitOperands(args, io, problems);
+  const { cache, checkpoint } = args.values;
+  // A cache would vouch for events that are no longer in the log group.
+  const own =
+    checkpoint === undefined ? args : { ...args, values: { ...args.values, cache: undefined } };
+  const couldCache = cache === undefined && checkpoint === undefined;
+  const range = groups.length > 0 ? toMsRange(resolvePeriod(args, io).time) : allTime;
+  const hasPeriod = range.from > allTime.from || range.to < allTime.to;
+  const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
+  const logOf = (group: string): LogFile => {
+    // The lines of a client log are numbered from the start of their stream.
+    const isOfHsms = parseGroupOperand(group).name.startsWith('cluster-');
+    const isPartial = hasPeriod && isOfHsms && cache === undefined && !needsHistory;
+    return openGroupLog(
+      group,
+      own,
+      io,
+      isPartial ? { hasClients, period: range } : { hasClients, onFetched },
+    );
+  };
+  return [
+    ...groups.map(logOf),
+    ...(await resolveLogFiles(files, io, stringValue(args, 'stream'), problems, hasClients, {
+      hasOthers: groups.length > 0,
+      isStreamed,
+    })),
+  ];
+}
+
+/** About 10 MB. */
+const manyEvents = 25_000;
+
+/** Returns a callback that suggests `--cache` once `least` events have been fetched. */
+function cacheHint(io: Io, least: number): (events: number) => void {
+  let left = least;
+  return (events) => {
+    if (left > 0 && events >= left)
+      printNote(
+        io,
+        l10n.t('This output needs the whole log group. Add --cache DIR to fetch less next time.'),
+      );
+    left -= events;
+  };
+}
+
+/** Validates what all commands that read events share: the times, `--local` and the inputs. */
+export function validateReading(args: CommandArgs, areMoments = false): string | undefined {
+  const [recent, old] = possiblePeriods(args, areMoments);
+  // Reject only a period that is invalid for both recent and old logs. Others are checked after reading.
+  return (
+    validateLocal(args) ??
+    (old.mistake && recent.mistake) ??
+    (old.conflict && findTypedConflict(args, Date.now())) ??
+    validateFiles(args)
+  );
+}
+
+/** The options of every command that prints the record of a cluster. */
+export const recordOptions: Readonly<Record<string, CliOption>> = {
+  format: formatOption('text', 'json', 'csv'),
+  local: localOption,
+  ...periodOptions,
+  ...clusterOptions,
+};
+
+interface LogSetOptions extends Pick<ReadingOptions, 'hasClients'> {
+  /** Receives every batch. */
+  readonly onBatch?: (file: LogFile, batch: Batch) => void;
+}
+
+/** Reads the operands into a log set. */
+export async function readLogSet(
+  args: CommandArgs,
+  io: Io,
+  problems: InputProblems,
+  { onBatch, hasClients }: LogSetOptions = {},
+): Promise<LogSet> {
+  const operands = args.values.sample === true ? [...args.operands, trailFile] : args.operands;
+  const files = await openOperands({ ...args, operands }, io, problems, { hasClients });
+  const progress = await trackReading(io, files);
+  const spill = new TextSpill();
+  const logs: NamedLog[] = [];
+  for (const file of files) {
+    const log = await readLog(file, problems, {
+      spill,
+      onBatch(batch) {
+        progress(batch);
+        onBatch?.(file, batch);
+      },
+    });
+    if (log !== undefined) logs.push(log);
+  }
+  const set = buildListedSet(logs, args, problems);
+  try {
+    problems.reportDuplicates(
+      runWithStatus(set.countDuplicates(), l10n.t('Looking for duplicates'), io),
+    );
+  } catch (error) {
+    problems.reportChangedFile(error);
+  }
+  return set;
+}
+
+export interface ReplayedCluster {
+  readonly set: LogSet;
+  readonly record: ClusterRecord;
+}
+
+/**
+ * Like `readLogSet`, for the logs of one cluster, which it replays.
+ * @returns undefined, after printing an error, if nothing could be read, or if the logs come from
+ * several clusters or too many HSMs
+ */
+export async function readCluster(
+  ...request: Parameters<typeof readLogSet>
+): Promise<ReplayedCluster | undefined> {
+  const [, io, problems] = request;
+  const set = await readLogSet(...request);
+  if (problems.events === 0 && problems.exitCode === exitCodes.failed) {
+    problems.end(false);
+    return undefined;
+  }
+  const { refusal } = set;
+  if (refusal !== undefined) {
+    printNote(io, refusal);
+    return undefined;
+  }
+  const record = runWithStatus(set.record(), l10n.t('Replaying the events'), io);
+  for (const note of atOnce(set.recordNotes())) problems.show(note);
+  const hasEvents = set.logs.some(({ log }) => log.table.length > 0);
+  if (hasEvents && !Number.isFinite(record.first)) printNote(io, whyNoRecord(set.logs));
+  return { set, record };
+}

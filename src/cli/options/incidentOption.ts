@@ -1,0 +1,62 @@
+/** The short ids of incidents, and the option that takes them. */
+import * as l10n from '@vscode/l10n';
+import { formatSome } from '../../cluster/phrases';
+import type { Verdict } from '../../cluster/findings/verdict';
+import type { Incident } from '../../cluster/findings/wording/incident';
+import { quoted } from '../../log/text/printable';
+import { type CommandArgs, type CliOption, stringValues } from '../command';
+import { type Io, printNote } from '../io';
+
+export function incidentOption(about: () => string): CliOption {
+  const validate = (value: string): string | undefined =>
+    idsIn(value).includes('') ? l10n.t('has an empty id') : undefined;
+  return { value: 'ID', multiple: true, about, validate };
+}
+
+const idsIn = (value: string): string[] => value.split(',').map((id) => id.trim().toLowerCase());
+
+export const givenIds = (args: CommandArgs): readonly string[] =>
+  stringValues(args, 'incident').flatMap(idsIn);
+
+/** Fewer characters could match an incident by accident. */
+export const minShortIdLength = 4;
+
+/** The shortest unique suffix of an id, of at least four characters. */
+export function shortId(id: string, { incidents }: Pick<Verdict, 'incidents'>): string {
+  // An end that begins with a hyphen would look like an option.
+  const isUnclear = (end: string): boolean =>
+    end.startsWith('-') || incidents.some((one) => one.id !== id && one.id.endsWith(end));
+  let length = minShortIdLength;
+  while (length < id.length && isUnclear(id.slice(-length))) length++;
+  return id.slice(-length);
+}
+
+/**
+ * The incidents that `--incident` names: by their id, its end, or an id from before the log grew.
+ * @returns undefined after printing an error
+ */
+export function findNamedIncidents(
+  args: CommandArgs,
+  { incidents }: Verdict,
+  io: Pick<Io, 'complain'>,
+): readonly Incident[] | undefined {
+  const named = new Set<Incident>();
+  for (const id of givenIds(args)) {
+    const matching = [
+      (one: Incident) => one.id === id,
+      (one: Incident) => one.id.endsWith(id),
+      (one: Incident) => one.record.possibleIds().includes(id),
+    ].find((test) => incidents.some(test));
+    const [found, ...others] = matching ? incidents.filter(matching) : [];
+    if (found === undefined || others.length > 0) {
+      const ids = found && formatSome([found, ...others], (one) => one.id);
+      const sentence = ids
+        ? '{0} matches several incidents: {1}. Give more of the id.'
+        : 'no incident has the id {0}. Run “cloudhsm-logs audit” with the same logs, period and rules to list the ids.';
+      printNote(io, l10n.t(sentence, quoted(id), ids ?? ''));
+      return undefined;
+    }
+    named.add(found);
+  }
+  return [...named];
+}

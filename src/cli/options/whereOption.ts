@@ -1,0 +1,77 @@
+import * as l10n from '@vscode/l10n';
+import { parseSearch } from '../../log/search/parseSearch';
+import { isEmptySearch, needsLabels, type Search } from '../../log/search/search';
+import { fieldsByName, searchFields } from '../../log/search/searchFields';
+import { clockOfNow } from '../../log/search/searchTimes';
+import { type CommandArgs, type CliOption, stringValue, UnusableOption } from '../command';
+import { printNote, type Io } from '../io';
+import { withLabels } from '../../answers/logSet/labelSearch';
+import type { LogSet } from '../../answers/logSet/logSet';
+import { whyNoEvents } from '../../answers/questions/events';
+import { atOnce } from '../../log/collections/slices';
+import type { ClusterNames } from '../../cluster/record/names/clusterNames';
+
+/**
+ * Parses `--where`, if given, with times relative to now.
+ * @param now Unix ms
+ */
+export function parseWhere(args: CommandArgs, now: number): Search | undefined {
+  const text = stringValue(args, 'where');
+  return text === undefined ? undefined : parseSearch(text, clockOfNow(now * 1000));
+}
+
+/**
+ * Looks up the labels of a search, and prints its faults and notes.
+ * @throws UnusableOption
+ */
+export function resolveSearch(
+  parsed: Search | undefined,
+  names: ClusterNames | undefined,
+  io: Pick<Io, 'complain'>,
+): Search | undefined {
+  if (parsed === undefined) return undefined;
+  const search = withLabels(parsed, names);
+  const unknown = search.faults.find(({ isUnknownLabel }) => isUnknownLabel);
+  if (unknown !== undefined) throw new UnusableOption(unknown.sentence);
+  printNote(io, ...search.faults.map(({ sentence }) => sentence), ...(search.notes ?? []));
+  return search;
+}
+
+/** Rejects a search by key label: labels need the whole log, and this command reads part of it. */
+export function validateNoLabels(args: CommandArgs): string | undefined {
+  const search = parseWhere(args, Date.now());
+  return search === undefined || !needsLabels(search)
+    ? undefined
+    : l10n.t(
+        'key: takes only a handle here, such as 262152, because CloudWatch knows no labels. “cloudhsm-logs life GROUP KEY-LIST --key LABEL” shows the handle and the events of a key.',
+      );
+}
+
+/** Explains why a search matches no event, so that an empty result is not taken for an all-clear. */
+export function warnIfNothingMatches(
+  set: LogSet,
+  search: Search | undefined,
+  io: Pick<Io, 'complain'>,
+): void {
+  const why = search && atOnce(whyNoEvents(set, search));
+  if (why !== undefined) printNote(io, why);
+}
+
+export const whereOption: CliOption = {
+  value: 'SEARCH',
+  about: () =>
+    l10n.t(
+      'only events that match: words (in a user name, HSM, opcode or response), "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes',
+    ),
+  prefixes: () =>
+    Object.fromEntries(
+      [...fieldsByName].map(([name, field]) => [`${name}:`, searchFields[field]()]),
+    ),
+  selects: true,
+  validate(text) {
+    const search = parseSearch(text, clockOfNow(Date.now() * 1000));
+    const fault = search.faults.find(({ isLeftOut, isReversed }) => isLeftOut && !isReversed);
+    if (fault !== undefined) return l10n.t('is not understood: {0}', fault.sentence);
+    return isEmptySearch(search) ? l10n.t('needs something to search for') : undefined;
+  },
+};

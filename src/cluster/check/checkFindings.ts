@@ -1,0 +1,98 @@
+import * as l10n from '@vscode/l10n';
+import type { FieldId } from '../../log/syntax/auditEvent';
+import { checkByCode, type CheckCode, type Severity } from './checks';
+
+/** Something that a check noticed about a log. */
+export interface CheckFinding {
+  /** Stable: settings, suppressions and SARIF rules refer to it. */
+  readonly code: CheckCode;
+  readonly severity: Severity;
+  readonly row: number;
+  /** Undefined if the finding is about the whole event. */
+  readonly field?: FieldId;
+  /** The row it was compared with. */
+  readonly related?: number;
+  /** A short explanation. May contain sanitised text from the log. */
+  readonly sentence: string;
+}
+
+/** What the caller knows about a log. */
+export interface CheckOptions {
+  /** The log is part of a stream, so a missing beginning is expected. */
+  readonly partial?: boolean;
+  /** Lowers to `information` what is normal in exports: a late beginning, and events out of order. */
+  readonly lenient?: boolean;
+  /** The log was filtered or queried, so gaps are expected. */
+  readonly filtered?: boolean;
+  /**
+   * All events are from one log stream: `known` from records or a URI, or `assumed` from a file
+   * name, which is too weak to claim tampering. By default each event's prefix names its stream.
+   */
+  readonly oneStream?: 'known' | 'assumed';
+}
+
+interface FindingDetails {
+  readonly field?: FieldId;
+  readonly related?: number | undefined;
+  readonly severity?: Severity;
+}
+
+/** Findings of one kind are merged if there are more than four and they affect over one event in ten. */
+const maxIsolated = 4;
+const widespreadOneIn = 10;
+
+/** Whether an anomaly is common enough to be a property of the whole log. */
+export function isWidespread(count: number, events: number): boolean {
+  return count > maxIsolated && count * widespreadOneIn > events;
+}
+
+/** Collects the findings of all checks. */
+export class CheckFindings {
+  private readonly found: CheckFinding[] = [];
+
+  constructor(
+    private readonly events: number,
+    readonly options: CheckOptions,
+  ) {}
+
+  add(code: CheckCode, row: number, sentence: string, details: FindingDetails = {}): void {
+    const { field, related, severity = checkByCode(code)?.severity ?? 'warning' } = details;
+    this.found.push({
+      code,
+      severity,
+      row,
+      ...(field === undefined ? {} : { field }),
+      ...(related === undefined ? {} : { related }),
+      sentence,
+    });
+  }
+
+  /**
+   * Adds one finding per row, or a single one if the anomaly is widespread.
+   * @param one the sentence for a row
+   * @param all the sentence for all rows, in which `{0}` is their number
+   * @param details `related` holds the row that each was compared with
+   */
+  addEach(
+    code: CheckCode,
+    rows: readonly number[],
+    one: string | ((row: number, index: number) => string),
+    all: string,
+    details: Omit<FindingDetails, 'related'> & { readonly related?: readonly number[] } = {},
+  ): void {
+    const about = (at: number): FindingDetails => ({ ...details, related: details.related?.[at] });
+    const [first] = rows;
+    if (first === undefined) return;
+    if (isWidespread(rows.length, this.events)) {
+      this.add(code, first, l10n.t(all, rows.length), about(0));
+      return;
+    }
+    const sentence = typeof one === 'string' ? () => l10n.t(one) : one;
+    rows.forEach((row, index) => this.add(code, row, sentence(row, index), about(index)));
+  }
+
+  /** In text order. */
+  sorted(): CheckFinding[] {
+    return this.found.sort((a, b) => a.row - b.row);
+  }
+}

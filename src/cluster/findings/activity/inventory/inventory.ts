@@ -1,0 +1,198 @@
+/** The users and keys at a time, with what their exports, refused logins and HSMs say about them. */
+import * as l10n from '@vscode/l10n';
+import { addTo } from '../../../../log/collections/maps';
+import type { Verb } from '../../../../log/reference/opcode';
+import type { Steps } from '../../../../log/collections/slices';
+import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
+import type { RecordFacts } from '../recordFacts';
+import { eachInSteps, visitInSteps } from '../../../series';
+import { verbOf } from '../../../record/commands';
+import { noEvent, type EventRef, type TimedEvent } from '../../../record/recordLog';
+import { readSharing, formatUnnamedUser } from '../../../record/sharing';
+import type { NamedKey } from '../../../record/names/clusterNames';
+import { firstSeen } from '../../../record/names/listedKeys';
+import { findLockouts } from './lockedUsers';
+import {
+  buildNamedState,
+  type NamedKeyState,
+  type NamedState,
+  type NamedUserState,
+} from '../../../record/names/namedState';
+
+/* Unknown values are null, and times are Unix µs. Nothing here reads the record later. */
+
+export interface HsmPresence {
+  /** The cluster's HSMs that are not known to have it; null if HSMs cannot be told apart. */
+  readonly notOn: readonly string[] | null;
+  /** Whether an HSM in `notOn` kept logging after the creation, and so could have shown the user or key. */
+  readonly isMissing: boolean;
+  /** What a listing says about its cluster coverage. */
+  readonly coverage: 'full' | 'partial' | null;
+}
+
+export interface InventoryKey extends NamedKeyState, HsmPresence {
+  /** What ties it to a listed key: see `NamedKey.match`. */
+  readonly match: NamedKey['match'] | null;
+  /** Its creator, unless a listing gives the owner. */
+  readonly inferredOwner: string | null;
+  /** Whom it is shared with, if the log has shares that no listing has caught up with. */
+  readonly inferredSharedWith: readonly string[] | null;
+  readonly lastExport: number | null;
+  readonly exportEvent: EventRef | undefined;
+  /** Whether that event names another key too, which may be the exported one. */
+  readonly isExportUnsure: boolean;
+  /** Whether the log has every event since its creation. */
+  readonly isFullyLogged: boolean;
+}
+
+export interface InventoryUser extends NamedUserState, HsmPresence {
+  /** When wrong passwords probably locked the user, unless something shows that it is not locked. */
+  readonly lockedOut: number | null;
+}
+
+export interface ClusterInventory extends NamedState {
+  readonly keys: readonly InventoryKey[];
+  readonly users: readonly InventoryUser[];
+  /** No event is missing after this time; -Infinity if the log begins with the cluster and has no gap. */
+  readonly completeSince: number;
+}
+
+/** Whether a key outlasts its connection. One of unknown kind may. */
+export function mayBePersistent({ kind }: { readonly kind: string | null }): boolean {
+  return kind !== 'session';
+}
+
+/** @param facts read at least up to the time of the state */
+export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<ClusterInventory> {
+  const { names, isMixed } = facts.record;
+  const { at } = state;
+  const members = facts.hsmsAt(at);
+  const presenceOf = ({
+    on,
+    made,
+  }: NamedKeyState | NamedUserState): Omit<HsmPresence, 'coverage'> => {
+    const others = members.filter(({ name }) => !on.includes(name));
+    const isMissing = !isMixed && others.some((hsm) => facts.wroteAfter(hsm, made ?? Infinity));
+    return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
+  };
+  const completeSince = findCompleteSince(facts, at);
+  const exports = new Map<ExactNumber, TimedEvent>();
+  yield* visitCommands(facts, state, 'export', (handle, event) => exports.set(handle, event));
+  const shares = new Map<ExactNumber, TimedEvent[]>();
+  yield* visitCommands(facts, state, 'share', (handle, event) => addTo(shares, handle, event));
+  const keys: InventoryKey[] = [];
+  yield* visitInSteps(state.keys, (key) => {
+    const handle = toExactNumber(BigInt(key.handle));
+    const listed = names.key(handle, at);
+    const last = exports.get(handle);
+    const isOwn = ({ time }: TimedEvent): boolean => time >= beginOf(facts, key, listed, at);
+    const own = last && isOwn(last) ? last : undefined;
+    const listedAt = listed?.sharedWith ? Math.min(listed.listing.time.at, facts.record.last) : NaN;
+    const unlisted = shares
+      .get(handle)
+      ?.filter((one) => isOwn(one) && !(one.time <= listedAt && listedAt <= at));
+    // A spread with further members is several times slower.
+    keys.push(
+      Object.assign({}, key, presenceOf(key), {
+        coverage: coverageOf(listed),
+        match: listed?.match ?? null,
+        inferredOwner: key.owner === null ? key.madeBy : null,
+        inferredSharedWith: unlisted ? applyShares(unlisted, key, facts, state) : null,
+        lastExport: own?.time ?? null,
+        exportEvent: own?.ref,
+        isExportUnsure: own !== undefined && facts.otherKeyOf(own.ref) !== undefined,
+        isFullyLogged: key.made !== null && key.made >= completeSince,
+      }),
+    );
+  });
+  const lockouts = findLockouts(facts, new Map(state.users.map(({ name }) => [name, at])));
+  const users = state.users.map((user): InventoryUser => {
+    const listed = names.user(user.name, at);
+    const lockout = lockouts.get(user.name) ?? null;
+    const isRefuted = listed?.isLocked === false && listed.listing.time.at >= (lockout ?? 0);
+    const isPartial = listed?.inconsistent.includes('cluster-coverage');
+    return Object.assign({}, user, presenceOf(user), {
+      coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
+      lockedOut: isRefuted ? null : lockout,
+    } as const);
+  });
+  return { ...state, keys, users, completeSince };
+}
+
+/** The users and keys at the end of the audited period. */
+export function inventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
+  return facts.shared(readInventoryAtEnd, facts);
+}
+
+function readInventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
+  return buildInventory(facts, buildNamedState(facts.record, facts.end));
+}
+
+/** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
+function findCompleteSince(facts: RecordFacts, time: number): number {
+  const { isMixed, isFromStart } = facts.record;
+  if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
+  return facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.first);
+}
+
+/** Only a verbose list gives the coverage, and the owner with it. */
+function coverageOf(key: NamedKey | undefined): HsmPresence['coverage'] {
+  if (key?.source !== 'list') return null;
+  if (key.inconsistent?.includes('cluster-coverage') === true) return 'partial';
+  return key.owner === undefined ? null : 'full';
+}
+
+/** Applies shares to what is listed; null if none of them names a user. */
+function applyShares(
+  shares: readonly TimedEvent[],
+  { sharedWith }: NamedKeyState,
+  { record }: RecordFacts,
+  state: NamedState,
+): readonly string[] | null {
+  let recipients: Map<string, string> | undefined;
+  for (const { ref, time } of shares) {
+    const { operation, users } = readSharing(record, ref);
+    for (const { id, name } of users) {
+      recipients ??= new Map(sharedWith?.map((one) => [record.userName(one), one]));
+      const user = name ?? formatUnnamedUser(id);
+      const isGone =
+        name !== undefined &&
+        !state.users.some((one) => one.name === name && (one.made ?? 0) <= time);
+      // An earlier share may have had only the id.
+      recipients.delete(formatUnnamedUser(id));
+      if (operation === 'unshare' || isGone) recipients.delete(user);
+      else recipients.set(user, operation === 'share' ? user : l10n.t('possibly {0}', user));
+    }
+  }
+  return recipients ? [...recipients.values()] : null;
+}
+
+/** Visits the commands with a verb on the handles of a state's keys, oldest first. */
+function* visitCommands(
+  facts: RecordFacts,
+  { keys, at }: NamedState,
+  verb: Verb,
+  visit: (handle: ExactNumber, event: TimedEvent) => void,
+): Steps<void> {
+  const { refs, times } = yield* facts.events.readCommands((opcode) => verbOf(opcode) === verb);
+  if (refs.length === 0) return;
+  const handles = new Set(keys.map(({ handle }) => toExactNumber(BigInt(handle))));
+  yield* eachInSteps(refs.length, (index) => {
+    const [place = noEvent, time = NaN] = [refs[index], times[index]];
+    for (const handle of [facts.keysOf(place)[0] ?? -1, facts.otherKeyOf(place) ?? -1])
+      if (time <= at && handles.has(handle)) visit(handle, { ref: place, time });
+  });
+}
+
+/** When a key got its handle. Earlier events with that handle are about another key. */
+function beginOf(
+  { record }: RecordFacts,
+  { made, handle, event }: NamedKeyState,
+  listed: NamedKey | undefined,
+  at: number,
+): number {
+  if (made !== null) return made;
+  if (listed?.inLog === 'unseen' && event === undefined) return listed.from;
+  const entry = record.keys.withHandleAt(toExactNumber(BigInt(handle)), at);
+  return entry === undefined ? -Infinity : firstSeen(entry);
+}

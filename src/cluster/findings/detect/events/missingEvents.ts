@@ -1,0 +1,144 @@
+import * as l10n from '@vscode/l10n';
+import { groupBy } from '../../../../log/collections/maps';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { EventRef } from '../../../record/recordLog';
+import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
+import type { FactRow } from '../../activity/tables/factRow';
+import type { Wording } from '../../activity/wording';
+import { formatHexRange, formatLength, formatNames } from '../../../phrases';
+import { incidentIdTime, type Review } from '../../rules/rule';
+import { byTime, distinct, endOf, lengthOf, type Timed } from '../../../series';
+import type { Detector } from '../detector';
+
+interface Absence extends Required<Timed> {
+  readonly hsm?: string;
+  readonly hsms?: readonly string[];
+  readonly by?: string | undefined;
+}
+
+/** Builds the row for a time in which something is missing. It cites the events on either side. */
+export function buildAbsenceRow(
+  { time, last, hsm, hsms = distinct([hsm]), by }: Absence,
+  around: readonly (EventRef | undefined)[],
+): FactRow {
+  const events = distinct(around);
+  const value = (column: string): string | undefined =>
+    column === 'hsm' ? hsm : column === 'by' ? by : undefined;
+  const involved = { users: [by], hsms };
+  return { time, last, event: events[0], events, involved, value, sure: 'inferred' };
+}
+
+type GapRow = FactRow & { readonly gap: HsmGap };
+
+export const filterExplanation =
+  'This many gaps are typical of a filter or a query. Only an unfiltered export can show whether events were removed.';
+
+const lookFiltered = (rows: readonly GapRow[]) => rows.every(({ gap }) => gap.looksFiltered);
+
+export const gapsInLogs: Detector<GapRow> = {
+  rules: ['events-missing'],
+  needs: ['whole log', 'separate HSMs'],
+  *find(context) {
+    const { record, to: end } = context.facts;
+    const expired = record.logs.flatMap((log) => log.expired ?? []);
+    const hasExpired = (gap: HsmGap): boolean =>
+      gap.isBeginning ||
+      expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
+    const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
+    const isOfExcerpt = (gap: HsmGap): boolean =>
+      gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));
+    const skipped = toGapRows(gaps.filter(isOfExcerpt));
+    if (skipped.length > 0) {
+      yield {
+        rule: 'events-missing',
+        rows: skipped,
+        measure: { unit: 'commands', measured: countMissing(skipped) },
+        lowered: ['excerpt'],
+        joins: 'none',
+        describe: describeSkipped,
+        why: () => l10n.t('The log names no HSM. They are told apart by their session handles.'),
+      };
+    }
+    const others = gaps.filter((gap) => !isOfExcerpt(gap));
+    for (const [hsm, own] of groupBy(others, (gap) => gap.hsm)) {
+      for (const rows of context.splitOccasions(toGapRows(own))) {
+        const size = countMissing(rows);
+        const measure = { unit: 'commands', measured: size } as const;
+        yield {
+          rule: 'events-missing',
+          rows,
+          measure,
+          size,
+          repeatKey: hsm,
+          joins: 'hsm',
+          cause: { key: 'gap', until: endOf(rows) },
+          mergeKey: 'gaps',
+          describe: describeGaps,
+          why: (some) => (lookFiltered(some) ? l10n.t(filterExplanation) : undefined),
+        };
+      }
+    }
+  },
+};
+
+function toGapRows(gaps: readonly HsmGap[]): readonly GapRow[] {
+  const rows = gaps.map((gap): GapRow => {
+    const time = Math.min(gap.from, gap.to);
+    return {
+      ...buildAbsenceRow({ time, last: gap.to, hsm: gap.hsm }, [gap.after, gap.before]),
+      sure: 'recorded',
+      amounts: { missing: Number(countMissingEvents([gap])) },
+      gap,
+    };
+  });
+  return rows.sort(byTime);
+}
+
+function countMissing(rows: readonly GapRow[]): number {
+  return Number(countMissingEvents(rows.map(({ gap }) => gap)));
+}
+
+/** Whether a review may cover a guessed HSM's gap. Up to version 0.3.0 that was an incident, and so it stays one. */
+function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: HsmGap): boolean {
+  const [began, time] = [incidentIdTime(incident), Math.min(from, to)];
+  const isNamedAfterGap = began <= time && time < began + 1e6;
+  return isNamedAfterGap || (covers?.missing !== undefined && began <= time && time < through);
+}
+
+function describeSkipped(rows: readonly GapRow[]): Wording {
+  const count = countMissing(rows);
+  const headline =
+    count === 1
+      ? l10n.t('The log skips 1 sequence number, and may be an excerpt')
+      : l10n.t('The log skips {0} sequence numbers, and may be an excerpt', formatInteger(count));
+  return {
+    headline,
+    sentence: l10n.t(
+      '{0}. Its HSMs are guessed, so it cannot show whether events were lost.',
+      headline,
+    ),
+    guidance: { advice: l10n.t('To find missing events, audit the log stream of each HSM.') },
+  };
+}
+
+function describeGaps(rows: readonly GapRow[]): Wording {
+  const gaps = rows.map(({ gap }) => gap);
+  const count = countMissingEvents(gaps);
+  const hsms = distinct(gaps.map(({ hsm }) => hsm));
+  const logs =
+    hsms.length === 1
+      ? l10n.t('the log of {0}', formatNames(hsms))
+      : l10n.t('the logs of {0} HSMs', hsms.length);
+  const headline =
+    count === 1n
+      ? l10n.t('1 event is missing from {0}', logs)
+      : l10n.t('{0} events are missing from {1}', formatInteger(Number(count)), logs);
+  const numbers = formatHexRange(gaps[0]?.first, gaps[0]?.last);
+  const where =
+    gaps.length === 1
+      ? l10n.t('sequence {0}', numbers)
+      : l10n.t('{0} gaps', formatInteger(gaps.length));
+  const sentence = l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(lengthOf(rows)));
+  if (!lookFiltered(rows)) return { headline, sentence };
+  return { headline: l10n.t('The log looks filtered: {0}', headline), sentence };
+}

@@ -1,0 +1,213 @@
+import * as l10n from '@vscode/l10n';
+import { groupBy } from '../../../../log/collections/maps';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { Change } from '../../../record/tables/presence';
+import { formatUsers } from '../../activity/actionWording';
+import type { RecordFacts } from '../../activity/recordFacts';
+import type { FactRow } from '../../activity/tables/factRow';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { lossGuidance } from '../../activity/tables/userTable';
+import { describeClause, type Wording } from '../../activity/wording';
+import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../../../phrases';
+import type { Guidance } from '../../rules/ruleWording';
+import { distinct, endOf, lengthOf, startOf } from '../../../series';
+import type { Refusal, RefusalCause } from './refusals';
+
+/** Limits the evidence for a login to the first refusal and the most recent ones. */
+const maxEvents = 20;
+
+/** `on hsm-a`, `on all 3 HSMs`; undefined where the cluster has one HSM. */
+export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): string | undefined {
+  const hsms = distinct(
+    rows.flatMap(({ event }) => (event === undefined ? [] : facts.refusingHsms(event))),
+  );
+  const all = distinct([...facts.hsmsAt(endOf(rows)).map(({ name }) => name), ...hsms]);
+  if (all.length < 2) return undefined;
+  if (hsms.length < all.length) return l10n.t('on {0}', formatNames(hsms.sort()));
+  return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
+}
+
+const causePhrases: Record<RefusalCause, string> = {
+  'wrong password': '{0} for a wrong password',
+  'wrong role': '{0} for a wrong role',
+  'no such user': '{0} as an unknown user',
+  other: '{0} for another reason',
+};
+
+/** Ends a clause with the cause of its refusals, or with the number for each cause. */
+function appendCauses(clause: string, rows: readonly Refusal[]): string {
+  const causes = [...groupBy(rows, ({ cause }) => cause)];
+  const [only = 'other'] = causes[0] ?? [];
+  if (causes.length === 1) return only === 'other' ? clause : l10n.t(causePhrases[only], clause);
+  const counts = causes.map(([cause, own]) => l10n.t(causePhrases[cause], formatTimes(own.length)));
+  return `${clause} (${counts.join(', ')})`;
+}
+
+export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
+  const users = distinct(rows.map(({ user }) => user));
+  const times = formatTimes(rows.length);
+  const amount =
+    rows.length === 1 ? times : l10n.t('{0} in {1}', times, formatLength(lengthOf(rows)));
+  const wording = describeClause(
+    formatUsers(users, false),
+    users.length === 1 ? l10n.t('was refused {0}', amount) : l10n.t('were refused {0}', amount),
+  );
+  const clause = appendCauses(wording.headline, rows);
+  return { ...wording, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
+}
+
+export function describeGuessedLogin(
+  login: LoginRow,
+  refusals: readonly Refusal[],
+  hasLoginsBetween: boolean,
+  facts: RecordFacts,
+): Wording {
+  const { time, event } = login;
+  const user = formatName(login.user);
+  const count = formatInteger(refusals.length);
+  const tried = distinct([refusals[0], ...refusals.slice(1 - maxEvents)]).map((one) => one.event);
+  const pause = formatLength(time - (refusals.at(-1)?.time ?? time));
+  const sure = 'recorded';
+  const when = hasLoginsBetween ? l10n.t('between and after') : l10n.t('after');
+  return {
+    ...describeClause(user, l10n.t('logged in {0} {1} refusals', when, count)),
+    asCause: l10n.t('{0} refused logins', count),
+    sentence: l10n.t(
+      '{0} was refused {1} in {2}, and logged in {3} later.',
+      user,
+      formatTimes(refusals.length),
+      formatLength(lengthOf(refusals)),
+      pause,
+    ),
+    events: [...tried, event],
+    steps: [
+      {
+        time: startOf(refusals),
+        sentence: describeRefusals(refusals, facts).sentence,
+        events: tried,
+        event: tried[0] ?? event,
+        sure,
+      },
+      {
+        time,
+        sentence: l10n.t('{0} logged in {1} after the last of these refusals.', user, pause),
+        events: [event],
+        event,
+        sure,
+      },
+    ],
+  };
+}
+
+export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wording {
+  const names = distinct(rows.map(({ user }) => user));
+  if (names.length === 1) return describeRefusals(rows, facts);
+  const headline = l10n.t(
+    '{0} user names were refused in {1}',
+    formatInteger(names.length),
+    formatLength(lengthOf(rows)),
+  );
+  return { headline, sentence: `${headline}: ${formatNames(names)}.` };
+}
+
+/** Returns a sentence if all refusals are of one account that had been deleted or never existed. */
+export function formatAbsentUser(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
+  const [{ user, time } = { user: '', time: 0 }] = rows;
+  if (rows.some((row) => row.user !== user)) return undefined;
+  const ended = facts.deletionOf(user, time);
+  if (ended !== undefined)
+    return l10n.t(
+      '{0} had deleted this user {1} earlier.',
+      formatSender(facts.record.senderOf(ended.event).name),
+      formatLength(time - ended.time),
+    );
+  const isUnknown = facts.showsAllUsers && facts.usersNamed(user).length === 0;
+  return isUnknown ? l10n.t('The cluster has never had a user of this name.') : undefined;
+}
+
+/** Who changed the password before some refusals, and when. */
+export function formatPasswordChange(
+  change: Change | undefined,
+  refusals: readonly Refusal[],
+  { record }: RecordFacts,
+): string | undefined {
+  return (
+    change &&
+    l10n.t(
+      '{0} changed the password {1} before the first refusal.',
+      formatSender(record.senderOf(change.event).name),
+      formatLength(startOf(refusals) - change.time),
+    )
+  );
+}
+
+/** @param login the first after the refusals */
+export function formatNextLogin(
+  refusals: readonly Refusal[],
+  login: LoginRow | undefined,
+  facts: RecordFacts,
+): string {
+  if (login === undefined) return l10n.t('It has not logged in since.');
+  const pause = formatLength(login.time - endOf(refusals));
+  return facts.creationOf(login) > startOf(refusals)
+    ? l10n.t(
+        'A login succeeded {0} after the last, to an account that was created in the meantime.',
+        pause,
+      )
+    : l10n.t('A login succeeded {0} after the last.', pause);
+}
+
+/** Counts the refusals that a finding leaves out. */
+export function formatOtherRefusals(
+  rows: readonly Refusal[],
+  all: readonly Refusal[],
+): string | false {
+  const own = new Set(rows);
+  const others = all.filter((one) => !own.has(one));
+  const clause = l10n.t('It was also refused {0}', formatTimes(others.length));
+  return others.length > 0 && `${appendCauses(clause, others)}.`;
+}
+
+/** @param isOver whether the refusals were an outage that has ended */
+export function refusalGuidance(
+  rows: readonly Refusal[],
+  facts: RecordFacts,
+  isOver = false,
+): Guidance | undefined {
+  const [{ user } = { user: '' }] = rows;
+  if (rows.every(({ cause }) => cause === 'wrong role'))
+    return {
+      advice: l10n.t(
+        'Find the client, and correct the role that it sends. “user list” shows each user’s role.',
+      ),
+      innocent: l10n.t('A user who chose the wrong role.'),
+    };
+  const isOneUser = rows.every((row) => row.user === user);
+  if (isOneUser && facts.isLost(user)) return lossGuidance();
+  const isAbsent = formatAbsentUser(rows, facts) !== undefined;
+  const isCreated = facts
+    .usersNamed(user)
+    .some(({ created }) => (created?.time ?? 0) > endOf(rows));
+  if (isAbsent ? isCreated : isOver) {
+    const repair = isAbsent
+      ? l10n.t('{0} has since been created. Check that it has its keys.', formatName(user))
+      : l10n.t('{0} logged in again afterwards. Check that all its clients can.', formatName(user));
+    const advice = l10n.t('{0} Find out what caused the outage, and what work was lost.', repair);
+    return { advice, isOutage: true };
+  }
+  if (isCreated)
+    return {
+      advice: l10n.t(
+        'Ask the owner about these attempts, and check that the new account was planned.',
+      ),
+      innocent: l10n.t('An owner who could not log in, and was given a new account.'),
+    };
+  if (!isAbsent && rows.some((row) => row.mayBeGuess)) return undefined;
+  if (!isOneUser) return undefined;
+  return {
+    advice: l10n.t(
+      'Look for the client in VPC Flow Logs, and find out who runs it. Do not create the user for it until you know.',
+    ),
+    innocent: l10n.t('A forgotten job that is no longer needed.'),
+  };
+}

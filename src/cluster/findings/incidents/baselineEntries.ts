@@ -1,0 +1,70 @@
+import type { AuditContext } from '../activity/auditContext';
+import { lastingLevelOf, findingTime, type Finding } from '../detect/finding';
+import { isSerious, rankOf, incidentIdTime, type ReviewCounts, type Level } from '../rules/rule';
+import { endOf } from '../../series';
+import { listRowEnds, isOfRefusals } from './coverage';
+
+/** The state of a finding when a baseline reported it. */
+export interface BaselineEntry {
+  readonly rule: string;
+  readonly level: Level;
+  /** The time of its last event, Unix µs. */
+  readonly last: number;
+  /** When the latest occasion of its incident began, Unix µs; undefined for a state or a mere change. */
+  readonly through: number | undefined;
+  /** The id of its incident, if any. */
+  readonly incident: string | undefined;
+  /** Its counts; undefined in a baseline of version 0.1.0. */
+  readonly covers: ReviewCounts | undefined;
+  /** Whether it is from version 0.1.0, which had fewer detectors and other levels. */
+  readonly isOfFirstVersion?: boolean;
+}
+
+export type Novelty = 'new' | 'updated' | 'unchanged';
+
+/**
+ * Compares a finding with an earlier report of it, given that it involves no further key, user or HSM.
+ * As after a review, it counts as updated only with a further occasion or a higher level.
+ */
+export function judgeNovelty(finding: Finding, now: BaselineEntry, before: BaselineEntry): Novelty {
+  const hasGrown = now.last > before.last;
+  const hasRecurred =
+    hasGrown && !isOfRefusals(finding) && (now.through ?? 0) > (before.through ?? Infinity);
+  const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;
+  const level = isRegraded && finding.isOngoing === true ? lastingLevelOf(finding) : now.level;
+  const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);
+  return hasRecurred || hasRisen ? 'updated' : 'unchanged';
+}
+
+/**
+ * Finds the baseline's entry for a finding by its last event, because its first has expired.
+ * @param same the report that has the finding's fingerprint, which may be that of a mere repeat
+ * @param ofRule all reports of the finding's rule
+ */
+export function findExpiredEntry(
+  finding: Finding,
+  same: BaselineEntry | undefined,
+  ofRule: readonly BaselineEntry[],
+  { facts }: AuditContext,
+): BaselineEntry | undefined {
+  const isAsHigh = ({ level }: BaselineEntry): boolean => rankOf(level) >= rankOf(finding.level);
+  if (same !== undefined && (isAsHigh(same) || finding.isOngoing === true)) return undefined;
+  const hasExpired = (one: BaselineEntry): boolean =>
+    incidentIdTime(one.incident ?? '') < facts.expiredUntil;
+  const isRepeat = finding.repeatOf !== undefined && !isSerious(finding.level);
+  if (!isRepeat && !ofRule.some((one) => isAsHigh(one) && hasExpired(one))) return undefined;
+  const times = new Set(listRowEnds(finding));
+  const rest = ofRule.find(({ last }) => times.has(last));
+  return rest && { ...rest, level: finding.level, covers: undefined };
+}
+
+/**
+ * Whether a baseline of version 0.1.0 covers a finding that it does not have. That is so for a
+ * circumstance of a reported incident, and for a surge whose start is now dated differently.
+ * @param reported what it has reported of that incident
+ */
+export function isCovered(finding: Finding, reported: readonly BaselineEntry[]): boolean {
+  const last = reported.reduce((most, one) => Math.max(most, one.last), -Infinity);
+  if (finding.isCircumstantial === true) return findingTime(finding) <= last;
+  return finding.question === 'more' && endOf(finding.rows) <= last;
+}

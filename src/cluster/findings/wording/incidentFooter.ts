@@ -1,0 +1,55 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import type { Review } from '../rules/rule';
+import { ruleText, formatLevel } from '../rules/ruleWording';
+import type { Incident } from './incident';
+
+/** The text below the steps of an incident, which is the same in every front end. */
+export interface IncidentFooter {
+  /** What the steps leave out, or what could change them. */
+  readonly remarks: readonly string[];
+  readonly explanations: readonly { readonly label: string; readonly text: string }[];
+}
+
+/** Only this many findings of an incident are checked for gaps. */
+const maxChecked = 20;
+
+export function buildIncidentFooter(incident: Incident): IncidentFooter {
+  const { moreFindings, findings, review, lapsedReview, news, advice, innocent } = incident;
+  const hasGaps = findings.slice(0, maxChecked).some(({ gaps }) => gaps.length > 0);
+  const { part } = incident;
+  const remarks = [
+    part !== undefined &&
+      l10n.t(
+        'This is the whole incident. Its part in the period or search counts as {0}: {1}.',
+        formatLevel(part.level),
+        part.headline,
+      ),
+    moreFindings === 1 && l10n.t('It has 1 more finding.'),
+    moreFindings > 1 && l10n.t('It has {0} more findings.', formatInteger(moreFindings)),
+    hasGaps && l10n.t('Missing events could change it.'),
+  ];
+  const explanations = [
+    { label: l10n.t('New since review'), text: lapsedReview ? formatNews(news) : '' },
+    review === undefined
+      ? { label: l10n.t('What to do'), text: advice }
+      : { label: l10n.t('Reviewed'), text: formatReview(review) },
+    { label: l10n.t('Could be innocent'), text: innocent },
+    { label: l10n.t('Earlier review'), text: lapsedReview ? formatReview(lapsedReview) : '' },
+  ];
+  return {
+    remarks: remarks.filter((remark) => remark !== false),
+    explanations: explanations.filter(({ text }) => text !== ''),
+  };
+}
+
+/** `keys 7 and 8; user mallory.` */
+export function formatNews(news: readonly string[]): string {
+  return `${news.join('; ')}.`;
+}
+
+/** `Ticket 4711 (Security, 2026-04-02)` */
+export function formatReview({ reason, by, date }: Review): string {
+  const signed = [by === undefined ? [] : ruleText(by), date ?? []].flat().join(', ');
+  return signed === '' ? ruleText(reason) : `${ruleText(reason)} (${signed})`;
+}

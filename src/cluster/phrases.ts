@@ -1,0 +1,67 @@
+import * as l10n from '@vscode/l10n';
+import { formatHex } from '../log/text/exactNumber';
+import { formatList } from '../log/text/lists';
+import { quoted } from '../log/text/printable';
+import { formatInteger } from '../log/text/quantities';
+
+/** Quotes a name from a log if it could be mistaken for part of the sentence. */
+export function formatName(name: string): string {
+  return /^[\w.@:-]{1,64}$/.test(name) ? name : quoted(name, 64);
+}
+
+/** Names who sent a command, at the start of a sentence. */
+export function formatSender(name: string | undefined): string {
+  return name === undefined ? l10n.t('Someone') : formatName(name);
+}
+
+const maxNamed = 5;
+
+/** `a, b and 3 more` */
+export function formatNames(names: readonly string[]): string {
+  return formatSome(names, formatName);
+}
+
+/** `a and b`, for the middle of a sentence. */
+export function joinNames(names: readonly string[]): string {
+  return names.length > maxNamed ? formatNames(names) : formatList(names.map(formatName));
+}
+
+/** Formats the first few items, and counts the rest. */
+export function formatSome<Item>(items: readonly Item[], format: (item: Item) => string): string {
+  const some = items.slice(0, maxNamed).map(format).join(', ');
+  return items.length > maxNamed
+    ? l10n.t('{0} and {1} more', some, formatInteger(items.length - maxNamed))
+    : some;
+}
+
+/** A rounded duration for a sentence: `40 seconds`, `8 minutes`, `6 days`. */
+export function formatLength(usecs: number): string {
+  const seconds = Math.round(usecs / 1e6);
+  if (seconds <= 1) return l10n.t('1 second');
+  if (seconds < 90) return l10n.t('{0} seconds', seconds);
+  const minutes = Math.round(seconds / 60);
+  if (minutes === 60) return l10n.t('1 hour');
+  if (minutes < 120) return l10n.t('{0} minutes', minutes);
+  const hours = Math.round(seconds / 3600);
+  return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', Math.round(seconds / 86_400));
+}
+
+/** `once`, `twice`, `1,200 times` */
+export function formatTimes(count: number): string {
+  if (count === 1) return l10n.t('once');
+  return count === 2 ? l10n.t('twice') : l10n.t('{0} times', formatInteger(count));
+}
+
+/** `0x1a–0x2f`, or one number if both are the same. */
+export function formatHexRange(...ends: readonly (number | bigint | undefined)[]): string {
+  return [...new Set(ends.map((end) => formatHex(end) ?? ''))].join('–');
+}
+
+/** Joins the sentences that apply. */
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}
+
+export function formatLostUsers(names: readonly string[]): string {
+  return l10n.t('No HSM has {0} any more, although the log shows no deletion.', joinNames(names));
+}

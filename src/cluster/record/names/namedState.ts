@@ -1,0 +1,196 @@
+import { userKey } from '../../../log/table/sender';
+import type { ListingTime } from '../../../log/listings/listing';
+import { lastNotAbove } from '../../../log/collections/binarySearch';
+import { roleOfCliName } from '../../../log/reference/userTypes';
+import type { ClusterRecord } from '../clusterRecord';
+import {
+  type ClusterState,
+  type KeyState,
+  buildClusterState,
+  type UserState,
+} from '../clusterState';
+import { describeCreation } from '../senders';
+import type { NumberList } from '../tables/columns';
+import type { NamedKey, UserWithListing } from './clusterNames';
+import type { ComparedListing } from './comparedListings';
+
+/* The state of a cluster with what its listings add. Unknown values are null. */
+
+export interface NamedKeyState extends KeyState {
+  /** As it is listed. See `shownLabel`. */
+  readonly label: string | null;
+  /** Whether the label comes from CloudTrail. */
+  readonly labelInferred: boolean;
+  readonly owner: string | null;
+  readonly sharedWith: readonly string[] | null;
+  readonly type: string | null;
+  readonly extractable: boolean | null;
+  readonly neverExtractable: boolean | null;
+}
+
+export interface NamedUserState extends UserState {
+  readonly mfa: boolean | null;
+  readonly locked: boolean | null;
+}
+
+export interface ListingState {
+  readonly file: string;
+  readonly at: number;
+  readonly timeFrom: ListingTime['source'];
+  readonly keys: number;
+  readonly users: number;
+  readonly matched: number;
+  readonly living: number;
+  readonly applied: boolean;
+  readonly partial: boolean;
+}
+
+export interface NamedState extends ClusterState {
+  readonly keys: readonly NamedKeyState[];
+  readonly users: readonly NamedUserState[];
+  readonly listings: readonly ListingState[];
+}
+
+/** Like `buildClusterState`, and with the keys and users that only a listing has. @param at Unix µs, inclusive */
+export function buildNamedState(record: ClusterRecord, at: number): NamedState {
+  const { names } = record;
+  const state = buildClusterState(record, at);
+  const partial = new Set(
+    names.notes.flatMap(({ kind, file }) => (kind === 'partial' ? file : [])),
+  );
+  const listings = names.listings.map((one) => listingState(one, partial.has(one.file)));
+  if (!(record.first <= at)) return { ...state, keys: [], users: [], listings };
+  const listedKeys = new Map(names.keysAt(at).map((key) => [String(key.handle), key]));
+  const handles = new Set(state.keys.map(({ handle }) => handle));
+  const users = new Set(state.users.map(({ name }) => userKey(name)));
+  const otherKeys = [...listedKeys].filter(
+    ([handle, key]) => !handles.has(handle) && existsByListing(record, key, at),
+  );
+  const listedUsers = names.usersAt(at);
+  const otherUsers = listedUsers.filter(
+    (user) => !users.has(userKey(user.name)) && isUnseen(record, user, at),
+  );
+  const locked = listedUsers.flatMap(({ name, isLocked }) =>
+    isLocked ? record.userName(name) : [],
+  );
+  const logins = locked.length === 0 ? undefined : record.logins.timesOf(locked);
+  return {
+    ...state,
+    keys: [
+      ...otherKeys.map(([, key]) => toNamedKeyState(listedKeyState(record, key), key)),
+      ...state.keys.map((key) => toNamedKeyState(key, listedKeys.get(key.handle))),
+    ],
+    users: [...otherUsers.map(listedUserState), ...state.users].map((user) => {
+      const listed = names.user(user.name, at);
+      const role = user.role ?? listedRole(listed);
+      // A spread with further members is several times slower.
+      return Object.assign({}, user, {
+        role,
+        mfa: listed?.hasMfa ?? null,
+        locked: lockAt(listed, logins?.get(record.userName(user.name)), at),
+      });
+    }),
+    listings,
+  };
+}
+
+/** Whether a user is locked at a time; null if a login lies between that time and the listed lock. */
+function lockAt(
+  user: UserWithListing | undefined,
+  logins: NumberList | undefined,
+  at: number,
+): boolean | null {
+  if (user?.isLocked !== true) return user?.isLocked ?? null;
+  const { time } = user.listing;
+  const [from, to] = at > time.at ? [time.at, at] : [at, time.at];
+  if (logins === undefined) return true;
+  const last = lastNotAbove(logins.length, (index) => logins.at(index), to);
+  return last >= 0 && logins.at(last) > from ? null : true;
+}
+
+/** Whether a listing shows that a key exists at a time, although the log does not. */
+function existsByListing(record: ClusterRecord, key: NamedKey, at: number): boolean {
+  if (key.source !== 'list' || key.inLog === 'deleted') return false;
+  if (key.entry !== undefined) return key.entry.endedUnlogged && key.isToken !== false;
+  return mayBeOlder(record, key.listing, at);
+}
+
+/** Whether no event names a listed user, at least until the listing. */
+function isUnseen(record: ClusterRecord, { name, listing }: UserWithListing, at: number): boolean {
+  const isKnown = record.names
+    .usersNamed(name)
+    .some(({ created }) => (created?.time ?? -Infinity) <= listing.time.at);
+  return !isKnown && mayBeOlder(record, listing, at);
+}
+
+/** A listed user or key without events is taken to predate the log, unless the log begins with the cluster. */
+function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number): boolean {
+  return !record.isFromStart || at >= Math.min(time.from, record.last);
+}
+
+function listedKeyState(record: ClusterRecord, { handle, entry }: NamedKey): KeyState {
+  const { made, madeBy, sure } = describeCreation(record, entry?.created);
+  const origin = entry?.origin ?? null;
+  const event = entry?.created?.event;
+  return { handle: String(handle), kind: null, origin, made, madeBy, on: [], sure, event };
+}
+
+/** Names each member, because spreading takes ten times as long. */
+function toNamedKeyState(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
+  const { handle, origin, made, madeBy, on, sure, event } = key;
+  const isToken = listed?.isToken;
+  return {
+    handle,
+    kind: isToken === undefined || key.kind === 'token' ? key.kind : isToken ? 'token' : 'session',
+    origin,
+    made,
+    madeBy,
+    on,
+    sure,
+    event,
+    label: listed?.label ?? null,
+    labelInferred: listed?.isLabelInferred === true,
+    owner: listed?.owner ?? null,
+    sharedWith: listed?.sharedWith ?? null,
+    type: listed?.type ?? null,
+    extractable: listed?.isExtractable ?? null,
+    neverExtractable: listed?.isNeverExtractable ?? null,
+  };
+}
+
+function listedUserState(user: UserWithListing): UserState {
+  return {
+    name: user.name,
+    role: listedRole(user),
+    made: null,
+    madeBy: null,
+    approvedBy: [],
+    lastLogin: null,
+    on: [],
+    sure: 'unknown',
+    event: undefined,
+  };
+}
+
+function listedRole(user: UserWithListing | undefined): string | null {
+  return user?.role === undefined ? null : (roleOfCliName(user.role) ?? user.role);
+}
+
+function listingState(listing: ComparedListing, partial: boolean): ListingState {
+  const { file, time, matched, living } = listing;
+  return {
+    file,
+    at: time.at,
+    timeFrom: time.source,
+    keys: new Set(listing.keys.map(({ handle }) => handle)).size,
+    users: new Set(listing.users.map(({ name }) => name)).size,
+    matched,
+    living,
+    applied:
+      listing.isApplied ||
+      (listing.keys.length === 0 &&
+        listing.otherCluster === undefined &&
+        listing.hasForeignUsers !== true),
+    partial,
+  };
+}

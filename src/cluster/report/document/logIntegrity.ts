@@ -1,0 +1,220 @@
+/** The sentences of the first page that say how far the log can be trusted. */
+import * as l10n from '@vscode/l10n';
+import { lastPathPart } from '../../../log/syntax/streamNames';
+import { pluralise, formatEventCount } from '../../../log/text/quantities';
+import { formatList } from '../../../log/text/lists';
+import { printable } from '../../../log/text/printable';
+import {
+  formatCheckpointAge,
+  isChangedOrMissing,
+  isTooNew,
+  findUncoveredEvents,
+} from '../../checkpoints/checkpointTest';
+import type { ComparedRange } from '../../checkpoints/ranges';
+import type { Fault } from '../../findings/activity/faults';
+import type { RecordFacts } from '../../findings/activity/recordFacts';
+import { formatFaults } from '../../findings/detect/faultWording';
+import { day, distinct } from '../../series';
+import { countMissingEvents } from '../../record/tables/hsms';
+import type { DocText } from './document';
+import type { DocumentFacts } from './documentFacts';
+
+/** A sentence as its bold lead and the rest, without a full stop. It is styled as a warning unless `isSound`. */
+type Claim = readonly [lead: string, clause: string, isSound?: boolean];
+
+type VerifiedFacts = Pick<DocumentFacts, 'checkpoint' | 'facts' | 'calendar'>;
+
+/** Whether the period's events could be audited, whether they are all there, and whether they are unchanged. */
+export function describeLogIntegrity(input: DocumentFacts): readonly DocText[] {
+  const fault = claimGaps(input) ?? claimPartialRead(input) ?? claimMissingLogs(input);
+  const gapless = l10n.t('no sequence number is missing in this period');
+  const sentence = ([lead, clause, isSound = false]: Claim): DocText => [
+    { kind: isSound ? 'strong' : 'alarm', text: lead },
+    ` ${clause}.`,
+  ];
+  const complete: Claim = fault ?? [l10n.t('The log has no gaps:'), gapless, true];
+  return distinct([claimFaults(input), complete, claimVerification(input)]).map(sentence);
+}
+
+function describeUnverified(
+  ranges: readonly ComparedRange[],
+  { calendar }: VerifiedFacts,
+): string | undefined {
+  const lacked = findUncoveredEvents(ranges);
+  if (lacked === undefined) return undefined;
+  const { events, hsms, days } = lacked;
+  const count = pluralise(events, '1 earlier event', '{0} earlier events');
+  const whose =
+    hsms.length > 2
+      ? l10n.t('{0} HSMs', hsms.length)
+      : formatList(hsms.map((hsm) => printable(lastPathPart(hsm), 24)));
+  return l10n.t(
+    'The checkpoint lacks {0} ({1})',
+    hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
+    calendar.days(days[0] * day, days[1] * day),
+  );
+}
+
+/** Lists the period's faults. An unreadable command counts in every period, and mixed HSMs have their own sentence. */
+function faultsOf(facts: RecordFacts): readonly Fault[] {
+  const commandless = facts.faults.filter(({ kind }) => kind === 'no-command');
+  return distinct([...facts.faultsSince(), ...commandless]).filter(
+    ({ kind }) => kind !== 'mixed-hsms',
+  );
+}
+
+/** Whether some of the input was not loaded, read or understood. */
+export function isPartlyRead({ facts, files }: DocumentFacts): boolean {
+  return (
+    facts.isPart || faultsOf(facts).length > 0 || files.some(({ unread }) => unread.length > 0)
+  );
+}
+
+/** Reports the faults, even reviewed or excepted ones, because a review does not make events readable. */
+function claimFaults({ facts }: DocumentFacts): Claim | undefined {
+  const faults = faultsOf(facts);
+  if (faults.length === 0) return undefined;
+  return [l10n.t('The log was audited only in part:'), formatFaults(faults)];
+}
+
+function claimGaps({ facts }: DocumentFacts): Claim | undefined {
+  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const missing = Number(countMissingEvents(gaps));
+  if (missing > 0 && gaps.every(({ isGuessed }) => isGuessed)) {
+    return [
+      l10n.t('The log may be an excerpt:'),
+      pluralise(
+        missing,
+        'its HSMs are only guessed, and skip 1 sequence number',
+        'its HSMs are only guessed, and skip {0} sequence numbers',
+      ),
+    ];
+  }
+  if (missing > 0) {
+    return [
+      facts.looksFiltered() ? l10n.t('The log looks filtered:') : l10n.t('The log is incomplete:'),
+      pluralise(missing, '1 sequence number is missing', '{0} sequence numbers are missing'),
+    ];
+  }
+  if (!facts.record.isMixed) return undefined;
+  return [
+    l10n.t('The log may be incomplete:'),
+    l10n.t('missing events cannot be counted, because the HSMs cannot be told apart'),
+  ];
+}
+
+function claimPartialRead({ facts, files }: DocumentFacts): Claim | undefined {
+  if (!facts.isPart && files.every(({ unread }) => unread.length === 0)) return undefined;
+  return [
+    l10n.t('The log was read only in part:'),
+    l10n.t('no sequence number is missing in that part'),
+  ];
+}
+
+/**
+ * The requested days before and after the log, unless the cluster did not exist yet. A cluster logs a
+ * backup every day, so less than a day shows nothing.
+ */
+export function listUnloggedDays({ facts, begin, calendar }: DocumentFacts): readonly string[] {
+  const { from, to, end, first, record } = facts;
+  const isNewCluster = record.users.some(
+    ({ isFirst, created }) => isFirst && (created?.time ?? Infinity) < first + day,
+  );
+  return [
+    Number.isFinite(from) && from + day < begin && !isNewCluster
+      ? calendar.days(from, begin - day, true)
+      : [],
+    Number.isFinite(to) && end + day < to - 1 ? calendar.days(end + day, to - 1, true) : [],
+  ].flat();
+}
+
+/** Reports missing logs that leave no gap in the sequence numbers, such as a whole HSM or the start of the period. */
+function claimMissingLogs(input: DocumentFacts): Claim | undefined {
+  const { facts, begin, calendar } = input;
+  const doubt = l10n.t('The log may be incomplete:');
+  if (facts.isOneOfSeveral)
+    return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
+  const unseen = input.verdict.history.unseenCopies.filter((time) => facts.isInPeriod(time));
+  if (unseen.length > 0) {
+    const days = calendar.days(unseen[0] ?? 0, unseen.at(-1) ?? 0);
+    return [
+      doubt,
+      l10n.t('keys were copied, but the HSM at the other end is not in it ({0})', days),
+    ];
+  }
+  if (listUnloggedDays(input).length > 0) {
+    const [first, last] = [begin, facts.end].map((time) => calendar.day(time));
+    return [
+      l10n.t('The log covers only part of the requested period:'),
+      l10n.t('its events go from {0} to {1}', first ?? '', last ?? ''),
+    ];
+  }
+  const late = facts.gapsBetween(begin + day, facts.end).findLast(({ isBeginning }) => isBeginning);
+  if (late === undefined) return undefined;
+  const hsm = printable(lastPathPart(late.hsm), 24);
+  return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];
+}
+
+export function claimVerification(input: VerifiedFacts): Claim {
+  const { checkpoint: test, facts, calendar } = input;
+  const unverified = l10n.t('This period was not verified:');
+  if (test === undefined) {
+    const risk = l10n.t('without a checkpoint, an edit or a cut end would go unnoticed');
+    return [unverified, risk, true];
+  }
+  const checkpoint = formatCheckpointAge(test, calendar.day(test.made * 1000));
+  const own = test.ranges.filter(
+    (one) => (one.day + 1) * day > facts.from && one.day * day < facts.to,
+  );
+  if (test.result === 'changed') {
+    return own.some(isChangedOrMissing)
+      ? [l10n.t('The log has changed:'), describeDifference(own, checkpoint)]
+      : [
+          l10n.t('The log has changed outside this period:'),
+          describeDifference(test.ranges, checkpoint),
+        ];
+  }
+  if (test.result === 'incomplete') {
+    return test.events.same === 0
+      ? [unverified, l10n.t('nothing could be compared with {0}', checkpoint)]
+      : [unverified, l10n.t('the log could not be fully compared with {0}', checkpoint)];
+  }
+  // Leave out certificate events, as the other counts on the page do.
+  const same = own.filter(
+    ({ verdict, boot }) => verdict === 'same' && boot.kind !== 'certificates',
+  );
+  if (same.length === 0) return [unverified, l10n.t('{0} has none of its events', checkpoint)];
+  const verb = countEvents(same, 'same') === 1 ? l10n.t('is unchanged') : l10n.t('are unchanged');
+  const unchanged = l10n.t('{0} {1} since {2}', formatVerified(same, input), verb, checkpoint);
+  const lacked = describeUnverified(own, input);
+  const clause = lacked === undefined ? unchanged : `${unchanged}. ${lacked}`;
+  if (isTooNew(test)) return [l10n.t('The checkpoint is too new to prove anything:'), clause];
+  if (lacked !== undefined) return [l10n.t('This period was verified only in part:'), clause];
+  return [l10n.t('This period is verified up to the checkpoint:'), clause, true];
+}
+
+function countEvents(ranges: readonly ComparedRange[], wanted: ComparedRange['verdict']): number {
+  return ranges.reduce((sum, { verdict, events }) => sum + (verdict === wanted ? events : 0), 0);
+}
+
+function describeDifference(ranges: readonly ComparedRange[], checkpoint: string): string {
+  const missing = countEvents(ranges, 'missing');
+  if (missing === 0) return l10n.t('events differ from {0}', checkpoint);
+  if (countEvents(ranges, 'changed') > 0)
+    return l10n.t('events have been edited and removed since {0}', checkpoint);
+  return pluralise(missing, '1 event in {1} is gone', '{0} events in {1} are gone', checkpoint);
+}
+
+/** Formats the verified events. A checkpoint counts whole days, so there is no count if the period cuts a day. */
+function formatVerified(
+  same: readonly ComparedRange[],
+  { facts, calendar }: VerifiedFacts,
+): string {
+  const starts = same.map((one) => one.day * day).sort((one, other) => one - other);
+  const first = starts[0] ?? 0;
+  const last = starts.at(-1) ?? 0;
+  const { from, to, record } = facts;
+  const isCut = from > Math.max(first, record.first) || to <= Math.min(last + day - 1, record.last);
+  const events = isCut ? l10n.t('its events') : formatEventCount(countEvents(same, 'same'));
+  return `${events} (${calendar.days(first, last)})`;
+}

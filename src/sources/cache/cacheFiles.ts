@@ -1,0 +1,130 @@
+import { randomUUID } from 'node:crypto';
+import { constants } from 'node:fs';
+import {
+  access,
+  appendFile,
+  mkdir,
+  open,
+  readdir,
+  rm,
+  stat,
+  truncate,
+  utimes,
+  writeFile,
+} from 'node:fs/promises';
+import * as path from 'node:path';
+import { renameFile } from '../files/writing/renameFile';
+
+/** The cache's file system, replaceable so that tests can simulate a full disk. Paths are absolute. */
+export interface CacheFiles {
+  /** Returns an empty list if the folder does not exist. */
+  list(folder: string): Promise<readonly string[]>;
+  makeFolder(folder: string): Promise<void>;
+  append(file: string, bytes: Uint8Array): Promise<void>;
+  truncate(file: string, length: number): Promise<void>;
+  /** Writes atomically, by renaming a temporary file. */
+  write(file: string, bytes: Uint8Array): Promise<void>;
+  rename(file: string, newPath: string): Promise<void>;
+  /** @throws FileTooShort */
+  read(file: string, position: number, length: number): Promise<Buffer>;
+  /** In bytes. Rejects if the file does not exist. */
+  size(file: string): Promise<number>;
+  /** Returns the modification time in Unix ms, or 0 if the file does not exist. */
+  touched(file: string): Promise<number>;
+  /** Sets the modification time (Unix ms), creating the file if needed. */
+  touch(file: string, time: number): Promise<void>;
+  /** Removes a file or folder, if it exists. */
+  remove(path: string): Promise<void>;
+}
+
+export class FileTooShort extends RangeError {}
+
+export const nodeCacheFiles: CacheFiles = {
+  list: (folder) => readdir(folder).catch(ifMissing([])),
+  makeFolder: async (folder) => {
+    await mkdir(folder, { recursive: true });
+  },
+  append: (file, bytes) => appendFile(file, bytes),
+  truncate: (file, length) => truncate(file, length),
+  write: (file, bytes) => writeByRenaming(file, bytes, { flush: false }),
+  rename: (file, newPath) => renameFile(file, newPath),
+  read: async (file, position, length) => {
+    const handle = await open(file, constants.O_RDONLY);
+    try {
+      const buffer = Buffer.allocUnsafe(length);
+      const { bytesRead } = await handle.read(buffer, 0, length, position);
+      if (bytesRead < length) throw new FileTooShort(`${file} ends early`);
+      return buffer;
+    } finally {
+      await handle.close();
+    }
+  },
+  size: async (file) => (await stat(file)).size,
+  touched: async (file) => {
+    const found = await stat(file).catch(ifMissing(undefined));
+    return found?.mtimeMs ?? 0;
+  },
+  touch: async (file, time) => {
+    const seconds = time / 1000;
+    await access(file).catch(() => writeFile(file, ''));
+    await utimes(file, seconds, seconds);
+  },
+  remove: (file) => rm(file, { recursive: true, force: true, maxRetries: 3 }),
+};
+
+/** Flushes each write, so that a power failure cannot lose both a segment and its replacement. */
+export const durableCacheFiles: CacheFiles = {
+  ...nodeCacheFiles,
+  append: (file, bytes) => appendFile(file, bytes, { flush: true }),
+  write: (file, bytes) => writeByRenaming(file, bytes, { flush: true }),
+};
+
+async function writeByRenaming(
+  file: string,
+  bytes: Uint8Array,
+  options: { readonly flush: boolean },
+): Promise<void> {
+  const temporary = path.join(path.dirname(file), `${randomUUID()}.part`);
+  try {
+    await writeFile(temporary, bytes, options);
+    await renameFile(temporary, file);
+  } catch (error) {
+    await rm(temporary, { force: true });
+    throw error;
+  }
+}
+
+export async function readWholeText(files: CacheFiles, file: string): Promise<string> {
+  return String(await files.read(file, 0, await files.size(file)));
+}
+
+const maxOpenFiles = 32;
+
+/** Maps items concurrently, in batches that are small enough not to run out of file handles. */
+export async function mapFiles<Item, Result>(
+  items: readonly Item[],
+  work: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (let start = 0; start < items.length; start += maxOpenFiles)
+    results.push(...(await Promise.all(items.slice(start, start + maxOpenFiles).map(work))));
+  return results;
+}
+
+/** Makes a `catch` handler that returns a value if the file does not exist. */
+export function ifMissing<Value>(value: Value): (error: unknown) => Value {
+  return (error) => {
+    const { code } = Object(error) as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return value;
+    throw error;
+  };
+}
+
+export function isFileGone(error: unknown): boolean {
+  return (Object(error) as { readonly code?: unknown }).code === 'ENOENT';
+}
+
+export function isDiskFull(error: unknown): boolean {
+  const { code } = Object(error) as { readonly code?: unknown };
+  return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG';
+}

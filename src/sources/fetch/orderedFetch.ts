@@ -1,0 +1,69 @@
+import { systemClock } from '../clock';
+import { type StreamEvent, fetchInOrder } from './streamMerge';
+import type { FetchTarget } from './lanePlan';
+import { RangeFetch, type FetchProgress, type UnreadRange } from './rangeFetch';
+import type { LogSource } from '../model/logSource';
+import type { KnownStream } from '../model/logGroup';
+import type { MsRange } from '../model/timeRange';
+import { tmpdir } from 'node:os';
+import * as l10n from '@vscode/l10n';
+import { makeTemporaryFolder, type TemporaryPath } from '../files/temporaryPath';
+import { HumanError } from '../humanError';
+import { diskDirectory, folderName, CacheDirectory } from '../cache/cacheDirectory';
+import type { RetryListener } from '../retries';
+
+export interface RangeRequest {
+  readonly source: LogSource;
+  readonly streams: readonly KnownStream[];
+  readonly range: MsRange;
+  readonly signal: AbortSignal;
+  readonly onTrouble?: RetryListener;
+  readonly onProgress?: (progress: FetchProgress) => void;
+}
+
+/** Fetches a time range of several streams, oldest first. Pages that arrive early wait on disk. */
+export class OrderedFetch {
+  /** The missing ranges. Set before any later event is yielded, because `--limit` or a closed pipe stops early. */
+  unread: readonly UnreadRange[] = [];
+
+  constructor(private readonly request: RangeRequest) {}
+
+  async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const { streams, range, onProgress } = this.request;
+    if (streams.length === 0) return;
+    const folder = scratchFolder();
+    const directory = new CacheDirectory(diskDirectory(folder.path));
+    try {
+      const targets: FetchTarget[] = [];
+      for (const stream of streams)
+        targets.push({ stream, cache: await directory.peek(folderName([stream.name])) });
+      const fetching = new RangeFetch({
+        ...this.request,
+        streams: targets,
+        clock: systemClock,
+        random: () => Math.random(),
+      });
+      yield* fetchInOrder(fetching, targets, range, onProgress, (unread) => (this.unread = unread));
+    } finally {
+      folder.remove();
+    }
+  }
+}
+
+function scratchFolder(): TemporaryPath {
+  try {
+    return makeTemporaryFolder();
+  } catch (cause) {
+    const { code } = Object(cause) as { readonly code?: unknown };
+    throw new HumanError(
+      l10n.t(
+        'What is fetched cannot be put into the folder for temporary files, {0} ({1}). Make room there, or set {2} to another folder.',
+        tmpdir(),
+        String(code),
+        process.platform === 'win32' ? 'TEMP' : 'TMPDIR',
+      ),
+      undefined,
+      { cause },
+    );
+  }
+}

@@ -1,0 +1,113 @@
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import * as l10n from '@vscode/l10n';
+import { HumanError } from '../../humanError';
+import { overwriteFile } from './overwriteFile';
+import { renameFile } from './renameFile';
+import { temporaryFolderError } from '../scratchFile';
+import { TemporaryPath } from '../temporaryPath';
+
+/** A lock that has not been written for this many ms was left by a process that was killed. */
+const staleLockMs = 5000;
+
+/** Error codes for a refusal to change a folder's entries, although a file in it may be writable. */
+const refusals: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
+
+/**
+ * Replaces a file all at once, or creates it. It keeps its permissions and its group, and a link stays a link.
+ * As in Git, the new content is written to a lock file, so that no edit overwrites another.
+ * Where that cannot be renamed, as for a device, a mounted file or a read-only folder, it is copied into the file.
+ * @param fill writes the new content
+ * @param mayRename whether the new file can stand in for the old one
+ * @throws HumanError if the file cannot be written, or whatever `fill` throws. The file is then unchanged,
+ * unless the error names a complete copy.
+ */
+export async function replaceFile(
+  file: string,
+  fill: (temporary: string) => void,
+  mayRename: (before: fs.Stats, after: fs.Stats) => boolean = () => true,
+): Promise<void> {
+  let copy: TemporaryPath | undefined;
+  try {
+    const before = fs.statSync(file, { throwIfNoEntry: false });
+    if (before) fs.accessSync(file, fs.constants.W_OK);
+    if (before?.isFile() === false) {
+      copy = await lockInTemporaryFolder(crypto.randomUUID());
+      fill(copy.path);
+      await overwriteFile(file, copy);
+      return;
+    }
+    const path = fs.lstatSync(file, { throwIfNoEntry: false }) ? fs.realpathSync(file) : file;
+    const ignoreRefusal = (error: unknown): undefined => {
+      if (!before || !refusals.includes((error as NodeJS.ErrnoException).code)) throw error;
+    };
+    const beside = await lock(path).catch(ignoreRefusal);
+    copy = beside ?? (await lockInTemporaryFolder(`${before?.dev}-${before?.ino}`));
+    if (before && beside) copyAccess(before, beside.path);
+    fill(copy.path);
+    const isInPlace =
+      before && (!beside || isMounted(path) || !mayRename(before, fs.statSync(copy.path)));
+    if (!isInPlace && (await renameFile(copy.path, path).then(() => true, ignoreRefusal)))
+      copy.keep();
+    else await overwriteFile(path, copy);
+  } catch (error) {
+    throw writeError(error);
+  } finally {
+    copy?.remove();
+  }
+}
+
+/** Whether Linux lists a file as a mount point, which `renameFile` would retry for seconds. */
+function isMounted(path: string): boolean {
+  try {
+    const mounts = fs.readFileSync('/proc/self/mounts', 'utf8').split('\n');
+    return mounts.some((mount) => mount.split(' ')[1] === path.replaceAll(' ', '\\040'));
+  } catch {
+    return false;
+  }
+}
+
+/** Turns an error of the system into a `HumanError`, and returns any other as it is. */
+export function writeError(error: unknown): unknown {
+  const { code = '', syscall } = error as NodeJS.ErrnoException;
+  const sentence =
+    'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
+  return syscall === undefined ? error : new HumanError(l10n.t(sentence, code));
+}
+
+function copyAccess({ mode, uid, gid }: fs.Stats, file: string): void {
+  fs.chmodSync(file, mode);
+  try {
+    fs.chownSync(file, -1, gid);
+    fs.chownSync(file, uid, -1);
+  } catch {
+    // Only a group's members may assign it, and only root may change the owner.
+  }
+}
+
+function lockInTemporaryFolder(name: string): Promise<TemporaryPath> {
+  return lock(join(tmpdir(), name), 0o600).catch((cause: unknown) => {
+    throw temporaryFolderError(cause);
+  });
+}
+
+/** Creates the lock file for a path as soon as no running process has it. */
+async function lock(path: string, mode = 0o666): Promise<TemporaryPath> {
+  // A plain `.lock` may be the user's own, such as that of `flock`.
+  const file = `${path}.cloudhsm-lock`;
+  for (;;) {
+    try {
+      return new TemporaryPath(() => {
+        fs.writeFileSync(file, '', { flag: 'wx', mode });
+        return file;
+      });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    }
+    const taken = fs.lstatSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+    if (Math.abs(Date.now() - taken) > staleLockMs) fs.rmSync(file, { force: true });
+    else await setTimeout(20);
+  }
+}

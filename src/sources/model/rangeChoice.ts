@@ -1,0 +1,69 @@
+import * as l10n from '@vscode/l10n';
+import { parseTimeRange } from '../../log/time/timeRange';
+import { allTime, type MsRange } from './timeRange';
+
+export interface RangePreset {
+  readonly label: string;
+  readonly range: MsRange;
+}
+
+/** Reference times for relative ranges. */
+export interface ReferenceTimes {
+  /** Unix ms. */
+  readonly now: number;
+  /** Time of the newest event in Unix ms, if known. */
+  readonly newest: number | undefined;
+  /** See `TimeContext`. */
+  readonly offsetMinutes?: (ms: number) => number;
+}
+
+const minute = 60_000;
+const hour = 60 * minute;
+const day = 24 * hour;
+
+/** If a log has been idle this long (ms), ranges end at its newest event. */
+const idleAfterMs = day;
+
+/**
+ * Returns the default end of a range in Unix ms, rounded up to a second: now, or the end of an idle
+ * log. The newest event may be ahead of the local clock.
+ */
+export function defaultRangeEnd({ now, newest = now }: ReferenceTimes): number {
+  const ended = newest + idleAfterMs < now;
+  return Math.ceil(((ended ? newest : Math.max(now, newest)) + 1) / 1000) * 1000;
+}
+
+export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
+  const to = defaultRangeEnd(moments);
+  const last = (label: string, length: number): RangePreset => ({
+    label,
+    range: { from: to - length, to },
+  });
+  return [
+    last(l10n.t('Last 15 minutes'), 15 * minute),
+    last(l10n.t('Last hour'), hour),
+    last(l10n.t('Last 12 hours'), 12 * hour),
+    last(l10n.t('Last day'), day),
+    last(l10n.t('Last week'), 7 * day),
+    last(l10n.t('Last 30 days'), 30 * day),
+    { label: l10n.t('Everything that is stored'), range: allTime },
+  ];
+}
+
+/**
+ * Parses any form that `parseTimeRange` accepts. A single time means "since".
+ * @returns undefined if the text is invalid
+ */
+export function parseTypedRange(text: string, moments: ReferenceTimes): MsRange | undefined {
+  const end = defaultRangeEnd(moments) * 1000;
+  const { now, offsetMinutes } = moments;
+  const span = parseTimeRange(text, {
+    near: end,
+    first: 0,
+    last: end - 1,
+    now: now * 1000,
+    ...(offsetMinutes && { offsetMinutes }),
+  });
+  if (span === undefined || span.from < 0) return undefined;
+  return { from: Math.floor(span.from / 1000), to: Math.ceil((span.to + 1) / 1000) };
+}

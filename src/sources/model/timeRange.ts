@@ -1,0 +1,99 @@
+import * as l10n from '@vscode/l10n';
+import type { UsecsRange } from '../../log/search/searchTimes';
+
+/** In Unix ms, `to` exclusive. */
+export interface MsRange {
+  readonly from: number;
+  readonly to: number;
+  /** Never set. It lets the compiler tell this from a `UsecsRange` and a `TimeSpan`. */
+  readonly unit?: 'ms';
+}
+
+/** The end of an open-ended range. */
+export const endOfTime = 8_640_000_000_000_000;
+
+/** How far in the future the service accepts events, in ms. Source: PutLogEvents. */
+export const maxFutureMs = 2 * 3_600_000;
+
+export const allTime: MsRange = { from: 0, to: endOfTime };
+
+/** Context shown on each side of an event. */
+const aroundMs = 15 * 60_000;
+
+/** Returns the context range for an event at `time` (Unix ms). */
+export function rangeAround(time: number): MsRange {
+  return { from: Math.max(0, time - aroundMs), to: time + aroundMs };
+}
+
+/** Converts to a search range, in µs. */
+export function toSearchedTime({ from, to }: MsRange): UsecsRange {
+  return { from: from * 1000, to: to === endOfTime ? Infinity : to * 1000 };
+}
+
+/** Converts a search range to ms, rounding outwards. */
+export function toMsRange({ from, to }: UsecsRange): MsRange {
+  return {
+    from: Math.max(0, Math.floor(from / 1000)),
+    to: Math.min(endOfTime, Math.ceil(to / 1000)),
+  };
+}
+
+/** Returns the intersection, or undefined if it is empty. */
+export function intersectRanges(one: MsRange, other: MsRange): MsRange | undefined {
+  const from = Math.max(one.from, other.from);
+  const to = Math.min(one.to, other.to);
+  return from < to ? { from, to } : undefined;
+}
+
+/** The parts of a range that none of the others covers, oldest first. */
+export function subtractRanges(range: MsRange, covered: readonly MsRange[]): readonly MsRange[] {
+  const sorted = [...covered].sort((one, other) => one.from - other.from);
+  const parts: MsRange[] = [];
+  let { from } = range;
+  for (const { from: start, to: end } of sorted) {
+    if (start >= range.to) break;
+    if (start > from) parts.push({ from, to: start });
+    from = Math.max(from, end);
+  }
+  if (from < range.to) parts.push({ from, to: range.to });
+  return parts;
+}
+
+/** Merges overlapping and adjacent ranges, oldest first. */
+export function mergeRanges(ranges: readonly MsRange[]): readonly MsRange[] {
+  const sorted = [...ranges].sort((one, other) => one.from - other.from);
+  const parts: MsRange[] = [];
+  for (const range of sorted) {
+    const last = parts.at(-1);
+    if (last !== undefined && last.to >= range.from) {
+      parts[parts.length - 1] = { from: last.from, to: Math.max(last.to, range.to) };
+    } else {
+      parts.push(range);
+    }
+  }
+  return parts;
+}
+
+/** The shortest range that contains them all. */
+export function enclosingRange(ranges: readonly MsRange[]): MsRange {
+  const parts = mergeRanges(ranges);
+  return { from: parts[0]?.from ?? 0, to: parts.at(-1)?.to ?? 0 };
+}
+
+/** Splits a range into about `count` equal parts of at least 1 ms, oldest first. */
+export function splitRangeEvenly({ from, to }: MsRange, count: number): MsRange[] {
+  const step = Math.max(1, Math.ceil((to - from) / count));
+  const parts: MsRange[] = [];
+  for (let start = from; start < to; start += step) {
+    parts.push({ from: start, to: Math.min(start + step, to) });
+  }
+  return parts;
+}
+
+/** Formats a range in UTC. */
+export function formatIsoRange({ from, to }: MsRange): string {
+  const clock = (ms: number): string => new Date(ms).toISOString();
+  const start = from === 0 ? l10n.t('the start') : clock(from);
+  const end = to === endOfTime ? l10n.t('the end') : clock(to);
+  return l10n.t('{0} to {1}', start, end);
+}

@@ -1,0 +1,63 @@
+import type * as vscode from 'vscode';
+import { hostSlicing, inSlices, type Steps } from '../../log/collections/slices';
+import { ClientFailures, type ClientFailure } from '../../log/client/clientFailures';
+import { ClientReader } from '../../log/client/indexing/clientReader';
+import { withoutColours } from '../../log/text/printable';
+import { nextMaskContext, maskSecrets } from '../../log/text/secrets';
+import { rangeBetween } from '../platform/openTexts';
+
+/** The result of analysing a client log. */
+export interface ClientLogAnalysis {
+  readonly failures: readonly ClientFailure[];
+  /** The lines that hold a password or PIN. */
+  readonly secrets: readonly number[];
+}
+
+interface CachedClientLog {
+  readonly version: number;
+  readonly log: Promise<ClientLogAnalysis | undefined>;
+}
+
+/** Characters to scan for the log's format and time zone. */
+const headLength = 1 << 16;
+
+/** One or two milliseconds of work. */
+const linesPerStep = 512;
+
+/** Analyses open client logs once per version, in slices so that typing is not blocked. */
+export class ClientLogAnalyses {
+  private readonly cache = new WeakMap<vscode.TextDocument, CachedClientLog>();
+
+  /** @returns undefined if the document is edited or closed meanwhile */
+  read(document: vscode.TextDocument): Promise<ClientLogAnalysis | undefined> {
+    const { version } = document;
+    const known = this.cache.get(document);
+    if (known?.version === version) return known.log;
+    const log = inSlices(readingSteps(document), hostSlicing);
+    this.cache.set(document, { version, log });
+    return log;
+  }
+}
+
+function* readingSteps(document: vscode.TextDocument): Steps<ClientLogAnalysis | undefined> {
+  const { version } = document;
+  const failures = new ClientFailures();
+  const secrets: number[] = [];
+  const encoder = new TextEncoder();
+  const reader = new ClientReader(`${document.getText(rangeBetween(document, 0, headLength))}\n`);
+  let above: string | undefined;
+  for (let from = 0; from < document.lineCount; from += linesPerStep) {
+    yield;
+    if (document.version !== version || document.isClosed) return undefined;
+    let text = '';
+    for (let at = from; at < Math.min(from + linesPerStep, document.lineCount); at++) {
+      const plain = withoutColours(document.lineAt(at).text);
+      if (maskSecrets(plain, above) !== plain) secrets.push(at);
+      above = nextMaskContext(plain, above);
+      text += `${plain}\n`;
+    }
+    failures.addPiece(reader.read(encoder.encode(text)));
+  }
+  failures.addPiece(reader.end());
+  return { failures: failures.all, secrets };
+}

@@ -1,0 +1,118 @@
+/** The prompts for adding an exception: its duration and, optionally, its findings and a reason. */
+import * as vscode from 'vscode';
+import { formatNames, formatSome } from '../../../cluster/phrases';
+import { withException, type WrittenException } from '../../../cluster/findings/rules/editRules';
+import { readRules } from '../../../cluster/findings/rules/readRules';
+import { distinct, firstOfEach } from '../../../cluster/series';
+import type { ExceptionOffer } from '../../../cluster/findings/widerExceptions';
+import {
+  formatSilenced,
+  type ExceptionProposal,
+} from '../../../cluster/findings/wording/proposedExceptions';
+import { formatUtcDay } from '../../../log/time/moments';
+import { plainLabel } from '../../ui/plainLabel';
+import { askForAnswer, pickItem, pickItems } from '../../ui/prompts';
+import type { CommandContext } from '../context';
+import { readRulesText } from '../../problems/teamRules';
+
+/** @returns the exceptions, and a sentence on what they silence; undefined on Escape */
+export async function askForExceptions(
+  context: CommandContext,
+  offer: ExceptionOffer,
+  reason?: string,
+): Promise<{ exceptions: readonly WrittenException[]; summary: string } | undefined> {
+  const own = vscode.l10n.t('Choose findings and give a reason…');
+  const label = offer.findings.length > 1 ? own : vscode.l10n.t('Give a reason…');
+  const more = reason === undefined ? [{ label, until: undefined }] : [];
+  const items = buildChoices(context, offer).then((choices) => [...choices, ...more]);
+  const chosen = await pickItem(items, {
+    title: vscode.l10n.t('How long is this normal?'),
+    placeHolder: describeSilenced(offer.findings.map(({ narrow }) => narrow)),
+  });
+  if (chosen === undefined) return undefined;
+  if (chosen.until === undefined) return askInDetail(context, offer);
+  const { all, until } = chosen;
+  const unexplained = vscode.l10n.t(
+    'Marked as normal on {0}',
+    formatUtcDay(context.clock() * 1000),
+  );
+  const summary = vscode.l10n.t(
+    'Normal through {0}. {1}. That includes related findings, such as a burst.',
+    until,
+    describeSilenced(all),
+  );
+  return { exceptions: buildExceptions(all, until, reason ?? unexplained), summary };
+}
+
+/** Builds the durations to offer, each with its exceptions. The first is the default. */
+async function buildChoices(
+  { teamRules, clock }: CommandContext,
+  { findings, effectsOf }: ExceptionOffer,
+) {
+  const narrow = findings.map((one) => one.narrow);
+  const wide = findings.map((one) => one.wide ?? one.narrow);
+  const families = distinct(wide.map(({ family }) => family));
+  const today = Math.max(clock() * 1000, ...narrow.map(({ since }) => since));
+  const dayAfter = (days: number): string => formatUtcDay(today + days * 86_400e6);
+  const text = (await readRulesText(teamRules.uri)).trim() || '{}';
+  const changed = (families.length > 0 ? [narrow, wide] : [narrow]).map((all) =>
+    readRules(buildExceptions(all, dayAfter(90), '-').reduce(withException, text)),
+  );
+  const [narrowEffect = '', wideEffect = ''] = (await effectsOf?.(readRules(text), changed)) ?? [];
+  const choice = (label: string, days: number, all = narrow, detail = '') => {
+    const until = dayAfter(days);
+    const description = vscode.l10n.t('through {0}', until);
+    return { label, description, detail: plainLabel(detail, 500), all, until };
+  };
+  const choices = [
+    choice(vscode.l10n.t('For 90 days'), 90, narrow, narrowEffect),
+    choice(vscode.l10n.t('For a year'), 365),
+    choice(vscode.l10n.t('Until the end of today'), 0),
+  ];
+  if (families.length === 0) return choices;
+  const labels = plainLabel(distinct(families.map(({ label }) => label)).join(', '));
+  const strangers = formatNames(distinct(families.flatMap((one) => one.strangers)));
+  const description =
+    strangers === ''
+      ? vscode.l10n.t('including any that gets such a name later')
+      : vscode.l10n.t('including {0}, and any that gets such a name later', strangers);
+  const family = choice(vscode.l10n.t('For 90 days, for all of {0}', labels), 90, wide, wideEffect);
+  return [...choices, { ...family, description: plainLabel(description, 500) }];
+}
+
+async function askInDetail(context: CommandContext, offer: ExceptionOffer) {
+  const items = offer.findings.map((finding) => ({
+    ...finding,
+    label: plainLabel(finding.headline, 200),
+    detail: plainLabel(describeSilenced([finding.narrow]), 500),
+    picked: true,
+  }));
+  const title = vscode.l10n.t('Untick What Is Not Normal Here');
+  const findings = items.length === 1 ? items : ((await pickItems(items, title)) ?? []);
+  if (findings.length === 0) return undefined;
+  const question = vscode.l10n.t('Why is this expected? The reason appears in the audit report.');
+  const reason = await askForAnswer(vscode.l10n.t('Add an Exception'), question);
+  if (reason === undefined) return undefined;
+  return askForExceptions(context, { ...offer, findings }, reason);
+}
+
+function describeSilenced(all: readonly ExceptionProposal[]): string {
+  return vscode.l10n.t('Silences {0}', formatSome(distinct(all.map(formatSilenced)), String));
+}
+
+function buildExceptions(
+  all: readonly ExceptionProposal[],
+  until: string,
+  reason: string,
+): WrittenException[] {
+  const earliest = all.toSorted((one, other) => one.since - other.since);
+  return firstOfEach(earliest, ({ rule, where }) => JSON.stringify([rule.id, where])).map(
+    ({ rule, where, since }) => ({
+      rule: rule.id,
+      where,
+      reason,
+      since: formatUtcDay(since),
+      until,
+    }),
+  );
+}

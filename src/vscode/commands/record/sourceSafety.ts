@@ -1,0 +1,23 @@
+import type * as vscode from 'vscode';
+import type { LogSet } from '../../../answers/logSet/logSet';
+import { hasKeyStore } from '../../../answers/questions/audit';
+import { hostSlicing, inSlices } from '../../../log/collections/slices';
+import { type GroupSafety, readGroupSafety } from '../../../sources/clusterHealth/groupSafety';
+import { parseStreamUri } from '../../addresses/streamAddress';
+import type { CommandContext } from '../context';
+import { clusterFromLogGroup } from '../../../sources/model/logGroup';
+
+/** Asks AWS how well the logs' log group is protected; undefined for files. */
+export async function readSourceSafety(
+  { sourceOf }: Pick<CommandContext, 'sourceOf'>,
+  sources: readonly vscode.Uri[],
+  set: LogSet,
+  signal: AbortSignal,
+): Promise<GroupSafety | undefined> {
+  const [stream] = sources.flatMap((source) => parseStreamUri(source) ?? []);
+  if (stream === undefined) return undefined;
+  const { connection, logGroup } = stream;
+  const cluster = clusterFromLogGroup(logGroup);
+  const isKeyStore = await inSlices(hasKeyStore(set), hostSlicing, signal);
+  return readGroupSafety(sourceOf(connection), cluster, isKeyStore, signal);
+}

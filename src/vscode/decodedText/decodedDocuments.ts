@@ -1,0 +1,383 @@
+import * as vscode from 'vscode';
+import type { AuditLog } from '../../log/table/auditLog';
+import type { EventColumn } from '../../log/export/decodedColumns';
+import { buildDecodedView } from '../../answers/decoded/viewBuilder';
+import type { DecodedView } from '../../answers/decoded/decodedView';
+import { distinctNames } from '../addresses/tabName';
+import { explorerScheme, tailScheme, decodedScheme } from '../addresses/schemes';
+import {
+  parseDecodedUri,
+  sourceUrisOf,
+  timelineOptionsOf,
+  type DecodedAddress,
+  type IncidentLookup,
+} from '../addresses/decodedAddress';
+import { MergedViewCursors } from './mergedViewCursors';
+import { waitForLineCount } from '../streams/editorPositions';
+import { maxCharacters, type VirtualFile, type VirtualFileSource } from '../files/readonlyFiles';
+import { hostSlicing, inSlices } from '../../log/collections/slices';
+import { reloadDelayMs, minReloadDelayMs, type BuildTime } from '../files/reloadDelay';
+import type { SourceLogs, SourceLog } from './sourceLogs';
+import { SourceWatch } from '../files/sourceWatch';
+import { parseStreamUri } from '../addresses/streamAddress';
+import type { StreamDocuments } from '../streams/streamDocuments';
+import { findOpenDocument, sameUri, textTabUris } from '../platform/openTexts';
+import { withListings } from '../../answers/input/namedLog';
+import { isSameList } from '../../log/listings/listing';
+import type { LogListings } from '../listings/logListings';
+
+interface DecodedDocument extends VirtualFile {
+  readonly view: DecodedView;
+  readonly logs: readonly SourceLog[];
+  /** The configured columns. A merged view adds one. */
+  readonly columns: readonly EventColumn[];
+  readonly buildTime: BuildTime;
+}
+
+/** Logs that the explorer's reader holds for a view until disposed. */
+export interface HeldLogs {
+  /** @throws HumanError if nothing could be read */
+  logs(): Promise<readonly SourceLog[]>;
+  dispose(): void;
+}
+
+/** A view's request to the explorer's reader. */
+export interface HoldRequest {
+  readonly source: vscode.Uri;
+  readonly search: string;
+  /** Whether to follow new events. */
+  readonly isTail: boolean;
+  /** Whether to read all of a cluster, however large. */
+  readonly isWhole?: boolean;
+  readonly changed: () => void;
+}
+
+/** Supplies the logs that VS Code cannot open as documents. */
+export interface ExploredSources {
+  readonly hold: (request: HoldRequest) => Promise<HeldLogs>;
+  readonly withIncidents?: IncidentLookup;
+  /** The number of events that a tail shows. */
+  readonly tailLimit: () => number;
+}
+
+/** A view that is being built. */
+interface PendingBuild {
+  readonly logs: readonly SourceLog[];
+  readonly columns: readonly EventColumn[];
+  readonly abort: AbortController;
+  readonly document: Promise<DecodedDocument>;
+}
+
+/** The configured columns of decoded views. */
+export interface ColumnSetting {
+  readonly value: readonly EventColumn[];
+  readonly onDidChange: vscode.Event<unknown>;
+}
+
+/**
+ * Serves decoded views (one event per line) as `cloudhsm-decoded` files and updates them when their
+ * logs change.
+ */
+export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
+  private readonly documents = new Map<string, DecodedDocument>();
+  private readonly pendingBuilds = new Map<string, PendingBuild>();
+  /** By view, then by source. */
+  private readonly held = new Map<string, Map<string, Promise<HeldLogs>>>();
+  private readonly subscriptions: vscode.Disposable[] = [];
+  /** Debounce timers, by log URI. */
+  private readonly refreshTimers = new Map<string, NodeJS.Timeout>();
+  /** When each log was last refreshed, in Unix ms. */
+  private readonly refreshedAt = new Map<string, number>();
+  private readonly cursors = new MergedViewCursors();
+  private readonly watch = new SourceWatch((source) => this.refreshGrown(source));
+  private readonly logChanges = new vscode.EventEmitter<vscode.Uri>();
+  /** Fires with a log's URI when it changes in a view, or when a view of it opens or closes. */
+  readonly onDidChangeLog = this.logChanges.event;
+  private readonly changes = new vscode.EventEmitter<vscode.Uri>();
+  readonly onDidChange = this.changes.event;
+
+  /** @param clock Unix ms */
+  constructor(
+    private readonly streams: StreamDocuments,
+    private readonly sources: SourceLogs,
+    private readonly explored: ExploredSources,
+    private readonly columns: ColumnSetting,
+    private readonly clock: () => number,
+    private readonly logError: (error: unknown) => void,
+    private readonly listings?: Pick<LogListings, 'of' | 'onDidChange'>,
+  ) {
+    const refreshAll = (): void => {
+      for (const key of this.documents.keys()) this.changes.fire(vscode.Uri.parse(key, true));
+    };
+    if (listings !== undefined) this.subscriptions.push(listings.onDidChange(refreshAll));
+    this.subscriptions.push(
+      streams.onDidChange((source) => this.refresh(source)),
+      columns.onDidChange(refreshAll),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => {
+        this.refreshDebounced(document.uri);
+      }),
+      vscode.workspace.onDidCloseTextDocument((document) => {
+        // A language change also fires close and open, although the document stays open.
+        if (document.isClosed) this.onClosed(document.uri);
+      }),
+      vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
+        // A restored tab that was never shown has no document, so no close event comes.
+        for (const uri of textTabUris(closed))
+          if (findOpenDocument(uri) === undefined) this.onClosed(uri);
+        for (const uri of textTabUris([...opened, ...closed])) {
+          // VS Code may keep a document for minutes after its tab closes, and a tail would keep
+          // polling.
+          if (!textTabUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
+          else if (this.documents.has(uri.toString())) this.changes.fire(uri);
+          for (const source of parseDecodedUri(uri)?.sources ?? []) this.logChanges.fire(source);
+        }
+      }),
+    );
+  }
+
+  get withIncidents(): IncidentLookup | undefined {
+    return this.explored.withIncidents;
+  }
+
+  get(uri: vscode.Uri): DecodedView | undefined {
+    return this.documents.get(uri.toString())?.view;
+  }
+
+  /**
+   * The distinct logs of all open views, limited to those whose positions match their source
+   * document.
+   */
+  logs(): readonly { readonly uri: vscode.Uri; readonly log: AuditLog }[] {
+    const logs = new Map<string, { uri: vscode.Uri; log: AuditLog }>();
+    for (const { source, log, rawOffset, isExplored } of textTabUris().flatMap((tab) =>
+      this.logsOf(tab),
+    )) {
+      if (rawOffset === undefined && isExplored !== true)
+        logs.set(source.toString(), { uri: source, log });
+    }
+    return [...logs.values()];
+  }
+
+  logsOf(uri: vscode.Uri): readonly SourceLog[] {
+    return this.documents.get(uri.toString())?.logs ?? [];
+  }
+
+  readonly sourcesOf = sourceUrisOf;
+
+  /** Updates a view and waits for its document to catch up, so that their line numbers agree. */
+  async syncView(uri: vscode.Uri): Promise<DecodedView | undefined> {
+    const before = this.documents.get(uri.toString());
+    const now = await this.read(uri);
+    if (now === undefined) return undefined;
+    const document = findOpenDocument(uri);
+    if (document === undefined) return now.view;
+    if (now !== before) this.changes.fire(uri);
+    await waitForLineCount(document, now.view.lineCount);
+    return now.view;
+  }
+
+  /** The open views of this log alone. `MergedViewCursors` keeps the position in merged views. */
+  ownViewsOf(source: vscode.Uri): readonly vscode.Uri[] {
+    return this.viewsOf(source).filter((uri) => parseDecodedUri(uri)?.sources.length === 1);
+  }
+
+  /** The open views that include a log. */
+  private viewsOf(source: vscode.Uri): readonly vscode.Uri[] {
+    return [...this.documents.keys()]
+      .map((key) => vscode.Uri.parse(key, true))
+      .filter((uri) => parseDecodedUri(uri)?.sources.some((one) => sameUri(one, source)));
+  }
+
+  async read(uri: vscode.Uri): Promise<DecodedDocument | undefined> {
+    const address = parseDecodedUri(uri);
+    if (address === undefined) return undefined;
+    const key = uri.toString();
+    const since = this.clock();
+    const logs = await this.openSources(uri, address);
+    const columns = this.columns.value;
+    const known = this.documents.get(key);
+    if (known !== undefined && isBuiltFrom(known, logs, columns)) return known;
+    const pending = this.pendingBuilds.get(key);
+    if (pending !== undefined && isBuiltFrom(pending, logs, columns)) return pending.document;
+    // The running build is stale. Its callers get the new result.
+    pending?.abort.abort();
+    const build = this.startBuild(uri, address, logs, columns, since);
+    this.pendingBuilds.set(key, build);
+    return build.document;
+  }
+
+  /** Opens the logs of a view. If there are several, adds file names to distinguish logs whose HSMs are unknown. */
+  private async openSources(
+    uri: vscode.Uri,
+    { sources, search }: DecodedAddress,
+  ): Promise<readonly SourceLog[]> {
+    const opened = await Promise.all(sources.map((source) => this.open(uri, source, search)));
+    if (opened.length < 2) return opened.flat();
+    const names = distinctNames(sources);
+    return opened.flatMap((logs, index) =>
+      logs.map((log) =>
+        log.source.path === sources[index]?.path ? { ...log, fileName: names[index] } : log,
+      ),
+    );
+  }
+
+  private async open(
+    view: vscode.Uri,
+    source: vscode.Uri,
+    search: string,
+  ): Promise<readonly SourceLog[]> {
+    const isHeld =
+      source.scheme === explorerScheme ||
+      this.held.get(view.toString())?.has(source.toString()) === true;
+    const log = isHeld ? undefined : await this.sources.open(source);
+    if (log !== undefined) return [withListings(log, this.listings?.of(source) ?? [])];
+    const ofView = this.held.get(view.toString()) ?? new Map<string, Promise<HeldLogs>>();
+    const changed = (): void => this.refreshGrown(source);
+    const held =
+      ofView.get(source.toString()) ??
+      this.explored.hold({ source, search, isTail: view.scheme === tailScheme, changed });
+    this.held.set(view.toString(), ofView.set(source.toString(), held));
+    try {
+      return await (await held).logs();
+    } catch (error) {
+      this.release(view.toString()); // so that a retry reads again
+      throw error;
+    }
+  }
+
+  private release(view: string): void {
+    for (const held of this.held.get(view)?.values() ?? []) {
+      held.then((logs) => logs.dispose()).catch(this.logError);
+    }
+    this.held.delete(view);
+  }
+
+  private startBuild(
+    uri: vscode.Uri,
+    address: DecodedAddress,
+    logs: readonly SourceLog[],
+    columns: readonly EventColumn[],
+    since: number,
+  ): PendingBuild {
+    const key = uri.toString();
+    const abort = new AbortController();
+    const known = this.documents.get(key);
+    const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
+    const steps = buildDecodedView(
+      {
+        ...timelineOptionsOf(address, since, this.withIncidents),
+        logs,
+        newest,
+        columns,
+        maxCharacters,
+      },
+      known?.view,
+    );
+    const build = async (): Promise<DecodedDocument> => {
+      try {
+        const view = await inSlices(steps, hostSlicing, abort.signal);
+        const buildTime = { since, until: this.clock() };
+        const changed = Math.max(buildTime.until, (known?.changed ?? 0) + 1);
+        const document = { view, logs, columns, text: view.text, changed, buildTime };
+        this.documents.set(key, document);
+        if (known !== undefined) this.cursors.replace(uri, known.view, view);
+        this.watchSources();
+        for (const [index, { source, log }] of logs.entries()) {
+          if (known?.logs[index]?.log !== log) this.logChanges.fire(source);
+        }
+        return document;
+      } catch (error) {
+        const newer = abort.signal.aborted ? this.pendingBuilds.get(key)?.document : undefined;
+        if (newer === undefined) throw error;
+        return await newer;
+      } finally {
+        if (this.pendingBuilds.get(key)?.abort === abort) this.pendingBuilds.delete(key);
+      }
+    };
+    return { logs, columns, abort, document: build() };
+  }
+
+  dispose(): void {
+    for (const timer of this.refreshTimers.values()) clearTimeout(timer);
+    this.refreshTimers.clear();
+    for (const view of this.held.keys()) this.release(view);
+    for (const { abort } of this.pendingBuilds.values()) abort.abort();
+    vscode.Disposable.from(
+      ...this.subscriptions,
+      this.watch,
+      this.cursors,
+      this.changes,
+      this.logChanges,
+    ).dispose();
+  }
+
+  /** Refreshes a log's views once typing pauses. */
+  private refreshDebounced(source: vscode.Uri): void {
+    if (source.scheme === decodedScheme || this.viewsOf(source).length === 0) return;
+    clearTimeout(this.refreshTimers.get(source.toString()));
+    this.refreshIn(source, minReloadDelayMs);
+  }
+
+  /** Refreshes the views of a growing file. Throttled, not debounced: the writes may never pause. */
+  private refreshGrown(source: vscode.Uri): void {
+    const key = source.toString();
+    const views = this.viewsOf(source);
+    if (views.length === 0 || this.refreshTimers.has(key)) return;
+    const buildTimes = views.flatMap((uri) => this.documents.get(uri.toString())?.buildTime ?? []);
+    this.refreshIn(source, reloadDelayMs(buildTimes, this.refreshedAt.get(key), this.clock()));
+  }
+
+  private refreshIn(source: vscode.Uri, ms: number): void {
+    const key = source.toString();
+    const onTimeout = (): void => {
+      this.refreshTimers.delete(key);
+      this.refreshedAt.set(key, this.clock());
+      this.refresh(source);
+    };
+    this.refreshTimers.set(key, setTimeout(onTimeout, ms));
+  }
+
+  private watchSources(): void {
+    this.watch.watch(
+      [...this.documents.keys()].flatMap((key) => sourceUrisOf(vscode.Uri.parse(key, true))),
+    );
+  }
+
+  private refresh(source: vscode.Uri): void {
+    for (const uri of this.viewsOf(source)) this.changes.fire(uri);
+  }
+
+  /** Releases logs that no tab shows. The raw and decoded tabs of a stream share one fetch. */
+  private onClosed(uri: vscode.Uri): void {
+    this.cursors.forget(uri);
+    this.release(uri.toString());
+    if (this.documents.delete(uri.toString())) this.watchSources();
+    const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
+    const open = [...documents.map((document) => document.uri), ...textTabUris()];
+    const inUse = new Set(open.flatMap((one) => sourceUrisOf(one).map(String)));
+    for (const source of sourceUrisOf(uri)) {
+      if (inUse.has(source.toString())) continue;
+      this.sources.forget(source);
+      this.refreshedAt.delete(source.toString());
+      if (parseStreamUri(source) !== undefined) this.streams.forget(source);
+    }
+  }
+}
+
+/** Whether a view was built from these logs and columns. */
+function isBuiltFrom(
+  built: Pick<PendingBuild, 'logs' | 'columns'>,
+  logs: readonly SourceLog[],
+  columns: readonly EventColumn[],
+): boolean {
+  return (
+    built.logs.length === logs.length &&
+    built.logs.every(
+      ({ log, missing, listings }, index) =>
+        log === logs[index]?.log &&
+        missing === logs[index].missing &&
+        isSameList(listings, logs[index].listings),
+    ) &&
+    built.columns.join() === columns.join()
+  );
+}

@@ -1,0 +1,62 @@
+import * as l10n from '@vscode/l10n';
+import { explorerScheme } from '../addresses/schemes';
+import type { PageNote, Overview } from '../../answers/explorerModel/viewModel';
+import type { Listing } from '../../log/listings/listing';
+import { printable } from '../../log/text/printable';
+import type { ExplorerDocument } from './explorerSource';
+import { warningNote, plainNote } from '../../answers/loaders/logLoader';
+
+/**
+ * Adds the reader's notes and error to an overview. The error appears above the rows, or instead of
+ * them if there are none.
+ * @param remedyLabel the label of the button beside an error
+ */
+export function addLoadingStatus(
+  overview: Overview,
+  { uri, source }: ExplorerDocument,
+  notes: readonly PageNote[],
+  remedyLabel: string,
+): Overview {
+  const { error, isReading, loader, loaded } = source.loading;
+  const remedy = { id: 'remedy', label: remedyLabel };
+  const failure = error && warningNote(printable(error.message, 2048), remedy);
+  const hasEvents = loaded.logs.some(({ log }) => log.length > 0);
+  const hasClients = (loaded.clients ?? []).length > 0;
+  const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
+  const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
+  if (hasClients && !hasEvents && !isReading && !loader.canFetch)
+    coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));
+  if (isReading || hasEvents || hasClients) {
+    return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
+  }
+  if (failure !== undefined)
+    return { ...overview, coverage, empty: { words: failure.words, actions: [remedy] } };
+  const actions = [
+    ...(loader.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
+    ...(uri.scheme === explorerScheme
+      ? []
+      : [{ id: 'plainText', label: l10n.t('Open as Raw Text') }]),
+  ];
+  const text = loader.canFetch ? undefined : loneListText(loaded.listings ?? []);
+  if (text !== undefined)
+    return { ...overview, coverage, empty: { words: [{ text }], actions: [add, ...actions] } };
+  return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };
+}
+
+/** The message for key lists or user lists that were opened without an audit log; undefined if there are none. */
+function loneListText(listings: readonly Listing[]): string | undefined {
+  const hasUsers = listings.some(({ users }) => users.length > 0);
+  if (listings.some(({ keys, pages }) => keys.length + pages.length > 0))
+    return hasUsers
+      ? l10n.t(
+          'These are lists of keys and users, not logs. Add their cluster’s audit log to see them in Keys and Users.',
+        )
+      : l10n.t(
+          'This is a list of keys, not a log. Add its cluster’s audit log to see them in Keys.',
+        );
+  return hasUsers
+    ? l10n.t(
+        'This is a list of users, not a log. Add its cluster’s audit log to see them in Users.',
+      )
+    : undefined;
+}

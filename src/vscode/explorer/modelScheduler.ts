@@ -1,0 +1,240 @@
+import { setTimeout } from 'node:timers/promises';
+import type { ExplorerState } from '../../answers/explorerModel/explorerFacts';
+import { toExploredLog } from '../../answers/explorerModel/exploredLog';
+import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import type { RuleSet } from '../../cluster/findings/rules/rule';
+import { hostSlicing, inSlices, backgroundSlicing, type Steps } from '../../log/collections/slices';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import type { LoadedLogs } from '../../answers/loaders/logLoader';
+
+export interface ModelInput {
+  readonly logs: () => LoadedLogs;
+  readonly state: () => ExplorerState;
+  readonly rules: () => Promise<RuleSet>;
+  readonly safety?: (hasKeyStore: boolean) => GroupSafety | undefined;
+  /** The ids of the events whose lines `changed` looks up. */
+  readonly anchors?: () => readonly string[];
+  /** Called when the model has a new overview. */
+  readonly changed: () => void;
+  /** Receives every error. */
+  readonly logError: (error: unknown) => void;
+}
+
+/**
+ * The minimum interval between model updates while files are read, in ms. Each update recounts
+ * everything.
+ */
+const minUpdateIntervalMs = 2000;
+
+/**
+ * Pauses background work after a result is sent, on logs with at least `events` events. Sending a message to the
+ * page takes many turns of the event loop, and a slice of work in each would delay it.
+ */
+const hostPause = {
+  events: 100_000,
+  /** @param signal ends the pause early */
+  pause: (signal: AbortSignal): Promise<void> =>
+    setTimeout(50, undefined, { signal }).catch(() => undefined),
+};
+
+/** The lines sent with an overview, and searched for the default selection. */
+export const firstScreenLines = 60;
+
+/**
+ * Keeps a model in sync with its logs and search, one job at a time. A search has priority: it
+ * suspends the replay and the audit, which then resume.
+ */
+export class ModelScheduler {
+  /** The logs that the model currently shows. */
+  appliedLogs: LoadedLogs | undefined;
+  private releaseApplied: (() => void) | undefined;
+  private wantedSearch: string | undefined;
+  /** A search that threw, such as on a rotated file. It is retried after the next update. */
+  private failedSearch: string | undefined;
+  private readonly due = { update: false, explain: false, judge: false };
+  private readonly questions: (() => Promise<void>)[] = [];
+  private working: Promise<void> | undefined;
+  /** Aborts a superseded search. */
+  private searching = new AbortController();
+  private readonly lifetime = new AbortController();
+  /** When the model last took events. */
+  private appliedAt = -Infinity;
+
+  constructor(
+    private readonly model: ExplorerModel,
+    private readonly input: ModelInput,
+    private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
+    private readonly rest = hostPause,
+  ) {}
+
+  search(text: string): void {
+    this.wantedSearch = text;
+    this.searching.abort();
+    this.proceed();
+  }
+
+  /** The logs or the state have changed. */
+  update(): void {
+    this.due.update = true;
+    this.proceed();
+  }
+
+  /** The rules have changed. */
+  recheckRules(): void {
+    this.due.judge = true;
+    this.proceed();
+  }
+
+  /**
+   * Runs steps in the background, between the model's own jobs, so that its record and its logs stay as
+   * they are meanwhile. Never settles once the tab has closed.
+   */
+  ask<Answer>(question: () => Steps<Answer>): Promise<Answer> {
+    return new Promise((resolve, reject: (error: Error) => void) => {
+      this.questions.push(async () => {
+        try {
+          resolve(await this.inBackground(question()));
+        } catch (error) {
+          if (!this.lifetime.signal.aborted) reject(error as Error);
+        }
+      });
+      this.proceed();
+    });
+  }
+
+  dispose(): void {
+    this.wantedSearch = undefined;
+    this.releaseApplied?.();
+    this.lifetime.abort();
+    this.searching.abort();
+  }
+
+  private proceed(): void {
+    this.working ??= this.catchUp().catch(this.input.logError);
+  }
+
+  private async catchUp(): Promise<void> {
+    const { signal } = this.lifetime;
+    try {
+      await this.slicing.foreground.pause();
+      while (!signal.aborted) {
+        while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
+        const question = this.questions.shift();
+        if (question !== undefined) {
+          await question();
+          continue;
+        }
+        const job = this.nextJob();
+        if (job === undefined) return;
+        await this.runJob(job);
+      }
+    } finally {
+      this.working = undefined;
+    }
+  }
+
+  /** A failed job must not stop the next, which may replace the logs that caused the error. */
+  private async runJob(job: () => Promise<void>): Promise<void> {
+    const { signal } = this.lifetime;
+    try {
+      await job();
+      if (!signal.aborted) this.input.changed();
+    } catch (error) {
+      if (!signal.aborted) this.input.logError(error);
+    }
+  }
+
+  private async runSearch(text: string): Promise<void> {
+    const { input, model } = this;
+    const { signal } = (this.searching = new AbortController());
+    this.wantedSearch = this.failedSearch = undefined;
+    try {
+      model.setState(input.state());
+      const top = { lines: firstScreenLines, events: this.rest.events };
+      const answer = await inSlices(model.search(text, top), this.slicing.foreground, signal);
+      if (answer.hasMoreLines === true) {
+        if (input.anchors?.().some((id) => model.isBelowTop(id)) !== true) {
+          input.changed();
+          await this.rest.pause(signal);
+        }
+        await inSlices(model.finishTable(), this.slicing.foreground, signal);
+      }
+      input.changed();
+    } catch (error) {
+      if (signal.aborted) return;
+      this.failedSearch = text;
+      input.logError(error);
+    }
+  }
+
+  /** Runs steps, with any pending searches between them. */
+  private async inBackground<Result>(steps: Steps<Result>): Promise<Result> {
+    const { background } = this.slicing;
+    const events = this.appliedLogs?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
+    const isLong = events >= this.rest.events;
+    const pause = async (): Promise<void> => {
+      await background.pause();
+      while (this.wantedSearch !== undefined) {
+        await this.runSearch(this.wantedSearch);
+        if (isLong) await this.rest.pause(this.searching.signal);
+      }
+    };
+    if (isLong) await this.rest.pause(this.searching.signal);
+    return inSlices(steps, { ...background, pause }, this.lifetime.signal);
+  }
+
+  private nextJob(): (() => Promise<void>) | undefined {
+    const { due, input, model } = this;
+    const { isReading, canFetch } = input.state();
+    // Wait for a file to be read, but not for a cluster: it may take minutes, or never end if live.
+    if (due.explain && (canFetch || !(isReading || due.update))) {
+      return async () => {
+        due.explain = false;
+        await this.inBackground(model.replay());
+        due.judge = true;
+      };
+    }
+    // Update the model first, or the verdict would briefly warn about unread events that have since been loaded.
+    const isOutdated = due.update && this.hasOtherUnread(input.logs());
+    if (due.judge && !due.explain && !isReading && !isOutdated) {
+      return async () => {
+        due.judge = false;
+        await this.inBackground(
+          model.checkRules(await input.rules(), input.safety?.(model.hasKeyStore)),
+        );
+      };
+    }
+    const isEarly =
+      isReading &&
+      !canFetch &&
+      this.slicing.foreground.now() < this.appliedAt + minUpdateIntervalMs;
+    return due.update && !isEarly ? () => this.applyLogs() : undefined;
+  }
+
+  private hasOtherUnread({ unread }: LoadedLogs): boolean {
+    return JSON.stringify(unread) !== JSON.stringify(this.appliedLogs?.unread);
+  }
+
+  private async applyLogs(): Promise<void> {
+    const { due, input, model, appliedLogs } = this;
+    due.update = false;
+    const [read, state] = [input.logs(), input.state()];
+    if (read.logs !== appliedLogs?.logs || !model.hasClients(read)) {
+      // Not abortable: a partial update would leave the model inconsistent.
+      await inSlices(
+        model.setLogs(read.logs.map(toExploredLog), read.edition !== appliedLogs?.edition, read),
+        this.slicing.foreground,
+      );
+      if (read.logs.length > 0 || read.clients?.length)
+        this.appliedAt = this.slicing.foreground.now();
+      due.explain = true;
+    }
+    // What counts as missing depends on what was read.
+    if (this.hasOtherUnread(read)) due.explain = true;
+    const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
+    this.releaseApplied?.();
+    [this.appliedLogs, this.releaseApplied] = [read, release];
+    this.wantedSearch ??= this.failedSearch;
+    model.setState(state);
+  }
+}

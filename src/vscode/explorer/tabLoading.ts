@@ -1,0 +1,124 @@
+import * as vscode from 'vscode';
+import type { Search } from '../../log/search/search';
+import { type HumanError, asHumanError } from '../../sources/humanError';
+import {
+  type LoadedLogs,
+  type TailViewer,
+  type LogLoader,
+  type LoadListener,
+  ReadAction,
+} from '../../answers/loaders/logLoader';
+import { LoadQueue } from '../../answers/loaders/loadQueue';
+
+/** The logs of one address, read once for all tabs and text views that show them. */
+export class TabLoading implements vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<void>();
+  /** Fires on new data, and when reading or following starts or stops. */
+  readonly onDidChange = this.changes.event;
+  loaded: LoadedLogs = { logs: [], edition: 0, readTo: '' };
+  /** Why the last read was incomplete. */
+  error: HumanError | undefined;
+  private readonly lifetime = new AbortController();
+  private queue = Promise.resolve();
+  private stale: LoadedLogs | undefined;
+  private waiting = 0;
+  private following: AbortController | undefined;
+  private readonly audiences = new Set<TailViewer>();
+
+  /** @param turns the queue that all tabs share for requests to AWS */
+  constructor(
+    readonly loader: LogLoader,
+    private readonly logError: (error: unknown) => void,
+    readonly turns = new LoadQueue(),
+  ) {}
+
+  get isReading(): boolean {
+    return this.waiting > 0;
+  }
+
+  get isFollowing(): boolean {
+    return this.following !== undefined;
+  }
+
+  /**
+   * Queues a read of what a search needs. Never rejects: see `error`.
+   * @param outdated aborts fetches that only this search needs
+   * @param isVisible whether the user can see the search's tab
+   */
+  loadFor(search: Search, outdated?: AbortSignal, isVisible = () => true): Promise<void> {
+    const { loader, lifetime, turns } = this;
+    // For a cluster, skip the queue: its last entry may belong to a hidden tab, which can wait a long time.
+    if (!loader.needsRead(search)) return loader.canFetch ? Promise.resolve() : this.queue;
+    const read = async (interrupted: AbortSignal): Promise<void> => {
+      const signal = loader.canFetch
+        ? AbortSignal.any([interrupted, lifetime.signal].concat(outdated ?? []))
+        : lifetime.signal;
+      if (signal.aborted || !loader.needsRead(search)) return;
+      this.error = undefined;
+      await this.catchErrors(loader.read(search, this.onRead, signal), signal);
+    };
+    this.waiting++;
+    this.queue = turns.enqueue({ loader: this, isVisible, read }).then(() => {
+      this.waiting--;
+      this.changes.fire();
+    });
+    this.changes.fire();
+    return this.queue;
+  }
+
+  /** Reloads files that changed after they were indexed. Does so once per version, and not during a load. */
+  reloadStale(logs: LoadedLogs | undefined, search: Search): void {
+    if (this.isReading || logs !== this.loaded || logs === this.stale) return;
+    this.stale = logs;
+    this.loader.request(ReadAction.reloadFiles, search);
+    void this.loadFor(search);
+  }
+
+  /** Adds events as they arrive, until the last subscriber leaves. */
+  follow(audience: TailViewer): void {
+    const { audiences, loader } = this;
+    audiences.add(audience);
+    if (loader.follow === undefined || this.following !== undefined) return;
+    const controller = (this.following = new AbortController());
+    const all: TailViewer = {
+      wantsLive: () => [...audiences].some(({ wantsLive }) => wantsLive()),
+      isVisible: () => [...audiences].some(({ isVisible }) => isVisible()),
+    };
+    this.error = undefined;
+    void this.catchErrors(
+      loader.follow(all, this.onRead, controller.signal),
+      controller.signal,
+    ).then(() => {
+      if (this.following === controller) this.following = undefined;
+      this.changes.fire();
+    });
+  }
+
+  unfollow(audience: TailViewer): void {
+    this.audiences.delete(audience);
+    if (this.audiences.size > 0) return;
+    this.following?.abort();
+    this.following = undefined;
+  }
+
+  dispose(): void {
+    this.lifetime.abort();
+    this.following?.abort();
+    this.changes.dispose();
+  }
+
+  private readonly onRead: LoadListener = (read) => {
+    this.loaded = read;
+    this.changes.fire();
+  };
+
+  private async catchErrors(work: Promise<void>, signal: AbortSignal): Promise<void> {
+    try {
+      await work;
+    } catch (error) {
+      if (signal.aborted) return;
+      this.logError(error);
+      this.error = asHumanError(error);
+    }
+  }
+}

@@ -1,0 +1,192 @@
+import * as l10n from '@vscode/l10n';
+import type * as vscode from 'vscode';
+import { type LoadedRules, defaultRules } from '../../cluster/findings/rules/rule';
+import { baseName } from '../addresses/tabName';
+import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
+import { inSlices, type Slicing } from '../../log/collections/slices';
+import { assessCompleteness, replayEvidence, renderEvidenceReport } from './evidenceRecord';
+import { isStoredFile, sha256 } from '../files/atomicFiles';
+import {
+  formatChecksums,
+  countEvidenceEvents,
+  formatManifest,
+  type EvidenceFile,
+  type EvidenceSource,
+  type EvidenceManifest,
+} from './manifest';
+import { checkpointLogSet } from '../../answers/questions/checkpoint';
+import { formatCheckpoint } from '../../cluster/checkpoints/checkpointFile';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { parseSearch } from '../../log/search/parseSearch';
+import { clockOfNow } from '../../log/search/searchTimes';
+import { LogSet } from '../../answers/logSet/logSet';
+
+type SourceOrigin = Pick<
+  EvidenceSource,
+  'stream' | 'logGroup' | 'arn' | 'whole' | 'complete' | 'excerpt' | 'range' | 'missing'
+>;
+
+/** A log's stored bytes and their origin. */
+export interface RawSource extends SourceOrigin {
+  readonly uri: vscode.Uri;
+  readonly bytes: Uint8Array;
+}
+
+export interface EvidenceRequest {
+  readonly list: EventList;
+  /** One entry per log in the list. Logs from the same file share an object. */
+  readonly raw: readonly RawSource[];
+  /** The search that selected the events; '' for none. Its time range is the report's period. */
+  readonly search: string;
+  readonly isSelection: boolean;
+  /** Unix ms. */
+  readonly now: number;
+  readonly version: string;
+  /** The rules for the report. Defaults to the bundled rules. */
+  readonly rules?: LoadedRules;
+  /** For the report on a log group. */
+  readonly safety?: GroupSafety | undefined;
+}
+
+export interface EvidenceRun {
+  readonly slicing: Slicing;
+  readonly signal: AbortSignal;
+  /** @param part from 0 to 1 */
+  readonly progress: (part: number) => void;
+}
+
+const fileNames = {
+  decoded: 'events.ndjson',
+  table: 'events.csv',
+  report: 'report.html',
+  checkpoint: 'checkpoint.json',
+  manifest: 'manifest.json',
+  checksums: 'SHA256SUMS',
+  instructions: 'README.txt',
+} as const;
+
+/**
+ * Builds the files of an evidence export, by name: the raw logs, the decoded events, a report, a
+ * checkpoint, a manifest and checksums.
+ */
+export async function buildEvidenceFiles(
+  request: EvidenceRequest,
+  { slicing, signal, progress }: EvidenceRun,
+): Promise<ReadonlyMap<string, Uint8Array>> {
+  const { list, raw, search, isSelection, now, version } = request;
+  const run = <Result>(steps: Generator<unknown, Result, undefined>) =>
+    inSlices(steps, slicing, signal);
+  const encoder = new TextEncoder();
+  const files = new Map<string, Uint8Array>();
+  const add = async (file: string, bytes: Uint8Array): Promise<EvidenceFile> => {
+    files.set(file, bytes);
+    return { file, sha256: await sha256(bytes), bytes: bytes.length };
+  };
+
+  const set = new LogSet(list.logs);
+  // The raw bytes were read after the events.
+  await set.assertUnchanged();
+  const record = await run(replayEvidence(set, raw));
+  const sources: EvidenceSource[] = [];
+  const sourceByLog: EvidenceSource[] = [];
+  for (const one of new Set(raw)) {
+    const { uri, bytes, ...known } = one;
+    const logs = raw.flatMap((other, log) => (other === one ? log : []));
+    const name = baseName(uri)
+      .replace(/[^\w.-]+/g, '_')
+      .slice(0, 80);
+    const named = list.logs[raw.indexOf(one)];
+    const rows = logs.flatMap((log) =>
+      Array.from({ length: list.logs[log]?.log.length ?? 0 }, (_, row) => ({ log, row })),
+    );
+    const source: EvidenceSource = {
+      ...(await add(`source-${sources.length + 1}-${name}`, bytes)),
+      ...countEvidenceEvents(list.logs, rows),
+      address: uri.toString(),
+      ...known,
+      ...assessCompleteness(record, logs, known),
+      decodedFromTheseBytes: new TextDecoder().decode(bytes) === named?.log.text,
+    };
+    sources.push(source);
+    for (const log of logs) sourceByLog[log] = source;
+    signal.throwIfAborted();
+  }
+
+  const exportAs = (format: ExportFormat, before: number): Promise<Uint8Array> =>
+    run(exportSteps(list, format, (part) => progress(before + part / 2)));
+  const decoded = await add(fileNames.decoded, await exportAs('ndjson', 0));
+  const table = await add(fileNames.table, await exportAs('csv', 0.5));
+  const { rules = defaultRules, safety } = request;
+  const period = parseSearch(search, clockOfNow(now * 1000)).time;
+  const paths = raw.map(({ uri }) => (isStoredFile(uri) ? uri.fsPath : null));
+  const options = { ...rules, safety, period, paths, version };
+  const report = Number.isFinite(record?.first)
+    ? await add(fileNames.report, await renderEvidenceReport(set, sourceByLog, options, run))
+    : undefined;
+  const hashes = record && (await run(checkpointLogSet(set, now)));
+  const checkpoint =
+    hashes && (await add(fileNames.checkpoint, encoder.encode(formatCheckpoint(hashes))));
+  const manifest: EvidenceManifest = {
+    format: 'cloudhsm-evidence/1',
+    made: new Date(now).toISOString(),
+    tool: { name: 'CloudHSM Log Explorer', version },
+    sources,
+    decoded: { ...decoded, ...countEvidenceEvents(list.logs, list.events) },
+    ...(report && { report }),
+    ...(checkpoint && { checkpoint }),
+    ...(search !== '' && { filter: search }),
+    selection: isSelection,
+    verify: `sha256sum -c ${fileNames.checksums}`,
+  };
+  const others = [
+    table,
+    ...[report, checkpoint].filter((file) => file !== undefined),
+    await add(fileNames.manifest, encoder.encode(formatManifest(manifest))),
+    await add(fileNames.instructions, encoder.encode(renderReadme(manifest))),
+  ];
+  files.set(fileNames.checksums, encoder.encode(formatChecksums([...sources, decoded, ...others])));
+  return files;
+}
+
+function renderReadme({ report, checkpoint }: EvidenceManifest): string {
+  return [
+    l10n.t('Evidence from AWS CloudHSM audit logs.'),
+    '',
+    l10n.t(
+      'source-…: each log, byte by byte as it was stored or fetched. Where manifest.json says "whole": false, it is a part of its log: "range", "excerpt" and "missing" say which. Where it says "complete": false, events of the time that was asked for are not there: "gaps" and "missing" name them.',
+    ),
+    l10n.t(
+      'events.ndjson: the events, decoded, one JSON object a line. events.csv: the same for a spreadsheet, with "by": who sent the command. "inferred" follows from the login that it names.',
+    ),
+    report
+      ? l10n.t(
+          'report.html: who did what, which users and keys there were, and what to ask about, for a browser.',
+        )
+      : l10n.t(
+          'There is no report: that needs the events of one cluster’s HSMs, with their times.',
+        ),
+    checkpoint
+      ? l10n.t('checkpoint.json: hashes of the events by HSM and day, without their text.')
+      : l10n.t(
+          'There is no checkpoint: that needs the original text of one cluster’s logs, not the results of a search.',
+        ),
+    l10n.t('manifest.json: where the logs are from, how many events, what was left out, and when.'),
+    '',
+    l10n.t('To see that no file was changed, run in this folder:'),
+    '',
+    '  sha256sum -c SHA256SUMS        (Linux)',
+    '  shasum -a 256 -c SHA256SUMS    (macOS)',
+    '  Get-FileHash -Algorithm SHA256 FILE    (PowerShell)',
+    '',
+    l10n.t(
+      'This shows that the files are as they were exported. Who could change them also could make new checksums: keep SHA256SUMS, or its own checksum, in another place.',
+    ),
+    '',
+    l10n.t(
+      'To see that the log itself has not changed since, use “CloudHSM: Verify Logs…” in VS Code, or run in this folder:',
+    ),
+    '',
+    '  cloudhsm-logs verify CLUSTER_OR_FILES --against .',
+    '',
+  ].join('\n');
+}

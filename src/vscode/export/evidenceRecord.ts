@@ -1,0 +1,85 @@
+import type { LoadedRules } from '../../cluster/findings/rules/rule';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import type { HsmGap } from '../../cluster/record/tables/hsms';
+import { logOf } from '../../cluster/record/recordLog';
+import { isoMicroseconds } from '../../log/time/moments';
+import type { EvidenceGap, EvidenceSource } from './manifest';
+import { formatHex } from '../../log/text/exactNumber';
+import { type AuditOptions, auditLogs } from '../../answers/questions/audit';
+import { generateReportBytes, type ReportOptions } from '../../answers/questions/report';
+import type { UsecsRange } from '../../log/search/searchTimes';
+import type { StepRunner, Steps } from '../../log/collections/slices';
+import { type LogSet, listUnreadReasons } from '../../answers/logSet/logSet';
+
+type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
+
+/** Whether the source was filtered, so that omitted events would look like gaps. */
+function isFiltered({ excerpt }: SourceFacts): boolean {
+  return excerpt !== undefined && excerpt !== 'time range';
+}
+
+/** Replays the logs; undefined if they are filtered or span several clusters. */
+export function* replayEvidence(
+  set: LogSet,
+  sources: readonly SourceFacts[],
+): Steps<ClusterRecord | undefined> {
+  return set.refusal !== undefined || sources.some(isFiltered) ? undefined : yield* set.record();
+}
+
+/** Whether a source has every requested event, and its gaps. */
+export function assessCompleteness(
+  record: ClusterRecord | undefined,
+  logs: readonly number[],
+  source: SourceFacts,
+): Pick<EvidenceSource, 'complete' | 'gaps'> {
+  const { complete, range, excerpt } = source;
+  const isPart = range !== undefined || excerpt !== undefined || complete !== true;
+  const gaps = (record?.gaps ?? []).filter((gap) => {
+    // Events before the start of an excerpt were not requested, so they are not a gap.
+    const isBefore = record?.hsms.some(({ name, first }) => name === gap.hsm && first === gap.to);
+    return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
+  });
+  return {
+    ...(complete !== undefined && { complete: complete && gaps.length === 0 }),
+    ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),
+  };
+}
+
+function gapFacts({ hsm, rebootCounter, first, last, from, to }: HsmGap): EvidenceGap {
+  return {
+    hsm,
+    rebootCounter: formatHex(rebootCounter),
+    first: formatHex(first),
+    last: formatHex(last),
+    count: Number(last - first + 1n),
+    after: isoMicroseconds(from),
+    before: isoMicroseconds(to),
+  };
+}
+
+type EvidenceReport = LoadedRules &
+  Pick<AuditOptions, 'safety'> &
+  Pick<ReportOptions, 'paths' | 'version'> & { readonly period: UsecsRange };
+
+/**
+ * Renders the report on all events of a period.
+ * @param sources one per log
+ */
+export async function renderEvidenceReport(
+  set: LogSet,
+  sources: readonly EvidenceSource[],
+  { rules, safety, period, ...options }: EvidenceReport,
+  run: StepRunner,
+): Promise<Uint8Array> {
+  const files = [...new Set(sources)].map((source) => {
+    const { file, events, bytes, sha256, missing } = source;
+    const log = set.logs[sources.indexOf(source)];
+    const unread = [
+      ...new Set([log === undefined ? [] : listUnreadReasons(log), missing ?? []].flat()),
+    ];
+    return { name: file, events, bytes, sha256, unread };
+  });
+  const verdict = await run(auditLogs(set, rules, { ...period, safety }), '');
+  const nameOf = (log: number): string | null => sources[log]?.file ?? null;
+  return generateReportBytes(set, { ...options, verdict, format: 'html', nameOf, files }, run);
+}

@@ -1,0 +1,141 @@
+import type { EventOrigin } from '../../log/export/exportedEvent';
+import { csvHeader, formatCsvEvent, csvByteOrderMark } from '../../log/export/csv';
+import { formatNdjsonEvent } from '../../log/export/ndjson';
+import type { EventLocation } from '../../log/table/logPart';
+import { concatBytes } from '../../log/syntax/byteText';
+import { type NamedLog, type LogRow, streamOfRow } from '../../answers/input/namedLog';
+import type { SenderLookup } from '../../cluster/record/senderLookup';
+import type { AuditLog } from '../../log/table/auditLog';
+import type { ClientRows } from '../../log/client/clientRows';
+import { formatClientCsv } from '../../log/client/lines/clientCsv';
+import { findRemedyFromCause } from '../../log/client/failureCauses';
+import { withRemedy } from '../../log/client/lines/clientLine';
+import { formatClientJson } from '../../log/client/lines/clientJson';
+import { parseSearchUri } from '../addresses/legacyAddresses';
+import { parseStreamUri } from '../addresses/streamAddress';
+import type * as vscode from 'vscode';
+import { LogSet } from '../../answers/logSet/logSet';
+import { clusterFromLogGroup } from '../../sources/model/logGroup';
+
+/** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
+export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
+
+export function includesSenders(format: ExportFormat): boolean {
+  return format === 'csv' || format === 'ndjson-who';
+}
+
+/** An audit event, or a row of a client log. */
+export type ExportedRow = LogRow | ExportedClientRow;
+
+interface ExportedClientRow {
+  readonly client: ClientRows;
+  readonly row: number;
+  readonly file: string;
+}
+
+/** The events to export, in order. */
+export interface EventList<Row = LogRow> {
+  /** The URI of each log. */
+  readonly sources: readonly vscode.Uri[];
+  readonly logs: readonly NamedLog[];
+  readonly events: readonly Row[];
+}
+
+/** Events per step: about a millisecond of work. */
+const eventsPerStep = 128;
+
+/**
+ * Builds an export as UTF-8, in steps. The raw format has each event as stored plus a blank line,
+ * without containers or text between events.
+ * @param progress receives the part done, from 0 to 1
+ */
+export function* exportSteps(
+  list: EventList<ExportedRow>,
+  format: ExportFormat,
+  progress: (part: number) => void,
+): Generator<undefined, Uint8Array, undefined> {
+  const { events, logs } = list;
+  const who = includesSenders(format) ? yield* new LogSet(logs).senderLookup() : undefined;
+  const encoder = new TextEncoder();
+  const pieces = format === 'csv' ? [encoder.encode(csvByteOrderMark + csvHeader(true))] : [];
+  for (let from = 0; from < events.length; from += eventsPerStep) {
+    const piece = events.slice(from, from + eventsPerStep);
+    const text = piece.map((event) => formatRow(list, event, format, who)).join('');
+    pieces.push(encoder.encode(text));
+    progress((from + piece.length) / events.length);
+    yield;
+  }
+  return concatBytes(pieces);
+}
+
+function formatRow(
+  list: EventList<ExportedRow>,
+  event: ExportedRow,
+  format: ExportFormat,
+  who: SenderLookup | undefined,
+): string {
+  if ('client' in event) return formatClientRow(event, format);
+  const log = list.logs[event.log]?.log;
+  if (log === undefined) return '';
+  const origin = (): EventOrigin => ({
+    ...exportOriginOf(list, event),
+    ...(who && { who: who.find(event.log, event.row) }),
+  });
+  switch (format) {
+    case 'raw':
+      return storedText(log, event.row);
+    case 'ndjson':
+    case 'ndjson-who':
+      return `${formatNdjsonEvent(log.eventAlone(event.row), log.eventText(event.row), origin())}\n`;
+    case 'csv':
+      return formatCsvEvent(log.eventAlone(event.row), log.eventText(event.row), origin());
+  }
+}
+
+/** Passwords are masked in every format. */
+function formatClientRow({ client, row, file }: ExportedClientRow, format: ExportFormat): string {
+  if (format === 'raw') return `${client.text(row)}\n`;
+  const own = client.line(row);
+  const line = withRemedy(own, findRemedyFromCause(own, client, row));
+  const source = { file, line: client.lineNumber(row) };
+  return format === 'csv'
+    ? formatClientCsv(line, source, true)
+    : `${formatClientJson(line, source)}\n`;
+}
+
+/** The stored event plus a blank line, using the log's line endings. */
+function storedText({ table, content }: AuditLog, row: number): string {
+  const end = table.end(row);
+  const own = content.slice(table.start(row), end);
+  const isWindows = own.includes('\r\n') || content.slice(end, end + 2) === '\r\n';
+  return `${own}${isWindows ? '\r\n\r\n' : '\n\n'}`;
+}
+
+/** An event's HSM, cluster and location, which its text does not include. */
+export function exportOriginOf(
+  { sources, logs }: Pick<EventList, 'sources' | 'logs'>,
+  { log: number, row }: LogRow,
+): EventOrigin {
+  const source = sources[number];
+  const named = logs[number];
+  if (source === undefined || named === undefined) return {};
+  const address = parseStreamUri(source) ?? parseSearchUri(source);
+  const { table } = named.log;
+  const { cluster, line, record }: EventLocation = named.locationOf?.(row) ?? {
+    line: table.line(row) + 1,
+  };
+  return {
+    cluster: (address && clusterFromLogGroup(address.logGroup).name) ?? cluster ?? named.cluster,
+    stream: streamOfRow(named, row),
+    source: {
+      file: exportFileName(source),
+      ...(line === undefined ? {} : { line }),
+      ...(record === undefined ? {} : { record }),
+    },
+  };
+}
+
+/** How an export names a source. */
+export function exportFileName(source: vscode.Uri): string {
+  return source.scheme === 'file' ? source.fsPath : source.toString();
+}

@@ -1,0 +1,50 @@
+import * as vscode from 'vscode';
+import { getOrAdd } from '../../log/collections/maps';
+
+/**
+ * Watches the source files of decoded views. Document events are not enough: VS Code drops
+ * documents without a tab, and has none for large or compressed files.
+ */
+export class SourceWatch implements vscode.Disposable {
+  private readonly watches = new Map<string, vscode.Disposable>();
+
+  constructor(private readonly changed: (source: vscode.Uri) => void) {}
+
+  /** Replaces the set of watched files. */
+  watch(sources: readonly vscode.Uri[]): void {
+    const onDisk = sources.filter(({ scheme }) => scheme === 'file');
+    const files = new Map(onDisk.map((source) => [source.toString(), source]));
+    for (const [key, watch] of this.watches) {
+      if (files.has(key)) continue;
+      watch.dispose();
+      this.watches.delete(key);
+    }
+    for (const [key, source] of files) {
+      getOrAdd(this.watches, key, () => watchFile(source, () => this.changed(source)));
+    }
+  }
+
+  dispose(): void {
+    this.watch([]);
+  }
+}
+
+/** Calls back when a file is written to or replaced. */
+export function watchFile(
+  file: vscode.Uri,
+  changed: () => void,
+  { orDeleted = false } = {},
+): vscode.Disposable {
+  // Watch the whole folder: the file name may contain glob characters.
+  const pattern = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
+  const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, !orDeleted);
+  const onFileEvent = (uri: vscode.Uri): void => {
+    if (uri.toString() === file.toString()) changed();
+  };
+  return vscode.Disposable.from(
+    watcher,
+    watcher.onDidChange(onFileEvent),
+    watcher.onDidCreate(onFileEvent),
+    watcher.onDidDelete(onFileEvent),
+  );
+}

@@ -1,0 +1,64 @@
+import * as vscode from 'vscode';
+import { knownNameAt } from '../../log/embedded/eventClue';
+import { type DocumentPiece, findEventPiece } from '../editor/reading/documentPieces';
+import {
+  auditLanguage,
+  clientLanguage,
+  decodedLanguage,
+  detectionLength,
+  mayHoldEvents,
+} from '../platform/languageIds';
+
+/** Gives hovers and the menus of a log to documents that hold events but keep their own language. */
+export class ForeignDocumentHover implements vscode.HoverProvider {
+  private readonly known = new Map<string, vscode.Uri>();
+
+  /**
+   * @param enabled the per-file setting
+   * @param explain loads the decoder, so it is called only if the text looks like an event
+   */
+  constructor(
+    private readonly enabled: { valueFor(resource: vscode.Uri): boolean },
+    private readonly explain: (piece: DocumentPiece) => Promise<vscode.Hover | undefined>,
+  ) {}
+
+  register(): vscode.Disposable {
+    return vscode.Disposable.from(
+      vscode.languages.registerHoverProvider('*', this),
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => {
+        if (this.known.delete(uri.toString())) this.publish();
+      }),
+    );
+  }
+
+  add(uri: vscode.Uri): void {
+    if (this.known.has(uri.toString())) return;
+    this.known.set(uri.toString(), uri);
+    this.publish();
+  }
+
+  async provideHover(
+    document: vscode.TextDocument,
+    position: vscode.Position,
+  ): Promise<vscode.Hover | undefined> {
+    if ([auditLanguage, decodedLanguage].includes(document.languageId)) return undefined;
+    const piece = findEventPiece(document, position);
+    if (piece === undefined || !this.enabled.valueFor(document.uri)) return undefined;
+    const name = knownNameAt(piece.text, piece.start);
+    // The hover of a client's line explains its response, but not its opcode.
+    if (document.languageId === clientLanguage && name?.startsWith('CN_') !== true)
+      return undefined;
+    const hover = await this.explain(piece);
+    // Language detection scans only the start of a document, so it may have missed this event.
+    const isEvent = hover !== undefined && /usecs:|op_code/.test(piece.text);
+    if (isEvent && document.offsetAt(position) > detectionLength && mayHoldEvents(document))
+      this.add(document.uri);
+    return hover;
+  }
+
+  /** Sets the context key for the menus. It holds URIs, not strings: a remote window gives files another scheme. */
+  private publish(): void {
+    const uris = [...this.known.values()];
+    void vscode.commands.executeCommand('setContext', 'cloudhsm.filesWithEvents', uris);
+  }
+}

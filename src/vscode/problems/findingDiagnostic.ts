@@ -1,0 +1,153 @@
+import * as vscode from 'vscode';
+import { callRules } from '../../cluster/findings/detect/calls/callRules';
+import { isRule } from '../../cluster/findings/rules/rule';
+import { formatLevel } from '../../cluster/findings/rules/ruleWording';
+import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
+import type { Incident } from '../../cluster/findings/wording/incident';
+import { logOf, toEventRef, rowOf } from '../../cluster/record/recordLog';
+import { firstLineSpan } from '../../cluster/subjects/subjectSpans';
+import type { ViewedLog } from '../editor/decoded/decodedViews';
+import { rangeOfSpan } from '../editor/eventRange';
+import { EventNames } from '../editor/symbols/eventName';
+import { findingSource } from './problemSource';
+
+/** The limit per log. The highest-ranked findings win. */
+const maxFindings = 200;
+
+/** An open incident and its position in the verdict, from 1. */
+interface RankedIncident {
+  readonly incident: Incident;
+  readonly rank: number;
+}
+
+/** A finding in Problems. No error by default, because a finding only calls for review. */
+export class FindingDiagnostic extends vscode.Diagnostic {
+  readonly finding: DescribedFinding;
+  /** Undefined for a change that belongs to no incident. */
+  readonly incident: Incident | undefined;
+
+  constructor(range: vscode.Range, finding: DescribedFinding, ranked: RankedIncident | undefined) {
+    const { Warning, Information } = vscode.DiagnosticSeverity;
+    const { rule, gaps } = finding;
+    const { level } = ranked?.incident ?? finding;
+    const message =
+      ranked === undefined ? changeMessage(finding) : incidentMessage(finding, ranked);
+    super(
+      range,
+      gaps.length === 0
+        ? message
+        : `${message} ${vscode.l10n.t('Missing events could change this.')}`,
+      level === 'high' || level === 'critical' ? Warning : Information,
+    );
+    this.source = findingSource;
+    const page = rule.references.find((reference) => reference.startsWith('https://'));
+    this.code = page === undefined ? rule.id : { value: rule.id, target: vscode.Uri.parse(page) };
+    this.finding = finding;
+    this.incident = ranked?.incident;
+  }
+}
+
+function changeMessage({ rule, level, sentence, sure }: DescribedFinding): string {
+  return sure === 'inferred'
+    ? vscode.l10n.t('{0} ({1}, inferred): {2}', rule.title, formatLevel(level), sentence)
+    : vscode.l10n.t('{0} ({1}): {2}', rule.title, formatLevel(level), sentence);
+}
+
+/** Problems sorts by severity and position, so the message carries the rank. */
+function incidentMessage(
+  { sentence, sure }: DescribedFinding,
+  { incident, rank }: RankedIncident,
+): string {
+  const { id, headline, findings, isOngoing } = incident;
+  const marks = [
+    formatLevel(incident.level),
+    ...(isOngoing ? [vscode.l10n.t('ongoing')] : []),
+    ...(sure === 'inferred' ? [vscode.l10n.t('inferred')] : []),
+  ].join(', ');
+  return findings.length === 1
+    ? vscode.l10n.t('Incident {0} ({1}): {2} ID: {3}.', rank, marks, sentence, id)
+    : vscode.l10n.t(
+        'Incident {0} ({1}): {2} Part of “{3}”. ID: {4}.',
+        rank,
+        marks,
+        sentence,
+        headline,
+        id,
+      );
+}
+
+/**
+ * What Problems shows of a verdict in one log: the findings of each open incident, then the changes.
+ * @param group the logs that were audited together, in the order of the record
+ * @param isOff whether the user has turned off a rule for this log
+ */
+export function* buildVerdictProblems(
+  { findings, incidents, changes }: Verdict,
+  { uri, log }: ViewedLog,
+  group: readonly ViewedLog[],
+  isOff: (rule: string) => boolean,
+): Generator<undefined, vscode.Diagnostic[], undefined> {
+  const ids = [...new Set(findings.map(({ rule }) => rule.id))];
+  const off = new Set(ids.filter((id) => isOff(id)));
+  const groups = [
+    ...openIncidents({ incidents }).map(
+      (incident, index) => [incident.findings, { incident, rank: index + 1 }] as const,
+    ),
+    // The checks already say that the log mixes HSMs, or may be an excerpt.
+    [changes.filter(({ plain }) => !plain.lowered.includes('excerpt')), undefined] as const,
+  ];
+  const listed: (readonly [DescribedFinding, number, RankedIncident | undefined])[] = [];
+  for (const [own, ranked] of groups) {
+    for (const finding of own) {
+      // An incident in CloudTrail has no event here, so it goes at the top of the first log.
+      const isCall = ranked !== undefined && isRule(finding.rule, ...callRules);
+      const event = isCall ? toEventRef(0, 0) : finding.event;
+      const isHere = event !== undefined && group[logOf(event)]?.uri === uri;
+      if (isHere && !off.has(finding.rule.id)) listed.push([finding, rowOf(event), ranked]);
+      yield;
+    }
+  }
+  const problems = listed.length > maxFindings ? [moreRemark(listed.length - maxFindings)] : [];
+  for (const [finding, row, ranked] of listed.slice(0, maxFindings)) {
+    const range = rangeOfSpan(firstLineSpan(log, row));
+    const problem = new FindingDiagnostic(range, finding, ranked);
+    problem.relatedInformation = evidenceOf(finding, group);
+    problems.push(problem);
+    yield;
+  }
+  return problems;
+}
+
+/** Only the first and last supporting events, since each takes a row in Problems. */
+function evidenceOf(
+  { events, event }: DescribedFinding,
+  group: readonly ViewedLog[],
+): vscode.DiagnosticRelatedInformation[] {
+  const others = events.filter((ref) => ref !== event);
+  return others.toSpliced(1, others.length - 2).flatMap((ref) => {
+    const source = group[logOf(ref)];
+    if (source === undefined) return [];
+    const location = new vscode.Location(
+      source.uri,
+      rangeOfSpan(firstLineSpan(source.log, rowOf(ref))),
+    );
+    return new vscode.DiagnosticRelatedInformation(
+      location,
+      new EventNames(source.log).name(rowOf(ref)),
+    );
+  });
+}
+
+function moreRemark(count: number): vscode.Diagnostic {
+  const remark = new vscode.Diagnostic(
+    new vscode.Range(0, 0, 0, 0),
+    vscode.l10n.t(
+      'Findings that are not listed here: {0}. Run cloudhsm-logs audit to see all.',
+      count.toLocaleString(vscode.env.language),
+    ),
+    vscode.DiagnosticSeverity.Information,
+  );
+  remark.source = findingSource;
+  return remark;
+}

@@ -1,0 +1,79 @@
+import * as vscode from 'vscode';
+import { waitFor } from '../platform/openTexts';
+
+/** How long to wait for an editor to show new text. */
+const timeoutMs = 5000;
+
+/**
+ * Keeps the same lines on screen while text is prepended. Otherwise an editor scrolled to the top
+ * would jump to the new text.
+ * @param grow announces the new text, which editors show asynchronously
+ */
+export async function preserveScroll(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
+  const kept = Promise.all(editorsOf(uris).map(restoreScroll));
+  grow();
+  await kept;
+}
+
+async function restoreScroll(editor: vscode.TextEditor): Promise<void> {
+  const { document, selection, visibleRanges } = editor;
+  const top = visibleRanges[0]?.start.line ?? 0;
+  const { lineCount } = document;
+  await waitForChange(document);
+  const added = document.lineCount - lineCount;
+  if (added <= 0) return;
+  if (selection.isEmpty && selection.active.isEqual(new vscode.Position(0, 0))) {
+    const start = new vscode.Position(added, 0);
+    editor.selection = new vscode.Selection(start, start);
+  }
+  const first = new vscode.Position(top + added, 0);
+  editor.revealRange(new vscode.Range(first, first), vscode.TextEditorRevealType.AtTop);
+}
+
+/**
+ * Keeps cursors in place while text is appended. Otherwise a cursor at the end would move with the
+ * new text.
+ * @param grow announces the new text, which editors show asynchronously
+ */
+export async function preserveCursors(
+  uris: readonly vscode.Uri[],
+  grow: () => void,
+): Promise<void> {
+  const atEnd = editorsOf(uris).filter(({ document, selections }) =>
+    selections.some(({ end }) => end.line === document.lineCount - 1),
+  );
+  const kept = Promise.all(atEnd.map(restoreCursor));
+  grow();
+  await kept;
+}
+
+async function restoreCursor(editor: vscode.TextEditor): Promise<void> {
+  const { selections } = editor;
+  await waitForChange(editor.document);
+  editor.selections = selections;
+}
+
+/**
+ * Waits for a document to catch up with its file, so that their line numbers agree.
+ * @param lineCount excludes the empty line after the final newline
+ */
+export async function waitForLineCount(
+  document: vscode.TextDocument,
+  lineCount: number,
+): Promise<void> {
+  if (document.lineCount !== lineCount + 1) await waitForChange(document);
+}
+
+/** Waits for the next change, with a timeout because the text may turn out to be the same. */
+function waitForChange(document: vscode.TextDocument): Promise<void> {
+  return waitFor(
+    vscode.workspace.onDidChangeTextDocument,
+    timeoutMs,
+    (event) => event.document === document && event.contentChanges.length > 0,
+  );
+}
+
+function editorsOf(uris: readonly vscode.Uri[]): vscode.TextEditor[] {
+  const keys = new Set(uris.map(String));
+  return vscode.window.visibleTextEditors.filter(({ document }) => keys.has(String(document.uri)));
+}

@@ -1,0 +1,159 @@
+import type { LogSource } from '../../sources/model/logSource';
+import type { StreamName } from '../../sources/model/logGroup';
+import type { MsRange } from '../../sources/model/timeRange';
+import type { StreamAddress } from '../addresses/streamAddress';
+import * as l10n from '@vscode/l10n';
+import { HumanError } from '../../sources/humanError';
+import type { RangeRead } from '../../sources/fetch/rangeReader';
+import type { StreamStore } from './streamStore';
+
+/** The fetched part of a stream or time range. Events are kept as stored, separated by blank lines. */
+export abstract class FetchedLog {
+  abstract readonly text: string;
+  abstract readonly eventCount: number;
+  /** Whether older events may exist. */
+  abstract readonly hasOlder: boolean;
+  /** A sentence describing what could not be fetched. */
+  missing: string | undefined;
+  /** When the text last changed, in Unix ms. */
+  changed = 0;
+  /** Where the text came from; undefined before the first fetch. */
+  protected origin: LogSource | undefined;
+  private loading: Promise<unknown> = Promise.resolve();
+  private loaded = false;
+
+  /**
+   * @param source resolves the connection on demand
+   * @param clock Unix ms
+   */
+  constructor(
+    readonly address: StreamAddress,
+    protected readonly source: () => LogSource,
+    protected readonly store: StreamStore,
+    protected readonly clock: () => number,
+  ) {}
+
+  /** Whether it is limited to a time range. */
+  get isRange(): boolean {
+    return this.address.range !== undefined;
+  }
+
+  /** Whether the connection has changed since the fetch. */
+  get isOutdated(): boolean {
+    try {
+      return this.origin !== this.source();
+    } catch {
+      return this.origin !== undefined; // the connection was removed; the next fetch reports that
+    }
+  }
+
+  /** Does the initial fetch. Later calls wait for the same one. */
+  async load(signal?: AbortSignal): Promise<void> {
+    await this.enqueue(async () => {
+      if (!this.loaded) await this.loadFirst(signal);
+      this.loaded = true;
+    });
+  }
+
+  /** @returns the number of events prepended */
+  abstract loadOlder(signal?: AbortSignal): Promise<number>;
+  /** @returns the number of events appended or inserted */
+  abstract loadNewer(signal?: AbortSignal): Promise<number>;
+  /**
+   * Refetches a time range to pick up events that were delivered late.
+   * @returns the number of new events
+   */
+  abstract fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number>;
+  /**
+   * Call when its last tab closes. The next window will not restore it, even if a fetch is still
+   * running.
+   */
+  abstract close(): void;
+  protected abstract loadFirst(signal: AbortSignal | undefined): Promise<unknown>;
+
+  /**
+   * Serialises fetches so that no page is requested twice.
+   * @returns the number of new events
+   */
+  protected enqueue(fetch: () => Promise<unknown>): Promise<number> {
+    const turn = this.loading.then(async () => {
+      const before = this.eventCount;
+      await fetch();
+      return this.eventCount - before;
+    });
+    this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
+    return turn;
+  }
+
+  /**
+   * Reads a time range. Cached events are not refetched.
+   * @param again the part to refetch even so
+   */
+  protected readRange(
+    range: MsRange,
+    signal: AbortSignal | undefined,
+    again?: MsRange,
+  ): Promise<RangeRead> {
+    const source = (this.origin = this.source());
+    const asked = {
+      source,
+      stream: this.stream,
+      range,
+      ...(again && { again }),
+      ...(signal && { signal }),
+    };
+    return this.store.read(this.address.connection, asked);
+  }
+
+  protected get stream(): StreamName {
+    const { logGroup, stream } = this.address;
+    return { cluster: { logGroup, name: logGroup, arn: undefined }, name: stream };
+  }
+
+  protected touch(): void {
+    // Two changes in one millisecond need different times.
+    this.changed = Math.max(this.clock(), this.changed + 1);
+  }
+}
+
+/**
+ * The error for an event that was not found in its stream.
+ * @param missing what could not be fetched, if anything
+ */
+export function eventGoneError(missing?: string): HumanError {
+  return new HumanError(
+    missing ??
+      l10n.t(
+        'The event is no longer in its stream: it has passed the retention period, or the stream was replaced.',
+      ),
+  );
+}
+
+/** For a longer stream, only its first day is opened. */
+const maxPages = 10;
+
+/**
+ * Loads a stream back to its first event or, if it is long, opens its first day. That day may have
+ * expired.
+ * @param firstDay opens that day; undefined if it is unknown
+ * @param grown called if events were added, even when a later page fails
+ * @returns which of the two has the first event, or `gone`
+ */
+export async function readToStart(
+  stream: Pick<FetchedLog, 'loadOlder'>,
+  firstDay: (() => Promise<Pick<FetchedLog, 'eventCount' | 'missing'>>) | undefined,
+  grown: () => void,
+  signal?: AbortSignal,
+): Promise<'stream' | 'firstDay' | 'gone'> {
+  let pages = 0;
+  try {
+    while (pages < maxPages && (await stream.loadOlder(signal)) > 0) pages += 1;
+  } finally {
+    if (pages > 0) grown();
+  }
+  if (pages < maxPages) return 'stream';
+  if (firstDay === undefined) return 'gone';
+  const { eventCount, missing } = await firstDay();
+  // A day that could not be read shows its own error.
+  return eventCount > 0 || missing !== undefined ? 'firstDay' : 'gone';
+}

@@ -1,0 +1,190 @@
+import { CatchUpDetector } from '../../sources/fetch/catchingUp';
+import * as l10n from '@vscode/l10n';
+import {
+  type FetchGap,
+  createGap,
+  isGapClosed,
+  takePage,
+  type GapSide,
+} from '../../sources/fetch/gap';
+import type { RangeRead } from '../../sources/fetch/rangeReader';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import { HumanError } from '../../sources/humanError';
+import { createKnownEventFilter } from '../../sources/model/knownEvents';
+import {
+  type EventPage,
+  firstPageEvents,
+  type StreamReadOptions,
+} from '../../sources/model/logSource';
+import { allTime, endOfTime, type MsRange } from '../../sources/model/timeRange';
+import { FetchedLog } from './fetchedLog';
+import { StreamText } from './streamText';
+
+/**
+ * A stream that opens at its newest events and loads older and newer ones on demand. It pages by itself, without
+ * the explorer's loader, because it needs no other stream. Pages are cached so that a window reload restores them.
+ */
+export class FetchedStream extends FetchedLog {
+  private fetched = new StreamText();
+  /** The unread time before the oldest fetched event. */
+  private olderGap: FetchGap = createGap(allTime);
+  /** The pagination token for the previous page; undefined to request it by time. */
+  private olderToken: string | undefined;
+  private isOpen = true;
+
+  get text(): string {
+    return this.fetched.text;
+  }
+
+  get eventCount(): number {
+    return this.fetched.eventCount;
+  }
+
+  get hasOlder(): boolean {
+    return !isGapClosed(this.olderGap);
+  }
+
+  /** Fetches the newest page, or restores what the previous window showed plus newer events. */
+  protected async loadFirst(signal: AbortSignal | undefined): Promise<void> {
+    const loadedFrom = this.store.extents.from(this.address);
+    const read = loadedFrom === undefined ? undefined : await this.restore(loadedFrom, signal);
+    if (read === undefined || !canShow(read)) await this.addPage(signal);
+  }
+
+  /** Fetches the previous page, unless the start of the stream is already loaded. */
+  loadOlder(signal?: AbortSignal): Promise<number> {
+    return this.enqueue(async () => {
+      if (this.hasOlder) await this.addPage(signal);
+    });
+  }
+
+  /**
+   * Fetches to the end of the stream, or as close as it can get on a busy one. Requests by time, so
+   * no token can expire and events up to a minute late are inserted in order. Pages fetched before
+   * a failure are kept.
+   */
+  loadNewer(signal?: AbortSignal): Promise<number> {
+    return this.enqueue(async () => {
+      if (this.missing !== undefined) {
+        await this.restore(this.loadedFrom, signal);
+        return;
+      }
+      const gap = createGap({ from: this.fetched.newerFrom, to: endOfTime });
+      const add = this.fetched.startNewerRead();
+      const options = { direction: 'newer' as const, range: { from: gap.from, to: gap.to } };
+      const catchingUp = new CatchUpDetector(this.clock);
+      let readAt = this.clock();
+      for await (const page of this.pages(options, signal)) {
+        const fresh = add(page.events);
+        if (fresh > 0) this.touch();
+        this.cachePage(gap, 'low', page, readAt);
+        if (catchingUp.isDone(page.events, fresh, this.origin?.clockAhead)) break;
+        readAt = this.clock();
+      }
+    });
+  }
+
+  fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number> {
+    return this.enqueue(async () => {
+      const read = await this.restore(this.loadedFrom, signal, part);
+      if (read.failure !== undefined) throw read.failure;
+      if (read.isTooLong) {
+        throw new HumanError(
+          l10n.t(
+            'The gap could not be checked: the stream has grown to more than one document holds. Open a time range around it.',
+          ),
+        );
+      }
+    });
+  }
+
+  close(): void {
+    this.isOpen = false;
+    this.store.extents.forget(this.address);
+  }
+
+  /** Loads the stream from a given time, unless the result is empty or too large (`canShow`). */
+  private async restore(
+    from: number,
+    signal: AbortSignal | undefined,
+    again?: MsRange,
+  ): Promise<RangeRead> {
+    const read = await this.readRange({ from, to: endOfTime }, signal, again);
+    signal?.throwIfAborted();
+    if (!canShow(read)) return read;
+    const { events, unread } = read;
+    this.fetched = new StreamText();
+    this.fetched.addOlder(events, from === 0);
+    this.olderGap = createGap({ from: 0, to: from });
+    this.olderToken = undefined;
+    [this.missing] = unreadMessages(unread);
+    this.touch();
+    return read;
+  }
+
+  /** Prepends the next older page that has events, if any. */
+  private async addPage(signal: AbortSignal | undefined): Promise<void> {
+    try {
+      await this.addFrom(this.olderToken, signal);
+    } catch (error) {
+      if (!(error instanceof HumanError) || error.nature !== 'placeLost') throw error;
+      // Pagination tokens expire after a day.
+      this.olderToken = undefined;
+      await this.addFrom(undefined, signal);
+    }
+    if (this.isOpen) this.store.extents.remember(this.address, this.loadedFrom);
+  }
+
+  private async addFrom(token: string | undefined, signal: AbortSignal | undefined): Promise<void> {
+    const gap = this.olderGap;
+    const byTime = token === undefined;
+    const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: token };
+    const fresh = createKnownEventFilter(byTime ? gap.high.pending : []);
+    let readAt = this.clock();
+    const size = this.eventCount === 0 ? { pageEvents: firstPageEvents } : {};
+    for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
+      // A request by time returns the boundary millisecond again.
+      if (byTime && this.olderToken === undefined) gap.high.pending = [];
+      this.olderToken = page.next;
+      const events = fresh(page.events);
+      this.cachePage(gap, 'high', page, readAt);
+      this.fetched.addOlder(events, isGapClosed(gap));
+      this.touch();
+      if (events.length > 0) return;
+      readAt = this.clock();
+    }
+  }
+
+  /** Marks a page as read and caches it. */
+  private cachePage(gap: FetchGap, side: GapSide, page: EventPage, readAt: number): void {
+    const taken = takePage(gap, side, page);
+    const kept = { stream: this.stream, ...taken, readAt: this.serviceTime(readAt) };
+    this.store.cachePage(this.address.connection, {
+      ...kept,
+      source: this.origin ?? this.source(),
+    });
+  }
+
+  /** @param time local clock, Unix ms */
+  private serviceTime(time: number): number {
+    return time + (this.origin?.clockAhead ?? 0);
+  }
+
+  private pages(
+    options: Omit<StreamReadOptions, 'signal'>,
+    signal: AbortSignal | undefined,
+  ): AsyncIterable<EventPage> {
+    this.origin = this.source();
+    return this.origin.read(this.stream, { ...options, ...(signal !== undefined && { signal }) });
+  }
+
+  /** The start of what is shown, in Unix ms. The boundary millisecond may be only partly cached. */
+  private get loadedFrom(): number {
+    const { high, to } = this.olderGap;
+    return high.pending.length > 0 ? to - 1 : to;
+  }
+}
+
+function canShow({ events, isTooLong }: RangeRead): boolean {
+  return events.length > 0 && !isTooLong;
+}

@@ -1,0 +1,68 @@
+import * as vscode from 'vscode';
+import { plainLabel } from '../ui/plainLabel';
+import { commandLink, type CommandId } from '../platform/commandIds';
+
+/** The fetch state that language features need. */
+export interface FetchedDocument {
+  readonly eventCount: number;
+  /** Whether it is a time range, which does not grow at its start. */
+  readonly isRange: boolean;
+  /** Whether there may be events before the oldest one shown. */
+  readonly hasOlder: boolean;
+  /** A sentence describing what could not be fetched. */
+  readonly missing: string | undefined;
+}
+
+/** Returns undefined for a document that was not fetched. */
+export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
+
+/**
+ * The CodeLenses above and below a raw log: decode it, or fetch older or newer events. A stream opens scrolled to
+ * its end, so the link to older events appears at both ends.
+ */
+export class RawLogLenses implements vscode.CodeLensProvider {
+  readonly onDidChangeCodeLenses: vscode.Event<void>;
+
+  /** @param onDidChange fires when more was fetched */
+  constructor(
+    private readonly fetched: FetchedLookup,
+    onDidChange: vscode.Event<unknown>,
+  ) {
+    this.onDidChangeCodeLenses = (listener) => onDidChange(() => void listener());
+  }
+
+  provideCodeLenses({ lineCount, uri }: vscode.TextDocument): vscode.CodeLens[] {
+    const link = (title: string, id: CommandId): vscode.Command => commandLink(title, id, uri);
+    const at = (line: number, ...commands: readonly vscode.Command[]): vscode.CodeLens[] =>
+      commands.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
+    const decode = link(`$(table) ${vscode.l10n.t('Open log decoded')}`, 'cloudhsm.openDecoded');
+    const stream = this.fetched(uri);
+    if (stream === undefined) return at(0, decode);
+    const { missing, isRange, hasOlder, eventCount } = stream;
+    const count = eventCount.toLocaleString(vscode.env.language);
+    const part =
+      eventCount === 1
+        ? vscode.l10n.t('Showing the newest event. Open older events')
+        : vscode.l10n.t('Showing the newest {0} events. Open older events', count);
+    const older =
+      hasOlder && !isRange ? [link(`$(arrow-up) ${part}`, 'cloudhsm.openOlderEvents')] : [];
+    const newer = link(
+      `$(arrow-down) ${vscode.l10n.t('Fetch newer events')}`,
+      'cloudhsm.openNewerEvents',
+    );
+    const again = link(
+      `$(warning) ${plainLabel(missing ?? '', 400)} ${vscode.l10n.t('Fetch what is missing')}`,
+      'cloudhsm.openNewerEvents',
+    );
+    return [
+      ...at(0, ...(missing === undefined ? wholeLogLabel(stream) : [again]), ...older, decode),
+      ...at(lineCount - 1, ...older, newer, decode),
+    ];
+  }
+}
+
+/** The label of a log that has no older events to fetch. */
+function wholeLogLabel({ isRange, hasOlder }: FetchedDocument): readonly vscode.Command[] {
+  if (isRange) return [{ title: vscode.l10n.t('All events of the range are here.'), command: '' }];
+  return hasOlder ? [] : [{ title: vscode.l10n.t('The stream begins here.'), command: '' }];
+}

@@ -1,0 +1,163 @@
+import { getOrAdd } from '../../log/collections/maps';
+import type { ListPage } from '../../sources/model/listPage';
+import { PagedList } from './pagedList';
+
+interface VisibleItems<Item> {
+  readonly items: readonly Item[];
+  readonly hasMore: boolean;
+  /** The error of the last fetch. */
+  readonly error: unknown;
+}
+
+export interface NodeListOptions<Item> {
+  /** @param prefix a name prefix; omit to list everything */
+  readonly fetch: (signal: AbortSignal, prefix?: string) => AsyncIterable<ListPage<Item>>;
+  /** The display name, which the filter matches. */
+  readonly nameOf: (item: Item) => string;
+  /** The item's name in the service. */
+  readonly keyOf: (item: Item) => string;
+  /** The keys of this list's favourites, unordered. */
+  readonly favourites: () => readonly string[];
+  /** The initial filter. */
+  readonly filter: string | undefined;
+  /** Logs errors that do not fail the list. */
+  readonly logError: (error: unknown) => void;
+}
+
+/**
+ * The items under a tree node: paged, filtered by name, favourites first. Favourites on later pages
+ * are looked up by name.
+ */
+export class NodeList<Item> {
+  private readonly whole: PagedList<Item>;
+  private text: string | undefined;
+  /** The prefix search that "Load more…" continues, if there is one. */
+  private search: PagedList<Item> | undefined;
+  /** One lookup per favourite that is not on a loaded page. */
+  private readonly lookups = new Map<string, PagedList<Item>>();
+
+  constructor(private readonly options: NodeListOptions<Item>) {
+    const { fetch, keyOf, filter } = options;
+    this.whole = new PagedList((signal) => fetch(signal), keyOf);
+    this.setFilter(filter);
+  }
+
+  /** The items loaded so far, unfiltered. */
+  get loaded(): readonly Item[] {
+    return this.whole.loaded;
+  }
+
+  /** Whether the unfiltered list may have more pages. */
+  get hasMore(): boolean {
+    return this.whole.hasMore;
+  }
+
+  /** Whether the list as filtered may have more pages. */
+  get canLoadMore(): boolean {
+    return (this.search ?? this.whole).hasMore;
+  }
+
+  /** The error of the last fetch. */
+  get error(): unknown {
+    return this.whole.error;
+  }
+
+  get isStopped(): boolean {
+    return this.whole.isStopped;
+  }
+
+  get filter(): string | undefined {
+    return this.text;
+  }
+
+  /** @param text empty or undefined clears the filter */
+  setFilter(text: string | undefined): void {
+    this.search?.stop();
+    this.search = undefined;
+    this.text = text === '' ? undefined : text;
+  }
+
+  /** Whether a name matches the filter. */
+  accepts(name: string): boolean {
+    return this.text === undefined || name.toLowerCase().includes(this.text.toLowerCase());
+  }
+
+  /** Fetches the first page if needed. */
+  async loadVisible(): Promise<VisibleItems<Item>> {
+    await this.whole.loadFirst();
+    const { items, hasMore, error } = await this.loadFiltered();
+    const wanted = new Set(this.options.favourites());
+    if (wanted.size === 0) return { items, hasMore, error };
+    const isFavourite = (item: Item): boolean => wanted.has(this.options.keyOf(item));
+    const here = items.filter(isFavourite);
+    const elsewhere = await this.lookUpFavourites(wanted, items);
+    const others = items.filter((item) => !isFavourite(item));
+    return { items: [...here, ...elsewhere, ...others], hasMore, error };
+  }
+
+  /** Fetches the next page of what is shown. */
+  async loadMore(): Promise<void> {
+    await (this.search ?? this.whole).loadMore();
+  }
+
+  /** Clears everything but the filter. */
+  reset(): void {
+    this.whole.reset();
+    this.setFilter(this.text);
+    this.clearLookups();
+  }
+
+  /** Aborts pending fetches and prevents new ones. */
+  stop(): void {
+    this.whole.stop();
+    this.search?.stop();
+    this.clearLookups();
+  }
+
+  /**
+   * Loaded items match by substring, ignoring case. If the list has more pages, the service is also
+   * searched by prefix.
+   */
+  private async loadFiltered(): Promise<VisibleItems<Item>> {
+    const { text, whole } = this;
+    const { fetch, nameOf } = this.options;
+    const here = whole.loaded.filter((item) => this.accepts(nameOf(item)));
+    if (text === undefined || !whole.hasMore || whole.isStopped) {
+      return { items: here, hasMore: whole.hasMore, error: whole.error };
+    }
+    const search = (this.search ??= new PagedList((signal) => fetch(signal, text), nameOf));
+    await search.loadFirst();
+    const names = new Set(here.map(nameOf));
+    const others = search.loaded.filter((item) => !names.has(nameOf(item)));
+    return { items: [...here, ...others], hasMore: search.hasMore, error: search.error };
+  }
+
+  /** Looks up the favourites that are not on a loaded page. */
+  private async lookUpFavourites(
+    wanted: ReadonlySet<string>,
+    items: readonly Item[],
+  ): Promise<readonly Item[]> {
+    if (!this.whole.hasMore || this.whole.isStopped) return [];
+    const { keyOf, nameOf, fetch, logError } = this.options;
+    const known = new Set([...this.whole.loaded, ...items].map(keyOf));
+    const looked = [...wanted]
+      .filter((key) => !known.has(key))
+      .map(async (key): Promise<readonly Item[]> => {
+        const lookup = getOrAdd(
+          this.lookups,
+          key,
+          () => new PagedList((signal) => fetch(signal, key), keyOf),
+        );
+        await lookup.loadFirst();
+        if (lookup.error !== undefined) logError(lookup.error);
+        // An exact match sorts first among names with this prefix.
+        return lookup.loaded.filter((item) => keyOf(item) === key && this.accepts(nameOf(item)));
+      });
+    return (await Promise.all(looked)).flat();
+  }
+
+  private clearLookups(): void {
+    for (const lookup of this.lookups.values()) lookup.stop();
+    this.lookups.clear();
+  }
+}

@@ -1,0 +1,184 @@
+import type { AwsConnection, EndpointOverride } from '../../sources/model/connection';
+import type { HumanError } from '../../sources/humanError';
+import type { Cluster, LogStream } from '../../sources/model/logGroup';
+import type {
+  ClusterHealth,
+  HsmReading,
+  MetricReading,
+} from '../../sources/clusterHealth/healthReading';
+import type { HsmFacts, ClusterAlarm } from '../../sources/model/healthSource';
+import type { ClusterFactsList } from './clusterFactsList';
+import type { HealthList } from './healthList';
+import type { NodeList } from './nodeList';
+
+/** A connection: the bundled sample, or an account and region of AWS. */
+export interface ConnectionNode {
+  readonly kind: 'connection';
+  readonly name: string;
+  /** Undefined for the sample. */
+  readonly aws: AwsConnection | undefined;
+  readonly clusters: NodeList<ClusterNode>;
+  readonly facts: ClusterFactsList;
+  /** The overrides from the environment or a profile. Reads local files only. */
+  readonly endpoints: () => Promise<readonly EndpointOverride[]>;
+  /** Why the test of a new or changed connection failed. A refresh clears it. */
+  testError?: HumanError | undefined;
+}
+
+export interface ClusterNode {
+  readonly kind: 'cluster';
+  readonly connection: ConnectionNode;
+  readonly cluster: Cluster;
+  /** False for a cluster known only from the CloudHSM API. */
+  readonly hasLogGroup: boolean;
+  readonly streams: NodeList<StreamNode>;
+  /** Undefined if the source only has logs. */
+  readonly health: HealthNode | undefined;
+}
+
+/** The parent of a cluster's metrics and alarms. */
+export interface HealthNode {
+  readonly kind: 'health';
+  readonly parent: ClusterNode;
+  readonly list: HealthList;
+}
+
+/** A metric of the cluster with its newest value. */
+export interface MetricNode {
+  readonly kind: 'metric';
+  readonly parent: HealthNode;
+  readonly reading: MetricReading;
+  readonly health: ClusterHealth;
+}
+
+/** The newest value of a metric on one HSM. */
+export interface ReadingNode {
+  readonly kind: 'reading';
+  readonly parent: MetricNode;
+  readonly reading: HsmReading;
+}
+
+/** A CloudWatch alarm. */
+export interface AlarmNode {
+  readonly kind: 'alarm';
+  readonly parent: HealthNode;
+  /** One entry per metric that the alarm watches. */
+  readonly alarms: readonly [ClusterAlarm, ...ClusterAlarm[]];
+}
+
+export interface StreamNode {
+  readonly kind: 'stream';
+  readonly parent: ClusterNode;
+  readonly stream: LogStream;
+}
+
+/** An HSM of the cluster that has no log stream. */
+export interface HsmNode {
+  readonly kind: 'hsm';
+  readonly parent: ClusterNode;
+  readonly hsm: HsmFacts;
+}
+
+/** A possible reason why a cluster has no log group, or the link to the check. */
+export interface NoLogsNode {
+  readonly kind: 'noLogs';
+  readonly parent: ClusterNode;
+  readonly reason: 'noHsm' | 'new' | 'role' | 'place' | 'check';
+}
+
+/** The first row of a list that is filtered by name. */
+export interface FilterNode {
+  readonly kind: 'filter';
+  readonly parent: ConnectionNode | ClusterNode;
+  readonly text: string;
+  /** How many are shown. */
+  readonly count: number;
+}
+
+/** An endpoint override from the environment or a profile. */
+export interface EndpointNode {
+  readonly kind: 'endpoint';
+  readonly parent: ConnectionNode;
+  readonly endpoint: EndpointOverride;
+}
+
+/** The "Load more…" row. */
+export interface MoreNode {
+  readonly kind: 'more';
+  readonly parent: ConnectionNode | ClusterNode;
+}
+
+/** Explains why a list is empty or incomplete. */
+export interface MessageNode {
+  readonly kind: 'message';
+  /** Undefined for an invalid connection in the settings. */
+  readonly parent: ConnectionNode | ClusterNode | HealthNode | undefined;
+  /** Undefined for a list that is simply empty. */
+  readonly error: HumanError | undefined;
+  /** Distinguishes sibling messages. */
+  readonly index?: number;
+}
+
+/** A row that runs a command. Inline buttons show only under the mouse. */
+export interface ActionNode {
+  readonly kind: 'action';
+  readonly parent: MessageNode['parent'];
+  readonly command:
+    | 'addConnection'
+    | 'changeRegion'
+    | 'editConnections'
+    | 'findClusters'
+    | 'openManual'
+    | 'retry'
+    | 'showLog'
+    | 'signIn';
+  /** The message above it, if the command is its remedy. */
+  readonly message?: MessageNode;
+}
+
+export type TreeNode =
+  | ConnectionNode
+  | ClusterNode
+  | StreamNode
+  | HealthNode
+  | MetricNode
+  | ReadingNode
+  | AlarmNode
+  | HsmNode
+  | NoLogsNode
+  | FilterNode
+  | EndpointNode
+  | MoreNode
+  | MessageNode
+  | ActionNode;
+
+/** Undefined at the top of the tree. */
+export function parentNodeOf(node: TreeNode): TreeNode | undefined {
+  if (node.kind === 'connection') return undefined;
+  return node.kind === 'cluster' ? node.connection : node.parent;
+}
+
+/** A node's connection; undefined for the other rows at the top. */
+export function connectionNodeOf(node: StreamNode | ClusterNode | ConnectionNode): ConnectionNode;
+export function connectionNodeOf(node: TreeNode): ConnectionNode | undefined;
+export function connectionNodeOf(node: TreeNode): ConnectionNode | undefined {
+  if (node.kind === 'connection') return node;
+  const parent = parentNodeOf(node);
+  return parent && connectionNodeOf(parent);
+}
+
+/** The nearest node that owns a list, which is reloaded when `node` is refreshed. */
+export function listOwner(
+  node: TreeNode | undefined,
+): ConnectionNode | ClusterNode | HealthNode | undefined {
+  if (node === undefined) return undefined;
+  const isOwner = node.kind === 'connection' || node.kind === 'cluster' || node.kind === 'health';
+  return isOwner ? node : listOwner(node.parent);
+}
+
+/** A connection's clusters or a cluster's streams. */
+export function listOf(
+  node: ConnectionNode | ClusterNode,
+): NodeList<ClusterNode> | NodeList<StreamNode> {
+  return node.kind === 'connection' ? node.clusters : node.streams;
+}

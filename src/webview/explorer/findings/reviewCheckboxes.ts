@@ -1,0 +1,62 @@
+import { button, element, fillPlaceholders } from '../../rendering';
+import type { RenderContext } from './renderContext';
+
+/** The checkboxes of the open incidents, and the bar that reviews the ticked ones together. */
+export class ReviewCheckboxes {
+  private ticked: ReadonlySet<string> = new Set();
+  /** The incidents that can be ticked, in the order of the page. */
+  private listed: readonly string[] = [];
+  /** The boxes in that order, each with the incidents that it stands for. */
+  private readonly boxes = new Map<HTMLInputElement, readonly string[]>();
+  /** Where a Shift-click's range begins. */
+  private anchor = '';
+  readonly bar = element('div', { class: 'tickBar', 'data-key': 'ticks' });
+  private context: RenderContext | undefined;
+
+  /** Begins a redraw. An incident that is no longer listed loses its tick, so that none is reviewed unseen. */
+  reset(context: RenderContext, ids: readonly string[]): void {
+    [this.context, this.listed] = [context, ids];
+    this.boxes.clear();
+    this.set([], false);
+  }
+
+  /** A box for one incident, or for all of a group. */
+  createBox(label: string, ids: readonly string[]): HTMLElement {
+    const box = element('input', { type: 'checkbox', 'aria-label': label });
+    this.boxes.set(box, ids);
+    this.show(box, ids);
+    box.addEventListener('click', ({ shiftKey }) => {
+      const ends = [...ids, shiftKey ? this.anchor : ''].map((id) => this.listed.indexOf(id));
+      const known = ends.filter((at) => at >= 0);
+      this.anchor = ids[0] ?? '';
+      this.set(this.listed.slice(Math.min(...known), Math.max(...known) + 1), box.checked);
+    });
+    box.addEventListener('keydown', (event) => {
+      const boxes = [...this.boxes.keys()];
+      const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+      if (step !== undefined) boxes[boxes.indexOf(box) + step]?.focus();
+      else if (event.key === 'Enter') this.send();
+      else return;
+      event.preventDefault();
+    });
+    return box;
+  }
+
+  private set(ids: readonly string[], isTicked: boolean): void {
+    const isKept = (id: string): boolean => (ids.includes(id) ? isTicked : this.ticked.has(id));
+    this.ticked = new Set(this.listed.filter(isKept));
+    for (const [box, own] of this.boxes) this.show(box, own);
+    const label = fillPlaceholders(this.context?.strings.reviewTicked ?? '', this.ticked.size);
+    const review = button(label, () => this.send(), { class: 'action primary' });
+    this.bar.replaceChildren(this.ticked.size > 0 ? review : '');
+  }
+
+  private show(box: HTMLInputElement, ids: readonly string[]): void {
+    box.checked = ids.every((id) => this.ticked.has(id));
+    box.indeterminate = !box.checked && ids.some((id) => this.ticked.has(id));
+  }
+
+  private send(): void {
+    if (this.ticked.size > 0) this.context?.send({ type: 'review', incidents: [...this.ticked] });
+  }
+}

@@ -1,0 +1,63 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { SampleSource } from '../../../src/sources/sample/sampleSource';
+import { fillWithHealth } from '../../endpoint/sampleData';
+import { opened, until } from '../openDocuments';
+import { useSampleEndpoint } from '../sampleEndpoint';
+import { hoverOn } from '../hovers/hovers';
+
+const configuration = `{
+  "clusters": [
+    {
+      "cluster": {
+        "servers": [{ "hostname": "%%HSM_IP_ADDRESS%%" }],
+        "options": { "disable_key_availability_check": true }
+      }
+    }
+  ]
+}
+`;
+
+describe('the configuration of a client', () => {
+  const served = useSampleEndpoint();
+
+  it('warns of a log that cannot be written and, on request, of an address that is no HSM', async () => {
+    await fillWithHealth(served().endpoint, new SampleSource(), 1);
+    const servers = [{ hostname: '10.0.1.17' }, { hostname: '10.0.9.9' }];
+    const text = JSON.stringify({
+      clusters: [{ cluster: { servers } }],
+      logging: { log_file: __dirname },
+    });
+    const { uri } = await opened('client/cloudhsm-jce.cfg', text);
+    const found = () =>
+      vscode.languages
+        .getDiagnostics(uri)
+        .map(({ message }) => message)
+        .join('\n');
+    await until('the log is checked', () => found().startsWith('You cannot write this log'));
+    const [lens] = await vscode.commands.executeCommand<vscode.CodeLens[]>(
+      'vscode.executeCodeLensProvider',
+      uri,
+    );
+    await vscode.commands.executeCommand(lens?.command?.command ?? '', uri);
+    assert.match(
+      found(),
+      /^No HSM of cluster-sampledemo2 has the address 10\.0\.9\.9.*\nYou cannot/,
+    );
+  });
+
+  it('is JSON, with its members explained and a warning for what causes trouble', async () => {
+    const document = await opened('client/cloudhsm-pkcs11.cfg', configuration);
+    assert.equal(document.languageId, 'json');
+    // VS Code checks only the JSON that a tab shows.
+    await vscode.window.showTextDocument(document);
+    const found = () => vscode.languages.getDiagnostics(document.uri);
+    await until('the warnings are there', () => found().length === 2);
+    assert.match(found()[0]?.message ?? '', /never told the address of an HSM/);
+    assert.match(found()[1]?.message ?? '', /availability check is off/);
+    for (const { severity } of found()) {
+      assert.equal(severity, vscode.DiagnosticSeverity.Warning);
+    }
+    assert.match((await hoverOn(document, 'hostname')).words, /The address of an HSM/);
+  });
+});

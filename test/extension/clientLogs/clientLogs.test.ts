@@ -1,0 +1,139 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { clientRecord, connecting } from '../../fixtures/clientLines';
+import { hostileTexts, inLine } from '../../fixtures/hostileTexts';
+import { activated, closeEditors, opened, resetSettings, set, until } from '../openDocuments';
+import { hoverAt, hoverOn, liveMarkup } from '../hovers/hovers';
+
+const cause = 'Key 77 does not meet the availability requirements - x';
+const log = [
+  'INFO the application starts',
+  clientRecord({ message: cause }),
+  clientRecord({ message: 'C_SignInit failed, returning 0x00000006' }),
+  ...Array.from({ length: 7 }, () => connecting('10.0.1.10')),
+].join('\n');
+
+function isClient({ languageId }: vscode.TextDocument): boolean {
+  return languageId === 'cloudhsm-client';
+}
+
+async function openedLog(name: string, content = log): Promise<vscode.TextDocument> {
+  const document = await opened(`client/${name}`, content);
+  await until('it is a log of the client', () => isClient(document));
+  return document;
+}
+
+function problemsOf({ uri }: vscode.TextDocument): readonly string[] {
+  return vscode.languages.getDiagnostics(uri).map(({ message }) => message.split('\n')[0] ?? '');
+}
+
+describe('a log of the client', () => {
+  before(activated);
+  afterEach(async () => {
+    await resetSettings();
+    await closeEditors();
+  });
+
+  it('is known by its content, whatever its name, and among the lines of an application', async () => {
+    await openedLog('cloudhsm-pkcs11.log');
+    await openedLog('cloudhsm-pkcs11.log.2026-03-12');
+    await openedLog('app.txt', `${'INFO a line of the application\n'.repeat(300)}${log}`);
+    await openedLog('daemon.log', '2019-02-03T04:05:06Z liquidSecurity INF: x: Ready !');
+  });
+
+  it('is known by a failure of the application, if the file speaks of an HSM', async () => {
+    const other = await opened('client/api.log', '{\n  "error_code": 1,\n  "data": "No stock"\n}');
+    const document = await openedLog('go.log', 'sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID');
+    await until('the failure is listed', () => problemsOf(document).length === 1);
+    assert.equal(other.languageId, 'log');
+  });
+
+  it('keeps the language of its file where the setting turns detection off', async () => {
+    await set('cloudhsm.detectLogFiles', false);
+    const document = await opened('client/off.log', log);
+    const other = await opened('client/on.hsmclient', log);
+    await until('the other one is known', () => isClient(other));
+    assert.equal(document.languageId, 'log');
+  });
+
+  it('has a hover that explains a call that failed by the error above it', async () => {
+    const document = await openedLog('hover.log');
+    await until('there is a hover', async () => {
+      return (await hoverAt(document, new vscode.Position(1, 3))) !== undefined;
+    });
+    const { words, range } = await hoverOn(document, 'returning 0x00000006');
+    assert.match(words, /fewer than two HSMs/);
+    assert.match(words, /CKR_FUNCTION_FAILED/);
+    assert.match(words, /What to do: Add an HSM/);
+    assert.equal(range.start.line, 2);
+    assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
+  });
+
+  it('explains the root cause when hovering over a follow-up error', async () => {
+    const lines = [
+      'The private key was not found at: pkcs11:object=web',
+      '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:',
+    ];
+    const document = await openedLog('consequence.log', [log, ...lines].join('\n'));
+    const { words } = await hoverOn(document, 'was not found');
+    assert.match(words, /The cause is on line \d.*PIN incorrect.*user:password/s);
+    assert.doesNotMatch(words, /key list/);
+  });
+
+  it('has the same hover in CloudWatch JSON on one line', async () => {
+    const events = log.split('\n').map((message) => ({ timestamp: 1, message }));
+    const document = await openedLog('lambda.log', JSON.stringify({ events }));
+    const { words } = await hoverOn(document, 'returning 0x00000006');
+    assert.match(words, /fewer than two HSMs.*CKR_FUNCTION_FAILED/s);
+  });
+
+  it('lists each failure once, in the outline and among the problems', async () => {
+    const expected = [`C_SignInit: ${cause}`, '10.0.1.10: connecting since 03:12, 7 attempts'];
+    const document = await openedLog('failures.log');
+    await until('the failures are listed', () => problemsOf(document).length > 0);
+    assert.deepEqual(problemsOf(document), expected);
+    const symbols = await vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
+      'vscode.executeDocumentSymbolProvider',
+      document.uri,
+    );
+    assert.deepEqual(
+      symbols.map(({ name }) => name),
+      expected,
+    );
+
+    const edit = new vscode.WorkspaceEdit();
+    edit.delete(document.uri, new vscode.Range(0, 0, 3, 0));
+    await vscode.workspace.applyEdit(edit);
+    await until('they follow the text', () => problemsOf(document).length === 1);
+  });
+
+  it('warns of passwords in it and shows none', async () => {
+    const secret = 'HSM_PASSWORD=hunter2hunter2';
+    const document = await openedLog(
+      'secret.log',
+      `export ${secret}\n${clientRecord({ message: `Odd: ${secret}` })}`,
+    );
+    await until('the warning is there', () => problemsOf(document).length === 2);
+    const [warning = '', failure] = problemsOf(document);
+    assert.match(warning, /^2 lines seem to hold a password/);
+    assert.equal(failure, 'Odd: HSM_PASSWORD=****');
+    const { markdown } = await hoverOn(document, 'ThreadId');
+    assert.doesNotMatch(markdown, /hunter2/);
+  });
+
+  it('with hostile text in it shows that as text', async () => {
+    const lines = hostileTexts.flatMap(({ text }) => [
+      clientRecord({ message: `BP000: ${inLine(text)}` }),
+      clientRecord({ message: `${inLine(text)} CKR_${inLine(text)}` }),
+    ]);
+    const document = await openedLog('hostile.log', lines.join('\n'));
+    await until('the failures are listed', () => problemsOf(document).length > 0);
+    for (const { message } of vscode.languages.getDiagnostics(document.uri)) {
+      assert.doesNotMatch(message, /\]\(|[^\n\P{Cc}]|\p{Cf}/u);
+    }
+    for (let line = 0; line < document.lineCount; line++) {
+      const hover = await hoverAt(document, new vscode.Position(line, 3));
+      assert.equal(liveMarkup(hover?.markdown ?? ''), '', hover?.markdown);
+    }
+  });
+});

@@ -1,0 +1,46 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
+import { streamUri } from '../../../src/vscode/addresses/streamAddress';
+import { activated, decodedUri } from '../openDocuments';
+
+interface Manifest {
+  readonly contributes: {
+    readonly menus: {
+      readonly 'editor/title': readonly { readonly command: string; readonly when: string }[];
+    };
+  };
+}
+
+describe('the title bar of a fetched log', () => {
+  const place = { connection: 'prod', logGroup: '/aws/cloudhsm/cluster-a', stream: 'hsm-a b' };
+  const range = { from: 1, to: 2 };
+  const [stream, part] = [streamUri(place), streamUri({ ...place, range })];
+  const file = vscode.Uri.file('/tmp/cloudhsm-log/hsm from.log');
+  const since = 'since:2026-03-12';
+  const merged = (...sources: readonly vscode.Uri[]) => decodedViewUri({ sources, search: since });
+
+  /** Evaluates the command's condition on the URI. */
+  async function isOffered(command: string, uri: vscode.Uri): Promise<boolean> {
+    const { contributes } = (await activated()).packageJSON as Manifest;
+    const entry = contributes.menus['editor/title'].find((one) => one.command === command);
+    const [, pattern] = /^resource =~ \/(.*)\/$/.exec(entry?.when ?? '') ?? [];
+    assert.ok(pattern, entry?.when);
+    return new RegExp(pattern).test(uri.toString());
+  }
+
+  it('offers older events for a stream, but not for a time range', async () => {
+    const older = (uri: vscode.Uri) => isOffered('cloudhsm.openOlderEvents', uri);
+    for (const uri of [stream, decodedUri(stream), decodedUri(stream, since), merged(part, stream)])
+      assert.ok(await older(uri), uri.toString());
+    for (const uri of [part, decodedUri(part), decodedUri(file, since), merged(part, file, part)])
+      assert.ok(!(await older(uri)), uri.toString());
+  });
+
+  it('offers newer events for a stream and a time range, but not for a file', async () => {
+    const newer = (uri: vscode.Uri) => isOffered('cloudhsm.openNewerEvents', uri);
+    for (const uri of [stream, part, decodedUri(part), merged(file, part)])
+      assert.ok(await newer(uri), uri.toString());
+    for (const uri of [file, decodedUri(file)]) assert.ok(!(await newer(uri)), uri.toString());
+  });
+});

@@ -1,0 +1,422 @@
+import * as assert from 'node:assert/strict';
+import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
+import * as vscode from 'vscode';
+import { readRawSource } from '../../../src/vscode/commands/export/rawSource';
+import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
+import { clusterUri } from '../../../src/vscode/addresses/explorerAddress';
+import type { EvidenceManifest } from '../../../src/vscode/export/manifest';
+import { streamUri } from '../../../src/vscode/addresses/streamAddress';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { answer, stopAnswering } from '../answers';
+import { auditLog, loginOf, someTime } from '../auditTexts';
+import {
+  activated,
+  activeEditor,
+  closeEditors,
+  file,
+  opened,
+  resetSettings,
+  set,
+  settled,
+  until,
+  decodedUri,
+} from '../openDocuments';
+import { searchUri, rangeUri } from '../releasedUris';
+
+/** Picks these labels in successive quick picks. */
+function choose(...labels: readonly string[]): void {
+  const left = [...labels];
+  answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
+    const label = left.shift();
+    const found = items.find((item) => item.label === label);
+    assert.ok(found, `${label} is none of ${items.map((item) => item.label).join()}`);
+    return found;
+  });
+}
+
+const connection = 'exported';
+const logGroup = '/aws/cloudhsm/cluster-exported';
+const stream = 'hsm-exported';
+const ms = Number(someTime / 1000n);
+const count = 600; // more than the first page
+const user = (sequence: number): string => (sequence % 2 === 0 ? 'alice' : 'bob');
+
+const storedEvents = Array.from({ length: count }, (_, sequence) => ({
+  timestamp: ms + sequence * 1000,
+  message: loginOf(user(sequence), {
+    sequence,
+    usecs: someTime + BigInt(sequence) * 1_000_000n,
+  }),
+}));
+
+describe('exporting', () => {
+  let endpoint: Endpoint;
+  let folder: vscode.Uri;
+
+  before(async () => {
+    await activated();
+    endpoint = await startEndpoint();
+    endpoint.store.seed(logGroup, stream, storedEvents);
+    // Each report would wait for four lookups, half a second apart.
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    await set('cloudhsm.connections', [
+      { name: connection, region: 'us-east-1', endpoint: endpoint.url },
+    ]);
+  });
+  beforeEach(async () => {
+    answer('showInformationMessage', () => undefined);
+    folder = vscode.Uri.joinPath(await file(`export/${Date.now()}/x`, ''), '..');
+  });
+  afterEach(async () => {
+    stopAnswering();
+    await closeEditors();
+  });
+  after(async () => {
+    await resetSettings();
+    await endpoint.stop();
+  });
+
+  async function evidence(): Promise<EvidenceManifest & { readonly html: string }> {
+    answer('showOpenDialog', () => [folder]);
+    await vscode.commands.executeCommand('cloudhsm.exportEvidence');
+    const made = (await vscode.workspace.fs.readDirectory(folder)).find(([name]) =>
+      name.startsWith('cloudhsm-evidence-'),
+    );
+    const manifest = vscode.Uri.joinPath(folder, made?.[0] ?? '', 'manifest.json');
+    const read = JSON.parse(await readFile(manifest.fsPath, 'utf8')) as EvidenceManifest;
+    const html = await readFile(vscode.Uri.joinPath(manifest, '../report.html').fsPath, 'utf8');
+    await vscode.workspace.fs.delete(vscode.Uri.joinPath(manifest, '..'), { recursive: true });
+    return { ...read, html };
+  }
+
+  it('marks a stream as whole in evidence only once all of it is loaded', async () => {
+    await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream }));
+    const [part] = (await evidence()).sources;
+    assert.equal(part?.whole, false);
+    assert.equal(part.stream, stream);
+    assert.match(String(part.arn), /^arn:aws:logs:.*:log-stream:hsm-exported/);
+    for (let page = 0; page < 2; page++) {
+      await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
+    }
+    const [whole] = (await evidence()).sources;
+    assert.deepEqual([whole?.whole, whole?.events], [true, count]);
+    assert.equal(whole?.decodedFromTheseBytes, true);
+  });
+
+  it('records a stream’s time range in evidence, and what could not be read', async () => {
+    const cut = 'hsm-cut';
+    endpoint.store.seed(logGroup, cut, storedEvents);
+    const range = { from: ms + 100_000, to: ms + 200_000 };
+    await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream: cut, range }));
+    const [part] = (await evidence()).sources;
+    assert.deepEqual([part?.whole, part?.events, part?.missing], [false, 100, undefined]);
+    assert.deepEqual(part?.range, {
+      from: new Date(range.from).toISOString(),
+      to: new Date(range.to).toISOString(),
+    });
+    // One part is spooled and the rest is denied, so the result is incomplete.
+    const longer = { from: ms + 150_000, to: ms + 400_000 };
+    const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    await vscode.window.showTextDocument(
+      decodedUri(streamUri({ connection, logGroup, stream: cut, range: longer }), 'user:bob'),
+    );
+    const { decoded, filter, sources } = await evidence();
+    off();
+    assert.deepEqual([sources[0]?.whole, sources[0]?.events], [false, 50]);
+    assert.match(sources[0]?.missing ?? '', /could not be read|was not (fully )?read|not here/);
+    assert.equal(filter, 'user:bob');
+    assert.deepEqual([decoded.events, decoded.failures], [25, 0]);
+  });
+
+  it('exports the explorer’s search results as evidence, with the cluster’s whole streams', async () => {
+    const explored = '/aws/cloudhsm/cluster-explored';
+    endpoint.store.seed(explored, stream, storedEvents);
+    const uri = clusterUri(connection, explored, 'user:bob');
+    await vscode.commands.executeCommand('vscode.open', uri);
+    answer('showErrorMessage', () => undefined); // until it is read
+    let manifest: EvidenceManifest | undefined;
+    await until(
+      'it is exported',
+      async () => (manifest = await evidence().catch(() => undefined)) !== undefined,
+    );
+    const [source] = manifest?.sources ?? [];
+    assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
+    assert.deepEqual([manifest?.filter, manifest?.decoded.events], ['user:bob', count / 2]);
+  });
+
+  it('writes the report of a period on the log that is shown', async () => {
+    const text = auditLog(
+      loginOf('alice', { sequence: 0 }),
+      loginOf('bob', { sequence: 1, usecs: someTime + 86_400_000_000n }),
+    );
+    await vscode.window.showTextDocument(await opened('export/report.hsmaudit', text));
+    const target = vscode.Uri.joinPath(folder, 'report.html');
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:Another period|Do not verify)/.test(label)),
+    );
+    answer('showInputBox', () => '2026-03-13');
+    answer('showSaveDialog', () => target);
+    answer('showInformationMessage', () => undefined);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    const report = await readFile(target.fsPath, 'utf8');
+    assert.match(report, /^<!doctype html>/);
+    assert.match(report, /<td>bob<\/td>.*Crypto user.*"number">1</);
+    assert.doesNotMatch(report, /<td>alice<\/td>.*Crypto user.*"number">1</);
+  });
+
+  it('writes the report of a cluster in the sidebar that is not open', async () => {
+    const target = vscode.Uri.joinPath(folder, 'cluster.html');
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
+    );
+    answer('showSaveDialog', () => target);
+    answer('showInformationMessage', () => undefined);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport', {
+      kind: 'cluster',
+      connection: { kind: 'connection', name: connection },
+      cluster: { logGroup, name: 'cluster-exported' },
+    });
+    const report = await readFile(target.fsPath, 'utf8');
+    assert.match(report, new RegExp(`<td>bob</td>.*Crypto user.*"number">${count / 2}<`));
+  });
+
+  /** Opens a log of two days in a folder of its own, and returns that folder. */
+  async function openTwoDays(name: string): Promise<string> {
+    const text = auditLog(
+      loginOf('alice', { sequence: 0 }),
+      loginOf('bob', { sequence: 1, usecs: someTime + 86_400_000_000n }),
+    );
+    const document = await opened(`export/${name}/a.hsmaudit`, text);
+    await vscode.window.showTextDocument(document);
+    answer('showSaveDialog', ({ defaultUri }: vscode.SaveDialogOptions) => defaultUri);
+    return vscode.Uri.joinPath(document.uri, '..').fsPath;
+  }
+
+  it('writes a report if every default is accepted, keeps it, and verifies a later one', async () => {
+    const logs = await openTwoDays('defaults');
+    let said = '';
+    for (const name of [
+      'showInformationMessage',
+      'showWarningMessage',
+      'showErrorMessage',
+    ] as const)
+      answer(name, (text: string) => void (said = `${name}: ${text}`));
+    answer('showQuickPick', (items: readonly unknown[]) => items[0]);
+    answer('showOpenDialog', () => assert.fail('a reference was asked for'));
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.deepEqual(
+      (await readdir(logs)).flatMap((name) => /(?:report|checkpoint).*/.exec(name) ?? []).sort(),
+      ['checkpoint-2.json', 'checkpoint.json', 'report-2.html', 'report.html'],
+    );
+    const stem =
+      `${logs}/${(await readdir(logs)).find((name) => name.endsWith('-report.html'))}`.replace(
+        /-report.html$/,
+        '',
+      );
+    assert.match(await readFile(`${stem}-report-2.html`, 'utf8'), /This period was not verified/);
+    const last = `${stem}-checkpoint-2.json`;
+    const checkpoint = JSON.parse(await readFile(last, 'utf8')) as object;
+    await writeFile(last, JSON.stringify({ ...checkpoint, made: '2026-03-20T00:00:00.000Z' }));
+    await utimes(last, 0, 0);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.match(said, /^showInformationMessage: This period is verified up to the checkpoint\./);
+    assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
+  });
+
+  it('asks again for a cancelled or useless reference, and skips it on Escape', async () => {
+    const logs = await openTwoDays('escape');
+    const labels = ['The whole log', 'A checkpoint…', 'An evidence folder…'];
+    let hint: string | undefined;
+    answer('showQuickPick', (items: vscode.QuickPickItem[], options: vscode.QuickPickOptions) => {
+      const wanted = labels.shift();
+      hint = options.placeHolder;
+      return items.find(({ label }) => label === wanted);
+    });
+    const references = [undefined, [vscode.Uri.file(logs)]];
+    answer('showOpenDialog', () => references.shift());
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.equal(hint, 'escape has no checkpoint.json. Choose again.');
+    assert.ok((await readdir(logs)).some((name) => name.endsWith('-report.html')));
+  });
+
+  it('gives evidence the period and the title of the last report, or else what is shown', async () => {
+    const logs = await openTwoDays('payments');
+    choose('Another period…', 'Do not verify', '2026-03-13', 'What is shown');
+    answer('showInputBox', () => '2026-03-13');
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    const report = await readFile(`${logs}/a-2026-03-13-report.html`, 'utf8');
+    const headOf = (html: string) => /<h1[^]*?<\/dl>/.exec(html)?.[0];
+    const { html, decoded, sources } = await evidence();
+    assert.match(headOf(report) ?? '', /payments[^]*>13 March 2026/);
+    assert.equal(headOf(html), headOf(report));
+    assert.deepEqual([decoded.events, sources[0]?.events], [1, 2]);
+    assert.equal((await evidence()).decoded.events, 2);
+  });
+
+  it('refuses to export evidence from a document with unsaved changes', async () => {
+    await vscode.window.showTextDocument(
+      await opened('export/typed.hsmaudit', auditLog(loginOf('a'))),
+    );
+    await activeEditor().edit((edit) => edit.insert(new vscode.Position(0, 0), ' '));
+    let asked = 0;
+    answer('showErrorMessage', () => undefined);
+    answer('showOpenDialog', () => {
+      asked++;
+    });
+    await vscode.commands
+      .executeCommand('cloudhsm.exportEvidence')
+      .then(undefined, () => undefined);
+    assert.equal(asked, 0);
+    await vscode.commands.executeCommand('workbench.action.files.revert');
+  });
+
+  describe('part of a log as evidence', () => {
+    const signal = new AbortController().signal;
+    const fetched = { hasOlder: false, missing: undefined as string | undefined, text: 'text' };
+    const context = (of = fetched): Parameters<typeof readRawSource>[0] => ({
+      streams: { open: () => Promise.resolve(of as never) },
+      legacyDocuments: { read: () => Promise.resolve({ ...of, changed: 0 }) },
+      arnOf: () => Promise.resolve('arn'),
+    });
+    const whole = streamUri({ connection, logGroup, stream });
+
+    it('records which part of a stream could not be read', async () => {
+      const missing = '03:00 to 03:30 could not be read.';
+      const raw = await readRawSource(context({ ...fetched, missing }), whole, signal);
+      assert.deepEqual([raw.whole, raw.missing], [false, missing]);
+      assert.equal((await readRawSource(context(), whole, signal)).whole, true);
+    });
+
+    it('says which time of a stream was asked for', async () => {
+      const range = { from: ms, to: ms + 60_000 };
+      const uri = streamUri({ connection, logGroup, stream, range });
+      const raw = await readRawSource(context({ ...fetched, hasOlder: true }), uri, signal);
+      assert.equal(raw.whole, false);
+      assert.deepEqual(raw.range, {
+        from: '2026-03-12T03:12:07.140Z',
+        to: '2026-03-12T03:13:07.140Z',
+      });
+    });
+
+    it('says what was searched for, and where', async () => {
+      const uri = searchUri({
+        connection,
+        logGroup,
+        stream,
+        searched: undefined,
+        query: { filter: { users: ['bob'] } },
+        range: { from: ms, to: ms + 10_000 },
+      });
+      const raw = await readRawSource(context(), uri, signal);
+      assert.equal(Buffer.from(raw.bytes).toString().match(/bob/g)?.length, 5);
+      assert.deepEqual(
+        [raw.whole, raw.excerpt, raw.stream, raw.logGroup, raw.arn],
+        [false, 'search: user:bob', stream, logGroup, 'arn'],
+      );
+      assert.equal(raw.range?.to, '2026-03-12T03:12:17.140Z');
+      const missing = 'It was cancelled.';
+      const cut = await readRawSource(context({ ...fetched, missing }), uri, signal);
+      assert.equal(cut.missing, missing);
+    });
+
+    it('says which time of a file was opened', async () => {
+      const source = await file('export/large.log', auditLog(loginOf('alice'), loginOf('bob')));
+      const uri = rangeUri({ source, span: { from: 1000 * ms, to: 1000 * ms + 999 } });
+      const raw = await readRawSource(context(), uri, signal);
+      assert.match(Buffer.from(raw.bytes).toString(), /alice[^]*bob/);
+      assert.deepEqual([raw.whole, raw.excerpt], [false, 'time range']);
+      assert.deepEqual(raw.range, {
+        from: '2026-03-12T03:12:07.140000Z',
+        to: '2026-03-12T03:12:07.140999Z',
+      });
+    });
+  });
+
+  it('writes the selected events of merged logs, each with its own place', async () => {
+    const sources = [
+      await file('export/hsm-aaaaaaaaaaa.log', auditLog(loginOf('alice'), loginOf('carol'))),
+      await file('export/hsm-bbbbbbbbbbb.log', auditLog(loginOf('bob', { usecs: someTime + 1n }))),
+    ];
+    await vscode.window.showTextDocument(decodedViewUri({ sources, search: '' }));
+    const editor = activeEditor();
+    const lineOf = (name: string): number =>
+      editor.document
+        .getText()
+        .split('\n')
+        .findIndex((line) => line.includes(`"${name}"`));
+    assert.ok(lineOf('bob') > 0 && lineOf('alice') > 0);
+    editor.selections = ['alice', 'bob'].map(
+      (name) => new vscode.Selection(lineOf(name), 0, lineOf(name), 9),
+    );
+    await settled();
+    choose('The selection', 'JSON lines');
+    const target = vscode.Uri.joinPath(folder, 'events.ndjson');
+    answer('showSaveDialog', () => target);
+    await vscode.commands.executeCommand('cloudhsm.exportEvents');
+    const events = (await readFile(target.fsPath, 'utf8'))
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as Record<string, Record<string, unknown>>);
+    assert.deepEqual(
+      events.map(({ stream: of, user: by, source }) => [of, by?.name, source?.file, source?.line]),
+      [
+        ['hsm-aaaaaaaaaaa', 'alice', sources[0]?.fsPath, 1],
+        ['hsm-bbbbbbbbbbb', 'bob', sources[1]?.fsPath, 1],
+      ],
+    );
+  });
+
+  it('says how many events were written, in the singular or plural', async () => {
+    const log = await opened('export/few.hsmaudit', auditLog(loginOf('alice'), loginOf('bob')));
+    const said: string[] = [];
+    answer('showInformationMessage', (sentence: string) => void said.push(sentence));
+    answer('showSaveDialog', () => vscode.Uri.joinPath(folder, 'few.csv'));
+    const write = async (lines: number): Promise<void> => {
+      (await vscode.window.showTextDocument(log)).selection = new vscode.Selection(0, 0, lines, 0);
+      await settled();
+      await vscode.commands.executeCommand('cloudhsm.exportEvents');
+    };
+    const described: (string | undefined)[] = [];
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
+      described.push(items.find(({ label }) => label === 'The selection')?.description);
+      return items.find(({ label }) => label === 'The selection' || label === 'CSV');
+    });
+    await write(1);
+    await write(log.lineCount);
+    assert.deepEqual(said, ['1 event is in few.csv.', '2 events are in few.csv.']);
+    assert.deepEqual(described, ['1 event', undefined, '2 events', undefined]);
+  });
+
+  it('writes only the stored text of a JSON file’s events, and gives their record numbers', async () => {
+    const messages = ['alice', 'bob'].map((name) => loginOf(name));
+    const json = JSON.stringify({
+      events: messages.map((message, at) => ({
+        timestamp: ms + at,
+        message,
+        logStreamName: stream,
+      })),
+    });
+    await vscode.commands.executeCommand(
+      'cloudhsm.openAsText',
+      await file('export/get.json', json),
+    );
+    const write = async (format: string): Promise<string> => {
+      choose(format);
+      const target = vscode.Uri.joinPath(folder, format);
+      answer('showSaveDialog', () => target);
+      await vscode.commands.executeCommand('cloudhsm.exportEvents');
+      return readFile(target.fsPath, 'utf8');
+    };
+    assert.equal(await write('Raw text'), auditLog(...messages));
+    const sources = (await write('JSON lines'))
+      .trimEnd()
+      .split('\n')
+      .map((line) => (JSON.parse(line) as { readonly source: unknown }).source);
+    const { fsPath } = vscode.Uri.joinPath(folder, '../get.json');
+    assert.deepEqual(sources, [
+      { file: fsPath, line: 1, record: 0 },
+      { file: fsPath, line: 1, record: 1 },
+    ]);
+  });
+});

@@ -1,0 +1,89 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { problemCode } from '../../../src/vscode/problems/problemSource';
+import { auditLog, auditText, someTime } from '../auditTexts';
+import { languageReady, opened, resetSettings, set, until } from '../openDocuments';
+
+const { executeCommand } = vscode.commands;
+
+/** Refused logins, which make an incident. Each HSM skips one sequence number. */
+function refusedLogins(count: number, hsmCount = 1): string {
+  const events = Array.from({ length: count }, (_, index) => {
+    const turn = Math.floor(index / hsmCount);
+    return auditText({
+      sequence: turn < 3 ? turn : turn + 1,
+      usecs: someTime + BigInt(index) * 1_000_000n,
+      sessionHandle: 0x7014006 + (index % hsmCount) * 0x1000000,
+      response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
+    });
+  });
+  return auditLog('Hi, can you look at this?', ...events);
+}
+
+async function pasted(content: string): Promise<vscode.TextDocument> {
+  const document = await vscode.workspace.openTextDocument({ content });
+  await vscode.window.showTextDocument(document);
+  return document;
+}
+
+function codesIn({ uri }: vscode.TextDocument): readonly string[] {
+  return [...new Set(vscode.languages.getDiagnostics(uri).map(problemCode))].sort();
+}
+
+async function expectCodes(document: vscode.TextDocument, ...codes: readonly string[]) {
+  await until(`the problems are ${codes.join()}`, () => codesIn(document).join() === codes.join());
+}
+
+describe('the problems of an excerpt', () => {
+  before(languageReady);
+  afterEach(async () => {
+    await executeCommand('workbench.action.revertAndCloseActiveEditor');
+    await resetSettings();
+  });
+
+  it('are one note in a new tab, whose quick fix runs all checks', async () => {
+    const document = await pasted(refusedLogins(8));
+    await expectCodes(document, 'excerpt');
+    const { range, severity } = vscode.languages.getDiagnostics(document.uri)[0]!;
+    assert.equal(severity, vscode.DiagnosticSeverity.Information);
+    const fixes = await executeCommand<vscode.CodeAction[]>(
+      'vscode.executeCodeActionProvider',
+      document.uri,
+      range,
+    );
+    const fix = fixes.find(({ title }) => title === 'Check as a whole log')?.command;
+    await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
+    await expectCodes(document, 'events-missing', 'other-text', 'refused-logins', 'sequence-gap');
+  });
+
+  for (const [where, open] of [
+    ['a new tab', () => pasted(refusedLogins(51))],
+    ['a file with guessed HSMs', () => opened('excerpts/two.hsmaudit', refusedLogins(51, 2))],
+  ] as const) {
+    it(`include incidents only above 50 events, in ${where}`, async () => {
+      const document = await open();
+      await expectCodes(document, 'excerpt', 'refused-logins');
+      const last = document.positionAt(document.getText().lastIndexOf('Time:'));
+      const editor = await vscode.window.showTextDocument(document);
+      await editor.edit((edit) =>
+        edit.delete(new vscode.Range(last, last.with(document.lineCount))),
+      );
+      await expectCodes(document, 'excerpt');
+    });
+  }
+
+  it('include a damaged value', async () => {
+    const document = await pasted(refusedLogins(8).replace('(0xd)', '(0xe)'));
+    await expectCodes(document, 'excerpt', 'opcode-mismatch');
+  });
+
+  it('include the checks and rules that the user gave a severity', async () => {
+    await set('cloudhsm.check.rules', { 'sequence-gap': 'error', 'refused-logins': 'error' });
+    const document = await pasted(refusedLogins(8));
+    await expectCodes(document, 'excerpt', 'refused-logins', 'sequence-gap');
+    const milder = vscode.languages
+      .getDiagnostics(document.uri)
+      .filter(({ severity }) => severity !== vscode.DiagnosticSeverity.Error);
+    assert.deepEqual(milder.map(problemCode), ['excerpt']);
+  });
+});

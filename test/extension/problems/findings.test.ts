@@ -1,0 +1,328 @@
+import * as assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { readRules } from '../../../src/cluster/findings/rules/readRules';
+import { bundledRules } from '../../../src/cluster/findings/rules/rule';
+import type { ExceptionOffer } from '../../../src/cluster/findings/widerExceptions';
+import { problemCode } from '../../../src/vscode/problems/problemSource';
+import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { userList } from '../../fixtures/listings';
+import { answer, stopAnswering } from '../answers';
+import {
+  activeEditor,
+  closeEditors,
+  file,
+  languageReady,
+  resetSettings,
+  set,
+  until,
+} from '../openDocuments';
+
+const { executeCommand } = vscode.commands;
+
+function findingOf(uri: vscode.Uri, rule: string): vscode.Diagnostic | undefined {
+  return vscode.languages
+    .getDiagnostics(uri)
+    .find((one) => one.source === 'CloudHSM audit' && problemCode(one) === rule);
+}
+
+function dayAfter(days: number): string {
+  return new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+}
+
+describe('the audit of open logs', () => {
+  const attack = 'login-after-failures';
+  let sources: vscode.Uri[];
+  let first: vscode.Uri;
+
+  before(async () => {
+    await languageReady();
+    sources = await Promise.all(
+      clusterStory().hsms.map(({ name, events }) =>
+        file(`findings/${name}.hsmaudit`, events.map(({ text }) => `${text}\n\n`).join('')),
+      ),
+    );
+    first = sources[0]!;
+  });
+  beforeEach(async () => {
+    await vscode.window.showTextDocument(first, { preview: false });
+    await until('the attack is found', () => findingOf(first, attack) !== undefined);
+  });
+  afterEach(async () => {
+    stopAnswering();
+    await resetSettings();
+    await closeEditors();
+  });
+
+  it('shows a finding at its event, with its evidence', () => {
+    const { message, range, relatedInformation } = findingOf(first, attack)!;
+    assert.match(
+      message,
+      /^Incident \d+ \(high\): admin was refused 5 times .* and logged in .* Part of “.*”\. ID: \d{8}-\d{6}-\w+\.$/,
+    );
+    const event = activeEditor().document.getText(range.with({ end: range.end.translate(9) }));
+    assert.match(event, /CN_LOGIN[^]*SUCCESS[^]*admin/);
+    assert.equal(relatedInformation?.length, 2);
+  });
+
+  it('compares HSMs while their logs are explored together', async () => {
+    const isFound = (): boolean => findingOf(first, 'user-on-some-hsms') !== undefined;
+    await Promise.all(sources.map((source) => vscode.workspace.openTextDocument(source)));
+    assert.ok(!isFound());
+    await executeCommand('cloudhsm.explore', first, sources);
+    await until('a user is found on some HSMs only', isFound);
+    await executeCommand('workbench.action.closeActiveEditor');
+    await until('that finding is gone', () => !isFound());
+  });
+
+  it('takes the lists of an explorer that shows the log', async () => {
+    const isFound = (): boolean => sources.some((one) => findingOf(one, 'user-locked'));
+    const users = await file(
+      'findings-elsewhere/users.json',
+      userList({ username: 'signing_app', locked: 'true' }),
+    );
+    await Promise.all(sources.map((source) => vscode.workspace.openTextDocument(source)));
+    await executeCommand('cloudhsm.explore', first, [...sources, users]);
+    await until('the locked user is found', isFound);
+    await executeCommand('workbench.action.closeActiveEditor');
+    await until('that finding is gone', () => !isFound());
+  });
+
+  it('writes an exception, which Problems, the report and evidence heed', async () => {
+    const rules = await file('findings/rules/team.json', '{ "levels": {} }');
+    await set('cloudhsm.rulesFile', 'findings/rules/team.json');
+    const fixes = await executeCommand<vscode.CodeAction[]>(
+      'vscode.executeCodeActionProvider',
+      first,
+      findingOf(first, attack)?.range,
+    );
+    const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
+    const choices = ['Give a reason…', 'For a year'];
+    answer('showQuickPick', async (items: Promise<readonly vscode.QuickPickItem[]>) => {
+      const wanted = choices.shift();
+      return (await items).find(({ label }) => label === wanted);
+    });
+    answer('showInputBox', () => 'A planned drill');
+    await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
+    assert.deepEqual(JSON.parse(await readFile(rules.fsPath, 'utf8')), {
+      levels: {},
+      exceptions: [
+        {
+          rule: attack,
+          where: { user: 'admin', role: 'crypto officer' },
+          reason: 'A planned drill',
+          since: '2026-03-02',
+          until: dayAfter(365),
+        },
+      ],
+    });
+    await until('the finding is gone', () => findingOf(first, attack) === undefined);
+    assert.ok(findingOf(first, 'shared-account'));
+
+    const folder = vscode.Uri.joinPath(rules, '..');
+    answer('showInformationMessage', () => undefined);
+    answer('showSaveDialog', () => vscode.Uri.joinPath(folder, 'report.html'));
+    answer('showOpenDialog', () => [folder]);
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
+    );
+    await vscode.window.showTextDocument(first);
+    await executeCommand('cloudhsm.writeAuditReport');
+    await executeCommand('cloudhsm.exportEvidence');
+    const reports = (await readdir(folder.fsPath, { recursive: true })).filter((name) =>
+      name.endsWith('.html'),
+    );
+    assert.equal(reports.length, 2);
+    for (const name of reports) {
+      assert.match(
+        await readFile(path.join(folder.fsPath, name), 'utf8'),
+        /A planned drill[^]*team\.json \(SHA-256 /,
+      );
+    }
+  });
+
+  it('offers a family after the accounts alone, each with its own effect', async () => {
+    const rules = await file('findings/family.json', '{}');
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    const rule = bundledRules.find(({ id }) => id === 'key-deleted')!;
+    const narrow = { rule, where: { by: 'tenant_1' }, since: 0 };
+    const family = { label: 'tenant_*', strangers: ['tenant_admin'] };
+    const offer: ExceptionOffer = {
+      findings: [{ headline: '', narrow, wide: { ...narrow, where: { by: 'tenant_*' }, family } }],
+      effectsOf: (_, changed) =>
+        Promise.resolve(changed.map(({ exceptions }) => JSON.stringify(exceptions[0]?.where.by))),
+    };
+    const shown: string[] = [];
+    answer('showQuickPick', async (offered: Promise<readonly vscode.QuickPickItem[]>) => {
+      const items = await offered;
+      shown.push(
+        ...items.map(({ label, description, detail }) => [label, description, detail].join('|')),
+      );
+      return items[3];
+    });
+    await executeCommand('cloudhsm.addException', offer);
+    assert.deepEqual(shown, [
+      `For 90 days|through ${dayAfter(90)}|"tenant_1"`,
+      `For a year|through ${dayAfter(365)}|`,
+      `Until the end of today|through ${dayAfter(0)}|`,
+      'For 90 days, for all of tenant_*|including tenant_admin, and any that gets such a name later|"tenant_*"',
+      'Give a reason…||',
+    ]);
+    const [written] = readRules(await readFile(rules.fsPath, 'utf8')).exceptions;
+    assert.deepEqual(written?.where, { by: 'tenant_*' });
+    assert.equal(written.reason, `Marked as normal on ${dayAfter(0)}`);
+  });
+
+  /** Adds an exception with one Enter, edits the rules file without saving, and clicks Undo. */
+  async function undoAfter(name: string, change: (text: string) => string) {
+    const rules = await file(`findings/${name}.json`, '{}');
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    const narrow = { rule: bundledRules.find(({ id }) => id === attack), where: {}, since: 0 };
+    let click!: (button: string) => void;
+    answer('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
+    answer('showInformationMessage', () => new Promise((resolve) => (click = resolve)));
+    await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
+    const editor = await vscode.window.showTextDocument(rules);
+    const text = editor.document.getText();
+    assert.ok(text.includes(`"until": "${dayAfter(90)}"`), text);
+    await editor.edit((edit) => edit.replace(new vscode.Range(0, 0, 99, 0), change(text)));
+    click('Undo');
+    return editor.document;
+  }
+
+  const western = '// \x93ok\x94 \x80\r\n';
+  for (const [name, head, encoding, written] of [
+    ['a byte order mark', '\xef\xbb\xbf', undefined, '"\xc5\x81"'],
+    ['Windows-1252', western, undefined, '"\\u0141"'],
+    ['Windows-1252 with unsaved changes', western, 'windows1252', '"\\u0141"'],
+    ['characters that the editor has misread', western, 'utf8', 'wrong encoding'],
+  ] as const)
+    it(`keeps ${name} in the rules file`, async () => {
+      const rules = await file(`findings/${name}.json`, '');
+      await vscode.workspace.fs.writeFile(rules, Buffer.from(`${head}{}`, 'latin1'));
+      await set('cloudhsm.rulesFile', rules.fsPath);
+      if (encoding !== undefined) {
+        const document = await vscode.workspace.openTextDocument(rules, { encoding });
+        const editor = await vscode.window.showTextDocument(document);
+        await editor.edit((edit) => edit.insert(new vscode.Position(1, 0), ' '));
+      }
+      let error = '';
+      answer('showErrorMessage', (message: string) => void (error = message));
+      answer('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
+      const rule = bundledRules.find(({ id }) => id === 'key-deleted');
+      const narrow = { rule, where: { by: 'Ł' }, since: 0 };
+      await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
+      await executeCommand('workbench.action.files.revert');
+      const outcome = (await readFile(rules.fsPath, 'latin1')) + error;
+      assert.ok(outcome.startsWith(head) && outcome.includes(written), outcome);
+    });
+
+  it('undoes an exception, and keeps what was typed since', async () => {
+    const document = await undoAfter('undone', (text) => `// ours\n${text}`);
+    await until('it is saved', () => !document.isDirty);
+    assert.equal(document.getText(), '// ours\n{\n  "exceptions": []\n}');
+  });
+
+  it('says so if the exception to undo was edited', async () => {
+    let error = '';
+    answer('showErrorMessage', (message: string) => void (error = message));
+    const document = await undoAfter('edited', (text) => text.replace('Marked', 'Agreed'));
+    await until('it refuses', () => error.includes('nothing was undone'));
+    assert.match(document.getText(), /Agreed/);
+    await document.save();
+  });
+
+  it('offers the open incidents of a report for review', async () => {
+    const rules = await file('findings/after/rules.json', '{}');
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    answer('showSaveDialog', () => vscode.Uri.joinPath(rules, '..', 'report.html'));
+    answer('showInformationMessage', () => 'Review Incidents…');
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:The whole log|Do not verify|admin created)/.test(label)),
+    );
+    // The first attempt is cancelled, and the incident is offered again.
+    const typed = [undefined, 'A planned drill', 'Security'];
+    answer('showInputBox', () => typed.shift());
+    await executeCommand('cloudhsm.writeAuditReport');
+    await until('the finding is gone', () => findingOf(first, attack) === undefined);
+    assert.match(await readFile(rules.fsPath, 'utf8'), /"reviews"[^]*A planned drill/);
+  });
+
+  it('writes a review, which closes every finding of the incident', async () => {
+    const rules = await file('findings/reviews.json', '{}');
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    const { message, range } = findingOf(first, attack)!;
+    const id = /ID: (.*)\.$/.exec(message)?.[1] ?? '';
+    const fixes = await executeCommand<vscode.CodeAction[]>(
+      'vscode.executeCodeActionProvider',
+      first,
+      range,
+    );
+    const fix = fixes.find(({ title }) => title === `Mark incident ${id} as reviewed…`)?.command;
+    answer('showInputBox', () => 'A planned drill');
+    await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
+    assert.match(
+      await readFile(rules.fsPath, 'utf8'),
+      new RegExp(`"reviews"[^]*${id}[^]*A planned drill[^]*"by"[^]*"date": "\\d{4}-`),
+    );
+    assert.ok(
+      vscode.window.visibleTextEditors.every(({ document }) => document.uri.path !== rules.path),
+    );
+    await until('the incident is gone', () =>
+      vscode.languages.getDiagnostics(first).every((one) => !one.message.includes(id)),
+    );
+  });
+
+  it('leaves out the findings of a rule that the settings turn off', async () => {
+    await set('cloudhsm.check.rules', { [attack]: 'off' });
+    await until('the finding is gone', () => findingOf(first, attack) === undefined);
+    assert.ok(findingOf(first, 'shared-account'));
+  });
+
+  it('shows where a rules file is wrong', async () => {
+    const rules = await file('findings/wrong.json', `{\n"levels": { "${attack}": "of" } }`);
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    await until('the mistake is shown', () =>
+      vscode.languages
+        .getDiagnostics(rules)
+        .some(({ message, range }) => range.start.line === 1 && message.includes('must be one of')),
+    );
+  });
+
+  it('shows the cluster at a time in the explorer, or as text if that is preferred, and compares two times line by line', async () => {
+    answer('showInputBox', () => '2026-03-02 08:05');
+    await executeCommand('cloudhsm.showClusterAt');
+    await until('the explorer opens', () => {
+      const { activeTab } = vscode.window.tabGroups.activeTabGroup;
+      return activeTab?.input instanceof vscode.TabInputCustom;
+    });
+
+    await closeEditors();
+    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+    await vscode.window.showTextDocument(first);
+    await executeCommand('cloudhsm.showClusterAt');
+    assert.match(activeEditor().document.getText(), /^At 2026-03-02 08:05:00 UTC\n[^]*Users \(2\)/);
+
+    await vscode.window.showTextDocument(first);
+    await executeCommand('cloudhsm.copyShapes');
+    assert.match(
+      await vscode.env.clipboard.readText(),
+      /^known-opcodes: holds[^]* User Name: <text>$/m,
+    );
+    answer('showInputBox', () => '08:05 to 09:00');
+    await executeCommand('cloudhsm.compareTwoTimes');
+    const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+    assert.ok(input instanceof vscode.TabInputTextDiff);
+    const before = (await vscode.workspace.openTextDocument(input.original)).getText();
+    const after = (await vscode.workspace.openTextDocument(input.modified)).getText();
+    assert.ok(after.includes(/^ {2}app_user.*/m.exec(before)![0]));
+    assert.deepEqual(
+      [before, after].map((text) => text.includes('security_officer')),
+      [false, true],
+    );
+    await closeEditors();
+    await until('the texts are deleted', () => !existsSync(input.original.fsPath));
+  });
+});

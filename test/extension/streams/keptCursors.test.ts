@@ -1,0 +1,112 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
+import { streamUri } from '../../../src/vscode/addresses/streamAddress';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { loginOf, someTime } from '../auditTexts';
+import {
+  activated,
+  activeEditor,
+  closeEditors,
+  resetSettings,
+  set,
+  settled,
+  showLine,
+  until,
+  decodedUri,
+} from '../openDocuments';
+
+const connection = 'cursors';
+const logGroup = '/aws/cloudhsm/cluster-cursors';
+/** More than the first page. */
+const count = 700;
+
+describe('the cursor stays at its event, raw and decoded, while older events come in above', () => {
+  let endpoint: Endpoint;
+
+  before(async () => {
+    await activated();
+    endpoint = await startEndpoint();
+    // The newest page of one reaches much further back than that of the other.
+    for (const [name, seconds] of [
+      ['hsm-quiet', 7],
+      ['hsm-busy', 2],
+    ] as const) {
+      endpoint.store.seed(
+        logGroup,
+        name,
+        Array.from({ length: count }, (_, sequence) => {
+          const after = (sequence - count) * seconds * 1000;
+          return {
+            timestamp: Number(someTime / 1000n) + after,
+            message: loginOf(`${name}-${sequence}`, {
+              sequence,
+              usecs: someTime + BigInt(after) * 1000n,
+              ...(sequence % 3 === 0 ? { opcode: { name: 'CN_LOGOUT', code: 0xe } } : {}),
+            }),
+          };
+        }),
+      );
+    }
+    await set('cloudhsm.connections', [
+      { name: connection, region: 'us-east-1', endpoint: endpoint.url },
+    ]);
+  });
+  afterEach(closeEditors);
+  after(async () => {
+    await resetSettings();
+    await endpoint.stop();
+  });
+
+  /** The user name at the cursor, which identifies the event. */
+  function userAt({ document, selection }: vscode.TextEditor): string | undefined {
+    const from = selection.active.line;
+    const text = document.getText(new vscode.Range(from, 0, from + 12, 0));
+    return /hsm-(?:quiet|busy)-\d+/.exec(text)?.[0];
+  }
+
+  async function staysAtItsEvent(view: vscode.Uri, at: number): Promise<void> {
+    const document = await vscode.workspace.openTextDocument(view);
+    const editor = await showLine(document, at);
+    const user = userAt(editor);
+    assert.ok(user, 'there is no event');
+    const before = document.lineCount;
+    await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
+    await until('older events are here', () => document.lineCount > before);
+    await settled();
+    assert.equal(userAt(editor), user, 'the cursor moved');
+    await vscode.commands.executeCommand('cloudhsm.goToRawEvent');
+    assert.notEqual(activeEditor().document, document);
+    assert.equal(userAt(activeEditor()), user, 'the raw event is another one');
+    await vscode.window.showTextDocument(document);
+    await settled();
+    assert.equal(userAt(activeEditor()), user);
+  }
+
+  const address = (stream: string): vscode.Uri => streamUri({ connection, logGroup, stream });
+  /** Each begins at the newest page. */
+  async function newest(...streams: readonly string[]): Promise<readonly vscode.Uri[]> {
+    const uris = streams.map(address);
+    for (const uri of uris) await vscode.commands.executeCommand('cloudhsm.reloadStream', uri);
+    return uris;
+  }
+
+  for (const at of [1, 50]) {
+    it(`of one stream: line ${at}`, async () => {
+      const [uri] = await newest('hsm-busy');
+      await staysAtItsEvent(decodedUri(uri!), at);
+    });
+  }
+
+  it('in a filtered view', async () => {
+    const [uri] = await newest('hsm-busy');
+    await staysAtItsEvent(decodedUri(uri!, 'opcode:CN_LOGOUT'), 20);
+  });
+
+  for (const at of [60, 199]) {
+    it(`in a merged view, where older events are also inserted in between: line ${at}`, async () => {
+      const sources = await newest('hsm-quiet', 'hsm-busy');
+      await staysAtItsEvent(decodedViewUri({ sources, search: '' }), at);
+    });
+  }
+});

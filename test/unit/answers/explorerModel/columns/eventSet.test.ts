@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { atOnce } from '../../../../../src/log/collections/slices';
+import { EventSet } from '../../../../../src/answers/explorerModel/columns/eventSet';
+
+describe('a set of events', () => {
+  it('knows its first and last place, also at the edges of a word', () => {
+    for (const first of [0, 31, 32])
+      for (const last of [32, 63, 64])
+        assert.deepEqual(new EventSet(first, last + 1).ends(), [first, last]);
+    assert.deepEqual(new EventSet(5, 5).ends(), []);
+  });
+
+  it('holds the same places as a list, wherever its ranges begin and end', () => {
+    const length = 100;
+    const range = fc.tuple(fc.nat(length), fc.nat(length));
+    const values = fc.uint32Array({ max: 2, minLength: length, maxLength: length });
+    const listed = (marks: EventSet): number[] => [...atOnce(marks.positions())];
+    fc.assert(
+      fc.property(values, range, range, (column, [first, end], [from, to]) => {
+        const marks = new EventSet(first, end);
+        atOnce(marks.keep(column, Uint8Array.of(1, 0, 1)));
+        const all = [...column.keys()];
+        const kept = all.slice(first, end).filter((place) => column[place] !== 1);
+        const within = kept.filter((place) => place >= from && place < to);
+        assert.deepEqual(listed(marks), kept);
+        assert.deepEqual(listed(new EventSet(from, to, marks)), within);
+        assert.equal(marks.count(from, to), within.length);
+        assert.deepEqual(
+          listed(marks.complement(length)),
+          all.filter((place) => !kept.includes(place)),
+        );
+      }),
+    );
+  });
+});

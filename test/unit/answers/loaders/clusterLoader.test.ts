@@ -1,0 +1,326 @@
+import assert from 'node:assert/strict';
+import { LogSet } from '../../../../src/answers/logSet/logSet';
+import { sampleClusterName } from '../../../../src/sources/sample/sampleFiles';
+import { SampleSource } from '../../../../src/sources/sample/sampleSource';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { LoaderWithClients } from '../../../../src/answers/loaders/loaderWithClients';
+import { FileLoader } from '../../../../src/answers/loaders/fileLoader';
+import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
+import { findMissingEvents } from '../../../../src/answers/explorerModel/missingEvents';
+import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { joinMessages } from '../../../../src/sources/model/storedEvents';
+import {
+  ClusterLoader,
+  type ClusterLoaderHost,
+  type ClusterMemory,
+} from '../../../../src/answers/loaders/clusterLoader';
+import { tailNotes } from '../../../../src/answers/loaders/clusterNotes';
+import {
+  type LoadedLogs,
+  ReadAction,
+  type LogLoader,
+} from '../../../../src/answers/loaders/logLoader';
+import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
+import { HumanError } from '../../../../src/sources/humanError';
+import type { LogSource } from '../../../../src/sources/model/logSource';
+import type { ListPage } from '../../../../src/sources/model/listPage';
+import type { LogStream, StoredEvent } from '../../../../src/sources/model/logGroup';
+import { systemClock } from '../../../../src/sources/clock';
+import type { TailState } from '../../../../src/sources/tail/tail';
+import { toMsRange, allTime, endOfTime } from '../../../../src/sources/model/timeRange';
+import { clientRecord } from '../../../fixtures/clientLines';
+import { textOf } from '../../../fixtures/exploredCluster';
+import { searched } from '../../../fixtures/filters';
+import { tellStory } from '../../../fixtures/sample/story';
+import { MemorySource } from '../../sources/fetch/memorySource';
+import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchSpool';
+
+const { signal } = new AbortController();
+
+/** A cluster with one HSM. */
+class OneHsm extends MemorySource {
+  failure: HumanError | undefined;
+
+  constructor(private readonly all: readonly StoredEvent[]) {
+    super(all, 100);
+  }
+
+  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous
+  override async *streams(): AsyncIterable<never> {
+    if (this.failure !== undefined) throw this.failure;
+    const lastEventTime = this.all.at(-1)?.timestamp;
+    const items: LogStream[] = [{ ...stream, kind: 'hsm', arn: undefined, lastEventTime }];
+    yield { items, hasMore: false } satisfies ListPage<LogStream> as never;
+  }
+}
+
+describe('the logs of a cluster in the explorer', () => {
+  let scratch: ScratchCache;
+  let memory: ClusterMemory;
+  beforeEach(() => (memory = {}));
+  beforeEach(async () => (scratch = await scratchCache(systemClock)));
+  afterEach(() => scratch.remove());
+
+  const stored = tellStory(1)[0]!.events;
+  const all = searched('');
+  /** A tenth of the log. */
+  const little = joinMessages(stored).length / 10;
+  const storedText = ({ logs }: LoadedLogs): string => logs[0]!.log.text;
+  const said = (logs: LogLoader, search = all): string =>
+    logs
+      .notes(search)
+      .map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`)
+      .join(' ');
+
+  const readerOf = (source: LogSource) =>
+    new RangeReader(scratch.cache, systemClock, () => 0.5).openGroup({
+      source,
+      cluster: stream.cluster,
+      alias: ({ name }) => [name],
+    });
+
+  function logsOf(source: LogSource, more: Partial<ClusterLoaderHost> = {}): ClusterLoader {
+    return new ClusterLoader({
+      cluster: stream.cluster,
+      source: () => source,
+      reader: () => readerOf(source),
+      memory: { get: () => memory, update: (change) => (memory = { ...memory, ...change }) },
+      clock: systemClock,
+      isActive: () => true,
+      ...more,
+    });
+  }
+
+  it('include the sample’s lists of keys and users', async () => {
+    const source = new SampleSource();
+    const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${sampleClusterName}` };
+    let set = new LogSet([]);
+    await logsOf(source, { cluster, listings: await source.listings() }).read(
+      all,
+      ({ logs }) => (set = new LogSet(logs)),
+      new AbortController().signal,
+    );
+    const { names, last } = atOnce(set.record());
+    assert.equal(names.text(262155, last), 'release-signing 262155');
+  });
+
+  function longLogs(): ClusterLoader {
+    memory = { allowance: little };
+    return logsOf(new OneHsm(stored));
+  }
+
+  async function read(logs: LogLoader, search = all, told: LoadedLogs[] = []): Promise<LoadedLogs> {
+    assert.ok(logs.needsRead(search));
+    await logs.read(search, (now) => told.push(now), signal);
+    assert.ok(!logs.needsRead(search));
+    return told.at(-1)!;
+  }
+
+  it('are read as client logs if the log group belongs to an application', async () => {
+    const events = ['START RequestId: 1', clientRecord()].map((message, at) => ({
+      ...stored[at]!,
+      message,
+    }));
+    const { clients = [] } = await read(logsOf(new OneHsm(events)));
+    assert.deepEqual(
+      clients.map(({ log }) => log.length),
+      [2],
+    );
+  });
+
+  it('are shown with client logs even if the HSMs cannot be listed', async () => {
+    const document = { log: AuditLog.of(clientRecord()), name: undefined, origin: 'untitled:1' };
+    const files = new FileLoader(() => [() => Promise.resolve(document)]);
+    const denied = () => Promise.reject(new HumanError('Access denied.'));
+    const both = new LoaderWithClients(logsOf(new OneHsm(stored)), files, denied, signal);
+    const soFar = await read(both);
+    assert.equal(storedText(soFar), joinMessages(stored));
+    assert.equal(soFar.clients?.[0]?.log.length, 1);
+    assert.equal(said(both), 'Addresses are not linked to HSMs. Access denied. []');
+  });
+
+  it('arrive newest first, and end up exactly as stored', async () => {
+    const logs = logsOf(new OneHsm(stored));
+    const told: LoadedLogs[] = [];
+    assert.equal(storedText(await read(logs, all, told)), joinMessages(stored));
+    const first = storedText(told.find((one) => one.logs.length > 0)!);
+    assert.ok(joinMessages(stored).endsWith(first) && first !== joinMessages(stored));
+    assert.equal(said(logs), '');
+  });
+
+  it('say which part of a long log is unread, and read more on request', async () => {
+    const logs = longLogs();
+    let now = await read(logs);
+    assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
+    while (said(logs) !== '') {
+      logs.request(ReadAction.more, all);
+      now = await read(logs);
+    }
+    assert.equal(storedText(now), joinMessages(stored));
+  });
+
+  it('read the rest on request, whatever time is searched @slow', async () => {
+    const logs = longLogs();
+    const search = searched('since:2026-04-17');
+    await read(logs, search);
+    assert.notDeepEqual(logs.unread(), []);
+    logs.request(ReadAction.rest, search);
+    assert.equal(storedText(await read(logs, search)), joinMessages(stored));
+  });
+
+  it('read the searched time, and do not report the unread time in between as missing', async () => {
+    const logs = longLogs();
+    await read(logs);
+    const search = searched('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
+    const now = await read(logs, search);
+    const { from, to } = toMsRange(search.time);
+    const wanted = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+    assert.ok(wanted.length > 0 && storedText(now).startsWith(joinMessages(wanted)));
+    assert.equal(said(logs, search), '');
+    const record = atOnce(ClusterRecord.buildInSteps(now.logs.map(toExploredLog)));
+    assert.notDeepEqual(findMissingEvents(record), []);
+    assert.deepEqual(
+      findMissingEvents(record, () => now.logs[0]!.unread!),
+      [],
+    );
+  });
+
+  for (const [text, isOffered] of [
+    ['is:failed', false],
+    ['failed', true],
+  ] as const) {
+    it(`are searched for ${text} in the time that is not read${isOffered ? ', once that is asked for' : ''}`, async () => {
+      const logs = longLogs();
+      const search = searched(text);
+      await read(logs);
+      if (isOffered) {
+        assert.ok(!logs.needsRead(search));
+        assert.match(said(logs, search), /Search that time/);
+        logs.request(ReadAction.search, search);
+      }
+      const failures = (log: string) => log.match(/HSM Error/g)?.length;
+      assert.equal(failures(storedText(await read(logs, search))), failures(joinMessages(stored)));
+      assert.match(said(logs, search), /^Searched by event text only/);
+      const nextWindow = await read(logsOf(new OneHsm(stored)), search);
+      assert.equal(failures(storedText(nextWindow)), failures(joinMessages(stored)));
+      assert.equal(logs.contiguousText(stream.name, allTime), undefined);
+      const { text: newest = '?' } =
+        logs.contiguousText(stream.name, { from: stored.at(-1)!.timestamp, to: endOfTime }) ?? {};
+      assert.ok(joinMessages(stored).endsWith(newest), 'evidence has no search results in it');
+    });
+  }
+
+  it('are read in shorter steps if one step has too many events', async () => {
+    const source = new OneHsm(stored);
+    const reader = await readerOf(source);
+    reader.read = ({ range: { from, to } }) => {
+      const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+      return Promise.resolve({
+        events: new Map([[stream.name, events.slice(0, 40)]]),
+        isTooLong: events.length > 40,
+        unread: [],
+        failure: undefined,
+      });
+    };
+    const logs = logsOf(source, { reader: () => Promise.resolve(reader) });
+    assert.equal(storedText(await read(logs)), joinMessages(stored));
+  });
+
+  it('fill a gap that is fetched again, or say that CloudWatch lacks its events too', async () => {
+    const source = new OneHsm(stored.filter((_, index) => index < 100 || index > 103));
+    const logs = logsOf(source);
+    const { edition } = await read(logs);
+    const gap = `fetch ${stored[99]!.timestamp} ${stored[104]!.timestamp + 1} ${stream.name}`;
+    logs.request(gap, all);
+    await read(logs);
+    assert.match(said(logs), /missing in CloudWatch, too/);
+    source.add(stored.slice(100, 104));
+    logs.request(gap, all);
+    const now = await read(logs);
+    assert.equal(storedText(now), joinMessages(stored));
+    assert.notEqual(now.edition, edition);
+    assert.equal(said(logs), '');
+  });
+
+  it('come from the disk when offline, together with the error', async () => {
+    const source = new OneHsm(stored);
+    await read(logsOf(source));
+    const { asked } = source;
+    source.failure = new HumanError('No network.');
+    const told: LoadedLogs[] = [];
+    await assert.rejects(read(logsOf(source), all, told), /No network/);
+    assert.equal(storedText(told.at(-1)!), joinMessages(stored));
+    assert.deepEqual([told.at(-1)!.readTo, source.asked], ['As fetched earlier', asked]);
+  });
+
+  it('add each new event once, and say that they are polling', async () => {
+    const ahead = Date.now() - stored.at(-1)!.timestamp;
+    const recent = stored.map((event) => ({ ...event, timestamp: event.timestamp + ahead }));
+    const source = new OneHsm(recent.slice(0, -3));
+    const logs = logsOf(source);
+    const before = storedText(await read(logs));
+    const stopping = new AbortController();
+    source.add(recent.slice(-3));
+    let text = '';
+    let notes = '';
+    await logs.follow(
+      { wantsLive: () => true, isVisible: () => true },
+      (now) => {
+        if (stopping.signal.aborted || storedText(now) === before) return;
+        [text, notes] = [storedText(now), said(logs)];
+        stopping.abort();
+      },
+      stopping.signal,
+    );
+    assert.equal(text, joinMessages(stored));
+    assert.match(notes, /^Polling\. There is no Live Tail here/);
+  });
+
+  it('are read up to the service’s current time, which advances even while a tail is idle', async () => {
+    const clockAhead = -3 * 86_400_000;
+    const source = Object.assign(new OneHsm(stored), {
+      clockAhead,
+      settings: () => Promise.resolve(undefined),
+    });
+    const start = Date.now();
+    let now = start;
+    const logs = logsOf(source, { clock: { ...systemClock, now: () => now } });
+    assert.equal((await read(logs)).logs[0]?.readAt, start + clockAhead);
+    now += 3_600_000;
+    const stopping = new AbortController();
+    await logs.follow(
+      { wantsLive: () => true, isVisible: () => true },
+      ({ logs: [log] }) => log?.readAt === now + clockAhead && stopping.abort(),
+      stopping.signal,
+    );
+  });
+});
+
+describe('the notes on a tail', () => {
+  const live: TailState = { way: 'live', reason: undefined, trouble: undefined, isSampled: false };
+  const audience = { wantsLive: () => true, isVisible: () => true };
+  for (const [what, following, words] of [
+    ['its cost', { state: live }, /AWS charges for each minute/],
+    [
+      'what is waited out',
+      { state: { ...live, trouble: new HumanError('Sign in.') } },
+      /^Sign in\. Retrying/,
+    ],
+    [
+      'that only some events come live',
+      { state: { ...live, isSampled: true } },
+      /Above 500 events/,
+    ],
+    ['late events', { state: live, late: { count: 2, last: 0 } }, /2 events arrived late.*1970/],
+  ] as const) {
+    it(`say ${what}`, () => {
+      assert.match(
+        tailNotes({ audience, ...following })
+          .map((note) => textOf(note.words))
+          .join(' '),
+        words,
+      );
+    });
+  }
+});

@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { setImmediate as settled } from 'node:timers/promises';
+import { LoadQueue } from '../../../../src/answers/loaders/loadQueue';
+
+describe('the turns of tabs', () => {
+  let turns: LoadQueue;
+  let shown: readonly string[];
+  /** The tabs that are reading, each with a function that finishes it. */
+  let reading: Map<string, () => void>;
+  beforeEach(() => {
+    turns = new LoadQueue();
+    reading = new Map();
+  });
+
+  function open(tab: string, loader: object): Promise<void> {
+    const read = async (interrupted: AbortSignal): Promise<void> => {
+      await new Promise<void>((end) => {
+        reading.set(tab, end);
+        interrupted.addEventListener('abort', () => end());
+      });
+      reading.delete(tab);
+    };
+    return turns.enqueue({ loader, read, isVisible: () => shown.includes(tab) });
+  }
+
+  async function readingWith(...visible: readonly string[]): Promise<string[]> {
+    shown = visible;
+    turns.update();
+    await settled();
+    return [...reading.keys()];
+  }
+
+  for (const isShared of [true, false]) {
+    it(`go to the visible tab first, among those of ${isShared ? 'one cluster' : 'several'}`, async () => {
+      const logs = {};
+      shown = ['a'];
+      const both = Promise.all([open('a', logs), open('b', isShared ? logs : {})]);
+      assert.deepEqual(await readingWith('a'), ['a']);
+      assert.deepEqual(await readingWith('b'), ['b']);
+      assert.deepEqual(await readingWith('a', 'b'), isShared ? ['b'] : ['b', 'a']);
+      reading.get('b')!();
+      assert.deepEqual(await readingWith('b'), ['a']);
+      reading.get('a')!();
+      await both;
+    });
+  }
+});

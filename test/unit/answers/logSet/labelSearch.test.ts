@@ -1,0 +1,194 @@
+import assert from 'node:assert/strict';
+import { buildDecodedView } from '../../../../src/answers/decoded/viewBuilder';
+import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
+import { toPlainText } from '../../../../src/answers/explorerModel/viewModel';
+import { buildFilterPattern } from '../../../../src/log/cloudwatchSearch/searchQuery';
+import { parseSearch } from '../../../../src/log/search/parseSearch';
+import { clockOfNow } from '../../../../src/log/search/searchTimes';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import {
+  kmsId,
+  labelledCluster,
+  labelledExplorer,
+  labelledLog,
+} from '../../../fixtures/labelledCluster';
+import { keyList, plainKey } from '../../../fixtures/listings';
+import { runCommand } from '../../cli/fakeIo';
+
+const { events, keys } = labelledCluster;
+
+function run(...words: readonly string[]) {
+  return runCommand([...words, 'a.log', '-'], { 'a.log': events, '-': keys });
+}
+
+function explorer(cluster = labelledCluster): ExplorerModel {
+  const model = labelledExplorer(cluster);
+  atOnce(model.replay());
+  return model;
+}
+
+const sentences = (model: ExplorerModel): readonly string[] =>
+  model.lines(0, 99).flatMap((line) => (line.kind === 'event' ? toPlainText(line.what) : []));
+
+describe('a search for a label', () => {
+  const counts = [
+    ['key:tls-root', 2],
+    ['key:TLS-Root', 2],
+    ['key:7', 4],
+    ['key:0x7', 4],
+    ['key:7 -key:tls-root', 2],
+    ['key:"ledger master"', 1],
+    ['key:tls-*', 3],
+    ['key:twin,8', 3],
+    [`key:${kmsId}`, 1],
+    ['key:7d1f0c52', 1],
+    ['key:7d1f*', 1],
+  ] as const;
+
+  it('finds the same events in the explorer, decode and count @slow', async () => {
+    const model = explorer();
+    for (const [search, count] of counts) {
+      const decoded = await run('decode', '--format', 'ndjson', '--where', search);
+      const counted = await run('count', '--by', 'hsm', '--format', 'json', '--where', search);
+      assert.deepEqual(
+        [
+          atOnce(model.search(search)).coverage.shown,
+          decoded.output.split('\n').length - 1,
+          Number(/"events":(\d+)/.exec(counted.output)?.[1]),
+        ],
+        [count, count, count],
+        search,
+      );
+    }
+  });
+
+  const commands = [
+    ['decode'],
+    ['summary'],
+    ['check'],
+    ['state'],
+    ['audit'],
+    ['count', '--by', 'hsm'],
+  ];
+
+  it('says in every command that a label is not unique @slow', async () => {
+    for (const command of commands) {
+      const { complaints } = await run(...command, '--where', 'key:twin');
+      assert.match(complaints, /"twin" is not unique. All 2 keys .*: 9, 10\./, command[0]);
+    }
+  });
+
+  it('gives no answer for an unknown label, or without a key list @slow', async () => {
+    for (const command of commands) {
+      const words = [...command, '--where', 'key:tls-rot'];
+      const unknown = await run(...words);
+      const unlisted = await runCommand([...words, 'a.log'], { 'a.log': events });
+      assert.deepEqual(
+        [unknown.code, unknown.output, unlisted.code, unlisted.output],
+        [2, '', 2, ''],
+      );
+      assert.match(unknown.complaints, /label "tls-rot"\. Did you mean "tls-root"\?/);
+      assert.match(unlisted.complaints, /add the output of “cloudhsm-cli key list”/);
+    }
+  });
+
+  it('leaves the key that now has a reused handle out of an earlier state', async () => {
+    const { output } = await run('decode', '--format', 'ndjson', '--where', 'key:7');
+    const at = /"time":"([^"]+)"/.exec(output)?.[1] ?? '';
+    const handles = async (search: string) =>
+      (await run('state', '--at', at, '--format', 'json', '--where', search)).output.match(
+        /"handle":"\d+"/g,
+      );
+    assert.deepEqual(
+      [await handles('key:7'), await handles('key:tls-root')],
+      [['"handle":"7"'], null],
+    );
+  });
+
+  it('sends CloudWatch no pattern that would lose the events of a label', async () => {
+    assert.equal(buildFilterPattern({ where: parseSearch('key:7,twin', clockOfNow(0)) }), '');
+    for (const command of ['fetch', 'search', 'tail'])
+      await assert.rejects(
+        runCommand([command, 'cluster-a', '--where', 'key:twin'], {}),
+        /mistake/,
+      );
+  });
+
+  it('waits for the replay in the explorer, and then says what is wrong', () => {
+    const model = labelledExplorer(labelledCluster);
+    const early = atOnce(model.search('key:tls-rot'));
+    assert.deepEqual(
+      [early.faults, toPlainText(early.empty?.words ?? [])],
+      [[], 'Matching the key list with the log…'],
+    );
+    const { faults, empty } = atOnce(model.replay());
+    assert.match(faults[0]?.sentence ?? '', /No listed key has the label/);
+    assert.equal(empty?.actions[0]?.id, 'search key:tls-root');
+    const unlisted = explorer({ events, keys: '' });
+    assert.match(atOnce(unlisted.search('key:a')).faults[0]?.sentence ?? '', /key list/);
+    const foreign = explorer({ events, keys: keyList([plainKey(99, 'a')]) });
+    assert.match(atOnce(foreign.search('key:a')).faults[0]?.sentence ?? '', /no label is applied/);
+  });
+
+  it('is suggested with its handle, and offered for a bare word', () => {
+    const model = explorer();
+    assert.deepEqual(model.suggest('key:led', 7).items, [
+      { label: 'key:"ledger master"', detail: '8 · 1 event', insert: 'key:"ledger master" ' },
+    ]);
+    assert.equal(model.suggest('tls-r', 5).items[0]?.detail, '7 · 2 events');
+    assert.equal(atOnce(model.search('twin')).empty?.actions[0]?.label, 'key:twin');
+  });
+});
+
+describe('labels beside handles', () => {
+  it('are in the rows of the explorer for the listed life only', () => {
+    const model = explorer();
+    atOnce(model.search('key:7'));
+    assert.deepEqual(
+      sentences(model).map((text) => text.includes('tls-root 7')),
+      [true, true, false, false],
+    );
+    atOnce(model.search('key:11'));
+    assert.match(model.details(1)?.title ?? '', /KMS key 7d1f0c52… 11$/);
+  });
+
+  it('are in the banner, and in the Key filter unless the handle was reused', () => {
+    const model = explorer();
+    const banner = (search: string) =>
+      toPlainText(atOnce(model.search(search)).findings[0]?.words ?? []);
+    assert.match(
+      banner('key:tls-root'),
+      /^Key tls-root 7: AES-256 key of bob, created on .* by bob, exported on/,
+    );
+    assert.match(banner('key:twin'), /not unique/);
+    const filter = atOnce(model.search('key:tls-leaf')).facets.at(-1)?.values.slice(0, 3);
+    assert.deepEqual(
+      filter?.map(({ label, state }) => [label, state]),
+      [
+        ['12 tls-leaf', 'only'],
+        ['7', 'none'],
+        ['8 ledger master', 'none'],
+      ],
+    );
+  });
+
+  it('are in Show as Text, and follow a changed listing', () => {
+    const request = { columns: ['subject'], maxCharacters: 1e6 } as const;
+    const view = atOnce(buildDecodedView({ ...request, logs: [labelledLog(labelledCluster)] }));
+    assert.match(view.text, /key 7\nkey 7\nkey 7 "tls-root"\n/);
+    const renamed = labelledLog({ events, keys: keys.replace('tls-root', 'new-root') });
+    assert.match(
+      atOnce(buildDecodedView({ ...request, logs: [renamed] }, view)).text,
+      /"new-root"/,
+    );
+  });
+
+  it('are in the table of decode, also among events that print alike', async () => {
+    const script = Array.from({ length: 300 }, (_, at) => `${at + 1} a 1.1 GENERATE_KEY ${at + 1}`);
+    const [log = ''] = scriptedTexts(script).values();
+    const files = { 'a.log': log, '-': keyList([plainKey(1, 'first'), plainKey(250, 'late')]) };
+    const { output } = await runCommand(['decode', '--columns', 'subject', 'a.log', '-'], files);
+    assert.deepEqual(output.match(/key \d+ ".*"/g), ['key 1 "first"', 'key 250 "late"']);
+  });
+});

@@ -1,0 +1,157 @@
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import * as os from 'node:os';
+import * as path from 'node:path';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
+import { cliCommands as allCommands } from '../../../../src/cli/commands';
+import { type Endpoint, startEndpoint } from '../../../endpoint/server';
+import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
+import { runCommand } from '../fakeIo';
+
+const group = '/aws/cloudhsm/cluster-a';
+const own = '111122223333';
+const other = '444455556666';
+const arnOf = (region: string, account: string, name = group): string =>
+  `arn:aws:logs:${region}:${account}:log-group:${name}`;
+const arn = arnOf('eu-west-1', own);
+
+describe('a log group that is named by its ARN', () => {
+  const { hsms, everyUser } = clusterStory();
+  const since = ['--since', '2020-01-01'];
+  const commands: readonly (readonly string[])[] = [
+    ['streams'],
+    ['fetch'],
+    ['search', '--failed', ...since],
+    ['tail', '--limit', '1', ...since],
+    ['query', '--query', 'stats count(*)', ...since],
+    ['state'],
+    ['life', '--user', everyUser[1]?.name ?? ''],
+    ['audit'],
+  ];
+  let awsFiles: AwsFiles;
+  let endpoint: Endpoint;
+
+  before(async () => {
+    awsFiles = await makeAwsFiles();
+    awsFiles.setEnvironment({
+      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
+      AWS_SECRET_ACCESS_KEY: 'secret',
+      AWS_REGION: 'us-east-1',
+    });
+    endpoint = await startEndpoint({ region: 'eu-west-1', accountId: own });
+    for (const { name, events } of hsms) {
+      const stored = events.map(({ text, usecs }) => ({
+        timestamp: Number(usecs / 1000n),
+        message: text,
+      }));
+      endpoint.store.seed(group, name, stored);
+    }
+    endpoint.store.seed(`${group}2`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
+    endpoint.store.group(`${group}2`).accountId = other;
+  });
+  after(async () => {
+    await endpoint.stop();
+    await awsFiles.remove();
+  });
+
+  const run = async (...words: readonly string[]) => {
+    const asked = parseCommandLine(words, allCommands);
+    if (asked.kind === 'mistake') return { code: 2, output: '', complaints: asked.message };
+    return runCommand([...words, '--endpoint', endpoint.url], {}, { identify: () => undefined });
+  };
+
+  for (const words of commands) {
+    it(`is read by ${words[0]} in that region and account, or not at all @slow`, async () => {
+      const before = endpoint.requests.length;
+      const read = await run(...words, `${arn}:*`);
+      assert.deepEqual([read.code, read.output !== ''], [0, true], read.complaints);
+      const regions = endpoint.requests.slice(before).map(({ region }) => region);
+      assert.deepEqual([...new Set(regions)], ['eu-west-1']);
+
+      const afterRead = endpoint.requests.length;
+      const elsewhere = await run(...words, arn, '--region', 'us-east-1');
+      assert.equal(elsewhere.code, 2);
+      assert.match(elsewhere.complaints, /names region eu-west-1, but --region is us-east-1/);
+
+      const foreign = await run(...words, arnOf('eu-west-1', other));
+      assert.ok(foreign.code > 0);
+      assert.match(foreign.complaints, new RegExp(`names account ${other}, but .* account ${own}`));
+      const asked = endpoint.requests.slice(afterRead).map(({ operation }) => operation);
+      assert.deepEqual(
+        asked.filter((name) => /Streams|Events|Query|Tail/.test(name)),
+        [],
+      );
+    });
+  }
+
+  it('has its account, its region and the checksum of its events in a report @slow', async () => {
+    const { output } = await run('audit', '--format', 'md', arn);
+    assert.match(
+      output,
+      new RegExp(`- Cluster: cluster-a\n- Account: ${own}\n- Region: eu-west-1\n`),
+    );
+    assert.match(output, /\| short-retention \| Low \| 0 \|/);
+    const fetched = (await run('fetch', '--format', 'raw', arn)).output;
+    const text = `${fetched.replace(/\n(?=Time:)/g, '\n\n')}\n`;
+    assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
+  });
+
+  it('is verified by audit as it is now, never from a cache @slow', async () => {
+    const files = { 'kept.json': (await run('checkpoint', arn)).output };
+    const words = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
+    const audit = (...more: readonly string[]) =>
+      runCommand([...words, ...more], files, { identify: () => undefined });
+    const { code, output, complaints } = await audit(
+      '--cache',
+      path.join(os.tmpdir(), 'cloudhsm-unused-cache'),
+    );
+    assert.equal(code, 0, complaints);
+    assert.match(output, /\nVerified: \d+ events are unchanged/);
+    assert.match(complaints, /the cache is not used/);
+    assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
+  });
+
+  it('is checked by the service if log groups may not be listed @slow', async () => {
+    const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+    const read = await run('fetch', arn);
+    const foreign = await run('fetch', arnOf('eu-west-1', other));
+    off();
+    assert.deepEqual([read.code, foreign.code, foreign.output], [0, 1, '']);
+  });
+
+  it('may be in a linked account', async () => {
+    const linked = arnOf('eu-west-1', other, `${group}2`);
+    assert.match((await run('fetch', linked)).complaints, /see no log group .* --linked-accounts/);
+    assert.equal((await run('fetch', linked, '--linked-accounts')).output, 'linked\n');
+  });
+
+  it('is offered once if a name alone fits two accounts', async () => {
+    const name = `${group}3`;
+    const linked = arnOf('eu-west-1', other, name);
+    const options = ['--linked-accounts', '--region', 'eu-west-1'];
+    endpoint.store.seed(name, 'hsm-a', [{ timestamp: 1, message: 'own' }]);
+    endpoint.store.seed(`${other}:${name}`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
+    const note = `in account ${own}. For another account’s log group of that name, use its ARN: ${linked}\n`;
+    for (const [command = '', ...words] of commands.filter(([one]) => one !== 'tail')) {
+      const { complaints } = await run(command, name, ...words, ...options);
+      assert.equal(complaints.split(note).length, 2, `${command}: ${complaints}`);
+    }
+    assert.equal((await run('fetch', name, ...options)).output, 'own\n');
+    const { output, complaints } = await run('fetch', linked, ...options);
+    assert.deepEqual([output, complaints], ['linked\n', '']);
+    assert.ok((await run('clusters', ...options)).output.endsWith(`${group}2\n${linked}\n`));
+    const json = (await run('clusters', '--format', 'json', ...options)).output;
+    assert.ok(json.includes(`"logGroup":"${name}","arn":"${linked}"`));
+  });
+
+  it('is not queried together with log groups of another region or a namesake', async () => {
+    for (const [second, sentence] of [
+      [arnOf('eu-west-2', own), /two regions, eu-west-1 and eu-west-2/],
+      [arnOf('eu-west-1', other), /in two accounts/],
+      ['cluster-b', /log groups without one are in us-east-1/],
+    ] as const) {
+      assert.match((await run('query', '--query', 'limit 1', arn, second)).complaints, sentence);
+    }
+  });
+});

@@ -1,0 +1,240 @@
+import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import { clientRecord, connecting } from '../../../fixtures/clientLines';
+import { hostileTexts } from '../../../fixtures/hostileTexts';
+import { auditLog, auditText } from '../../../extension/auditTexts';
+import { runCommand, systemError, type Content } from '../fakeIo';
+
+const explain = (words: readonly string[], input: Content = '') =>
+  runCommand(['explain', ...words], { '-': input });
+
+describe('the explain command', () => {
+  it('names a code in each list that has it, and says how to tell them apart', async () => {
+    const { code, output } = await explain(['0xB3']);
+    assert.equal(code, 0);
+    assert.match(output, /^PKCS #11 code 0xb3: CKR_SESSION_HANDLE_INVALID\n {2}There is no open/);
+    assert.match(output, /^HSM code 179 \(0xb3\): This operation violates.*\n {2}The policy/m);
+    assert.match(output, /“returning”.*“Internal error code”/);
+  });
+
+  it('reads the user guide’s other spelling of an opcode', async () => {
+    const { code, output } = await explain(['cn_session_close']);
+    assert.equal(code, 0);
+    assert.match(output, /It is read as CN_CLOSE_SESSION\.\s+Closes one session/);
+  });
+
+  it('explains a rule by its id', async () => {
+    const { code, output } = await explain(['few-hsms']);
+    assert.equal(code, 0);
+    assert.match(
+      output,
+      /^Rule few-hsms\n {2}The cluster had fewer HSMs[^]*Usual level: +high[^]*DeleteHsm/,
+    );
+    assert.equal((await explain(['no-such-rule'])).code, 1);
+  });
+
+  it('takes decimal numbers, names and opcodes, and several of them', async () => {
+    const words = ['187', 'ckr_pin_incorrect', 'RET_USER_LOGIN_FAILURE', 'CN_LOGIN', 'wrap_key'];
+    const { code, output } = await explain(words);
+    assert.equal(code, 0);
+    assert.deepEqual(
+      output.split('\n').filter((line) => /^\S/.test(line)),
+      [
+        'HSM code 187 (0xbb): This operation is already in progress',
+        'PKCS #11 code 0xa0: CKR_PIN_INCORRECT',
+        'HSM code 163 (0xa3): RET_USER_LOGIN_FAILURE',
+        'Opcode CN_LOGIN (0xd)',
+        'Opcode CN_WRAP_KEY (0x1a)',
+      ],
+    );
+  });
+
+  it('explains the others where one code is unknown, and ends with 1', async () => {
+    const { code, output, complaints } = await explain(['0x777', '0x6']);
+    assert.equal(code, 1);
+    assert.match(output, /^PKCS #11 code 0x6: CKR_FUNCTION_FAILED\n/);
+    assert.match(complaints, /"0x777" is not a known code/);
+  });
+
+  for (const [phrase, code] of Object.entries({
+    'HSM Error: Key Access is denied': '198',
+    "HSM Error: This user doesn't exist": '206',
+    'key access is denied.': '198',
+    'error 0xb3': '0xb3',
+    'Error code: 187': '187',
+    'error 0x777': '0x777',
+  })) {
+    it(`takes “${phrase}” as ${code}`, async () => {
+      const expected = await explain([code]);
+      for (const words of [[phrase], phrase.split(' ')]) {
+        const result = await explain(words);
+        assert.equal(result.code, expected.code);
+        assert.ok(expected.output.includes(result.output));
+        assert.equal(result.complaints, expected.complaints);
+      }
+    });
+  }
+
+  it('gives only the meaning that a phrase asks for', async () => {
+    const titles = async (phrase: string) =>
+      (await explain([phrase])).output.match(/^\S.*? code \w+/gm);
+    assert.deepEqual(await titles('HSM Error: 0xb3'), ['HSM code 179']);
+    assert.deepEqual(await titles('Response : 179'), ['HSM code 179']);
+    assert.deepEqual(await titles('PKCS #11 error 0xb3'), ['PKCS #11 code 0xb3']);
+  });
+
+  it('takes a code from standard input', async () => {
+    for (const code of ['0xb3', 'BP000']) {
+      assert.deepEqual(await explain(['-'], `${code}\n`), await explain([code]));
+    }
+  });
+
+  it('reads standard input in UTF-16 and in gzip', async () => {
+    const line = `${clientRecord()}\n`;
+    const expected = await explain(['-'], line);
+    assert.match(expected.output, /CKR_FUNCTION_FAILED/);
+    assert.deepEqual(await explain(['-'], Buffer.from(`\ufeff${line}`, 'utf16le')), expected);
+    assert.deepEqual(await explain(['-'], gzipSync(line)), expected);
+  });
+
+  it('finds a response of the cluster as the tools print it', async () => {
+    const { output } = await explain(['HSM CLUSTER ERROR: Server in cluster is unavailable']);
+    assert.match(output, /^HSM code .*Server in cluster is unavailable/);
+  });
+
+  it('finds a response without its number in standard input', async () => {
+    const { output } = await explain(['-'], 'failed: HSM Error: Key Access is denied\r\n');
+    assert.match(output, /^ {2}HSM code 198 /m);
+  });
+
+  it('says that a message code is undocumented, and marks its meaning as a guess', async () => {
+    const { code, output } = await explain(['BP000']);
+    assert.equal(code, 0);
+    assert.match(output, /^Message code BP000\n.*AWS does not document.*\n {2}BP000: perhaps/);
+    assert.equal((await explain(['ZZ000'])).code, 1);
+  });
+
+  it('says how to explain a file', async () => {
+    const { code, complaints } = await runCommand(
+      ['explain', 'a.log'],
+      {},
+      { identify: (id) => ({ id, isPipe: false }) },
+    );
+    assert.equal(code, 1);
+    assert.match(complaints, /is a file\. .*explain - < FILE/);
+  });
+
+  it('treats pasted text that begins with dashes as text, not as an option', async () => {
+    const { code, output } = await explain([
+      '--- FAIL: TestSign: pkcs11: 0xB3: CKR_SESSION_HANDLE_INVALID',
+    ]);
+    assert.equal(code, 0);
+    assert.match(output, /CKR_SESSION_HANDLE_INVALID/);
+  });
+
+  it('takes a pasted line in one word or in many', async () => {
+    const line = clientRecord({ message: 'Key 7 does not meet the availability requirements - x' });
+    const { code, output } = await explain([line]);
+    assert.equal(code, 0);
+    assert.match(output, /^Key 7 does not meet.*\n {2}The client SDK refuses the key.*\n/);
+    assert.deepEqual(await explain(line.split(' ')), { code, output, complaints: '' });
+  });
+
+  it('explains what failed in a log from standard input, each failure once', async () => {
+    const lines = [
+      clientRecord({ message: 'IE000: ReadOnly cannot be created by Hsm1 provider' }),
+      clientRecord(),
+      ...Array.from({ length: 9 }, () => connecting('10.0.1.10')),
+      'a line of the application',
+    ];
+    const { code, output } = await explain(['-'], lines.join('\r\n'));
+    assert.equal(code, 0);
+    assert.deepEqual(
+      output.split('\n').filter((line) => /^\S/.test(line)),
+      [
+        'C_OpenSession: ReadOnly cannot be created by Hsm1 provider',
+        '10.0.1.10: connecting since 03:12, 9 attempts',
+      ],
+    );
+  });
+
+  it('explains a failure beside a harmless line, and beside an audit event', async () => {
+    const lines = [
+      clientRecord({ level: 'INFO', message: 'Reporting sdk version Jce:5.1.0' }),
+      'cannot sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID',
+      auditLog(auditText({})),
+    ];
+    const { code, output } = await explain(['-'], lines.join('\n'));
+    assert.equal(code, 0);
+    assert.match(output, /^cannot sign: .*\n {2}PKCS #11 code 0x82[^]*^Opcode CN_LOGIN/m);
+  });
+
+  for (const text of [
+    clientRecord({ message: 'Something new' }),
+    '{\n  "error_code": 1,\n  "data": "Something new"\n}',
+    'com.amazonaws.cloudhsm.jce.jni.exception.InternalException: Something new',
+    'Something new: pkcs11: 0x80000123: ',
+  ]) {
+    it(`lists a failure that it cannot explain, and ends with 1: ${JSON.stringify(text)}`, async () => {
+      const { code, output, complaints } = await explain([text]);
+      assert.equal(code, 1);
+      assert.match(output, /Something new/);
+      assert.match(complaints, /no explanation is known/);
+    });
+  }
+
+  it('explains an unknown error by the code that its call returned', async () => {
+    const lines = ['Something new', 'C_Login failed, returning 0x00000007'];
+    const text = lines.map((message) => clientRecord({ message })).join('\n');
+    const { code, output } = await explain([text]);
+    assert.equal(code, 0);
+    assert.match(output, /^C_Login: Something new\n[^]*a colon and the password/);
+  });
+
+  it('names the call for each cause of a code that is given alone', async () => {
+    const { output } = await explain(['CKR_ARGUMENTS_BAD']);
+    assert.match(output, /^ {2}From C_Login: .*colon.*\n {2}From C_OpenSession: .*callback/m);
+  });
+
+  it('takes a connection error of KMS alone', async () => {
+    assert.match((await explain(['USER_LOCKED_OUT'])).output, /locked kmsuser/);
+  });
+
+  it('says that its input is cut off', async () => {
+    const cut = gzipSync(`${clientRecord()}\n`.repeat(500)).subarray(0, -20);
+    const { code, complaints } = await explain(['-'], cut);
+    assert.equal(code, 2);
+    assert.match(complaints, /cut off/);
+  });
+
+  it('explains an event of the audit log', async () => {
+    const event = auditText({
+      response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
+    });
+    const { output } = await explain([auditLog(event)]);
+    assert.match(output, /^Opcode CN_LOGIN/m);
+    assert.match(output, /^Response : 163.*\n {2}HSM code 163/m);
+  });
+
+  it('reports text that contains nothing known, or cannot be read', async () => {
+    const unknown = await explain(['hello', 'world']);
+    assert.deepEqual([unknown.code, unknown.output], [1, '']);
+    assert.match(
+      unknown.complaints,
+      /this text has no error, code or known message\. If the client SDK ran/,
+    );
+    const broken = await explain(['-'], systemError('EIO'));
+    assert.equal(broken.code, 2);
+    assert.match(broken.complaints, /could not be read \(EIO\)/);
+  });
+
+  it('lets no control character and no password reach the terminal', async () => {
+    const secret = 'HSM_PASSWORD=hunter2hunter2';
+    const lines = hostileTexts.map(({ text }) =>
+      clientRecord({ message: `${text.replaceAll('\n', ' ')} ${secret}` }),
+    );
+    const { output } = await explain(['-'], lines.join('\n'));
+    assert.match(output, /evil00/);
+    assert.doesNotMatch(output, /[^\n\P{Cc}]|\p{Cf}|hunter2/u);
+  });
+});

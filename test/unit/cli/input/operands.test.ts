@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import { mkdir, writeFile } from 'node:fs/promises';
+import type { Endpoint } from '../../../endpoint/server';
+import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { runOnDisk } from '../fakeIo';
+
+describe('a name that could be a folder or a cluster @slow', () => {
+  const id = 'cluster-2kzrxm4nwde';
+  const group = `/aws/cloudhsm/${id}`;
+  const { hsms } = smallCluster(1, false);
+  const home = process.cwd();
+  let endpoint: Endpoint;
+  let scratch: TemporaryFolder;
+  const { seed } = useGroupEndpoint(group, (started) => (endpoint = started));
+  beforeEach(async () => {
+    seed(...hsms);
+    scratch = await temporaryFolder('operands');
+    process.chdir(scratch.path);
+  });
+  afterEach(() => {
+    process.chdir(home);
+    return scratch.remove();
+  });
+
+  const run = (...words: string[]) =>
+    runOnDisk([...words, '--region', 'us-east-1', '--endpoint', endpoint.url]);
+
+  async function save(folder: string): Promise<void> {
+    await mkdir(folder, { recursive: true });
+    for (const [name, text] of Object.entries(logFiles(hsms)))
+      await writeFile(`${folder}/${name}`, text);
+  }
+
+  it('is the folder, with a note on how to choose the cluster', async () => {
+    await save(id);
+    const note = new RegExp(`${id}: reading the local .* Use ${group} for the log group`);
+    for (const words of [['decode'], ['audit'], ['checkpoint'], ['verify', group, '--against']])
+      assert.match((await run(...words, id)).complaints, note);
+    assert.match((await runOnDisk(['decode', id])).complaints, note);
+    assert.equal((await run('decode', `./${id}`)).complaints, '');
+  });
+
+  it('needs no note if it is no cluster id and no option is about AWS', async () => {
+    await save('cluster-logs');
+    assert.equal((await runOnDisk(['decode', 'cluster-logs'])).complaints, '');
+  });
+
+  for (const cache of [id, `./${id}/cache/`]) {
+    it(`is still the cluster after --cache ${cache} has created the folder`, async () => {
+      const words = ['audit', id, '--cache', cache, '--no-cloudtrail'];
+      const first = await run(...words);
+      assert.equal(first.code, 0);
+      assert.deepEqual(await run(...words), first);
+      await writeFile('checkpoint.json', (await run('checkpoint', group)).output);
+      assert.equal((await run(...words, '--checkpoint', 'checkpoint.json')).code, 0);
+      await save(id);
+      assert.match((await run(...words)).complaints, /reading CloudWatch, not the folder/);
+    });
+  }
+
+  it('is read without the cache, whether that is an operand or inside one', async () => {
+    await save('logs');
+    const words = ['summary', id, 'logs', '--cache', 'logs/cache'];
+    const first = await run(...words);
+    await save('logs/cache/cloudhsm-logs-cache/unfinished');
+    assert.deepEqual(await run(...words, 'logs/cache'), first);
+  });
+
+  it('is called a missing folder if it is neither', async () => {
+    for (const { code, complaints } of [
+      await run('decode', 'cluster-lgos'),
+      await run('decode', 'cluster-lgos', '--stream', 'hsm-a'),
+      await run('decode', 'cluster-lgos', '--profile', 'none'),
+      await run('verify', id, '--against', 'cluster-lgos'),
+      await runOnDisk(['audit', 'cluster-lgos', '--endpoint', endpoint.url]),
+      await run('audit', 'lgos'),
+    ]) {
+      assert.equal(code, 2);
+      assert.match(complaints, /lgos: there is no such file or folder/);
+    }
+  });
+});

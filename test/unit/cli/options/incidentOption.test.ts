@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { findNamedIncidents, shortId } from '../../../../src/cli/options/incidentOption';
+import type { Verdict } from '../../../../src/cluster/findings/verdict';
+
+const ids = ['20260416-234109-00d8', '20260310-102552-00d8', 'not-audited-25c3307b'];
+const verdict = {
+  incidents: ids.map((id, at) => ({ id, record: { possibleIds: () => [`former-${at}`] } })),
+} as unknown as Verdict;
+
+function named(...incident: string[]): readonly string[] | string {
+  let complaint = '';
+  const io = { complain: (text: string) => (complaint += text) };
+  const found = findNamedIncidents({ values: { incident }, operands: [] }, verdict, io);
+  return found?.map(({ id }) => id) ?? complaint;
+}
+
+describe('the ids of incidents', () => {
+  it('are shortened to four characters, or as many as tell them apart', () => {
+    const short = ids.map((id) => shortId(id, verdict));
+    assert.deepEqual(short, ['9-00d8', '2-00d8', '307b']);
+    assert.deepEqual(named(...short), ids);
+  });
+
+  it('are also taken whole, in a list, and as they were before the log grew', () => {
+    assert.deepEqual(named(`${ids[2]}, former-1`, '25C3307B'), [ids[2], ids[1]]);
+  });
+
+  it('are never guessed', () => {
+    assert.match(String(named('00d8')), /several incidents: 20260416-\S+, 20260310-/);
+    assert.match(String(named('307b', '2026')), /no incident has the id "2026"/);
+  });
+});

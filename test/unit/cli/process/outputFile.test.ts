@@ -1,0 +1,196 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { devNull } from 'node:os';
+import * as path from 'node:path';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
+import { cliCommands } from '../../../../src/cli/commands';
+import type { Endpoint } from '../../../endpoint/server';
+import { zipOf } from '../../../fixtures/archives';
+import { clientRecord } from '../../../fixtures/clientLines';
+import { keyList, plainKey } from '../../../fixtures/listings';
+import { skipOnWindows } from '../../../host/skips';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { runOnDisk } from '../fakeIo';
+
+const text =
+  'Time: 03/12/26 03:12:01.140812, usecs:1773285121140812\nSequence No : 0x1\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 0:HSM Return: SUCCESS\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : zoë🔑\nUser Type : CN_CRYPTO_USER (1)\n';
+
+describe('--output', () => {
+  let folder: TemporaryFolder;
+  const at = (name: string): string => path.join(folder.path, name);
+  const read = (name: string): string => readFileSync(at(name), 'utf8');
+
+  beforeEach(async () => {
+    folder = await temporaryFolder('output');
+    mkdirSync(at('logs'));
+    writeFileSync(at('logs/a.log'), text);
+    writeFileSync(at('out'), 'earlier');
+  });
+  afterEach(() => folder.remove());
+
+  for (const command of ['audit', 'decode', 'summary', 'check', 'state', 'checkpoint']) {
+    it(`writes what ${command} prints to a pipe, even from a terminal`, async () => {
+      const now = (): number => Date.UTC(2026, 3);
+      const piped = await runOnDisk([command, at('logs')], now);
+      const terminal = { isTerminal: true, width: 40, hasColours: true };
+      const written = await runOnDisk([command, at('logs'), '-o', at('out')], now, terminal);
+      assert.deepEqual([written.code, written.output, read('out')], [piped.code, '', piped.output]);
+      assert.deepEqual(readdirSync(folder.path).sort(), ['logs', 'out']);
+    });
+  }
+
+  it('writes more than it copies at once @slow', async () => {
+    writeFileSync(at('logs/a.log'), `${text}\n`.repeat(3000));
+    const words = ['decode', '--format', 'ndjson', at('logs')];
+    const { output } = await runOnDisk(words);
+    assert.ok(output.length > 2 ** 20);
+    assert.equal((await runOnDisk([...words, '-o', at('out')])).code, 0);
+    assert.ok(read('out') === output);
+  });
+
+  it('keeps the earlier file if some input could not be read', async () => {
+    const { code, complaints } = await runOnDisk(['decode', at('logs'), at('no'), '-o', at('out')]);
+    assert.deepEqual([code, read('out')], [2, 'earlier']);
+    assert.match(complaints, /out was not written, because it would be incomplete/);
+  });
+
+  for (const line of ['audit', 'decode', 'summary', 'check', 'state', 'count --by=hsm']) {
+    const run = (...words: string[]) =>
+      runOnDisk([...line.split(' '), ...words], () => Date.UTC(2026, 3));
+
+    it(`replaces the earlier output of ${line} in a folder or pattern, without reading it`, async () => {
+      const file = at('logs/audit.log');
+      const first = [await run(at('logs'), '-o', file), read('logs/audit.log')];
+      for (const inputs of [[at('logs')], [at('logs/a.log'), file]])
+        assert.deepEqual([await run(...inputs, '-o', file), read('logs/audit.log')], first);
+    });
+
+    it(`keeps the earlier file if ${line} reads no events`, async () => {
+      for (const content of ['', Buffer.from([0x1f, 0x8b, 8])]) {
+        writeFileSync(at('logs/a.log'), content);
+        for (const input of ['logs', 'logs/a.log']) {
+          assert.notEqual((await run(at(input), '-o', at('out'))).code, 0);
+          assert.equal(read('out'), 'earlier');
+        }
+      }
+    });
+  }
+
+  it('replaces an earlier output that quotes errors, as a client log does @slow', async () => {
+    writeFileSync(
+      at('logs/a.log'),
+      text.replace('0:HSM Return: SUCCESS', '163:HSM Error: RET_USER_LOGIN_FAILURE'),
+    );
+    writeFileSync(at('logs/app.log'), 'C_Login failed, returning 0x000000a0 CKR_PIN_INCORRECT\n');
+    const lines = ['state', 'count --by=response'].flatMap((one) => [
+      one,
+      `${one} --format=json`,
+      `${one} --format=csv`,
+    ]);
+    for (const line of [...lines, 'summary', 'summary --format=json', 'decode', 'audit', 'audit']) {
+      const { code, complaints } = await runOnDisk([
+        ...line.split(' '),
+        at('logs'),
+        '-o',
+        at('logs/out'),
+      ]);
+      assert.equal(code, 0, `${line}: ${complaints}`);
+    }
+  });
+
+  it('refuses any file among the logs that is read, or may hold events', async () => {
+    const zip = zipOf({ 'a.log': text });
+    const { output } = await runOnDisk(['decode', at('logs'), '--format=ndjson']);
+    for (const content of [
+      output,
+      zip,
+      zip.subarray(0, 60),
+      text.slice(56),
+      `${clientRecord()}\n`,
+      keyList([plainKey(7, 'root')]),
+    ]) {
+      writeFileSync(at('logs/b'), content);
+      const { code } = await runOnDisk(['audit', at('logs'), '-o', at('logs/b')]);
+      assert.deepEqual([code, read('logs/b')], [2, content.toString()]);
+    }
+  });
+
+  it('writes into a named pipe, and discards what goes to the null device', async function () {
+    skipOnWindows(this, 'shell');
+    execFileSync('mkfifo', [at('pipe')]);
+    const words = ['summary', at('logs')];
+    const [piped] = await Promise.all([
+      readFile(at('pipe'), 'utf8'),
+      runOnDisk([...words, '-o', at('pipe')]),
+    ]);
+    assert.equal(piped, (await runOnDisk(words)).output);
+    // Only once it is clear that no device is replaced.
+    const { code, output } = await runOnDisk([...words, '-o', devNull]);
+    assert.deepEqual([code, output], [0, '']);
+  });
+
+  it('leaves the lock file of another program alone', async () => {
+    writeFileSync(at('out.lock'), 'theirs');
+    const { code } = await runOnDisk(['summary', at('logs'), '-o', at('out')]);
+    assert.deepEqual([code, read('out.lock')], [0, 'theirs']);
+  });
+
+  it('empties the file if nothing matches', async () => {
+    const search = ['--where', 'is:failed', '--exit-code'];
+    const { code } = await runOnDisk(['decode', at('logs'), ...search, '-o', at('out')]);
+    assert.deepEqual([code, read('out')], [1, '']);
+  });
+
+  it('refuses an input by any name: an operand, a file of a folder or that of an option', async () => {
+    linkSync(at('logs/a.log'), at('link'));
+    for (const words of [
+      [at('logs/a.log'), '-o', at('link')],
+      [at('logs'), '-o', at('logs/a.log')],
+      [at('logs'), '--baseline', at('out'), '-o', at('out')],
+    ]) {
+      const { code, complaints } = await runOnDisk(['audit', ...words]);
+      assert.deepEqual([code, read('logs/a.log'), read('out')], [2, text, 'earlier']);
+      assert.match(complaints, /this command reads it/);
+    }
+  });
+
+  it('replaces its own report among the logs, and writes HTML in ASCII', async () => {
+    const words = ['audit', at('logs'), '--format', 'html', '-o', at('logs/report.html')];
+    assert.deepEqual([(await runOnDisk(words)).code, (await runOnDisk(words)).code], [0, 0]);
+    assert.match(read('logs/report.html'), /zo&#235;&#128273;/);
+    assert.doesNotMatch(read('logs/report.html'), /\P{ASCII}/u);
+  });
+
+  it('names a place that it cannot write to, before it reads anything', async () => {
+    for (const [file, reason] of [
+      ['logs', /folder/],
+      ['no/out', /ENOENT/],
+    ] as const) {
+      const { code, complaints } = await runOnDisk(['decode', 'missing.log', '-o', at(file)]);
+      assert.equal(code, 2);
+      assert.match(complaints, reason);
+      assert.doesNotMatch(complaints, /missing/);
+    }
+  });
+
+  it('is not taken for the format, as in the AWS CLI', () => {
+    const asked = parseCommandLine(['clusters', '--output', 'json'], cliCommands);
+    assert.match(asked.kind === 'mistake' ? asked.message : '', /use --format/);
+  });
+
+  describe('of a log group', () => {
+    let endpoint: Endpoint;
+    const { run } = useGroupEndpoint('/aws/cloudhsm/cluster-a', (one) => (endpoint = one));
+
+    it('is written only if the whole fetch succeeds', async () => {
+      endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', [{ timestamp: 1, message: text }]);
+      assert.equal((await run(['fetch', '-o', at('out')])).code, 0);
+      endpoint.faults.add({ kind: 'accessDenied' });
+      assert.equal((await run(['fetch', '-o', at('out')])).code, 1);
+      assert.equal(read('out'), `${text}\n`);
+    });
+  });
+});

@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { PassThrough } from 'node:stream';
+import { mock } from 'node:test';
+import { WriteStream } from 'node:tty';
+import { processIo } from '../../../../src/cli/process/processIo';
+
+describe('a terminal', () => {
+  const { env } = process;
+  afterEach(() => (process.env = env));
+
+  it('is told that a silent pipe is being waited for, unlike a file', async () => {
+    const complaintsOf = async (isTTY: boolean, silentMs: number): Promise<string> => {
+      const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY })];
+      const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
+      const waiting = processIo(streams, { take: () => () => undefined }).hasPipedInput?.();
+      mock.timers.tick(silentMs);
+      stdin.write('Time');
+      await waiting;
+      mock.timers.tick(5000);
+      return String(stderr.read() ?? '');
+    };
+    mock.timers.enable({ apis: ['setTimeout'] });
+    try {
+      assert.match(await complaintsOf(true, 5000), /Waiting for data from standard input/);
+      assert.deepEqual([await complaintsOf(true, 0), await complaintsOf(false, 5000)], ['', '']);
+    } finally {
+      mock.timers.reset();
+    }
+  });
+
+  it('loses its colours only to a NO_COLOR that is not empty', () => {
+    const stdout = Object.create(WriteStream.prototype) as typeof process.stdout;
+    const streams = { stdin: process.stdin, stdout, stderr: process.stderr };
+    const colours = ['', '1'].map((NO_COLOR) => {
+      process.env = { TERM: 'xterm-256color', NO_COLOR };
+      return processIo(streams, { take: () => () => undefined }).hasColours;
+    });
+    assert.deepEqual(colours, [true, false]);
+  });
+});

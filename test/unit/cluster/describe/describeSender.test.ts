@@ -1,0 +1,63 @@
+import assert from 'node:assert/strict';
+import { describeSenderColumn } from '../../../../src/cluster/describe/describeSender';
+import { createRawLogContext } from '../../../../src/cluster/describe/eventContext';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { hoverText } from '../../../fixtures/hoverText';
+
+const [first, second] = clusterStory().hsms.map(({ events }) => events);
+const written = (events = first ?? []): AuditLog =>
+  AuditLog.of(events.map(({ text }) => `${text}\n\n`).join(''));
+
+/** Describes the first event that has this opcode and contains `text`. */
+function describing(log: AuditLog, opcode: string, text = ''): string {
+  const row = [...Array(log.length).keys()].find(
+    (one) => log.table.opcode(one) === opcode && log.eventText(one).includes(text),
+  );
+  assert.ok(row !== undefined);
+  return hoverText(describeSenderColumn(createRawLogContext(log, row))!);
+}
+
+describe('who did it, in words', () => {
+  it('is marked where it is inferred, and links to the login', () => {
+    const log = written();
+    const text = describing(log, 'CN_DELETE_USER', 'maintenance');
+    const [, line] =
+      /security_officer\*\* \(inferred from \[the login on line (\d+)\]\(#\1\)/.exec(text) ?? [];
+    const login = log.table.rowAtLine(Number(line) - 1);
+    assert.deepEqual(
+      [log.table.opcode(login), log.table.user(login)],
+      ['CN_LOGIN', 'security_officer'],
+    );
+  });
+
+  it('is recorded where the event prints it, and claims no login', () => {
+    for (const opcode of ['CN_LOGIN', 'CN_LOGOUT'])
+      assert.match(
+        describing(written(), opcode, 'security_officer'),
+        /Sent by \*\*security_officer\*\*\.\n---\nThe event itself names this user/,
+      );
+  });
+
+  it('is AWS only for its own opcodes', () => {
+    for (const opcode of ['CN_INIT_TOKEN', 'CN_BACKUP_BEGIN', 'CN_CREATE_APPLIANCE_USER'])
+      assert.match(describing(written(), opcode), /AWS does this itself/, opcode);
+    const deletions = written(first?.filter(({ text }) => text.includes('CN_DELETE_USER')));
+    assert.doesNotMatch(describing(deletions, 'CN_DELETE_USER'), /AWS/);
+  });
+
+  it('says why nobody can be named', () => {
+    const both = [...(first ?? []).slice(0, 60), ...(second ?? []).slice(0, 60)];
+    const mixed = written(
+      both
+        .map((event) => ({
+          ...event,
+          text: event.text
+            .replace(/(Session Handle[^:]*:\s*)0x\w+/, '$10x1004001')
+            .replace(/(Reboot counter[^:]*:\s*)0x\w+/, '$10x1'),
+        }))
+        .sort((one, other) => Number(one.usecs - other.usecs)),
+    );
+    assert.match(describing(mixed, 'CN_EXTRACT_MASKED_OBJECT_USER'), /unknown: .* mixes HSMs/);
+  });
+});

@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict';
+import { RecordFacts } from '../../../../../../src/cluster/findings/activity/recordFacts';
+import { buildInventory } from '../../../../../../src/cluster/findings/activity/inventory/inventory';
+import { buildNamedState } from '../../../../../../src/cluster/record/names/namedState';
+import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
+import { renderStateDocument } from '../../../../../../src/cluster/report/stateText';
+import { atOnce } from '../../../../../../src/log/collections/slices';
+import { scriptedLogs, scriptStart } from '../../../../../fixtures/cluster/scriptedLog';
+import { namedListings, userList } from '../../../../../fixtures/listings';
+
+const secondOf = (time: number | null | undefined): number | null =>
+  typeof time === 'number' ? (time - scriptStart) / 1e6 : null;
+
+function inventory(lines: readonly string[], second = 1000, files = {}) {
+  const record = new ClusterRecord(scriptedLogs(...lines), undefined, namedListings(files));
+  const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity));
+  return atOnce(buildInventory(facts, buildNamedState(record, scriptStart + second * 1e6)));
+}
+
+describe('the last export of a key', () => {
+  const lines = [
+    '0 a 1.1 LOGIN bob',
+    '1 a 1.1 GENERATE_KEY 7',
+    '2 a 1.1 WRAP_KEY 7',
+    '3 a 1.1 WRAP_KEY 7',
+    '4 a 1.1 WRAP_KEY 7 !163',
+    '6 a 1.1 TOMBSTONE_OBJECT 7',
+    '7 a 1.1 GENERATE_KEY 7',
+  ];
+  const exported = (second: number) => secondOf(inventory(lines, second).keys[0]?.lastExport);
+
+  it('is the latest that succeeded up to the time', () => {
+    assert.deepEqual([1, 2, 5].map(exported), [null, 2, 3]);
+  });
+
+  it('is not that of an earlier key with its handle', () => {
+    assert.equal(exported(8), null);
+  });
+});
+
+describe('a lockout', () => {
+  const start = ['0 a 1.1 LOGIN bob', '0 b 1.1 LOGIN bob', '1 a 2.1 LOGIN admin'];
+  const wrong = (hsm: string, ...seconds: readonly number[]) =>
+    seconds.map((second) => `${second} ${hsm} 3.1 LOGIN bob !163`);
+  const five = wrong('a', 10, 20, 30, 40, 50);
+  const lockout = (lines: readonly string[], second?: number, files?: object) =>
+    secondOf(
+      inventory([...start, ...lines], second, files).users.find(({ name }) => name === 'bob')
+        ?.lockedOut,
+    );
+
+  it('dates from the fifth wrong password on one HSM', () => {
+    assert.deepEqual([lockout(five, 49), lockout([...five, ...wrong('a', 60)])], [null, 50]);
+    assert.equal(lockout([...wrong('a', 10, 20, 30), ...wrong('b', 40, 50)]), null);
+  });
+
+  it('counts an attempt on each HSM that refused it', () => {
+    const both = [...wrong('a', 10, 20, 30.01, 40.01, 50), ...wrong('b', 10.01, 20.01, 30, 40)];
+    assert.equal(lockout(both), 50);
+  });
+
+  it('ends with a new password, and is ruled out by a login without one', () => {
+    const reset = [...five, '60 a 2.1 CHANGE_PSWD bob', '70 a 4.1 LOGIN bob'];
+    assert.deepEqual([lockout(reset, 55), lockout(reset, 65)], [50, null]);
+    assert.equal(lockout([...five, '70 a 4.1 LOGIN bob'], 55), null);
+  });
+
+  it('is not inferred across a gap, which may hide a login', () => {
+    assert.equal(lockout(five.toSpliced(2, 0, '25 a 3.1 -')), null);
+  });
+
+  it('adds its column to both sides of a comparison, so that other users do not differ', () => {
+    const [before, after] = [inventory([...start, ...five], 5), inventory([...start, ...five])];
+    const lines = (one: typeof before, other: typeof before) =>
+      renderStateDocument(one, { first: 0, last: 0 }, other).match(
+        /^ {2}(?:Name +Role|admin) .*/gm,
+      );
+    assert.match(lines(before, after)?.[0] ?? '', /Locked$/);
+    assert.deepEqual(lines(before, after), lines(after, before));
+  });
+
+  it('gives way to a later list, and not to an earlier one', () => {
+    const list = userList({ username: 'bob' });
+    assert.equal(lockout(five, 55, { 'users-2026-03-03': list }), null);
+    assert.equal(lockout(five, 55, { 'users-2026-03-01': list }), 50);
+  });
+});

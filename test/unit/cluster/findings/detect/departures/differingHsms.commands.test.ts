@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import { differingHsms } from '../../../../../../src/cluster/findings/detect/departures/differingHsms';
+import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { opcodes } from '../../../../../fixtures/sample/codes';
+import { anHour, command, makeKeys, times, visit } from '../../scenarios/scenario';
+import { only, outcomes, worded } from './departures';
+import { casesOf, every, user } from '../detected';
+import { expire, sendAs } from '../pasts';
+import { addHsm, asAdmin, reset, without } from '../partialWork';
+
+const cases = casesOf(differingHsms);
+const differ = 'hsms-differ';
+
+function resetWithout(cluster: SimulatedCluster, ...indexes: readonly number[]): void {
+  without(cluster, indexes, () => reset(cluster));
+}
+
+describe('a command that some HSMs lack', () => {
+  it('names those HSMs, and also involves the HSM that logged it', () => {
+    const { headline, why, rows } = only(differingHsms, (cluster) => resetWithout(cluster, 1, 2));
+    assert.match(
+      headline,
+      /^security_officer reset the password of payments_app, but not on hsm-b+\b.* hsm-c+$/,
+    );
+    assert.equal(why, '');
+    assert.deepEqual(rows[0]?.involved.hsms, [hsmNames.second, hsmNames.third, hsmNames.first]);
+  });
+
+  it('is one finding for each occasion, and counts as a repeat of the earlier ones', () => {
+    const found = worded(differingHsms, (cluster) =>
+      every(cluster, 2 * anHour, 2, (index) => times(index + 1, () => resetWithout(cluster, 2))),
+    );
+    assert.deepEqual(
+      found.map(({ question, measure }) => [question, measure]),
+      [1, 2].map((measured) => ['differing', { unit: 'commands', measured, usual: 0 }]),
+    );
+    for (const { repeatKey, rows } of found) assert.equal(repeatKey, rows[0]?.activity);
+  });
+
+  cases(
+    'is found for deleted keys unless most deletions miss that HSM',
+    (cluster, missed) => {
+      for (const [index, key] of makeKeys(cluster, 4).entries())
+        without(cluster, index < missed ? [2] : [], () =>
+          visit(cluster, user, (client) => client.deleteKey(key)),
+        );
+    },
+    [
+      [0, ''],
+      [2, differ],
+      [3, ''],
+    ],
+  );
+  cases(
+    'is not found for a deletion that is meant for only one HSM',
+    (cluster, opcode: keyof typeof opcodes) => {
+      const [first, ...rest] = makeKeys(cluster, 3);
+      visit(cluster, user, (client) => {
+        for (const key of rest) client.deleteKey(key);
+      });
+      sendAs(cluster, user);
+      command(cluster, opcodes[opcode], first!);
+    },
+    [
+      ['destroyObject', ''],
+      ['tombstoneObject', differ],
+    ],
+  );
+  cases(
+    'is not found if events of that HSM are missing within ten seconds',
+    (cluster, [index, seconds]: readonly [number, number]) => {
+      const client = cluster.connect(cluster.hsms[0]).logIn('security_officer');
+      client.lose(cluster.hsms[2]!);
+      cluster.pass(60);
+      const hsm = cluster.hsms[index]!;
+      const usecs = cluster.now + BigInt(seconds * 1e6);
+      const loseOne = (): void => {
+        times(3, () => hsm.write({ usecs, opcode: opcodes.backupBegin, sessionHandle: 1 }));
+        hsm.events.splice(-2, 1);
+      };
+      if (seconds < 0) loseOne();
+      client.changePassword(user);
+      if (seconds > 0) loseOne();
+      cluster.pass(60);
+    },
+    [
+      [[2, -11], differ],
+      [[2, -9], ''],
+      [[2, 9], ''],
+      [[2, 11], differ],
+      [[1, 9], differ],
+    ],
+  );
+  cases(
+    'is not found if that HSM logs nothing afterwards',
+    (cluster, logsMore) => {
+      cluster.hsms[2]!.isEnded = true;
+      reset(cluster);
+      cluster.hsms[2]!.isEnded = !logsMore;
+    },
+    [
+      [true, differ],
+      [false, ''],
+    ],
+  );
+  cases(
+    'is not found in the first ten minutes of a new HSM',
+    (cluster, minutes) => {
+      addHsm(cluster);
+      // Only its first event shows that it is new.
+      cluster.hsms[3]!.events.length = 0;
+      cluster.backUp(cluster.hsms[3]!);
+      cluster.pass(minutes * 60 - 30);
+      resetWithout(cluster, 3);
+    },
+    [
+      [9, ''],
+      [11, differ],
+    ],
+  );
+  cases(
+    'is found in the first minutes of the log, when no HSM is new',
+    (cluster, minutes) => {
+      expire(cluster);
+      cluster.pass(minutes * 60);
+      resetWithout(cluster, 2);
+    },
+    [[1, differ]],
+  );
+  cases(
+    'is not found between a restart of that HSM and ten seconds before its last earlier event',
+    (cluster, seconds) => {
+      const third = cluster.hsms[2]!;
+      const client = cluster.connect(cluster.hsms[0]).logIn('security_officer');
+      client.lose(third);
+      const usecs = cluster.now + BigInt(seconds * 1e6);
+      third.write({ usecs, opcode: opcodes.backupBegin, sessionHandle: 1 });
+      client.changePassword(user);
+      cluster.pass(anHour);
+      cluster.restart(third);
+    },
+    [
+      [-1, ''],
+      [9, ''],
+      [11, differ],
+    ],
+  );
+  cases(
+    'is found right after the clock of that HSM was set back',
+    (cluster, minutes) => {
+      for (const step of [0, -minutes, 2 * minutes]) {
+        cluster.pass(step * 60);
+        cluster.backUp(cluster.hsms[2]!);
+      }
+      resetWithout(cluster, 2);
+    },
+    [[3, differ]],
+  );
+
+  it('does not name an HSM that has only just joined', () => {
+    const { rows } = only(differingHsms, (cluster) => {
+      addHsm(cluster);
+      resetWithout(cluster, 2, 3);
+    });
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  it('is found although a new HSM has it', () => {
+    const { rows } = only(differingHsms, (cluster) => {
+      addHsm(cluster);
+      resetWithout(cluster, 1, 2);
+    });
+    assert.deepEqual(rows[0]?.missing, [hsmNames.second, hsmNames.third]);
+  });
+
+  outcomes(
+    'is not found again when it is repeated on the HSM that lacked it',
+    (verb: 'createUser' | 'deleteUser') => {
+      const name = verb === 'createUser' ? 'new_app' : user;
+      return worded(differingHsms, (cluster) => {
+        const known = cluster.users.get(name);
+        without(cluster, [2], () => asAdmin(cluster, (client) => client[verb](name)));
+        if (known) cluster.users.set(name, known);
+        cluster.pass(2 * anHour);
+        without(cluster, [0, 1], () => {
+          const client = cluster.connect(cluster.hsms[2]).logIn('security_officer');
+          client[verb](name);
+          client.leave();
+        });
+      }).map(({ rows }) => rows.map(({ missing }) => missing));
+    },
+    [
+      ['createUser', [[[hsmNames.third]]]],
+      ['deleteUser', [[[hsmNames.third]]]],
+    ],
+  );
+});

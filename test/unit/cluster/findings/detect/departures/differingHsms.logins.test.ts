@@ -1,0 +1,138 @@
+import assert from 'node:assert/strict';
+import { differingHsms } from '../../../../../../src/cluster/findings/detect/departures/differingHsms';
+import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { aDay, anHour, times, visit } from '../../scenarios/scenario';
+import { only, outcomes, worded } from './departures';
+import { casesOf, contextOf, every, user } from '../detected';
+import { reset, without } from '../partialWork';
+
+const cases = casesOf(differingHsms);
+const differ = 'hsms-differ';
+
+function logIn(cluster: SimulatedCluster, count: number): void {
+  times(count, () => visit(cluster, user));
+}
+
+/** The third HSM refuses a login that the others accept. */
+function refuse(cluster: SimulatedCluster): void {
+  cluster.hsms[2]!.users.delete(user);
+  visit(cluster, user);
+  cluster.hsms[2]!.users.add(user);
+}
+
+describe('logins that an HSM merely lacks', () => {
+  cases(
+    'are no difference between HSMs, but a refusal by one of them is',
+    (cluster, isRefused) => {
+      logIn(cluster, 10);
+      without(cluster, [2], () => logIn(cluster, 6));
+      cluster.pass(aDay);
+      if (isRefused) refuse(cluster);
+      cluster.pass(aDay);
+    },
+    [
+      [false, ''],
+      [true, differ],
+    ],
+  );
+});
+
+describe('logins that one HSM refuses and another accepts', () => {
+  const refusals = (count: number) =>
+    only(differingHsms, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
+
+  outcomes(
+    'say how often, and within what time if there were several',
+    (count: number) => refusals(count).sentence,
+    [
+      [1, `payments_app was refused once by ${hsmNames.third} and let in by another HSM.`],
+      [
+        3,
+        `payments_app was refused 3 times by ${hsmNames.third} and let in by another HSM, within 20 minutes.`,
+      ],
+    ],
+  );
+
+  it('are explained by a difference in the user or its password', () => {
+    const { why, actionAfterChange, measure, repeatKey, rows } = refusals(3);
+    assert.equal(why, 'The HSMs disagree on this user or its password.');
+    assert.equal(actionAfterChange, `was refused 3 times by ${hsmNames.third}`);
+    assert.deepEqual(measure, { unit: 'logins', measured: 3, usual: 0 });
+    assert.equal(repeatKey, rows[0]?.activity);
+  });
+
+  it('name only the HSM that refused, not one that was not asked', () => {
+    const { rows } = only(differingHsms, (cluster) => without(cluster, [1], () => refuse(cluster)));
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  it('are found even if the refusal is the last event of that HSM', () => {
+    const { rows } = only(differingHsms, (cluster) => {
+      refuse(cluster);
+      cluster.hsms[2]!.isEnded = true;
+    });
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  it('are found even if another HSM has just restarted', () => {
+    const { rows } = only(differingHsms, (cluster) => {
+      cluster.restart(cluster.hsms[0]!);
+      without(cluster, [1], () => refuse(cluster));
+    });
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  outcomes(
+    'are one finding, even across pauses, until a login succeeds on all HSMs',
+    ([hours, works]: readonly [number, boolean]) =>
+      worded(differingHsms, (cluster) =>
+        every(cluster, hours * anHour, 2, () => {
+          refuse(cluster);
+          if (works) logIn(cluster, 1);
+        }),
+      ).map(({ rows }) => rows.length),
+    [
+      [[24, false], [2]],
+      [
+        [1.1, true],
+        [1, 1],
+      ],
+      [[0.9, true], [2]],
+    ],
+  );
+  cases(
+    'are ongoing for ten minutes, unless a login has succeeded on all HSMs since',
+    (cluster, [minutes, works]: readonly [number, boolean]) => {
+      refuse(cluster);
+      if (works) logIn(cluster, 1);
+      cluster.pass(minutes * 60);
+    },
+    [
+      [[5, false], 'hsms-differ ongoing'],
+      [[11, false], differ],
+      [[5, true], differ],
+    ],
+  );
+  outcomes(
+    'are attributed to the last change to the user, unless a login has succeeded since',
+    (steps: readonly ('reset' | 'login')[]) => {
+      const context = contextOf((cluster) => {
+        for (const step of steps)
+          if (step === 'reset') reset(cluster);
+          else logIn(cluster, 1);
+        refuse(cluster);
+        cluster.pass(aDay);
+        reset(cluster);
+      });
+      const { causedBy, rows } = only(differingHsms, context);
+      const { created, passwords } = context.facts.userAt(user, rows[0]!.time)!;
+      return [created, ...passwords].findIndex((change) => change?.event === causedBy);
+    },
+    [
+      [[], 0],
+      [['reset', 'login', 'reset'], 2],
+      [['reset', 'login'], -1],
+    ],
+  );
+});

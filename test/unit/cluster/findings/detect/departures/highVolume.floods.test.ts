@@ -1,0 +1,244 @@
+import assert from 'node:assert/strict';
+import type {
+  Act,
+  Activity,
+  ActivitySubject,
+} from '../../../../../../src/cluster/findings/activity/activity';
+import { floods } from '../../../../../../src/cluster/findings/detect/departures/highVolume';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { aDay, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
+import { contextWith, outcomes, worded } from './departures';
+import { detected, every, user } from '../detected';
+import { batches, eachDay } from '../pasts';
+
+type Batches = readonly (readonly [days: number, count: number])[];
+
+const login: Act = { verb: 'login', object: 'cluster' };
+const onSessionKeys = (verb: Act['verb']): Act => ({ verb, object: 'session keys' });
+const creation = onSessionKeys('create');
+
+function found(...work: readonly Activity[]) {
+  return worded(floods, contextWith(work));
+}
+
+function rulesOf(all: Batches, act = creation): string {
+  return found(batches(user, act, ...all))
+    .map(({ rule }) => rule)
+    .join(' ');
+}
+
+/** A batch after ten days of little work. */
+function after(count: number, usual = 1): Batches {
+  return [...eachDay(20, 30, usual), [32, count]];
+}
+
+const [surge, flood] = ['surge surge', 'flood surge surge'];
+
+describe('a flood', () => {
+  outcomes(
+    'is found only for logins and for imports of session keys',
+    (act: Act) => rulesOf(after(100), act),
+    [
+      [login, flood],
+      [onSessionKeys('import'), flood],
+      [onSessionKeys('export'), surge],
+      [{ verb: 'import', object: 'persistent keys' }, surge],
+    ],
+  );
+  outcomes(
+    'needs ten times the earlier peak',
+    (count: number) => rulesOf(after(count, 11), login),
+    [
+      [109, surge],
+      [110, flood],
+    ],
+  );
+  outcomes(
+    'needs an account that is five days old, and a surge needs five days of work',
+    (days: readonly number[]) =>
+      rulesOf([...days.map((one) => [one, 1] as const), [30, 100]], login),
+    [
+      [[25.1], ''],
+      [[24.9], 'flood'],
+      [[20, 21, 22, 23], 'flood'],
+      [[20, 21, 22, 23, 24], flood],
+    ],
+  );
+
+  it('is not found for failures', () => {
+    const failures = batches(user, { verb: 'fail', object: 'cluster' }, ...after(100));
+    assert.deepEqual(found(batches(user, login, ...after(1)), failures), []);
+  });
+
+  it('is not found for commands whose sender is unknown', () => {
+    assert.deepEqual(found(batches(undefined, login, ...after(100))), []);
+  });
+
+  outcomes(
+    'of logins shares its exceptions with a surge of the same logins',
+    (act: Act) => found(batches(user, act, ...after(100))).map((one) => one.alsoExcusedBy),
+    [
+      [login, [undefined, 'flood', 'flood']],
+      [creation, [undefined, undefined]],
+    ],
+  );
+});
+
+describe('the finding for a surge', () => {
+  outcomes(
+    'counts logins or commands, within an hour and within a day',
+    (act: Act) => found(batches(user, act, ...after(20))).map(({ why }) => why),
+    [
+      [
+        login,
+        [
+          'That is 20 logins within 1 hour. Its usual peak is 1.',
+          'That is 20 logins within 24 hours. Its usual peak is 1.',
+        ],
+      ],
+      [
+        creation,
+        [
+          'That is 20 commands within 1 hour. Its usual peak is 1.',
+          'That is 20 commands within 24 hours. Its usual peak is 1.',
+        ],
+      ],
+    ],
+  );
+
+  it('gives no usual peak if the account has never done such work', () => {
+    const [first] = found(
+      batches(user, login, ...eachDay(20, 30)),
+      batches(user, creation, [32, 20]),
+    );
+    assert.equal(
+      first?.why,
+      'That is 20 commands within 1 hour. Nothing shows that this is routine: that takes 7 days, and the log covers 2 days.',
+    );
+  });
+
+  it('counts as a repeat of earlier surges of the same work', () => {
+    const work = batches(user, creation, ...after(20));
+    assert.equal(found(work)[0]?.repeatKey, work);
+  });
+
+  outcomes(
+    'merges with that of another account only if both export persistent keys',
+    (act: Act) => {
+      const work = [user, 'signing_app'].map((name: ActivitySubject) =>
+        batches(name, act, ...after(20)),
+      );
+      return new Set(found(...work).map(({ mergeKey }) => mergeKey)).size;
+    },
+    [
+      [{ verb: 'export', object: 'persistent keys' }, 1],
+      [creation, 2],
+      [login, 2],
+    ],
+  );
+});
+
+describe('a surge in the first days of an account', () => {
+  const first = (born: number, days: number): Batches => [
+    [born, 20],
+    ...eachDay(born + 8 - days, born + 7),
+  ];
+  outcomes(
+    'is found only if the account may be older than the log',
+    (born: number) => rulesOf(first(born, 8)),
+    [
+      [13, surge],
+      [15, ''],
+    ],
+  );
+  outcomes(
+    'is found only if the account works on more than five days',
+    (days: number) => rulesOf(first(2, days)),
+    [
+      [5, ''],
+      [6, surge],
+    ],
+  );
+  outcomes('is not found during the set-up', (born: number) => rulesOf(first(born, 7)), [
+    [0.9, ''],
+    [1.1, surge],
+  ]);
+  outcomes(
+    'is compared with the busiest time after its fifth day',
+    (count: number) => rulesOf([[2, 20], ...eachDay(3, 8), [10, count], [12, 1]]),
+    [
+      [6, surge],
+      [7, ''],
+    ],
+  );
+
+  outcomes(
+    'is found with no later work of its kind only if there was earlier work',
+    (before: number) =>
+      found(batches(user, login, ...eachDay(2, 12)), batches(user, creation, [2, before], [4, 20]))
+        .length,
+    [
+      [0, 0],
+      [1, 2],
+    ],
+  );
+
+  it('is not compared with a window that reaches back into those days', () => {
+    assert.equal(rulesOf([[2, 20], ...eachDay(3, 6), [6.99, 10], [7.01, 1], [10, 1]]), surge);
+  });
+
+  outcomes(
+    'is not found in the account’s first two weeks if it becomes routine',
+    (days: number) =>
+      rulesOf([...eachDay(20, 26), ...[0, 4, 8].map((later) => [20 + days + later, 20] as const)]),
+    [
+      [13.9, ''],
+      [14.1, surge],
+    ],
+  );
+});
+
+describe('a surge under a rules file', () => {
+  const works = {
+    logins: (cluster: SimulatedCluster, count: number) => times(count, () => visit(cluster, user)),
+    'persistent keys': (cluster: SimulatedCluster, count: number) =>
+      exportKeys(
+        cluster,
+        times(count, () => 7),
+        77,
+      ),
+    'new keys': makeKeys,
+    'session keys': (cluster: SimulatedCluster, count: number) =>
+      visit(cluster, user, (client) =>
+        times(count, () => client.deleteKey(client.makeSessionKey())),
+      ),
+  };
+  const isFound = ([work, rules]: readonly [keyof typeof works, object]): boolean =>
+    detected(
+      floods,
+      (cluster) => every(cluster, 2 * aDay, 6, (index) => works[work](cluster, index < 5 ? 1 : 20)),
+      { rules },
+    ) !== '';
+
+  outcomes(
+    'is left to the rule for bursts or floods if the file sets a threshold of that rule',
+    isFound,
+    [
+      [['persistent keys', { thresholds: { burstKeys: 50 } }], false],
+      [['persistent keys', { thresholds: { burstUsers: 50 } }], false],
+      [['persistent keys', { thresholds: { burstFactor: 50 } }], false],
+      [['persistent keys', { thresholds: { floodCount: 50 } }], true],
+      [['new keys', {}], true],
+      [['new keys', { thresholds: { burstKeys: 50 } }], false],
+      [['session keys', { thresholds: { burstKeys: 50 } }], true],
+      [['logins', { thresholds: { floodFactor: 50 } }], false],
+      [['logins', { thresholds: { burstKeys: 50 } }], true],
+    ],
+  );
+  outcomes('is not found if the file turns off the matching rule for bursts or floods', isFound, [
+    [['persistent keys', { levels: { burst: 'off' } }], false],
+    [['persistent keys', { levels: { flood: 'off' } }], true],
+    [['logins', { levels: { flood: 'off' } }], false],
+    [['logins', { levels: { burst: 'off' } }], true],
+  ]);
+});

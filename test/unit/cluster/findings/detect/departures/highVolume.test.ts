@@ -1,0 +1,275 @@
+import assert from 'node:assert/strict';
+import {
+  bursts,
+  floods,
+  sprees,
+} from '../../../../../../src/cluster/findings/detect/departures/highVolume';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { opcodes } from '../../../../../fixtures/sample/codes';
+import { aDay, anHour, daily, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
+import { casesOf, detections, every, logInDaily, user } from '../detected';
+
+function exportMany(cluster: SimulatedCluster, count: number): void {
+  exportKeys(
+    cluster,
+    times(count, (index) => 100 + index),
+    77,
+  );
+}
+
+function importMany(cluster: SimulatedCluster, count: number): void {
+  visit(cluster, user, (client) => times(count, () => client.makeTokenKey(opcodes.unwrapKey)));
+}
+
+describe('a burst', () => {
+  const cases = casesOf(bursts);
+  cases('needs ten keys', exportMany, [
+    [9, ''],
+    [10, 'burst'],
+  ]);
+  cases(
+    'counts a key once, however often it is exported',
+    (cluster, keys) =>
+      exportKeys(
+        cluster,
+        times(20, (index) => 100 + (index % keys)),
+        77,
+      ),
+    [
+      [9, ''],
+      [10, 'burst'],
+    ],
+  );
+  cases(
+    'must fit within an hour',
+    (cluster, seconds) =>
+      every(cluster, seconds, 10, (index) => exportKeys(cluster, [100 + index], 77)),
+    [
+      [395, 'burst'],
+      [405, ''],
+    ],
+  );
+  cases(
+    'of password resets needs three different users',
+    (cluster, last) =>
+      visit(cluster, 'security_officer', (client) => {
+        for (const name of [user, 'signing_app', last]) client.changePassword(name);
+      }),
+    [
+      [user, ''],
+      ['archive_app', 'burst'],
+    ],
+  );
+  cases(
+    'needs three times the earlier peak',
+    (cluster, count) => daily(cluster, 2, (day) => exportMany(cluster, day === 0 ? 5 : count)),
+    [
+      [14, ''],
+      [15, 'burst'],
+    ],
+  );
+  cases(
+    'of imports is harmless, and needs an earlier import',
+    (cluster, before) => daily(cluster, 2, (day) => importMany(cluster, day === 0 ? before : 10)),
+    [
+      [0, ''],
+      [1, 'burst harmless'],
+    ],
+  );
+  cases(
+    'of new keys needs ten times as many keys',
+    (cluster, count) => daily(cluster, 2, (day) => makeKeys(cluster, day === 0 ? 1 : count)),
+    [
+      [29, ''],
+      [30, 'burst harmless'],
+    ],
+    { rules: { thresholds: { burstKeys: 3 } } },
+  );
+  cases(
+    'of imports is a repeat within a week of the last one',
+    (cluster, days) => {
+      daily(cluster, 1, () => importMany(cluster, 1));
+      every(cluster, days * aDay, 2, () => importMany(cluster, 10));
+    },
+    [
+      [6.9, 'burst harmless, burst repeat harmless'],
+      [7.1, 'burst harmless, burst harmless'],
+    ],
+  );
+  cases(
+    'of exports is never a repeat',
+    (cluster, days) => every(cluster, days * aDay, 2, () => exportMany(cluster, 10)),
+    [[1, 'burst, burst']],
+  );
+  cases(
+    'during the set-up is found only for exports',
+    (cluster, verb) => {
+      const keys = makeKeys(cluster, 10);
+      visit(cluster, user, (client) => {
+        for (const key of keys)
+          if (verb === 'export') client.exportKey(key, 77);
+          else client.deleteKey(key);
+      });
+    },
+    [
+      ['export', 'burst'],
+      ['delete', ''],
+    ],
+    { rules: { thresholds: { setUpPeriod: '3d' } } },
+  );
+  cases(
+    'is not reported if batches of at least half its size follow regularly',
+    (cluster, later) =>
+      every(cluster, 4 * aDay, 3, (index) => exportMany(cluster, index === 0 ? 12 : later)),
+    [
+      [5, 'burst'],
+      [6, ''],
+    ],
+  );
+  cases(
+    'that becomes routine is found only if it begins after the first two weeks',
+    (cluster, days) => {
+      exportMany(cluster, 1);
+      cluster.pass(days * aDay);
+      every(cluster, 4 * aDay, 3, () => exportMany(cluster, 10));
+    },
+    [
+      [11, ''],
+      [13, 'burst'],
+    ],
+  );
+
+  it('leaves out ordinary work earlier in the same hour', () => {
+    const found = detections(bursts, (cluster) => {
+      exportKeys(cluster, [7], 77);
+      cluster.pass(50 * 60);
+      exportMany(cluster, 15);
+    });
+    assert.deepEqual(
+      found.map(({ rows }) => rows.length),
+      [15],
+    );
+  });
+});
+
+describe('a spree', () => {
+  const cases = casesOf(sprees);
+  const occasions = (cluster: SimulatedCluster, count: number, hours = 2): void =>
+    every(cluster, hours * anHour, count, () => exportMany(cluster, 1));
+  cases('needs ten occasions', occasions, [
+    [9, ''],
+    [10, 'spree'],
+  ]);
+  cases('must fit within three days', (cluster, hours) => occasions(cluster, 10, hours), [
+    [7.9, 'spree'],
+    [8.1, ''],
+  ]);
+  cases(
+    'counts commands within an hour of each other as one occasion',
+    (cluster, hours) => occasions(cluster, 10, hours),
+    [
+      [0.9, ''],
+      [1.1, 'spree'],
+    ],
+  );
+  cases(
+    'needs twice the earlier peak',
+    (cluster, count) => {
+      occasions(cluster, 6);
+      cluster.pass(4 * aDay);
+      occasions(cluster, count);
+    },
+    [
+      [11, ''],
+      [12, 'spree'],
+    ],
+  );
+  cases(
+    'is found for crypto users, but not for admins',
+    (cluster, name) =>
+      every(cluster, 2 * anHour, 10, () =>
+        visit(cluster, 'security_officer', (client) => client.changePassword(name)),
+      ),
+    [
+      [user, 'spree'],
+      ['backup_officer', ''],
+    ],
+  );
+});
+
+describe('a surge', () => {
+  const cases = casesOf(floods);
+  const both = 'surge, surge';
+  const sessionKeys = (cluster: SimulatedCluster, count: number): unknown =>
+    visit(cluster, user, (client) => times(count, () => client.makeSessionKey()));
+  const after = (
+    cluster: SimulatedCluster,
+    days: number,
+    usual: number,
+    count: number,
+    apart = 2,
+  ): void =>
+    every(cluster, apart * aDay, days + 1, (day) =>
+      sessionKeys(cluster, day < days ? usual : count),
+    );
+  cases(
+    'needs 20 commands, and is found both for the hour and for the day',
+    (cluster, count) => after(cluster, 5, 1, count),
+    [
+      [19, ''],
+      [20, both],
+    ],
+  );
+  cases('needs three times the earlier peak', (cluster, count) => after(cluster, 5, 8, count), [
+    [23, ''],
+    [24, both],
+  ]);
+  cases('needs several earlier days of work', (cluster, days) => after(cluster, days, 1, 20), [
+    [3, ''],
+    [5, both],
+  ]);
+  cases(
+    'is found if it is spread over a day',
+    (cluster, hours) => {
+      after(cluster, 5, 1, 1);
+      cluster.pass(2 * aDay);
+      visit(cluster, user, (client) =>
+        every(cluster, hours * anHour, 20, () => client.makeSessionKey()),
+      );
+    },
+    [
+      [1.2, 'surge'],
+      [1.3, ''],
+    ],
+  );
+  const logins = (cluster: SimulatedCluster, count: number): void => {
+    logInDaily(cluster, 5);
+    cluster.pass(2 * aDay);
+    times(count, () => visit(cluster, user));
+  };
+  cases('of logins is also a flood at 100 or more an hour', logins, [
+    [99, both],
+    [100, 'flood, surge, surge'],
+  ]);
+  cases(
+    'of logins is found again only if it is three times as large as the last',
+    (cluster, count) => {
+      logins(cluster, 20);
+      cluster.pass(10 * aDay);
+      times(count, () => visit(cluster, user));
+    },
+    [
+      [59, both],
+      [60, `${both}, ${both}`],
+    ],
+  );
+  cases(
+    'of logins is not found if the rules file sets the size of a flood',
+    logins,
+    [
+      [29, ''],
+      [30, 'flood'],
+    ],
+    { rules: { thresholds: { floodCount: 30 } } },
+  );
+});

@@ -1,0 +1,288 @@
+import assert from 'node:assert/strict';
+import { returningAccounts } from '../../../../../../src/cluster/findings/detect/departures/returningAccounts';
+import { day } from '../../../../../../src/cluster/series';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { opcodes } from '../../../../../fixtures/sample/codes';
+import { aDay, anHour, command, daily, times, visit } from '../../scenarios/scenario';
+import { only, outcomes } from './departures';
+import { casesOf, every, logInDaily, user } from '../detected';
+import { expire, loseEverywhere, sendAs } from '../pasts';
+
+const cases = casesOf(returningAccounts);
+const [unusual, thin] = ['unusual-login', 'unusual-login thin-past'];
+
+function comeBack(cluster: SimulatedCluster, days: number, name = user): void {
+  cluster.pass(days * aDay);
+  visit(cluster, name);
+}
+
+describe('the finding for an account that returns', () => {
+  const afterDaysOfWork = (days: number) =>
+    only(returningAccounts, (cluster) => {
+      daily(cluster, days, () => times(2, () => visit(cluster, user)));
+      comeBack(cluster, 39);
+    });
+
+  outcomes(
+    'says how long it was silent, or gives a minimum if it had never logged in',
+    (days: number) => {
+      const { headline, asCause } = afterDaysOfWork(days);
+      return [headline, asCause];
+    },
+    [
+      [
+        0,
+        [
+          'payments_app logged in for the first time in at least 41 days',
+          'at least 41 days without a login',
+        ],
+      ],
+      [1, ['payments_app logged in after 40 days of silence', '40 days without a login']],
+    ],
+  );
+  outcomes(
+    'says on how many days it had logged in before',
+    (days: number) => afterDaysOfWork(days).why,
+    [
+      [0, 'The log has no earlier login of this account.'],
+      [1, 'Before that it had logged in on only one day.'],
+      [2, 'Before that it had logged in on 2 days, with pauses of at most 24 hours.'],
+    ],
+  );
+
+  it('has the login, and compares the silence with the longest earlier pause', () => {
+    const { question, activity, rows, measure } = only(returningAccounts, (cluster) => {
+      visit(cluster, user);
+      cluster.pass(2 * aDay);
+      logInDaily(cluster, 6);
+      comeBack(cluster, 20);
+    });
+    const inDays = [measure!.measured, measure!.usual!, measure!.limit!].map((one) =>
+      Math.round(one / day),
+    );
+    assert.deepEqual(
+      [question, activity?.user, rows.map(({ time }) => time)],
+      ['back', user, [activity?.last]],
+    );
+    assert.deepEqual([measure!.unit, measure!.days, inDays], ['µs', 7, [20, 2, 14]]);
+  });
+});
+
+describe('the silence of an account', () => {
+  cases(
+    'is not broken by commands that fail',
+    (cluster, fails) => {
+      sendAs(cluster, user);
+      cluster.pass(20 * aDay);
+      command(cluster, opcodes.generateKey, 7, fails ? 168 : undefined);
+      comeBack(cluster, 5);
+    },
+    [
+      [true, unusual],
+      [false, ''],
+    ],
+  );
+  cases(
+    'is not shortened by the work that follows the login',
+    (cluster, days) => {
+      logInDaily(cluster, 7);
+      cluster.pass(days * aDay);
+      visit(cluster, user, (client) => client.makeSessionKey());
+    },
+    [[15, unusual]],
+  );
+  cases(
+    'begins again after a gap in the logs of all HSMs',
+    (cluster, days) => {
+      logInDaily(cluster, 7);
+      cluster.pass(10 * aDay);
+      loseEverywhere(cluster, () => visit(cluster, 'signing_app'));
+      comeBack(cluster, days);
+    },
+    [
+      [13, ''],
+      [15, unusual],
+    ],
+  );
+  cases(
+    'begins with the last logout whose login is not in the log',
+    (cluster, days: readonly [older: number, lost: number]) => {
+      const logIn = () => cluster.connect(cluster.hsms[0]).logIn(user);
+      const older = logIn();
+      expire(cluster);
+      const lost = loseEverywhere(cluster, logIn);
+      daily(cluster, 41, (today) => {
+        if (today === days[0]) older.leave();
+        if (today === days[1]) lost.leave();
+      });
+      visit(cluster, user);
+    },
+    [
+      [[1, 10], unusual],
+      [[1, 12], ''],
+      [[12, 1], ''],
+    ],
+  );
+  cases(
+    'is not reported at its first login if an older login was still open',
+    (cluster, isLoggedIn) => {
+      const older = isLoggedIn ? cluster.connect(cluster.hsms[0]).logIn(user) : undefined;
+      expire(cluster);
+      comeBack(cluster, 40);
+      older?.leave();
+    },
+    [
+      [true, ''],
+      [false, unusual],
+    ],
+  );
+  cases(
+    'is shortened by an older login only if that ended between the two logins',
+    (cluster, endsBetween) => {
+      const older = cluster.connect(cluster.hsms[0]).logIn(user);
+      expire(cluster);
+      logInDaily(cluster, 7);
+      cluster.pass(10 * aDay);
+      if (endsBetween) older.leave();
+      comeBack(cluster, 10);
+      if (!endsBetween) older.leave();
+    },
+    [
+      [true, ''],
+      [false, unusual],
+    ],
+  );
+  cases(
+    'is not reported for the appliance user',
+    (cluster, name) => {
+      logInDaily(cluster, 7, name);
+      comeBack(cluster, 20, name);
+    },
+    [
+      ['app_user', ''],
+      [user, unusual],
+    ],
+  );
+});
+
+describe('a login after an HSM restarts', () => {
+  const logInAfterRestart = (cluster: SimulatedCluster, minutes = 1): void => {
+    cluster.pass(40 * aDay);
+    cluster.restart(cluster.hsms[1]!);
+    cluster.pass((minutes - 1) * 60);
+    visit(cluster, user);
+  };
+  cases(
+    'does not count as a return for ten minutes if the account was still logged in',
+    (cluster, [staysIn, minutes]: readonly [boolean, number]) => {
+      const client = cluster.connect(cluster.hsms[0]).logIn(user);
+      if (!staysIn) client.leave();
+      logInAfterRestart(cluster, minutes);
+    },
+    [
+      [[true, 9], ''],
+      [[true, 11], unusual],
+      [[false, 9], unusual],
+    ],
+  );
+  cases(
+    'does not count as a return if an earlier login may have expired',
+    (cluster, hasExpired) => {
+      if (hasExpired) expire(cluster);
+      logInAfterRestart(cluster);
+    },
+    [
+      [true, ''],
+      [false, unusual],
+    ],
+  );
+});
+
+describe('an account that may rarely be needed', () => {
+  const admin = 'security_officer';
+  const afterLogins = (cluster: SimulatedCluster, count: number, apart: number, name = user) =>
+    every(cluster, apart * aDay, count, () => visit(cluster, name));
+  cases(
+    'is ignored for 30 days, and is low after that',
+    (cluster, days) => {
+      visit(cluster, admin);
+      comeBack(cluster, days, admin);
+    },
+    [
+      [29.9, ''],
+      [30.1, thin],
+    ],
+  );
+  cases(
+    'keeps its level if it was away seven times as long as its longest earlier pause',
+    (cluster, days) => {
+      afterLogins(cluster, 7, 3, admin);
+      comeBack(cluster, days, admin);
+    },
+    [
+      [20.9, ''],
+      [21.1, unusual],
+    ],
+  );
+  cases(
+    'keeps its level if it is an admin who had logged in on seven days in a row',
+    (cluster, days) => {
+      logInDaily(cluster, days, admin);
+      comeBack(cluster, 35, admin);
+    },
+    [
+      [6, thin],
+      [7, unusual],
+    ],
+  );
+  cases(
+    'is low at any hour until the admins have worked on five days',
+    (cluster, days) => {
+      // The set-up is their first day.
+      logInDaily(cluster, days - 1, 'admin');
+      comeBack(cluster, 30.5, admin);
+    },
+    [
+      [4, thin],
+      [5, unusual],
+    ],
+  );
+  cases(
+    'is reported if it returns outside both its own hours and those of the admins',
+    (cluster, hours) => {
+      cluster.pass(6 * anHour);
+      afterLogins(cluster, 7, 6);
+      comeBack(cluster, 20 + hours / 24);
+    },
+    [
+      [0, ''],
+      [-6, ''],
+      [8, unusual],
+    ],
+  );
+  cases(
+    'must log in on three days to show that long pauses are normal for it',
+    (cluster, count) => {
+      logInDaily(cluster, 3);
+      cluster.pass(35 * aDay);
+      afterLogins(cluster, count, 12);
+    },
+    [
+      [2, unusual],
+      [3, thin],
+    ],
+  );
+  cases(
+    'is assumed from a single earlier day only if older logins may have expired',
+    (cluster, [hasExpired, days]: readonly [boolean, number]) => {
+      if (hasExpired) expire(cluster);
+      logInDaily(cluster, days);
+      comeBack(cluster, 25);
+    },
+    [
+      [[true, 1], ''],
+      [[true, 2], unusual],
+      [[false, 1], unusual],
+    ],
+  );
+});

@@ -1,0 +1,329 @@
+import assert from 'node:assert/strict';
+import type { Activity } from '../../../../../../src/cluster/findings/activity/activity';
+import {
+  deletionTime,
+  isExplained,
+  isFirstRest,
+  isHandover,
+  mayBeHoliday,
+} from '../../../../../../src/cluster/findings/detect/departures/silenceCauses';
+import { hour } from '../../../../../../src/cluster/series';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { quietContext } from '../../madeUpFindings';
+import { aDay, times, visit } from '../../scenarios/scenario';
+import { contextBefore, contextWith, onHour, outcomes, steadily, workAt } from './departures';
+import { contextOf, user } from '../detected';
+
+const stretch = (from: number, to: number) => ({ from: onHour(from), to: onHour(to) });
+
+describe('a silence', () => {
+  const job = (): Activity => workAt(user, [0, 100]);
+  outcomes(
+    'is explained by a time without events only if that covers most of it',
+    (unseen: readonly (readonly [number, number])[]) =>
+      isExplained(
+        job(),
+        stretch(100, 110),
+        unseen.map(([from, to]) => stretch(from, to)),
+        quietContext(),
+      ),
+    [
+      [[[102, 108]], true],
+      [[[0, 104]], false],
+      [[[106, 200]], false],
+      [
+        [
+          [100, 106],
+          [108, 109],
+        ],
+        true,
+      ],
+    ],
+  );
+
+  const remove = (cluster: SimulatedCluster): void => {
+    cluster.pass(3 * aDay);
+    visit(cluster, 'security_officer', (client) => client.deleteUser(user));
+  };
+  outcomes(
+    'is explained if the account is deleted between a day after it begins and an hour after it ends',
+    ([from, to]: readonly [number, number]) => {
+      const context = contextOf(remove);
+      const { end } = context.facts;
+      return isExplained(job(), { from: end + from * hour, to: end + to * hour }, [], context);
+    },
+    [
+      [[-23, 0], false],
+      [[-25, 0], true],
+      [[-48, -0.9], true],
+      [[-48, -1.1], false],
+    ],
+  );
+
+  it('is not explained by a deletion after the audited period', () => {
+    const isDeleted = [contextOf(remove), contextBefore(() => undefined, remove)].map(
+      (context) => deletionTime(job(), context.facts.first + 24 * hour, context) < Infinity,
+    );
+    assert.deepEqual(isDeleted, [true, false]);
+  });
+
+  outcomes(
+    'of backups is explained if the cluster has no HSMs',
+    (count: number) => {
+      const context = contextOf((cluster) => times(count, (at) => cluster.fail(cluster.hsms[at]!)));
+      return isExplained(workAt(undefined, [0], 'backup'), stretch(0, 100), [], context);
+    },
+    [
+      [2, false],
+      [3, true],
+    ],
+  );
+
+  /** A log with a command of each of two accounts, whose responses cannot be read. */
+  const unreadable = () =>
+    contextOf((cluster) => {
+      const { events } = cluster.hsms[0]!;
+      for (const name of ['signing_app', user])
+        visit(cluster, name, (client) => {
+          client.makeSessionKey();
+          const last = events.pop()!;
+          events.push({ ...last, text: last.text.replace(/^Response.*\n/m, '') });
+        });
+    });
+  outcomes(
+    'is explained by an unreadable command from the same account during it',
+    ([name, from, to]: readonly [string, number, number]) => {
+      const context = unreadable();
+      const { end } = context.facts;
+      const silence = { from: end + from * hour, to: end + to * hour };
+      return isExplained(workAt(name, [0]), silence, [], context);
+    },
+    [
+      [[user, -1, 1], true],
+      [['archive_app', -1, 1], false],
+      [[user, -2, -1], false],
+      [[user, 1, 2], false],
+    ],
+  );
+
+  type Sender = 'name' | 'id' | 'connection';
+  const workOf = (sender: Sender, hours: readonly number[], name: string): Activity =>
+    sender === 'name'
+      ? workAt(name, hours)
+      : Object.defineProperty(workAt(Symbol(name), hours), 'knownBy', { value: sender });
+  /** Whether another sender's work explains a silence from hour 100 to hour 110. */
+  const isContinued = ([own, other, ...hours]: readonly [Sender, Sender, ...number[]]): boolean => {
+    const work = [workOf(own, [10, 100], user), workOf(other, hours, 'signing_app')] as const;
+    return isExplained(work[0], stretch(100, 110), [], contextWith(work));
+  };
+  outcomes(
+    'of an account is explained if an unknown connection does the same work meanwhile',
+    isContinued,
+    [
+      [['name', 'connection', 105], true],
+      [['name', 'connection', 111], false],
+      [['name', 'id', 105], false],
+      [['name', 'name', 105], false],
+    ],
+  );
+  outcomes(
+    'of a connection is explained if a sender that began later does the same work',
+    isContinued,
+    [
+      [['connection', 'name', 11, 105], true],
+      [['connection', 'name', 9, 105], false],
+    ],
+  );
+  outcomes(
+    'of a user id is explained if a named user began the same work at most a day earlier',
+    isContinued,
+    [
+      [['id', 'name', 77, 105], true],
+      [['id', 'name', 75, 105], false],
+      [['id', 'id', 77, 105], false],
+    ],
+  );
+});
+
+describe('a handover to another account', () => {
+  const last = 20 * 24;
+  const hourly = steadily(0, last + 1);
+  const isTakenOver = (hours: number, ...others: readonly Activity[]): boolean => {
+    const old = workAt(user, hourly);
+    return isHandover(old, stretch(last, last + hours), contextWith([old, ...others]));
+  };
+  const successor = (delay: number, hours: number, verb?: 'export'): Activity =>
+    workAt('signing_app', steadily(last + delay, last + hours), verb);
+  outcomes(
+    'begins within an hour of the last work',
+    (delay: number) => isTakenOver(48, successor(delay, 48)),
+    [
+      [0.9, true],
+      [1.1, false],
+    ],
+  );
+  outcomes(
+    'must have lasted for over a day',
+    (hours: number) => isTakenOver(hours, successor(0, hours)),
+    [
+      [23, false],
+      [25, true],
+    ],
+  );
+  outcomes(
+    'is judged by its first week',
+    (days: number) => isTakenOver(30 * 24, successor(0, days * 24)),
+    [
+      [3, false],
+      [7, true],
+    ],
+  );
+  outcomes(
+    'covers every kind of work that stopped',
+    (exportsToo: boolean) =>
+      isTakenOver(
+        48,
+        workAt(user, hourly, 'export'),
+        successor(0, 48),
+        ...(exportsToo ? [successor(0, 48, 'export')] : []),
+      ),
+    [
+      [false, false],
+      [true, true],
+    ],
+  );
+  const withExports = (hours: readonly number[]): boolean =>
+    isTakenOver(48, workAt(user, hours, 'export'), successor(0, 48));
+  outcomes(
+    'need not cover work that was done only twice',
+    (count: number) => withExports(steadily(last - count, last)),
+    [
+      [2, true],
+      [3, false],
+    ],
+  );
+  outcomes(
+    'need not cover work that the old account continues',
+    (hours: number) => withExports([...hourly, last + hours]),
+    [
+      [24, true],
+      [47.5, false],
+    ],
+  );
+});
+
+describe('a holiday', () => {
+  /** The start of the third Wednesday. */
+  const holiday = 16 * 24;
+  const weeks = (ofDay: readonly number[], workDays = 5): number[] =>
+    times(28, (day) => (day % 7 < workDays ? ofDay.map((one) => 24 * day + one) : [])).flat();
+  const withBreaks = [...steadily(9, 9.5, 10), ...steadily(10, 13, 10), ...steadily(14, 17, 10)];
+  const office = weeks(withBreaks);
+  const scheduled = weeks(steadily(9, 17, 10));
+  const without = (hours: readonly number[], from = 0, to = 24): number[] =>
+    hours.filter((one) => one < holiday + from || one >= holiday + to);
+  /** Judges the pause that includes 11:30 on that day. */
+  function isHoliday(hours: readonly number[], ...others: readonly Activity[]): boolean {
+    const own = workAt(user, hours);
+    const next = own.indexAt(onHour(holiday + 11.5));
+    const pause = { from: own.timeAt(next - 1), to: own.timeAt(next) };
+    return mayBeHoliday(own, pause, contextWith([own, ...others]));
+  }
+  const colleague = (hours: readonly number[], name = 'signing_app'): Activity =>
+    workAt(name, hours);
+
+  outcomes(
+    'is assumed only for work that pauses on some day of the week',
+    (workDays: number) => isHoliday(without(weeks(withBreaks, workDays))),
+    [
+      [5, true],
+      [7, false],
+    ],
+  );
+  outcomes(
+    'lasts at least four hours',
+    (hours: number) =>
+      isHoliday(
+        without(weeks(steadily(9, 17, 30)), 10, 9.5 + hours),
+        colleague(without(office, 9, 15)),
+      ),
+    [
+      [3.5, false],
+      [4.5, true],
+    ],
+  );
+  outcomes(
+    'does not begin in the middle of work at full pace',
+    (morning: readonly number[]) =>
+      isHoliday([...without(office), ...morning.map((one) => holiday + one)]),
+    [
+      [steadily(9, 11, 10), false],
+      [[11], true],
+    ],
+  );
+  outcomes(
+    'does not end in the middle of work at full pace',
+    (afternoon: readonly number[]) =>
+      isHoliday([...without(office), ...afternoon.map((one) => holiday + one)]),
+    [
+      [steadily(14, 17, 10), false],
+      [[14], true],
+    ],
+  );
+
+  it('explains the pause of a scheduled job only if another account is away too', () => {
+    assert.equal(isHoliday(without(scheduled)), false);
+    assert.equal(isHoliday(without(scheduled), colleague(without(office))), true);
+  });
+
+  it('is ruled out if more accounts are at work than away', () => {
+    const atWork = colleague(office);
+    const away = colleague(without(office), 'archive_app');
+    assert.equal(isHoliday(without(office), atWork), false);
+    assert.equal(isHoliday(without(office), atWork, away), true);
+    assert.equal(isHoliday(without(office), atWork, away, colleague(office, 'admin')), false);
+  });
+
+  it('uses the following week to tell whether a new account is away', () => {
+    const recent = office.filter((one) => one > holiday - 48);
+    assert.equal(isHoliday(without(office), colleague(recent)), false);
+    assert.equal(isHoliday(without(scheduled), colleague(without(recent))), true);
+  });
+
+  const harmless = {
+    'a scheduled job': () => colleague(scheduled),
+    'an account that works every day': () => colleague(weeks(withBreaks, 7)),
+    'an account that does little': () => colleague(weeks([10, 14])),
+    'other work of the same account': () => workAt(user, office, 'export'),
+  };
+  for (const [what, other] of Object.entries(harmless))
+    it(`is not ruled out by ${what}`, () => {
+      assert.equal(isHoliday(without(office), other()), true);
+    });
+});
+
+describe('the first weekend of a schedule', () => {
+  /** Whether a pause is a rest, for a daily job that does not run on some days. */
+  const isRest = ([from, to, ...idle]: readonly [number, number, ...number[]]): boolean => {
+    const days = times(35, (day) => day).filter(
+      (day) => !idle.includes(day) && (day <= from || day >= to),
+    );
+    const job = workAt(
+      user,
+      days.map((day) => 24 * day),
+    );
+    return isFirstRest(job, stretch(24 * from, 24 * to), hour);
+  };
+  outcomes('must recur a week later', isRest, [
+    [[4, 7, 12, 13], true],
+    [[4, 7, 12], false],
+  ]);
+  outcomes('is in the first week', isRest, [
+    [[6, 9, 14, 15], true],
+    [[8, 11, 16, 17], false],
+  ]);
+  outcomes('is shorter than a week', isRest, [
+    [[4, 10, 12, 13, 14, 15, 16], true],
+    [[4, 11, 12, 13, 14, 15, 16, 17], false],
+  ]);
+});

@@ -1,0 +1,364 @@
+import assert from 'node:assert/strict';
+import type { Activity } from '../../../../../../src/cluster/findings/activity/activity';
+import { stoppedWork } from '../../../../../../src/cluster/findings/detect/departures/stoppedWork';
+import { hour } from '../../../../../../src/cluster/series';
+import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
+import { aDay, anHour, guess, times, visit } from '../../scenarios/scenario';
+import { contextWith, onHour, only, outcomes, steadily, workAt, worded } from './departures';
+import { casesOf, every, logInDaily, lose, user } from '../detected';
+
+const cases = casesOf(stoppedWork);
+const [over, ongoing] = ['routine-stopped', 'routine-stopped ongoing'];
+
+describe('a daily job that stops', () => {
+  const stop = (cluster: SimulatedCluster, days: number): void => {
+    logInDaily(cluster, 21);
+    cluster.pass(days * aDay);
+  };
+  cases('is found once it has missed two runs', stop, [
+    [1.9, ''],
+    [2.9, ongoing],
+  ]);
+  cases('is ongoing for a week after it was due', stop, [
+    [7.5, ongoing],
+    [8.5, over],
+  ]);
+  cases(
+    'is over once it runs again',
+    (cluster, days) => {
+      stop(cluster, days);
+      visit(cluster, user);
+    },
+    [
+      [2, ''],
+      [3, over],
+    ],
+  );
+  cases(
+    'is not reported if its account is deleted',
+    (cluster, isDeleted) => {
+      stop(cluster, 0.5);
+      if (isDeleted) visit(cluster, 'security_officer', (client) => client.deleteUser(user));
+      cluster.pass(4 * aDay);
+    },
+    [
+      [true, ''],
+      [false, ongoing],
+    ],
+  );
+  cases(
+    'is not reported while events are missing',
+    (cluster, hasGap) => {
+      stop(cluster, 1);
+      if (hasGap) lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
+      cluster.pass(3 * aDay);
+    },
+    [
+      [true, ''],
+      [false, ongoing],
+    ],
+  );
+  cases(
+    'is low and not ongoing if another account does the work at a similar rate',
+    (cluster, runs) => {
+      stop(cluster, 0);
+      every(cluster, (6 * aDay) / (runs - 1), runs, () => visit(cluster, 'signing_app'));
+    },
+    [
+      [2, ongoing],
+      [7, 'routine-stopped handover'],
+      [30, ongoing],
+    ],
+  );
+});
+
+describe('an account that is always logged in', () => {
+  const leave = (cluster: SimulatedCluster, days: number, minutes: number): void => {
+    visit(cluster, user, () => cluster.pass(days * aDay));
+    cluster.pass(minutes * 60);
+  };
+  cases(
+    'is reported after an hour without a login',
+    (cluster, minutes) => leave(cluster, 6, minutes),
+    [
+      [58, ''],
+      [61, ongoing],
+    ],
+  );
+  cases(
+    'is reported only if it had been logged in for five days',
+    (cluster, days) => leave(cluster, days, 120),
+    [
+      [4.9, ''],
+      [5.1, ongoing],
+    ],
+  );
+  cases(
+    'must be away five times as long as its longest earlier absence',
+    (cluster, minutes) => {
+      leave(cluster, 1, 15);
+      leave(cluster, 5, minutes);
+    },
+    [
+      [70, ''],
+      [80, ongoing],
+    ],
+  );
+  cases(
+    'is not reported if it has been away for over 20 minutes before',
+    (cluster, minutes) => {
+      leave(cluster, 1, minutes);
+      leave(cluster, 5, 600);
+    },
+    [
+      [19, ongoing],
+      [21, ''],
+    ],
+  );
+  cases(
+    'is not reported if it is deleted',
+    (cluster, isDeleted) => {
+      leave(cluster, 6, 5);
+      if (isDeleted) visit(cluster, 'security_officer', (client) => client.deleteUser(user));
+      cluster.pass(2 * anHour);
+    },
+    [
+      [true, ''],
+      [false, ongoing],
+    ],
+  );
+});
+
+describe('steady work that stops', () => {
+  const last = 10 * 24;
+  const hourly = steadily(0, last + 1);
+  const silences = (end: number, ...work: readonly Activity[]) =>
+    worded(stoppedWork, contextWith(work, end));
+  const silence = (end: number, ...work: readonly Activity[]) =>
+    only(stoppedWork, contextWith(work, end));
+  const hoursAfter = (time = NaN): number => Math.round((time - onHour(last)) / hour);
+
+  outcomes(
+    'is not reported for failures or for copies of keys',
+    (verb: Activity['verb']) => silences(last + 5, workAt(user, hourly, verb)).length,
+    [
+      ['create', 1],
+      ['fail', 0],
+      ['copy', 0],
+    ],
+  );
+  outcomes(
+    'lasts until now, but links other findings for 12 hours at most',
+    (hours: number) => {
+      const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
+      return [hoursAfter(rows[0]?.last), hoursAfter(cause?.until), size! / hour];
+    },
+    [
+      [5, [6, 6, 5]],
+      [20, [21, 13, 20]],
+    ],
+  );
+
+  it('stops being ongoing a week after the work was due', () => {
+    const { rows, began } = silence(last + 200, workAt(user, hourly));
+    assert.equal(rows[0]!.last! - began!, 7 * 24 * hour);
+  });
+
+  it('is linked only to findings at its start, and is a repeat of earlier silences of the same work', () => {
+    const work = workAt(user, hourly);
+    const { joins, repeatKey } = silence(last + 5, work);
+    assert.equal(joins, 'start');
+    assert.equal(repeatKey, work);
+  });
+
+  outcomes(
+    'is attributed to failures of the same account during the silence',
+    ([verb, hours]: readonly ['fail' | 'export', number]) =>
+      silence(last + 5, workAt(user, hourly), workAt(user, [last + hours], verb)).cause?.key.trim(),
+    [
+      [['fail', 1], 'fail session keys'],
+      [['fail', -1], 'silence'],
+      [['export', 1], 'silence'],
+    ],
+  );
+
+  it('is found again if it stops at the same time on the next days', () => {
+    const hours = steadily(0, last + 72).filter((one) => one < last || one % 24 > 5);
+    assert.equal(silences(last + 72, workAt(user, hours)).length, 3);
+  });
+
+  outcomes(
+    'must be silent for 20 minutes, however busy it was',
+    (minutes: number) => {
+      const hours = times(8, (day) => steadily(24 * day, 24 * day + 1, 0.25)).flat();
+      const before = hours.filter((one) => one <= 7 * 24 + 0.25);
+      return silences(7 * 24 + 0.25 + minutes / 60, workAt(user, before)).length;
+    },
+    [
+      [19, 0],
+      [21, 1],
+    ],
+  );
+  outcomes(
+    'is reported after two and a half weeks if it is a weekly job',
+    (days: number) =>
+      silences((70 + days) * 24, workAt(user, steadily(0, 71 * 24, 7 * 1440))).length,
+    [
+      [17, 0],
+      [18, 1],
+    ],
+  );
+  outcomes(
+    'is treated as a holiday only once it has resumed',
+    (isBack: boolean) => {
+      const ofDay = [...steadily(9, 9.5, 10), ...steadily(10, 13, 10), ...steadily(14, 17, 10)];
+      const days = times(isBack ? 19 : 16, (day) => day).filter((day) => day % 7 < 5 && day !== 16);
+      const hours = days.flatMap((day) => ofDay.map((one) => 24 * day + one));
+      return silence(isBack ? hours.at(-1)! : 17 * 24 + 8, workAt(user, hours)).lowered;
+    },
+    [
+      [true, ['holiday']],
+      [false, [false]],
+    ],
+  );
+});
+
+describe('backups that stop', () => {
+  /** Backups that are never at the same time on two days of a week. */
+  const isOverdue = ([pauses, since]: readonly [readonly number[], number]): boolean => {
+    let hours = 0;
+    const all = [0, ...pauses].map((pause) => (hours += pause));
+    const found = worded(
+      stoppedWork,
+      contextWith([workAt(undefined, all, 'backup')], hours + since),
+    );
+    return found.some(({ isOngoing }) => isOngoing);
+  };
+  const week = [22, 5, 23, 21, 4, 23, 22, 3, 23];
+  outcomes('are overdue after three days, and stay overdue', isOverdue, [
+    [[week, 71], false],
+    [[week, 73], true],
+    [[week, 500], true],
+  ]);
+  outcomes('are overdue only after three times their longest pause', isOverdue, [
+    [[[40, ...week], 119], false],
+    [[[40, ...week], 121], true],
+  ]);
+  outcomes('are overdue only if they had been made on seven days', isOverdue, [
+    [[week.slice(0, -1), 73], false],
+    [[week, 73], true],
+  ]);
+});
+
+describe('the description of a job that stops', () => {
+  it('dates the silence of frequent work at its last run', () => {
+    const [found] = worded(stoppedWork, (cluster) => {
+      every(cluster, 20 * 60, 8 * 72, () => visit(cluster, user));
+      cluster.pass(2 * aDay);
+    });
+    assert.equal(found!.began, found!.rows[0]!.time);
+    assert.match(found!.sentence, /This was the last time before the pause/);
+  });
+
+  it('says whether it is still silent, and links to the next run if it is not', () => {
+    const [open, ended] = [false, true].map((isBack) =>
+      only(stoppedWork, (cluster) => {
+        logInDaily(cluster, 12);
+        cluster.pass(3 * aDay);
+        if (isBack) visit(cluster, user);
+      }),
+    );
+    assert.match(open!.sentence, /24 hours after the last\. The pause has lasted 3 days\.$/);
+    assert.match(ended!.sentence, /for 3 days\. It was due at .*24 hours after the last\.$/);
+    assert.deepEqual([open!.rows[0]!.events.length, ended!.rows[0]!.events.length], [1, 2]);
+  });
+
+  it('counts only the refusals during the silence', () => {
+    const { sentence } = only(stoppedWork, (cluster) => {
+      guess(cluster, user, 1);
+      logInDaily(cluster, 12);
+      cluster.pass(aDay);
+      guess(cluster, user, 2);
+      cluster.pass(2 * aDay);
+      visit(cluster, user);
+      guess(cluster, user, 1);
+    });
+    assert.match(sentence, /Its login was refused twice in that time\.$/);
+  });
+});
+
+describe('clients that lose their connections', () => {
+  const one = 'payments_app has not been logged in for 2 hours';
+  const all = 'All clients have lost their connections';
+  interface Outage {
+    readonly others?: readonly string[];
+    readonly stays?: string;
+    readonly minutesApart?: number;
+    readonly isBack?: boolean;
+  }
+  const outage = ({ others = ['signing_app'], stays, minutesApart = 0, isBack }: Outage = {}) =>
+    worded(stoppedWork, (cluster) => {
+      const logIn = (name: string) => cluster.connect(cluster.hsms[0]).logIn(name);
+      const [first, rest] = [logIn(user), others.map(logIn)];
+      if (stays !== undefined) logIn(stays);
+      first.makeSessionKey();
+      cluster.pass(6 * aDay);
+      first.leave();
+      cluster.pass(minutesApart * 60);
+      for (const client of rest) {
+        client.makeSessionKey();
+        client.leave();
+      }
+      cluster.pass((120 - minutesApart) * 60);
+      if (isBack) logIn(user);
+    }).find(({ activity }) => activity!.user === user)!;
+  const headlineOf = (what: Outage): string => outage(what).headline;
+
+  outcomes('are described as “all clients” if several disconnect within ten minutes', headlineOf, [
+    [{ others: [] }, one],
+    [{ minutesApart: 9 }, all],
+    [{ minutesApart: 11 }, one],
+  ]);
+  outcomes('are not described as “all clients” if a crypto user stays logged in', headlineOf, [
+    [{ stays: 'archive_app' }, one],
+    [{ stays: 'security_officer' }, all],
+  ]);
+  outcomes('are described in the past tense once they are back', headlineOf, [
+    [{ isBack: true }, 'All clients lost their connections for 2 hours'],
+    [{ isBack: true, others: [] }, 'payments_app was not logged in for 2 hours'],
+  ]);
+
+  it('get advice about the network only if all are cut off', () => {
+    assert.match(outage().advice ?? '', /security groups/);
+    assert.equal(outage({ others: [] }).advice, undefined);
+  });
+
+  it('are compared with the days on which they were always logged in', () => {
+    assert.equal(outage().why, 'In the 6 days before, it was normally logged in all the time.');
+  });
+
+  cases(
+    'are not reported while an older connection of the account is open',
+    (cluster, staysOpen) => {
+      const older = cluster.connect(cluster.hsms[0]).logIn(user);
+      visit(cluster, user, () => cluster.pass(6 * aDay));
+      if (!staysOpen) older.leave();
+      cluster.pass(2 * anHour);
+    },
+    [
+      [true, ''],
+      [false, ongoing],
+    ],
+  );
+
+  it('count as absent from the last logout of any of their connections', () => {
+    const { headline } = only(stoppedWork, (cluster) => {
+      visit(cluster, user, () => {
+        visit(cluster, user);
+        cluster.pass(6 * aDay);
+      });
+      cluster.pass(2 * anHour);
+    });
+    assert.equal(headline, one);
+  });
+});

@@ -1,0 +1,91 @@
+import assert from 'node:assert/strict';
+import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
+import {
+  DescribedFinding,
+  formatFindingTotals,
+} from '../../../../../src/cluster/findings/wording/describedFinding';
+import { finding, row } from '../madeUpFindings';
+import { times } from '../scenarios/scenario';
+import { described } from '../madeUpStages';
+
+describe('a finding as front ends show it', () => {
+  const byUsers = (...names: string[]) =>
+    described(
+      'burst',
+      names.map((name, index) => row(index, { users: [name] })),
+    );
+
+  it('proposes an exception for at most twenty users, with asterisks escaped', () => {
+    const names = times(21, (index) => `user${index}`);
+    assert.deepEqual(byUsers('a*', 'a*').subject, { by: 'a\\*' });
+    assert.deepEqual(byUsers(...names.slice(1)).subject, { by: names.slice(1) });
+    assert.deepEqual(byUsers(...names).subject, {});
+  });
+
+  it('proposes no user if one sender is unknown', () => {
+    assert.deepEqual(described('burst', [row(1, { users: ['alice'] }), 2]).subject, {});
+  });
+
+  it('keeps its identity when it grows, gains a sender’s name or is cut to a period', () => {
+    const whole = finding('burst', [0, 1]);
+    const others = [
+      described('burst', [0]),
+      byUsers('alice'),
+      described('burst', [1], { whole }),
+      described('burst', [1]),
+      described('flood', [0]),
+    ];
+    const { identity } = new DescribedFinding(whole);
+    assert.deepEqual(
+      others.map((one) => one.identity === identity),
+      [true, true, true, false, false],
+    );
+  });
+
+  it('is identified by its subject and not by its time if it is a state', () => {
+    const state = (hours: number, user: string) =>
+      described('burst', [{ ...row(hours, { users: [user] }), event: undefined }]).identity;
+    assert.equal(state(1, 'alice'), state(2, 'alice'));
+    assert.notEqual(state(1, 'alice'), state(1, 'bob'));
+  });
+
+  it('is inferred if its first or last row is', () => {
+    const inferred = { ...row(1), sure: 'inferred' } as const;
+    assert.deepEqual(
+      [
+        [inferred, 2],
+        [0, inferred],
+        [0, 2],
+      ].map((rows) => described('burst', rows).sure),
+      ['inferred', 'inferred', 'recorded'],
+    );
+  });
+
+  it('gives the reasons of the whole finding if a period cuts it, and says so', () => {
+    const why = (rows: readonly FactRow[]): string => `${rows.length} keys.`;
+    assert.equal(
+      described('burst', [2], { why, whole: finding('burst', [1, 2], { why }) }).why,
+      'This began at 2030-01-01 01:00:00 UTC, before the audited period. These reasons include that earlier part. 2 keys.',
+    );
+  });
+
+  it('cites its first and last row, and can be found by every row and its evidence', () => {
+    const { events, allEvents } = described('burst', [1, 2, 3], { evidence: [row(0)] });
+    assert.deepEqual(events, [3600, 10_800]);
+    assert.deepEqual(new Set(allEvents), new Set([0, 3600, 7200, 10_800]));
+  });
+
+  it('is counted by level only while it is open', () => {
+    const open = [described('key-created', [1]), described('burst', [1])];
+    const reviewed = described('flood', [1], { review: { incident: 'a', reason: 'Drill' } });
+    const known = described('flood', [1], {
+      exception: { rule: 'flood', where: {}, reason: 'Job', until: Infinity },
+    });
+    assert.deepEqual(formatFindingTotals(open), ['Findings: 1 high, 1 low.']);
+    assert.deepEqual(formatFindingTotals([reviewed, known]), [
+      'Findings: none.',
+      'Reviewed findings: 1.',
+      'Findings that are known exceptions: 1.',
+    ]);
+  });
+});

@@ -1,0 +1,257 @@
+import assert from 'node:assert/strict';
+import { describeClause } from '../../../../../src/cluster/findings/activity/wording';
+import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import type { DescribedFinding } from '../../../../../src/cluster/findings/wording/describedFinding';
+import { buildIncidentStory } from '../../../../../src/cluster/findings/wording/story';
+import { groupTopics } from '../../../../../src/cluster/findings/wording/topics';
+import { activity, at, finding, quietContext, row } from '../madeUpFindings';
+import { times } from '../scenarios/scenario';
+import { acts, saying } from '../madeUpActs';
+import { described, headlineOf } from '../madeUpStages';
+
+describe('the headline of several findings', () => {
+  it('is taken from a finding that already covers the others of its rule', () => {
+    const all = [
+      described('burst', [1], saying('ann', 'began')),
+      described('burst', [2], saying('ann', 'did all', { isOfAll: true })),
+    ];
+    assert.equal(headlineOf(all), 'ann did all');
+  });
+
+  it('counts two kinds of command as alike only under a team’s rule', () => {
+    const { first, reset } = acts();
+    const headline = (rule: Finding['rule']) =>
+      headlineOf([
+        described('burst', [first], { rule, ...saying('bob', 'exported') }),
+        described('burst', [reset], { rule, ...saying('bob', 'reset') }),
+      ]);
+    const { rule } = finding('burst', [0]);
+    assert.deepEqual([rule, { ...rule, method: undefined }].map(headline), [
+      'bob exported, then reset',
+      'bob exported (and 1 more like it)',
+    ]);
+  });
+
+  it('gives an earlier minor change to the user as the cause of a habit', () => {
+    const habit = described('burst', [5], { occasions: () => 3, ...saying('ann', 'exported') });
+    const after = (id: 'user-changed' | 'key-created', hours: number) =>
+      headlineOf([
+        habit,
+        described(id, [row(hours, { users: ['eve', 'ann'] })], saying('eve', 'acted')),
+      ]);
+    const alone = 'ann exported, the first of 3 such occasions';
+    assert.deepEqual(
+      [after('user-changed', 4), after('user-changed', 6), after('key-created', 4)],
+      ['ann exported, after eve acted', alone, alone],
+    );
+  });
+
+  it('prefers a cause that shares any user with the main finding to an earlier one', () => {
+    const all = [
+      described('burst', [row(5, { users: ['ann'] })], saying('ann', 'exported')),
+      described('key-shared', [row(3, { users: ['joe'] })], saying('joe', 'shared')),
+      described('key-deleted', [row(4, { users: ['eve', 'ann'] })], saying('eve', 'deleted')),
+    ];
+    assert.equal(headlineOf(all), 'ann exported, after eve deleted');
+  });
+
+  it('prefers a cause to a harmless later act by the same user', () => {
+    const all = [
+      described('burst', [row(5, { users: ['ann'] })], saying('ann', 'exported')),
+      described('key-imported', [row(6, { users: ['ann'] })], saying('ann', 'imported')),
+      described('key-shared', [row(3, { users: ['joe'] })], saying('joe', 'shared')),
+    ];
+    assert.equal(headlineOf(all), 'ann exported, after joe shared');
+  });
+
+  it('joins earlier commands with “after”, but an overlapping circumstantial finding with “and”', () => {
+    const { first, next, third } = acts();
+    const beside = (isCircumstantial: boolean) =>
+      headlineOf([
+        described('burst', [next, acts().late], saying('ann', 'exported')),
+        described('flood', [first, third], { isCircumstantial, ...saying('eve', 'worked') }),
+      ]);
+    assert.deepEqual([false, true].map(beside), [
+      'ann exported, after eve worked',
+      'ann exported, and eve worked',
+    ]);
+  });
+
+  it('says “after” only of the commands that came before, and “and” if most came later', () => {
+    const { first, next, third, late } = acts();
+    const describe = ({ length }: readonly unknown[]) => describeClause('eve', `sent ${length}`);
+    const beside = (rows: readonly (typeof first)[]) =>
+      headlineOf([
+        described('burst', [next], saying('ann', 'exported')),
+        described('flood', rows, { describe }),
+      ]);
+    assert.deepEqual(
+      [
+        [first, late],
+        [first, third, late],
+      ].map(beside),
+      ['ann exported, after eve sent 1', 'ann exported, and eve sent 3'],
+    );
+  });
+
+  it('uses its short form next to a password reset, or a command on which the HSMs differ', () => {
+    const main = described(
+      'burst',
+      [1],
+      saying('ann', 'was refused a new password', { actionAfterChange: 'was refused' }),
+    );
+    const beside = (own: FactRow, more: Partial<Finding> = {}) =>
+      headlineOf([main, described('flood', [own], { ...more, ...saying('eve', 'acted') })]).split(
+        ',',
+      )[0];
+    const differing = { question: 'differing' } as const;
+    const [short, long] = ['ann was refused', 'ann was refused a new password'];
+    assert.deepEqual(
+      [
+        beside(acts().reset),
+        beside(acts().first, differing),
+        beside(acts().first),
+        beside(row(0), differing),
+      ],
+      [short, short, long, long],
+    );
+  });
+
+  it('does not quote a second headline unless it is the title of a rule', () => {
+    const other = described('flood', [2], {
+      describe: () => ({ headline: 'HSM a restarted', sentence: '' }),
+    });
+    assert.equal(
+      headlineOf([described('burst', [1], saying('ann', 'exported')), other]),
+      'ann exported, then HSM a restarted',
+    );
+  });
+
+  it('uses “then” for a finding that begins as the main finding ends', () => {
+    const all = [
+      described('burst', [1, 2], saying('ann', 'exported')),
+      described('flood', [2], saying('eve', 'worked')),
+    ];
+    assert.equal(headlineOf(all), 'ann exported, then eve worked');
+  });
+});
+
+describe('a topic of a habit', () => {
+  it('stops counting occasions once it has all the repeats', () => {
+    const occasions = (...repeats: (string | undefined)[]) =>
+      groupTopics([
+        described('burst', [0], { mergeKey: 'a', occasions: () => 3 }),
+        ...repeats.map((repeatOf, index) =>
+          described('burst', [index + 1], { mergeKey: 'a', repeatOf }),
+        ),
+      ])[0]?.merged.plain.occasions?.();
+    assert.deepEqual(
+      [occasions('key', 'key'), occasions('key'), occasions('key', undefined)],
+      [undefined, 3, 3],
+    );
+  });
+});
+
+describe('a step of an incident', () => {
+  const steps = (...findings: DescribedFinding[]) =>
+    buildIncidentStory(groupTopics(findings), quietContext()).steps;
+  const stepCount = (...parts: (readonly (FactRow | number)[])[]) =>
+    steps(...parts.map((rows) => described('burst', rows, { mergeKey: 'a' }))).length;
+  const sentence = (text: string, more: Partial<Finding> = {}) => ({
+    describe: () => ({ headline: '', sentence: text }),
+    why: () => '',
+    ...more,
+  });
+
+  it('groups the commands of one login, unless they are ten minutes apart', () => {
+    const { next, third, late } = acts();
+    assert.deepEqual([stepCount([next], [third]), stepCount([third], [late])], [1, 2]);
+  });
+
+  it('includes the commands of another login only if they overlap with it', () => {
+    const { first, next, third, ofOtherLogin, late } = acts();
+    assert.deepEqual(
+      [stepCount([third], [ofOtherLogin]), stepCount([first, late], [next], [ofOtherLogin])],
+      [2, 1],
+    );
+  });
+
+  it('does not join findings without commands, even if they overlap', () => {
+    assert.equal(stepCount([1, 3], [2]), 2);
+  });
+
+  it('has the sentence of the finding with the most commands, or else of the more serious one', () => {
+    const { first, next } = acts();
+    const told = (rows: readonly FactRow[], more?: Partial<Finding>) =>
+      steps(
+        described('burst', [first], sentence('Burst.')),
+        described('flood', rows, sentence('Flood.', more)),
+      ).map((step) => step.sentence);
+    assert.deepEqual(
+      [told([first]), told([first, next]), told([first], { question: 'differing' })],
+      [['Burst.'], ['Flood.'], ['Flood.']],
+    );
+  });
+
+  it('keeps the other finding’s sentence as a reason only if it is about a login after a silence', () => {
+    const logins = activity('bob', 'login', 'cluster');
+    const back = described(
+      'unusual-login',
+      [1],
+      sentence('Back.', { question: 'back', activity: logins }),
+    );
+    const why = (other: DescribedFinding) =>
+      steps(described('burst', [1], sentence('Burst.')), other)[0]?.why;
+    assert.deepEqual(
+      [
+        why(back),
+        why(described('flood', [1], sentence('Other.', { activity: logins }))),
+        why(described('flood', [1], sentence('Other.', { question: 'back' }))),
+        steps(back)[0]?.why,
+      ],
+      ['Back.', undefined, undefined, undefined],
+    );
+  });
+
+  it('is never shared by a state and the event that it points to', () => {
+    assert.equal(
+      steps(described('burst', [1]), described('few-officers', [{ ...row(1), event: undefined }]))
+        .length,
+      2,
+    );
+  });
+
+  it('is formed in time order, whichever finding is more serious', () => {
+    const { first, next, late } = acts();
+    const parts = [
+      described('burst', [late], { mergeKey: 'a' }),
+      described('burst', [first], { mergeKey: 'a', level: 'low' }),
+    ];
+    assert.equal(steps(...parts).length, 2);
+    const together = steps(
+      described('burst', [next], sentence('Serious.', { mergeKey: 'a' })),
+      described('burst', [first], sentence('Minor.', { mergeKey: 'a', level: 'low' })),
+    );
+    assert.deepEqual(
+      together.map((step) => step.sentence),
+      ['Serious.'],
+    );
+  });
+
+  it('is kept for the most serious occasion of a topic if there are too many steps', () => {
+    const minor = times(12, (index) =>
+      described('burst', [index], { mergeKey: 'a', level: 'low' }),
+    );
+    assert.equal(steps(...minor, described('burst', [20], { mergeKey: 'a' })).at(-1)?.time, at(20));
+  });
+
+  it('comes between the steps of another finding if it happened between them', () => {
+    const own = [1, 3].map((hours) => described('burst', [hours]).steps[0]!);
+    const long = described('burst', [1, 3], saying('ann', 'acted', { steps: own }));
+    assert.deepEqual(
+      steps(long, described('flood', [2])).map(({ time }) => time),
+      [1, 2, 3].map(at),
+    );
+  });
+});

@@ -1,0 +1,150 @@
+import assert from 'node:assert/strict';
+import { Activity } from '../../../src/cluster/findings/activity/activity';
+import {
+  day,
+  hour,
+  countDays,
+  splitRuns,
+  isMajority,
+  longestPause,
+} from '../../../src/cluster/series';
+import { atOnce } from '../../../src/log/collections/slices';
+import { at, quietContext, row } from './findings/madeUpFindings';
+import {
+  daily,
+  judge,
+  makeKeys,
+  play,
+  times,
+  verdictOn,
+  visit,
+} from './findings/scenarios/scenario';
+import { actsAt } from './findings/madeUpStages';
+
+describe('a series of times', () => {
+  for (const [what, hours, longest, sizes] of [
+    ['at a pause of more than the given length', [0, 1, 2.01], Infinity, [2, 1]],
+    ['once a run has reached its longest', [0, 1, 1.99, 2, 3], 2, [3, 2]],
+  ] as const)
+    it(`is split ${what}`, () => {
+      assert.deepEqual(
+        splitRuns(
+          hours.map((one) => row(one)),
+          hour,
+          longest * hour,
+        ).map(({ length }) => length),
+        sizes,
+      );
+      assert.deepEqual(
+        Array.from(
+          actsAt(hours).runs(hour, undefined, longest * hour),
+          ({ from, to }) => to - from,
+        ),
+        sizes,
+      );
+    });
+
+  it('measures a pause from the end of something that lasts', () => {
+    assert.equal(splitRuns([{ time: at(0), last: at(5) }, { time: at(6) }], hour).length, 1);
+  });
+
+  it('counts work past midnight as one day, for up to six hours', () => {
+    assert.deepEqual(
+      [
+        [0, 23.9],
+        [0, 24],
+        [23, 28.9],
+        [23, 29],
+      ].map((hours) => countDays(hours.map(at))),
+      [1, 2, 1, 2],
+    );
+    assert.equal(countDays([0, 24, 48].map(at), 2), 2);
+  });
+
+  it('finds its longest pause wherever that is', () => {
+    assert.deepEqual([[5], [0, 3, 4], [0, 1, 4]].map(longestPause), [0, 3, 3]);
+  });
+
+  it('does not count exactly half as a majority', () => {
+    assert.deepEqual([isMajority(2, 4), isMajority(3, 5)], [false, true]);
+  });
+
+  it('counts the start of a range and of a day, but not the end', () => {
+    const acts = actsAt([0, 23.9, 24, 72]);
+    assert.equal(acts.countBetween(at(0), at(24)), 2);
+    assert.deepEqual(
+      acts.perDay.map((one) => [one.day, one.count]),
+      [
+        [at(0), 2],
+        [at(24), 1],
+        [at(72), 1],
+      ],
+    );
+  });
+
+  it('stays in order when the activities of several accounts are merged', () => {
+    const merged = atOnce(Activity.merge([actsAt([2, 5]), actsAt([1, 6]), actsAt([3, 4])], 'team'));
+    assert.deepEqual([merged.subject, ...merged.times], ['team', ...[1, 2, 3, 4, 5, 6].map(at)]);
+    assert.equal(atOnce(Activity.merge([actsAt([1])], 'team')).subject, 'team');
+  });
+});
+
+describe('routine work', () => {
+  it('needs three days, the first and last of them a week apart', () => {
+    const all = [[23, 48, 168], [0, 48, 167], [0, 168], []];
+    assert.deepEqual(
+      all.map((hours) => quietContext().isRegular(hours.map(at))),
+      [true, false, false, false],
+    );
+  });
+
+  it('needs only four occasions for a family of accounts', () => {
+    const family = { label: 'ci_*', isShortLived: true };
+    const isRoutine = (count: number, subject: Activity['subject']) =>
+      quietContext().isRoutine(
+        atOnce(Activity.merge([actsAt(times(count, (index) => 2 * index))], subject)),
+      );
+    assert.deepEqual(
+      [isRoutine(4, family), isRoutine(3, family), isRoutine(4, 'alice')],
+      [true, false, false],
+    );
+  });
+
+  it('may be older than the log if it begins in the first fourteen days', () => {
+    const end = quietContext().facts.first + 14 * day;
+    assert.deepEqual(
+      [end - 1, end].map((time) => quietContext().isEarly(time)),
+      [true, false],
+    );
+  });
+
+  it('is listed with the most sensitive work first', () => {
+    const { routine } = judge((cluster) =>
+      daily(cluster, 8, () => {
+        visit(cluster, 'signing_app', (client) => client.changePassword('signing_app'));
+        makeKeys(cluster, 1);
+      }),
+    );
+    assert.deepEqual(
+      [...new Set(routine.map(({ object }) => object))],
+      ['persistent keys', 'own password', 'cluster'],
+    );
+  });
+});
+
+describe('the time up to which a silence counts', () => {
+  it('is the end of the log, an hour before a log group was read, or the end of the period', () => {
+    const { events } = play(() => undefined);
+    const { end } = verdictOn(events).facts;
+    const scopes = [
+      {},
+      { readAt: end + hour / 2 },
+      { readAt: end + 5 * hour },
+      { readAt: end + 5 * hour, to: end + 2 * hour },
+    ];
+    assert.deepEqual(
+      scopes.map((scope) => verdictOn(events, {}, scope).context.horizon - end),
+      [0, 0, 4 * hour, 2 * hour - 1],
+    );
+  });
+});

@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { findIrregularEvents } from '../../../../src/log/table/irregularity';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
+
+describe('doubts in a large log', () => {
+  it('are found in its last event', () => {
+    const { text = '' } =
+      smallCluster()
+        .events.flat()
+        .find((one) => one.text.includes(': admin')) ?? {};
+    const doubts = (last: string) => [
+      ...findIrregularEvents(AuditLog.of(`${text}\n\n`.repeat(20_000) + last).table),
+    ];
+    assert.deepEqual(doubts(text), []);
+    assert.deepEqual(doubts(text.replace(/Opcode.*\n/, '')), [
+      { row: 20_000, doubt: 'no-command' },
+    ]);
+    assert.deepEqual(doubts(text.replace('admin', 'adm\ufffdn')), [
+      { row: 20_000, doubt: 'lost-letters' },
+    ]);
+  });
+});

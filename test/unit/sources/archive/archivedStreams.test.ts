@@ -1,0 +1,216 @@
+import assert from 'node:assert/strict';
+import * as fs from 'node:fs';
+import * as path from 'node:path';
+import { ArchivedStreams } from '../../../../src/sources/archive/archivedStreams';
+import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
+import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
+import { listAllStreams } from '../../../../src/sources/model/logSource';
+import { nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
+import type { Endpoint } from '../../../endpoint/server';
+import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
+import { EagerClock } from '../../../fixtures/eagerClock';
+import { eagerRates } from '../../../fixtures/eagerRates';
+import { projectRoot } from '../../../host/projectPaths';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
+import { faultyDisk } from './faultyDisk';
+import { cacheFolder } from '../../../../src/sources/files/pathNames';
+
+const group = '/aws/cloudhsm/cluster-a';
+const dayMs = 86_400_000;
+
+describe('an archive whose events have expired in CloudWatch @slow', () => {
+  let endpoint: Endpoint;
+  let folder: TemporaryFolder;
+  let backup: TemporaryFolder;
+  let clock: EagerClock;
+  const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
+    pageLimits: { events: 10 },
+  });
+
+  beforeEach(async () => {
+    [folder, backup] = await Promise.all([temporaryFolder('archive'), temporaryFolder('backup')]);
+    clock = new EagerClock(Date.now() - 30 * dayMs);
+    endpoint.store.seed(group, 'hsm-a', numberedEvents(30, clock.time - 1000, 1000));
+    await read();
+    fs.cpSync(folder.path, backup.path, { recursive: true });
+    endpoint.store.group(group).streams.get('hsm-a')!.events.expire(clock.time);
+    clock.time += 10 * dayMs;
+  });
+  afterEach(() => Promise.all([folder.remove(), backup.remove()]));
+
+  /** One run, a day after the last. */
+  async function read(files = nodeCacheFiles, { logGroup = group, url = endpoint.url } = {}) {
+    clock.time += dayMs;
+    const connection = { name: 'test', region: 'us-east-1', endpoint: endpoint.url };
+    const source = new CloudWatchSource(connection, { rates: eagerRates() });
+    source.service = () => Promise.resolve({ ...connection, endpoint: url });
+    const cluster = clusterFromLogGroup(logGroup);
+    const listed = await listAllStreams(source, cluster);
+    const said: string[] = [];
+    const cache = new ArchivedStreams({
+      ...{ source, cluster, clock, files, listed, streams: listed, folder: folder.path },
+      key: [connection.region, url],
+      random: () => 0.5,
+      tell: (sentence) => said.push(sentence),
+    });
+    let count = 0;
+    for await (const events of cache.events()) count += events.length;
+    const { unread, lapses, damage, deleted } = cache;
+    return { count, said: said.join('\n'), unread, lapses, damage, deleted };
+  }
+
+  const filesEnding = (ending: string): string[] =>
+    fs
+      .readdirSync(folder.path, { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith(ending))
+      .map((name) => path.join(folder.path, name));
+  const restore = (): void => fs.cpSync(backup.path, folder.path, { recursive: true });
+  const age = (file: string): void => fs.utimesSync(file, 1, 1);
+
+  function append(firstSequence: number, count: number, boot = 1): void {
+    const events = Array.from({ length: count }, (_, at) => {
+      const { timestamp, message } = numberedEvent(clock.time + at, firstSequence + at);
+      return { timestamp, message: message.replace('counter : 0x1', `counter : 0x${boot}`) };
+    });
+    endpoint.store.seed(group, 'hsm-a', events);
+  }
+
+  it('keeps them when another cluster fills the disk', async () => {
+    const logGroup = '/aws/cloudhsm/cluster-b';
+    endpoint.store.seed(logGroup, 'hsm-b', numberedEvents(30, clock.time, 1000));
+    const { unread } = await read(faultyDisk('full', 1), { logGroup });
+    assert.match(unread[0]!.reason!.message, /The disk is full/);
+    assert.equal((await read()).count, 30);
+  });
+
+  for (const [after, file] of ['stream.json', '.index', '.text'].entries()) {
+    it(`names a denied ${file} file, and leaves it alone`, async () => {
+      const before = filesEnding('');
+      const message = new RegExp(`\\(EACCES\\).* permission .*${file}`);
+      await assert.rejects(read(faultyDisk('denied', after)), message);
+      assert.deepEqual(filesEnding(''), before);
+    });
+  }
+
+  const overwrite = (file: string): void =>
+    fs.writeFileSync(file, fs.readFileSync(file).fill('x', 0, 8));
+  for (const [what, endings, spoil] of [
+    ['a changed text', ['.text'], overwrite],
+    ['a changed index', ['.index'], overwrite],
+    ['a missing text', ['.text'], (file: string) => fs.rmSync(file)],
+    ['emptied files', ['.text', '.index'], (file: string) => fs.truncateSync(file)],
+  ] as const) {
+    it(`reports ${what} in every run, until a backup is copied over it`, async () => {
+      for (const file of endings.flatMap(filesEnding)) spoil(file);
+      const segments = [...filesEnding('.text'), ...filesEnding('.index')];
+      append(30, 40);
+      for (const { damage, lapses } of [await read(), await read()]) {
+        assert.match(damage[0]!.sentence, /up to 30 events of hsm-a could not be fetched again/);
+        assert.deepEqual(lapses, []);
+      }
+      assert.equal(filesEnding('.damaged').length, segments.length);
+      restore();
+      for (const { count, damage } of [await read(), await read()])
+        assert.deepEqual([count, damage], [70, []]);
+    });
+  }
+
+  it('makes such a loss a finding, and an error of commands that stop early', async () => {
+    filesEnding('.text').forEach(overwrite);
+    append(30, 5);
+    const audit = await run(['audit', '--fail-on', 'high', '--cache', folder.path]);
+    assert.match(audit.output, /high: .*part of the cache is damaged/);
+    const decode = await run(['decode', '--limit', '1', '--cache', folder.path]);
+    assert.deepEqual([audit.code, decode.code], [2, 2]);
+  });
+
+  it('keeps and names a text that has lost its index, but removes a duplicate', async () => {
+    const [text = ''] = filesEnding('.text');
+    const duplicate = path.join(path.dirname(text), 'killed.text');
+    fs.copyFileSync(text, duplicate);
+    age(duplicate);
+    assert.deepEqual([(await read()).said, fs.existsSync(duplicate)], ['', false]);
+
+    const texts = filesEnding('.text');
+    texts.forEach(age);
+    for (const index of filesEnding('.index')) fs.rmSync(index);
+    assert.match(
+      (await read()).said,
+      /events of hsm-a are left out, because their file has no index/,
+    );
+    assert.deepEqual(filesEnding('.text'), texts);
+  });
+
+  it('does not overlook a deleted stream whose folder is damaged', async () => {
+    endpoint.store.deleteStream(group, 'hsm-a');
+    for (const text of filesEnding('.text')) fs.truncateSync(text);
+    assert.equal((await read()).deleted[0]!.hasExpired, false);
+    filesEnding('stream.json').forEach(overwrite);
+    assert.match((await read()).damage[0]!.sentence, /may hold a deleted log stream/);
+  });
+
+  it('names a deleted stream in a run that fails', async () => {
+    endpoint.store.seed(group, 'hsm-b', numberedEvents(3, clock.time, 1000));
+    const earlier = filesEnding('.index');
+    await read();
+    endpoint.store.deleteStream(group, 'hsm-a');
+    const index = filesEnding('.index').find((one) => !one.startsWith(path.dirname(earlier[0]!)))!;
+    fs.rmSync(index);
+    fs.symlinkSync(index, index, 'junction'); // a loop, which not even root can open
+    const { code, complaints } = await run(['summary', '--cache', folder.path]);
+    assert.equal(code, 2);
+    assert.match(complaints, /cannot be used[^]*hsm-a was deleted after it was cached/);
+  });
+
+  it('writes the damaged label of a listed stream again', async () => {
+    filesEnding('stream.json').forEach(overwrite);
+    const { count, damage } = await read();
+    assert.deepEqual([count, damage, filesEnding('.damaged').length], [30, [], 1]);
+  });
+
+  for (const [what, sequence, boot, lapses] of [
+    ['the next event', 30, 1, 0],
+    ['a restart', 0, 2, 0],
+    ['a later event', 31, 1, 1],
+    ['a later event of the next boot', 30, 2, 1],
+    ['a second restart', 0, 3, 1],
+  ] as const) {
+    it(`has ${lapses === 0 ? 'no' : 'a'} lapse before ${what}`, async () => {
+      append(sequence, 3, boot);
+      assert.equal((await read()).lapses.length, lapses);
+    });
+  }
+
+  it('remembers a lapse, wherever the run that met it failed', async () => {
+    append(70, 25);
+    endpoint.store.seed(group, 'hsm-b', numberedEvents(30, clock.time, 1000));
+    for (let after = 0; after < 10; after++) {
+      for (const isKilled of [false, true]) {
+        fs.rmSync(path.join(folder.path, cacheFolder), { recursive: true });
+        restore();
+        if (!isKilled) endpoint.faults.add({ kind: 'expiredToken' }, { after: after + 1 });
+        await read(faultyDisk('killed', isKilled ? after : Infinity)).catch(() => undefined);
+        endpoint.faults.clear();
+        const { count, lapses } = await read();
+        assert.deepEqual([count, lapses.length], [85, 1], `after ${after}`);
+      }
+    }
+  });
+
+  it('opens whole, with its lapse, as 0.5.0 wrote it', async () => {
+    const released = path.join(projectRoot, 'test/fixtures/released/cache-0.5.0');
+    fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
+    const logGroup = '/aws/cloudhsm/cluster-b';
+    const created = Date.UTC(2024, 2, 1);
+    endpoint.store.createStream(endpoint.store.createGroup(logGroup), 'hsm-b', created);
+    const { count, lapses } = await read(nodeCacheFiles, {
+      logGroup,
+      url: 'http://127.0.0.1:42635',
+    });
+    assert.deepEqual(
+      [count, lapses],
+      [4, [{ stream: 'hsm-b', from: created + 2000, to: created + dayMs }]],
+    );
+  });
+});

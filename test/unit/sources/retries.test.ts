@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { Retries } from '../../../src/sources/retries';
+import { HumanError } from '../../../src/sources/humanError';
+import { EagerClock } from '../../fixtures/eagerClock';
+
+describe('a reader whose requests fail', () => {
+  const busy = new HumanError('Busy.', 'retry', { nature: 'passing' });
+  const { signal } = new AbortController();
+  let told: string[];
+  let retries: Retries;
+
+  beforeEach(() => {
+    told = [];
+    retries = new Retries(
+      new EagerClock(0),
+      () => 0,
+      ({ message }) => told.push(message),
+    );
+  });
+
+  async function fail(times: number, error: unknown = busy): Promise<void> {
+    for (let time = 0; time < times; time++) await retries.backOff(error, signal);
+  }
+
+  it('ignores a brief failure and reports a lasting one once', async () => {
+    await fail(2);
+    assert.deepEqual(told, []);
+    await fail(4);
+    assert.deepEqual(told, ['Busy.']);
+    retries.succeeded();
+    await fail(3);
+    assert.deepEqual(told, ['Busy.', 'Busy.']);
+  });
+
+  it('pauses for a minute in all, however short the random pauses are', async () => {
+    const own = new EagerClock(0);
+    await assert.rejects(
+      new Retries(own, () => 0).run(() => Promise.reject(busy)),
+      busy,
+    );
+    assert.ok(own.now() >= 60_000);
+  });
+
+  it('gives up on tokens that keep expiring, despite the pages between them', async () => {
+    const expired = new HumanError('Expired.', undefined, { nature: 'placeLost' });
+    for (let restarts = 0; restarts < 100; restarts++) {
+      await fail(1, expired);
+      retries.succeeded();
+    }
+    await assert.rejects(fail(1, expired), expired);
+  });
+
+  it('gives up on a temporary error after nine retries, and on any other at once', async () => {
+    await fail(9);
+    await assert.rejects(fail(1), busy);
+    retries.succeeded();
+    const denied = new HumanError('Denied.');
+    await assert.rejects(fail(1, denied), denied);
+    await assert.rejects(fail(1, new TypeError('ours')), TypeError);
+  });
+});

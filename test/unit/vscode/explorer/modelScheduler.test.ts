@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { setImmediate } from 'node:timers/promises';
+import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { ModelScheduler } from '../../../../src/vscode/explorer/modelScheduler';
+import type { NamedClientLog } from '../../../../src/answers/explorerModel/client/clientTimeline';
+import { clientRecord } from '../../../fixtures/clientLines';
+import { busyDays, clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
+import { emptyExplorer, exploredCluster, linesOf } from '../../../fixtures/exploredCluster';
+
+describe("the work on an explorer's model", () => {
+  const cluster = clusterStory();
+  const logs = recordLogs(cluster.events).map(({ log, name }) => ({ log, name, origin: name }));
+  const client = { name: 'app.log', log: atOnce(indexClientLog(clientRecord())) };
+
+  /** Work that pauses after every step, and is done by the next turn of the event loop. */
+  function stepwise(
+    inBackground = (): void => undefined,
+    rest = () => Promise.resolve(),
+    logError: (error: unknown) => void = assert.ifError,
+  ) {
+    const model = emptyExplorer(cluster);
+    const given = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
+    const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
+    const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
+    const work = new ModelScheduler(
+      model,
+      {
+        logs: () => ({ logs: given.logs, clients: given.clients, edition: 0, readTo: '' }),
+        state: () => ({
+          isReading: given.isReading,
+          canFetch: false,
+          readTo: '',
+          live: 'unavailable',
+        }),
+        rules: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
+        changed: () => undefined,
+        logError,
+      },
+      { foreground, background },
+      { events: 1, pause: rest },
+    );
+    const update = async (change: Partial<typeof given>): Promise<number> => {
+      Object.assign(given, change);
+      work.update();
+      await setImmediate();
+      return model.overview.coverage.shown;
+    };
+    return { model, work, update };
+  }
+
+  it('answers a search between any two steps of explaining, which still comes to its end @slow', async () => {
+    const typed = [''];
+    const answered: string[] = [];
+    const { model, work, update } = stepwise(() => {
+      answered.push(model.overview.search);
+      const text = typed.length % 2 === 0 ? 'by:admin' : 'by:payments_app';
+      if (typed.push(text) > 2000) work.dispose();
+      else work.search(text);
+    });
+    await update({});
+    assert.deepEqual([...answered, model.overview.search], typed);
+    const undisturbed = exploredCluster(cluster);
+    const { findings } = atOnce(undisturbed.search(model.overview.search));
+    assert.deepEqual(linesOf(model), linesOf(undisturbed));
+    assert.deepEqual(model.overview.findings, findings);
+  });
+
+  it('shows the top of a large table, and then finishes it unasked @slow', async () => {
+    const duringRests: unknown[] = [];
+    const { model, work, update } = stepwise(undefined, () => {
+      duringRests.push(model.overview.hasMoreLines);
+      return Promise.resolve();
+    });
+    await update({
+      logs: recordLogs(busyDays().events).map(({ log, name }) => ({ log, name, origin: name })),
+    });
+    work.search('-logout');
+    await setImmediate();
+    assert.deepEqual([duringRests.at(-1), model.overview.hasMoreLines], [true, false]);
+  });
+
+  it('lets the counts reach the page before it explains', async () => {
+    let steps = 0;
+    let goOn = (): void => undefined;
+    const { update } = stepwise(
+      () => steps++,
+      () => new Promise((resolve) => (goOn = resolve)),
+    );
+    assert.equal(await update({}), cluster.events.flat().length);
+    assert.equal(steps, 0);
+    goOn();
+    await setImmediate();
+    assert.notEqual(steps, 0);
+  });
+
+  it('retries a search that failed once the file is reloaded', async () => {
+    const errors: unknown[] = [];
+    const { model, work, update } = stepwise(undefined, undefined, (error) => errors.push(error));
+    const log = { ...client.log, text: () => assert.fail('rotated') };
+    await update({ logs: [], clients: [{ ...client, log }] });
+    work.search('4711');
+    await update({ clients: [client] });
+    assert.deepEqual([errors.length, model.overview.search], [1, '4711']);
+  });
+
+  it('takes client logs only every two seconds while files are read', async () => {
+    const { update } = stepwise();
+    assert.equal(await update({ logs: [], clients: [client], isReading: true }), 1);
+    assert.equal(await update({ clients: [client, client], now: 1999 }), 1);
+    assert.equal(await update({ now: 2000 }), 2);
+  });
+
+  it('takes the first events of files at once, then every two seconds, and the last ones at once', async () => {
+    const [first = 0, second = 0] = logs.map(({ log }) => log.length);
+    const { update } = stepwise();
+    await update({ logs: [], isReading: true });
+    assert.equal(await update({ logs: logs.slice(0, 1) }), first);
+    assert.equal(await update({ logs: logs.slice(0, 2), now: 1999 }), first);
+    assert.equal(await update({ now: 2000 }), first + second);
+    assert.equal(await update({ logs, isReading: false }), cluster.events.flat().length);
+  });
+});

@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { readToStart } from '../../../../src/vscode/streams/fetchedLog';
+
+describe('reading to the start of a stream', () => {
+  const streamOf = (pages: number, failure?: Error) => ({
+    async loadOlder(): Promise<number> {
+      await Promise.resolve();
+      pages -= 1;
+      if (pages < 0 && failure !== undefined) throw failure;
+      return pages < 0 ? 0 : 10;
+    },
+  });
+  const dayOf = (eventCount: number, missing?: string) => () =>
+    Promise.resolve({ eventCount, missing });
+  const ignored = (): void => undefined;
+
+  it('reads all of a short stream', async () => {
+    const never = () => Promise.reject(new Error('The day was asked for.'));
+    assert.equal(await readToStart(streamOf(3), never, ignored), 'stream');
+  });
+
+  it('reads only the first day of a long stream, and reports if that day is gone', async () => {
+    assert.equal(await readToStart(streamOf(99), dayOf(5), ignored), 'firstDay');
+    assert.equal(await readToStart(streamOf(99), dayOf(0), ignored), 'gone');
+    assert.equal(await readToStart(streamOf(99), dayOf(0, 'Denied.'), ignored), 'firstDay');
+  });
+
+  it('keeps what came before a failure', async () => {
+    let times = 0;
+    const read = readToStart(streamOf(2, new Error('cancelled')), dayOf(5), () => (times += 1));
+    await assert.rejects(read, /cancelled/);
+    assert.equal(times, 1);
+  });
+});

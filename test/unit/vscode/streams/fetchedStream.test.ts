@@ -1,0 +1,322 @@
+import assert from 'node:assert/strict';
+import { rm } from 'node:fs/promises';
+import { FetchedStream } from '../../../../src/vscode/streams/fetchedStream';
+import { maxLateMs } from '../../../../src/sources/fetch/refetchPlan';
+import { HumanError } from '../../../../src/sources/humanError';
+import type { LogSource } from '../../../../src/sources/model/logSource';
+import { nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
+import { settleMs } from '../../../../src/sources/cache/streamCache';
+import { EagerClock } from '../../../fixtures/eagerClock';
+import { MemorySource } from '../../sources/fetch/memorySource';
+import { scratchCache, type ScratchCache } from '../../sources/fetch/scratchSpool';
+import { keptStreams, State } from './keptStreams';
+import { start, now, address, events, unasked, text } from './storedEvents';
+
+describe('a stream that is open', () => {
+  let clock: EagerClock;
+  let scratch: ScratchCache;
+  let state: State;
+  let kept: ReturnType<typeof keptStreams>;
+  beforeEach(async () => {
+    clock = new EagerClock(now);
+    scratch = await scratchCache(clock);
+    state = new State();
+    kept = keptStreams(scratch.cache, state, clock);
+  });
+  afterEach(async () => {
+    await kept.written().catch(() => undefined); // tests that depend on it have awaited it
+    await scratch.remove();
+  });
+
+  const open = (source: LogSource): FetchedStream =>
+    new FetchedStream(
+      address,
+      () => source,
+      kept,
+      () => clock.now(),
+    );
+  /** Closes the window and reopens it after a delay. */
+  const reopen = async (laterMs = 0): Promise<void> => {
+    await kept.written();
+    clock.time += laterMs;
+    kept = keptStreams(scratch.other(), state, clock);
+  };
+
+  it('requests a small first page, and full pages after that', async () => {
+    const stored = events(3500);
+    const fetched = open(new MemorySource(stored, 2000));
+    await fetched.load();
+    assert.equal(fetched.text, text(stored.slice(-250)));
+    assert.equal(await fetched.loadOlder(), 2000);
+    assert.equal(await fetched.loadOlder(), 1250);
+    assert.equal(fetched.text, text(stored));
+  });
+
+  it('adds newer events without duplicates or omissions', async () => {
+    const stored = events(50);
+    // Two identical events, and others in the same millisecond.
+    const last = stored[49]!;
+    stored.push({ ...last }, { ...last, message: 'beside it' });
+    const source = new MemorySource(stored, 7);
+    const fetched = open(source);
+    await fetched.load();
+    const before = fetched.eventCount;
+    assert.equal(await fetched.loadNewer(), 0);
+    const changed = fetched.changed;
+
+    const later = [{ ...last, message: 'late beside it' }, ...events(20, 50)];
+    source.add(later);
+    assert.equal(await fetched.loadNewer(), later.length);
+    assert.equal(fetched.eventCount, before + later.length);
+    assert.ok(fetched.text.endsWith(text(later)));
+    assert.ok(fetched.changed > changed);
+    assert.equal(await fetched.loadNewer(), 0);
+
+    while ((await fetched.loadOlder()) > 0);
+    assert.equal(fetched.text, text([...stored, ...later]));
+  });
+
+  it('keeps the pages fetched before a failure, and resumes from there', async () => {
+    const source = new MemorySource(events(7), 7);
+    const fetched = open(source);
+    await fetched.load();
+    source.add(events(300, 7));
+    const asked = source.asked + 5;
+    source.beforePage = (page) => {
+      if (page > asked) throw new HumanError('Not now.');
+    };
+    await assert.rejects(fetched.loadNewer(), /Not now/);
+    assert.ok(fetched.eventCount > 7 && fetched.eventCount < 307);
+    source.beforePage = () => undefined;
+    await fetched.loadNewer();
+    assert.equal(fetched.text, text(events(307)));
+  });
+
+  it('finishes catching up even if new events keep arriving', async () => {
+    const source = new MemorySource(events(1), 7);
+    const fetched = open(source);
+    await fetched.load();
+    source.add(events(50, 1));
+    source.asked = 0;
+    source.beforePage = (asked) => {
+      if (asked > 100) throw new HumanError('It goes on and on.');
+      clock.time += 100;
+      if (asked > 8) source.add([{ timestamp: start + 50_000 + asked * 100, message: `${asked}` }]);
+    };
+    assert.ok((await fetched.loadNewer()) > 50);
+    source.beforePage = () => undefined;
+    await fetched.loadNewer();
+    const [first, ...others] = fetched.text.split('\n\n').slice(0, -1);
+    assert.equal(first, 'event 0');
+    assert.equal(new Set(others).size, others.length);
+    assert.ok(others.length > 50);
+  });
+
+  it('adds its first events after being opened empty', async () => {
+    const source = new MemorySource([], 7);
+    const fetched = open(source);
+    await fetched.load();
+    assert.equal(fetched.text, '');
+    source.add(events(3));
+    assert.equal(await fetched.loadNewer(), 3);
+    assert.equal(fetched.text, text(events(3)));
+  });
+
+  it('finds older events by time when the page token has expired', async () => {
+    const twins = { timestamp: start + 40_000, message: 'twin' };
+    const stored = [...events(40), twins, twins, twins, ...events(60, 40)];
+    const source = new MemorySource(stored, 7);
+    const fetched = open({
+      ...unasked,
+      read: (stream, options) => {
+        if (options.from === undefined) return source.read(stream, options);
+        throw new HumanError('The page is not known any more.', 'retry', { nature: 'placeLost' });
+      },
+    });
+    await fetched.load();
+    while ((await fetched.loadOlder()) > 0);
+    assert.equal(fetched.text, text(stored));
+    await reopen();
+    const again = open(source);
+    await again.load();
+    assert.equal(again.text, text(stored));
+  });
+
+  describe('after a reload of its window', () => {
+    // Events over 14 days and an hour old are spooled for good. Only the last of these are newer.
+    beforeEach(() => {
+      clock.time = start + 97_500 + settleMs + maxLateMs;
+    });
+
+    it('shows the same events as before, and requests only new ones', async () => {
+      const source = new MemorySource(events(100), 7);
+      const before = open(source);
+      await before.load();
+      await before.loadOlder();
+      await before.loadOlder();
+      await reopen(10_000);
+      source.add(events(3, 100));
+      source.asked = 0;
+
+      const after = open(source);
+      await after.load();
+
+      assert.equal(after.text, text(events(24, 79)));
+      assert.ok(source.asked <= 6, `${source.asked} pages`);
+      assert.equal(after.missing, undefined);
+      assert.equal(after.hasOlder, true);
+      while ((await after.loadOlder()) > 0);
+      assert.equal(after.text, text(events(103)));
+    });
+
+    it('shows the whole stream if it was fully loaded before', async () => {
+      const source = new MemorySource(events(30), 7);
+      const before = open(source);
+      await before.load();
+      while ((await before.loadOlder()) > 0);
+      await reopen();
+      const after = open(source);
+      await after.load();
+      assert.equal(after.text, text(events(30)));
+      assert.equal(after.hasOlder, false);
+    });
+
+    it('has the events that came in while it was open', async () => {
+      const source = new MemorySource(events(60), 7);
+      const before = open(source);
+      await before.load();
+      source.add(events(40, 60));
+      await before.loadNewer();
+      await reopen();
+      source.asked = 0;
+      const after = open(source);
+      await after.load();
+      assert.equal(after.text, before.text);
+      assert.ok(source.asked <= 6, `${source.asked} pages`);
+    });
+
+    it('shows cached events when offline, says what is missing, and fetches it later', async () => {
+      const source = new MemorySource(events(100), 7);
+      const before = open(source);
+      await before.load();
+      await before.loadOlder();
+      await reopen();
+      source.add(events(3, 100));
+      source.beforePage = () => {
+        throw new HumanError('There is no network.');
+      };
+      const after = open(source);
+      await after.load();
+      assert.equal(after.text, text(events(14, 86).slice(1)));
+      assert.match(after.missing ?? '', /not fully read\. There is no network\. Missing: /);
+
+      source.beforePage = () => undefined;
+      await after.loadNewer();
+      assert.equal(after.text, text(events(17, 86)));
+      assert.equal(after.missing, undefined);
+    });
+
+    it('fetches the same events again if its cache was deleted', async () => {
+      const source = new MemorySource(events(100), 10);
+      const before = open(source);
+      await before.load();
+      await before.loadOlder();
+      await kept.written();
+      await rm(scratch.folder, { recursive: true });
+      await reopen();
+      const after = open(source);
+      await after.load();
+      assert.equal(after.text, before.text);
+      assert.equal(after.missing, undefined);
+    });
+
+    it('begins at its newest page if its tab was closed', async () => {
+      const source = new MemorySource(events(100), 7);
+      const before = open(source);
+      await before.load();
+      await before.loadOlder();
+      kept.extents.forget(address);
+      await reopen();
+      const after = open(source);
+      await after.load();
+      assert.equal(after.text, text(events(7, 93)));
+    });
+
+    it('begins at its newest page if its tab was closed during a fetch', async () => {
+      const source = new MemorySource(events(60), 20);
+      const fetched = open(source);
+      await fetched.load();
+      const older = fetched.loadOlder();
+      fetched.close();
+      await older;
+      await reopen();
+
+      const again = open(source);
+      await again.load();
+
+      assert.equal(again.eventCount, 20);
+    });
+
+    it('begins at its newest page if nothing is cached and the earlier view is too large to fetch @slow', async () => {
+      const big = 'x'.repeat(1_000_000);
+      const stored = events(60).map((event) => ({ ...event, message: event.message + big }));
+      const source = new MemorySource(stored, 2);
+      kept.extents.remember(address, 0);
+      const fetched = open(source);
+      await fetched.load();
+      assert.equal(fetched.text, text(stored.slice(-2)));
+    });
+  });
+
+  it('finds very late events when a range is fetched again', async () => {
+    const stored = [...events(40), ...events(55, 45)];
+    const source = new MemorySource(stored, 7);
+    const fetched = open(source);
+    await fetched.load();
+    while ((await fetched.loadOlder()) > 0);
+    await kept.written();
+    source.add(events(5, 40));
+    clock.time += 1000;
+    const part = { from: start + 39_000, to: start + 45_001 };
+    source.asked = 0;
+    assert.equal(await fetched.fetchAgain(part), 5);
+    assert.ok(source.asked <= 8, `${source.asked} pages`);
+    assert.equal(fetched.text, text(events(100)));
+    assert.equal(await fetched.fetchAgain(part), 0);
+
+    source.beforePage = () => {
+      throw new HumanError('Not now.');
+    };
+    await assert.rejects(fetched.fetchAgain(part), /Not now/);
+    assert.equal(fetched.text, text(events(100)));
+  });
+
+  it('fails to fetch a range again if the result is too large to compare', async () => {
+    const fetched = open(new MemorySource(events(20), 20));
+    await fetched.load();
+    await kept.written();
+    const { read } = kept;
+    Object.assign(kept, {
+      read: async (...asked: Parameters<typeof read>) => ({
+        ...(await read(...asked)),
+        isTooLong: true,
+      }),
+    });
+    const part = { from: start, to: start + 1 };
+    await assert.rejects(fetched.fetchAgain(part), /more than one document holds/);
+    assert.equal(fetched.text, text(events(20)));
+  });
+
+  it('is read even if its pages cannot be cached', async () => {
+    const files = {
+      ...nodeCacheFiles,
+      append: () => Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' })),
+    };
+    kept = keptStreams(scratch.other({ files }), state, clock);
+    const fetched = open(new MemorySource(events(100), 7));
+    await fetched.load();
+    while ((await fetched.loadOlder()) > 0);
+    assert.equal(fetched.text, text(events(100)));
+    await assert.rejects(kept.written(), /no space/);
+  });
+});

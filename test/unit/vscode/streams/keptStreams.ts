@@ -1,0 +1,46 @@
+import { type StreamStore, LoadedExtents } from '../../../../src/vscode/streams/streamStore';
+import type { Clock } from '../../../../src/sources/clock';
+import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
+import type { EventCache } from '../../../../src/sources/cache/eventCache';
+
+/** Workspace state that outlives a window. */
+export class State {
+  private readonly values = new Map<string, unknown>();
+
+  get(key: string): never {
+    return this.values.get(key) as never; // the caller knows the type
+  }
+
+  async update(key: string, value: unknown): Promise<void> {
+    await Promise.resolve();
+    this.values.set(key, value);
+  }
+}
+
+/** A stream store, and a way to await its writes. */
+export function keptStreams(
+  spool: EventCache,
+  state: State,
+  clock: Clock,
+): StreamStore & { readonly written: () => Promise<void> } {
+  const reader = new RangeReader(spool, clock, () => 0.5);
+  const failures: unknown[] = [];
+  let writing: Promise<void> = Promise.resolve();
+  return {
+    read: (connection, options) => reader.read({ ...options, key: [connection, 'stream'] }),
+    cachePage: (connection, page) => {
+      writing = Promise.all([
+        writing,
+        reader.keep({ ...page, key: [connection, 'stream'] }).catch((error: unknown) => {
+          failures.push(error);
+        }),
+      ]).then(() => undefined);
+    },
+    extents: new LoadedExtents(state, (error) => failures.push(error)),
+    written: async () => {
+      await writing;
+      const [first] = failures;
+      if (first !== undefined) throw first as Error;
+    },
+  };
+}
