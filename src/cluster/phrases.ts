@@ -3,6 +3,7 @@ import { formatHex } from '../log/text/exactNumber';
 import { formatList } from '../log/text/lists';
 import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
+import { daySeconds, hourSeconds } from '../log/time/units';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function formatName(name: string): string {
@@ -42,8 +43,10 @@ export function formatLength(usecs: number): string {
   const minutes = Math.round(seconds / 60);
   if (minutes === 60) return l10n.t('1 hour');
   if (minutes < 120) return l10n.t('{0} minutes', minutes);
-  const hours = Math.round(seconds / 3600);
-  return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', Math.round(seconds / 86_400));
+  const hours = Math.round(seconds / hourSeconds);
+  return hours < 48
+    ? l10n.t('{0} hours', hours)
+    : l10n.t('{0} days', Math.round(seconds / daySeconds));
 }
 
 /** `once`, `twice`, `1,200 times` */

@@ -3,10 +3,7 @@ import { inBatches } from '../log/collections/batches';
 import { groupBy } from '../log/collections/maps';
 import { firstAtLeast } from '../log/collections/binarySearch';
 import type { Steps } from '../log/collections/slices';
-
-export const hour = 3600e6;
-export const day = 24 * hour;
-export const week = 7 * day;
+import { dayUsecs } from '../log/time/units';
 
 export interface Timed {
   readonly time: number;
@@ -97,7 +94,7 @@ export function splitRuns<Item extends Timed>(
 
 /** The UTC day of a time, counted from 1970. */
 export function dayOf(time: number): number {
-  return Math.floor(time / day);
+  return Math.floor(time / dayUsecs);
 }
 
 export function itemTimes(items: readonly Timed[]): readonly number[] {
@@ -113,7 +110,10 @@ export function countDays(times: ArrayLike<number>, most = Infinity): number {
   let days = 0;
   for (let at = 0; at < times.length && days < most; days++) {
     const began = times[at] ?? 0;
-    at = Math.max(at + 1, firstAtLeast(times, Math.max((dayOf(began) + 1) * day, began + day / 4)));
+    at = Math.max(
+      at + 1,
+      firstAtLeast(times, Math.max((dayOf(began) + 1) * dayUsecs, began + dayUsecs / 4)),
+    );
   }
   return days;
 }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { dayMs } from '../../log/time/units';
 import type { RichText } from './viewModel';
 import { isDate, ZoneDays } from './zoneDays';
 
@@ -85,7 +86,7 @@ export class TimeFormatter {
   }
 
   private year(ms: number): number {
-    return new Date(this.days.dayOf(ms * 1000).number * 86_400_000).getUTCFullYear();
+    return new Date(this.days.dayOf(ms * 1000).number * dayMs).getUTCFullYear();
   }
 
   private isThisYear(usecs: number): boolean {

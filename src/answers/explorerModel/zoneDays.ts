@@ -1,5 +1,6 @@
 import { getOrAdd } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
+import { daySeconds, dayUsecs, hourSeconds } from '../../log/time/units';
 
 /** A calendar day in a time zone. */
 export interface ZoneDay {
@@ -8,12 +9,12 @@ export interface ZoneDay {
   /** The range [from, to), Unix µs. */
   readonly from: number;
   readonly to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'µs';
 }
 
-const daySeconds = 86_400;
-const dayUsecs = daySeconds * 1e6;
 /** Longer than any day, in seconds. */
-const maxDaySeconds = 27 * 3600;
+const maxDaySeconds = 27 * hourSeconds;
 
 /** Whether a time, Unix µs, is within the range of `Date`. A damaged log can print any number. */
 export function isDate(usecs: number): boolean {
@@ -80,6 +81,6 @@ export class ZoneDays {
   private offsetAt(second: number): number {
     const name = this.offsetName(second * 1e6);
     const [hours = 0, minutes = 0, seconds = 0] = name.slice('UTC+'.length).split(':').map(Number);
-    return (name.includes('-') ? -1 : 1) * (hours * 3600 + minutes * 60 + seconds);
+    return (name.includes('-') ? -1 : 1) * (hours * hourSeconds + minutes * 60 + seconds);
   }
 }

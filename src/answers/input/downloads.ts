@@ -9,6 +9,7 @@ import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { Steps } from '../../log/collections/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatInteger } from '../../log/text/quantities';
+import { minuteUsecs } from '../../log/time/units';
 import type { NamedLog } from './namedLog';
 import type { Note } from './note';
 import { findRowsByLog } from './timeline';
@@ -25,7 +26,7 @@ interface DownloadPart extends Page {
 }
 
 /** How far CloudWatch's time of an event may be from the HSM's, in µs. */
-const maxSkewUsecs = 60e6;
+const maxSkewUsecs = minuteUsecs;
 
 /** Digits in a file's name that number no page. */
 const noPageNumber = /hsm-\w{11}|(?:hsm|day|week)\W?\d+|(?:\d{4}[-_])?\d\d[-_]\d\d(?!\d)|\d{8,}/gi;

@@ -4,9 +4,10 @@ import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { dayInName } from '../../log/listings/listing';
 import { groupBy } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
+import type { InclusiveUsecsRange } from '../../log/time/timeRange';
 import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
 import type { EventlessContent } from './inputErrors';
-import { joinSequenceSpans, runsThrough, type SequenceSpan, type Times } from './sequenceSpans';
+import { joinSequenceSpans, runsThrough, type SequenceSpan } from './sequenceSpans';
 
 /** What differs between the names of a series: ids, numbers, months, weekdays and single letters. */
 const ids = /(?<=hsm-|cluster-)[a-z\d]{11,20}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
@@ -50,7 +51,7 @@ export interface ReadFile {
   readonly spans: readonly SequenceSpan[];
 }
 
-type FileTimes = Times & Pick<ReadFile, 'file'>;
+type FileTimes = InclusiveUsecsRange & Pick<ReadFile, 'file'>;
 
 export class ExpectedLogs {
   private readonly order = new Intl.Collator('en', { numeric: true });
@@ -109,7 +110,7 @@ export class ExpectedLogs {
   }
 
   /** The days that a path names. A date without a year gets that of the last log. */
-  private daysIn(name: string): Times | undefined {
+  private daysIn(name: string): InclusiveUsecsRange | undefined {
     const dates = name.matchAll(/(?<!\d)(?:(20\d\d)\D?|(?=\d\d-))(\d\d)\D?(\d\d)/g);
     const days = [...dates].flatMap(
       ([, year = this.lastYear, month, day]) => dayInName(`${year}-${month}-${day}`) ?? [],
@@ -118,7 +119,7 @@ export class ExpectedLogs {
   }
 
   /** The time between the logs before and after a file in its series. Rotated logs count backwards. */
-  private pauseAt(file: string): Times | undefined {
+  private pauseAt(file: string): InclusiveUsecsRange | undefined {
     const own = this.series.get(patternOf(file))?.get(this.ownerOf(file)) ?? [];
     const at = partitionPoint(own.length, (n) => this.order.compare(own[n]?.file ?? '', file) < 0);
     const [one, other] = [own.slice(0, at), own.slice(at)].map(timesOf);
@@ -128,7 +129,7 @@ export class ExpectedLogs {
   }
 }
 
-function timesOf(all: readonly Times[]): Times | undefined {
+function timesOf(all: readonly InclusiveUsecsRange[]): InclusiveUsecsRange | undefined {
   if (all.length === 0) return undefined;
   return all.reduce((a, b) => ({ from: Math.min(a.from, b.from), to: Math.max(a.to, b.to) }));
 }

@@ -7,6 +7,7 @@ import type { SearchedLog } from '../../log/search/termPredicates';
 import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventLocation } from '../../log/table/logPart';
+import { dayMs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** A log and the name of its HSM, if known. */
@@ -119,7 +120,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     fileName: log.input?.isFile === false ? undefined : log.fileName,
     isFetched: log.name !== undefined && (log.arn ?? log.unread) !== undefined,
     cluster,
-    now: (Math.max(Date.now(), log.readAt ?? 0) + 86_400_000) * 1000,
+    now: (Math.max(Date.now(), log.readAt ?? 0) + dayMs) * 1000,
     ...(log.expired && { expired: log.expired }),
   };
 }

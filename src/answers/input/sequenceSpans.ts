@@ -1,15 +1,10 @@
-import { day } from '../../cluster/series';
 import { tallyOf } from '../../log/table/pieceTally';
+import type { InclusiveUsecsRange } from '../../log/time/timeRange';
+import { dayUsecs } from '../../log/time/units';
 import type { EventBatch } from './eventBatch';
 
-/** Unix µs, inclusive. */
-export interface Times {
-  readonly from: number;
-  readonly to: number;
-}
-
 /** Events of one boot of an HSM, from the sequence number `first` to `last`. */
-export interface SequenceSpan extends Times {
+export interface SequenceSpan extends InclusiveUsecsRange {
   readonly hsm: string | undefined;
   readonly boot: string;
   readonly first: number;
@@ -57,8 +52,11 @@ export function joinSequenceSpans(spans: readonly SequenceSpan[]): readonly Sequ
  * Whether the sequence numbers of every HSM run from before some time until after it. An HSM that
  * logged within a day of it counts, because its log may break off there.
  */
-export function runsThrough(runs: readonly SequenceSpan[], { from, to }: Times): boolean {
-  const near = runs.filter((run) => run.to > from - day && run.from < to + day);
+export function runsThrough(
+  runs: readonly SequenceSpan[],
+  { from, to }: InclusiveUsecsRange,
+): boolean {
+  const near = runs.filter((run) => run.to > from - dayUsecs && run.from < to + dayUsecs);
   const through = near.filter((run) => !run.hasGap && run.from <= from && run.to >= to);
   const hsms = new Set(through.map(({ hsm, boot }) => hsm ?? boot));
   return near.length > 0 && near.every(({ hsm, boot }) => hsms.has(hsm ?? boot));

@@ -1,6 +1,7 @@
 /** Decides what a tab reads next: the chosen streams, then the rest of the cluster. Does no I/O. */
 import type { Search } from '../../log/search/search';
 import { mayMatchStream } from '../../log/search/termPredicates';
+import { minuteMs } from '../../log/time/units';
 import { maxLateMs } from '../../sources/fetch/refetchPlan';
 import type { LogStream } from '../../sources/model/logGroup';
 import {
@@ -14,7 +15,7 @@ import {
 /** Characters of a searched time range that are read without asking: about 90,000 events. */
 export const defaultAllowance = 32_000_000;
 /** The first step back from the newest event, in ms. It is short so that the first rows appear quickly. */
-const firstStepMs = 15 * 60_000;
+const firstStepMs = 15 * minuteMs;
 /** The largest factor by which a step grows. */
 const maxGrowth = 32;
 

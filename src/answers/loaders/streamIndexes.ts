@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { day, dayOf, distinct } from '../../cluster/series';
+import { dayOf, distinct } from '../../cluster/series';
 import { addTo } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
 import { inSlices, hostSlicing } from '../../log/collections/slices';
 import { AuditLog } from '../../log/table/auditLog';
 import { indexClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientLog } from '../../log/client/clientLog';
+import { dayUsecs } from '../../log/time/units';
 import {
   countCharacters,
   joinMessages,
@@ -113,7 +114,8 @@ export class StreamIndexes {
         const before = indexed.logs[logs.length]?.log;
         const log = await inSlices(AuditLog.inSteps(text, before), hostSlicing);
         const entries = log.length > 0 ? undefined : this.streams.get(name)?.events;
-        const days = entries && distinct(entries.map((one) => dayOf(one.timestamp * 1000) * day));
+        const days =
+          entries && distinct(entries.map((one) => dayOf(one.timestamp * 1000) * dayUsecs));
         logs.push({ origin: name, name, arn: this.arn, log, days });
       }
       if (edition !== indexed.edition || logs.some(({ log }, at) => log !== indexed.logs[at]?.log))

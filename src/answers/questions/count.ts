@@ -6,6 +6,7 @@ import { categoryOf } from '../../log/event/category';
 import type { ShapeFacts } from '../../log/scan/shape';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/collections/slices';
+import { hourUsecs } from '../../log/time/units';
 import type { LogSet } from '../logSet/logSet';
 import { readCommandKeys } from '../../cluster/record/commands';
 import { outcomeValue } from '../../log/search/searchText';
@@ -159,8 +160,6 @@ function createFieldReader(
       return (row) => outcomeValue(table.outcome(row));
   }
 }
-
-const hourUsecs = 3_600_000_000;
 
 /** Maps a time to the start of its period in UTC. A week starts on Monday. */
 function periodStarts(per: CountPeriod | undefined): (usecs: number) => number | undefined {

@@ -10,6 +10,7 @@ import {
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../log/time/moments';
+import { dayUsecs } from '../../log/time/units';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
 import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/model/logGroup';
@@ -18,7 +19,7 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 /** With a shorter retention, events can expire between two monthly verifications. */
 const minVerifiableDays = 30;
 /** The longest delay of delivery that counts as normal, in µs. AWS documents none. */
-const maxDelay = 86_400_000_000;
+const maxDelay = dayUsecs;
 
 /**
  * @param isPart whether the record may lack the first events of its HSMs

@@ -3,12 +3,12 @@ import {
   type BootName,
   type Checkpoint,
   checkpointTimes,
-  usecsPerDay,
 } from '../../cluster/checkpoints/checkpoint';
 import { compareBoots } from '../../cluster/checkpoints/comparison';
 import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { atOnce, type StepRunner } from '../../log/collections/slices';
+import { dayMs } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { settleMs } from '../../sources/cache/streamCache';
@@ -52,11 +52,9 @@ export interface Verification extends GroupExpiry {
   readonly ranges: readonly ComparedRange[];
 }
 
-const msPerDay = usecsPerDay / 1000;
-
 /** The start of the UTC day. Both in Unix ms. */
 export function startOfDay(time: number): number {
-  return Math.floor(time / msPerDay) * msPerDay;
+  return Math.floor(time / dayMs) * dayMs;
 }
 
 /**
@@ -98,7 +96,7 @@ export async function verifyGroupedLogs(
   const saved = 'checkpoint' in against ? against : undefined;
   const { expiry, shortened } = (await fetchGroupExpiry(files, logs, saved?.checkpoint)) ?? {};
   const since = from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000));
-  const until = to === Infinity ? undefined : startOfDay(Math.ceil(to / 1000) - 1) + msPerDay;
+  const until = to === Infinity ? undefined : startOfDay(Math.ceil(to / 1000) - 1) + dayMs;
   const ranges = await run(
     compareBoots(reference.boots, logs.boots, {
       newHash,

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { formatAlignedTable } from '../../cluster/report/alignedTable';
 import { quoted } from '../../log/text/printable';
 import { textWidth } from '../../log/text/textWidth';
+import { dayMs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { runInsights } from '../../sources/insights/insightsRun';
@@ -85,7 +86,7 @@ function isText(queryCommand: string): boolean {
   return /\s/.test(queryCommand.trim());
 }
 
-const defaultLookbackMs = 86_400_000;
+const defaultLookbackMs = dayMs;
 
 export const queryCommand: CliCommand = {
   name: 'query',

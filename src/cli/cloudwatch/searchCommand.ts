@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { dayMs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import {
@@ -31,7 +32,7 @@ import {
 } from '../options/timeOption';
 import { formatIsoRange } from '../../sources/model/timeRange';
 
-const defaultLookbackMs = 86_400_000;
+const defaultLookbackMs = dayMs;
 
 export const searchCommand: CliCommand = {
   name: 'search',

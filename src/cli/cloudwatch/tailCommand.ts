@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { minuteMs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
 import { tailEvents, type TailState } from '../../sources/tail/tail';
@@ -19,7 +20,7 @@ import {
 } from '../options/timeOption';
 
 const defaultLookbackMs = 600_000;
-const defaultSince = `${defaultLookbackMs / 60_000}m`;
+const defaultSince = `${defaultLookbackMs / minuteMs}m`;
 
 export const tailCommand: CliCommand = {
   name: 'tail',

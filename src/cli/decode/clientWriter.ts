@@ -6,6 +6,7 @@ import { learnLineTemplate, maxPrintedLength } from '../../log/client/indexing/l
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 import { withRemedy } from '../../log/client/lines/clientLine';
 import { NearbyRemedies } from '../../log/client/nearbyRemedies';
+import { minuteMs } from '../../log/time/units';
 import type { OutputFormat } from './format';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
@@ -177,7 +178,7 @@ export class ClientWriter {
     batch: ClientBatch,
     remedy?: string,
   ): number {
-    const zoneMs = hasTime ? this.offsetMinutes * 60_000 : undefined;
+    const zoneMs = hasTime ? this.offsetMinutes * minuteMs : undefined;
     const parts = learnLineTemplate(pattern, zoneMs, (line, lineNumber, offset) =>
       this.format.client(
         {
@@ -208,7 +209,7 @@ export class ClientWriter {
     if (ahead !== this.offsetMinutes) this.forgetTemplates();
     this.offsetMinutes = ahead;
     this.minute = ms - (ms % 60_000);
-    encoder.encodeInto(new Date(ms + ahead * 60_000).toISOString(), this.memory.clock);
+    encoder.encodeInto(new Date(ms + ahead * minuteMs).toISOString(), this.memory.clock);
     return true;
   }
 

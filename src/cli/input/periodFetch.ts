@@ -1,4 +1,5 @@
 import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
+import { dayMs, minuteMs } from '../../log/time/units';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { OrderedFetch, type RangeRequest } from '../../sources/fetch/orderedFetch';
 import type { UnreadRange } from '../../sources/fetch/rangeFetch';
@@ -8,9 +9,9 @@ import { readFirstPage } from '../../sources/model/logSource';
 import { endOfTime, type MsRange } from '../../sources/model/timeRange';
 
 /** CloudWatch's timestamp of an event is not the HSM's own, so this much more is fetched. */
-export const fetchMarginMs = 86_400_000;
+export const fetchMarginMs = dayMs;
 /** The margin before a period. Only a clock that is ahead prints a time after the timestamp. */
-const driftMs = 15 * 60_000;
+const driftMs = 15 * minuteMs;
 /** Among more streams, the short-lived ones take fewer requests if they are fetched together. */
 const manyStreams = 20;
 

@@ -13,6 +13,7 @@ import { quoted } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { parsePeriod } from '../../log/time/calendarPeriods';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
+import { dayMs } from '../../log/time/units';
 import { type CommandArgs, stringValue } from '../command';
 
 export interface ParsedPeriod {
@@ -113,7 +114,7 @@ export function findTypedConflict(args: CommandArgs, now: number): string | unde
 
 /** Whether a log reaches into the day before `now` (Unix ms). */
 export function isRecent({ last }: LogTimes, now: number): boolean {
-  return Math.abs(now - last / 1000) < 86_400_000;
+  return Math.abs(now - last / 1000) < dayMs;
 }
 
 /** The period for a log that ends now, and for one that ended long ago. */

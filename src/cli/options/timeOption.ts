@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { minuteMs } from '../../log/time/units';
 import type { CommandArgs, CliOption } from '../command';
 import { printNote, type Io } from '../io';
 import { formatLocalIso } from '../terminal/localTime';
@@ -81,7 +82,7 @@ export function clockSkewNotes(
   const [one, other] = [0, 1].map((now) =>
     resolveFetchRange(args, now + 1e12, Math.max(0, now + 1e12 - back)),
   );
-  const minutes = Math.round(Math.abs(clockAhead) / 60_000);
+  const minutes = Math.round(Math.abs(clockAhead) / minuteMs);
   if (minutes === 0 || (one?.from === other?.from && one?.to === other?.to)) return [];
   const skew =
     clockAhead < 0

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { minuteMs } from '../../log/time/units';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
 
 export const localOption: CliOption = {
@@ -22,7 +23,7 @@ export function formatLocalIso(usecs: number, digits = 6, ahead?: number): strin
   const micros = ((usecs % 1e6) + 1e6) % 1e6;
   const date = new Date((usecs - micros) / 1000);
   const offset = ahead ?? -date.getTimezoneOffset();
-  const shifted = new Date(date.getTime() + offset * 60_000);
+  const shifted = new Date(date.getTime() + offset * minuteMs);
   if (Number.isNaN(shifted.getTime())) return undefined;
   const two = (number: number): string => String(Math.floor(number)).padStart(2, '0');
   const away = Math.abs(offset);

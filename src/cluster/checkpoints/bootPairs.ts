@@ -1,6 +1,7 @@
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { getOrAdd } from '../../log/collections/maps';
-import { type CheckpointBoot, bootNameKey, type BootName, byBoot, usecsPerDay } from './checkpoint';
+import { dayUsecs } from '../../log/time/units';
+import { type CheckpointBoot, bootNameKey, type BootName, byBoot } from './checkpoint';
 import type { BootDays } from './eventsByBoot';
 
 /** A boot in a checkpoint, or in a copy of the logs. */
@@ -115,6 +116,6 @@ function shareTime(reference: ReferenceBoot, { days }: BootDays): boolean {
       ? reference.blocks.flatMap(({ from, to }) => [from, to])
       : [...reference.days.values()].map(([chunk]) => chunk?.numbers[1] ?? NaN);
   return times.some((time) =>
-    days.get(Math.floor(time / usecsPerDay))?.some(({ numbers }) => numbers.includes(time)),
+    days.get(Math.floor(time / dayUsecs))?.some(({ numbers }) => numbers.includes(time)),
   );
 }

@@ -5,6 +5,7 @@ import { indentedJson } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
 import { isoMicroseconds } from '../../log/time/moments';
+import { dayUsecs } from '../../log/time/units';
 import {
   type HashedBlock,
   type CheckpointBoot,
@@ -13,7 +14,6 @@ import {
   type Checkpoint,
   formatDayNumber,
   type SequenceRun,
-  usecsPerDay,
   type Expiry,
 } from './checkpoint';
 
@@ -126,9 +126,9 @@ function parseBoot(boot: CheckedObject): CheckpointBoot {
 function parseBlock(block: CheckedObject, isNumbered: boolean): HashedBlock {
   const from = block.time('from');
   const to = block.time('to');
-  const day = Math.floor(from / usecsPerDay);
+  const day = Math.floor(from / dayUsecs);
   if (block.value('day') !== formatDayNumber(day)) throw block.invalid('day');
-  if (to < from || to >= (day + 1) * usecsPerDay) throw block.invalid('to');
+  if (to < from || to >= (day + 1) * dayUsecs) throw block.invalid('to');
   const runs = isNumbered ? parseRuns(block) : [];
   const numbers = runs.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const events = block.value('events');

@@ -4,6 +4,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { formatFromTo } from '../../log/text/lists';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay } from '../../log/time/moments';
+import { hourMs } from '../../log/time/units';
 import { formatLength, formatName } from '../phrases';
 import { groupOfOne, type Observation, type SourceCheck } from '../findings/detect/observations';
 import type { HashFactory } from './canonicalForm';
@@ -125,7 +126,7 @@ function checkpointName({ made }: CheckpointTest): string {
 
 /** A checkpoint that was made for this very audit only compares the log with itself. */
 export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
-  return age < 3_600_000;
+  return age < hourMs;
 }
 
 /** `the checkpoint of 2 April (91 days old)` */

@@ -1,5 +1,6 @@
 import { groupBy } from '../../log/collections/maps';
 import type { Steps } from '../../log/collections/slices';
+import { dayUsecs } from '../../log/time/units';
 import { compareWithBlocks } from './blockComparison';
 import { compareWithCopy } from './copyComparison';
 import { type BootPair, pairBoots, type ReferenceBoot } from './bootPairs';
@@ -11,7 +12,6 @@ import {
   isInRuns,
   joinSequenceRuns,
   type SequenceRun,
-  usecsPerDay,
 } from './checkpoint';
 import { DayEvents, type DayRows } from './dayEvents';
 import type { BootDays } from './eventsByBoot';
@@ -160,8 +160,8 @@ function judgeAbsence(hasUnread: boolean, isUnsure: boolean): DayContext['absent
 }
 
 function whySkipped(day: number, { since = -Infinity, until = Infinity }: ComparisonOptions) {
-  if (day * usecsPerDay >= until) return 'after-until';
-  return (day + 1) * usecsPerDay <= since ? 'before-since' : undefined;
+  if (day * dayUsecs >= until) return 'after-until';
+  return (day + 1) * dayUsecs <= since ? 'before-since' : undefined;
 }
 
 /** Whether a block is dated after expired ones with higher sequence numbers. It expires with them. */

@@ -5,7 +5,8 @@ import { Has } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatHex } from '../../log/text/exactNumber';
 import type { LogText } from '../../log/text/logText';
-import { bootNameKey, bootKinds, type BootName, usecsPerDay } from './checkpoint';
+import { dayUsecs } from '../../log/time/units';
+import { bootNameKey, bootKinds, type BootName } from './checkpoint';
 
 /** The text that a table's offsets refer to. It is read when events are hashed. */
 export interface StoredText {
@@ -63,7 +64,7 @@ export class EventsByBoot {
         if (piece.vocabulary.shape(shape).sequenceHigh < 0) kinds[shape] = kind;
         const slot = (piece.reboots[at] ?? 0) * bootKinds.length + kind;
         const boot = (boots[slot] ??= this.boot(nameOf(table, row, bootKinds[kind], otherwise)));
-        const day = Math.floor(time / usecsPerDay);
+        const day = Math.floor(time / dayUsecs);
         if (last?.boot !== boot || last.day !== day) {
           const chunks = getOrAdd(boot.days, day, () => []);
           const isNumbered = kind === numbered;

@@ -1,11 +1,11 @@
 /** What the retention of a log group, now and at its checkpoint, says about absent events. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
+import { dayMs } from '../../log/time/units';
 import type { Checkpoint, Expiry } from './checkpoint';
 
-const msPerDay = 86_400_000;
 /** Expired events linger this long. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
-const maxLinger = 3 * msPerDay;
+const maxLinger = 3 * dayMs;
 /** PCI DSS 10.5.1 asks for twelve months. */
 export const minRetentionDays = 365;
 
@@ -28,8 +28,8 @@ export function computeExpiry(
   if (present === undefined) return saved;
   const { days, at } = present;
   // The saved period may have applied until just now, but it deleted nothing newer than the oldest event.
-  const sinceSaved = Math.min(at - (saved?.days ?? days) * msPerDay, oldest + maxLinger);
-  return { days, before: Math.max(at - days * msPerDay, sinceSaved, saved?.before ?? -Infinity) };
+  const sinceSaved = Math.min(at - (saved?.days ?? days) * dayMs, oldest + maxLinger);
+  return { days, before: Math.max(at - days * dayMs, sinceSaved, saved?.before ?? -Infinity) };
 }
 
 /** Says that the period has become shorter, unless it is still a year and no event is lost by it. */
@@ -38,7 +38,7 @@ export function describeShortening(
   present: Retention | undefined,
 ): string | undefined {
   if (saved === undefined || present === undefined || present.days >= saved.days) return undefined;
-  const before = (days: number): number => (present.at - days * msPerDay) * 1000;
+  const before = (days: number): number => (present.at - days * dayMs) * 1000;
   const kept = Math.max(before(saved.days), saved.before * 1000);
   const lost = boots
     .flatMap(({ blocks }) => blocks)

@@ -1,4 +1,5 @@
 import { lastNotAbove } from '../../log/collections/binarySearch';
+import { hourMs } from '../../log/time/units';
 
 /** How far a client's clock is ahead of the HSMs'; negative if it is behind. */
 export interface ClockOffset {
@@ -12,7 +13,7 @@ export const loginToleranceMs = 2000;
 /** That delay varies by at most this many ms. */
 const jitterMs = 300;
 /** A clock set to local time as if it were UTC is off by up to 14 hours. */
-const maxOffsetMs = 15 * 3_600_000;
+const maxOffsetMs = 15 * hourMs;
 /** The number of logins compared at each end of the log. */
 const loginsPerEnd = 32;
 

@@ -1,11 +1,11 @@
 /** The three groups of open incidents, with the titles and notes that every front end displays. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
+import { dayUsecs } from '../../log/time/units';
 import type { Fault, FaultKind } from './activity/faults';
 import { formatLocked, listLockedAtEnd, listRefusedAtEnd } from './activity/shutOutUsers';
 import { joinNames, joinSentences } from '../phrases';
 import { urgencyGroups, type UrgencyGroup } from './rules/rule';
-import { day } from '../series';
 import type { Verdict } from './verdict';
 
 export function groupTitle(group: UrgencyGroup): string {
@@ -57,14 +57,14 @@ function describeEndState(
     const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
     return l10n.t('{0}, but unresolved at the end of {1}: {2}.', why, end, headline);
   }
-  if (facts.looksFiltered(facts.end - day))
+  if (facts.looksFiltered(facts.end - dayUsecs))
     return l10n.t('Unknown, because the log looks filtered.');
   const shutOut = describeShutOut(verdict).join('; ');
   if (shutOut !== '') return l10n.t('At the end of {0}, {1}.', end, shutOut);
   if (quiet !== undefined) return undefined;
   const hides = ({ kind, time }: Fault): boolean =>
     time === undefined ? lastingFaults.includes(kind) : kind !== 'renumbered';
-  return facts.faultsSince(facts.end - day).some(hides)
+  return facts.faultsSince(facts.end - dayUsecs).some(hides)
     ? l10n.t('Unknown, because some of the latest events could not be audited.')
     : l10n.t('Nothing is failing at the end of {0}.', end);
 }

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../reference/description';
 import { printable } from '../text/printable';
 import { formatInteger } from '../text/quantities';
+import { dayMs } from '../time/units';
 import type { ClientFailure } from './clientFailures';
 import type { NumberedLine } from './errorReport';
 import { isBareAnswer } from './lineRoles';
@@ -162,7 +163,7 @@ function formatTime(
     iso === undefined || time === undefined ? printedTime : iso(time);
   const midnight = Date.parse(format(first.line).replace(/T[\d:.]+/, 'T00:00'));
   const isOneDay = [last, connected?.line ?? last].every(
-    ({ time = NaN }) => time >= midnight && time < midnight + 86_400_000,
+    ({ time = NaN }) => time >= midnight && time < midnight + dayMs,
   );
   const time = format(line);
   return isOneDay ? time.slice(11, 16) : time.slice(0, 16).replace('T', ' ');

@@ -1,4 +1,5 @@
 import type { TimeValue } from '../syntax/values';
+import { minuteUsecs } from '../time/units';
 
 /**
  * What is wrong with an event's date text and `usecs`:
@@ -30,5 +31,5 @@ export function findTimeFault(value: string, time: TimeValue): TimeFault | undef
 /** The precision of a time text, in µs: 1,000 for `03:12:07.140`, a minute for `03:12`. */
 export function timePrecision(text: string): number {
   const [, second, fraction = ''] = /\d\d:\d\d(?::(\d\d)(?:\.(\d{1,6}))?)?/.exec(text) ?? [];
-  return second === undefined ? 60_000_000 : 10 ** (6 - fraction.length);
+  return second === undefined ? minuteUsecs : 10 ** (6 - fraction.length);
 }

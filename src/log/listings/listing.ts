@@ -1,5 +1,6 @@
 import { lastPathPart } from '../syntax/streamNames';
 import type { ExactNumber } from '../text/exactNumber';
+import { dayUsecs } from '../time/units';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';
 import { parseMoment } from '../time/timeInput';
@@ -150,8 +151,6 @@ export function namesKeys({ keys, keyStoreCalls = [] }: Listing): boolean {
   return keys.length + keyStoreCalls.length > 0;
 }
 
-const usecsPerDay = 86_400_000_000;
-
 /** The UTC day of a date in a file's own name: `keys-2026-04-17.json`, `keys_20260417.txt`. */
 export function dayInName(file: string): ListingTime | undefined {
   const dates = /(?<!\d)(20\d\d)([-_.]?)(\d\d)\2(\d\d)(?:\d{4}|\d{6})?(?!\d)/g;
@@ -159,7 +158,7 @@ export function dayInName(file: string): ListingTime | undefined {
     const date = `${year ?? ''}-${month ?? ''}-${day ?? ''}`;
     const ms = Date.parse(date);
     if (Number.isNaN(ms) || !new Date(ms).toISOString().startsWith(date)) continue;
-    return { from: ms * 1000, at: ms * 1000 + usecsPerDay - 1, source: 'name' };
+    return { from: ms * 1000, at: ms * 1000 + dayUsecs - 1, source: 'name' };
   }
   return undefined;
 }

@@ -17,7 +17,7 @@ export interface SearchClock extends TimeContext {
 export interface UsecsRange {
   readonly from: number;
   readonly to: number;
-  /** Never set: see `TimeRange`. */
+  /** Never set: see `MsRange`. */
   readonly unit?: 'µs';
 }
 

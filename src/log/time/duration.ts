@@ -1,21 +1,20 @@
+import { dayUsecs, hourSeconds, secondUsecs } from './units';
+
 /** A duration: calendar months plus a fixed part. */
 export interface Duration {
   readonly months: number;
   readonly usecs: number;
 }
 
-const usecsPerSecond = 1_000_000;
-const usecsPerDay = 86_400 * usecsPerSecond;
-
 /** A capital M is rejected because it could mean months or minutes. */
 const units: readonly (readonly [name: RegExp, length: Partial<Duration>])[] = [
   [/^y(?:(?:ea)?rs?)?$/i, { months: 12 }],
   [/^mo(?:n|s|nths?)?$/i, { months: 1 }],
-  [/^w(?:eeks?|ks?)?$/i, { usecs: 7 * usecsPerDay }],
-  [/^d(?:ays?)?$/i, { usecs: usecsPerDay }],
-  [/^h(?:ours?|rs?)?$/i, { usecs: 3600 * usecsPerSecond }],
-  [/^(?:m|[Mm][Ii][Nn](?:[Uu][Tt][Ee])?[Ss]?)$/, { usecs: 60 * usecsPerSecond }],
-  [/^s(?:ec(?:ond)?s?)?$/i, { usecs: usecsPerSecond }],
+  [/^w(?:eeks?|ks?)?$/i, { usecs: 7 * dayUsecs }],
+  [/^d(?:ays?)?$/i, { usecs: dayUsecs }],
+  [/^h(?:ours?|rs?)?$/i, { usecs: hourSeconds * secondUsecs }],
+  [/^(?:m|[Mm][Ii][Nn](?:[Uu][Tt][Ee])?[Ss]?)$/, { usecs: 60 * secondUsecs }],
+  [/^s(?:ec(?:ond)?s?)?$/i, { usecs: secondUsecs }],
   [/^(?:ms|msecs?|milliseconds?)$/i, { usecs: 1000 }],
   [/^(?:[uμ]s|usecs?|microseconds?)$/i, { usecs: 1 }],
 ];

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { daySeconds, hourSeconds, minuteUsecs } from './units';
 
 /**
  * The user's clock, language and time zone, injected so that output does not depend on the machine.
@@ -90,8 +91,8 @@ export function localTime(usecs: bigint, locale: Locale): string | undefined {
 const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: number])[] = [
   ['year', 31_557_600],
   ['month', 2_629_800],
-  ['day', 86_400],
-  ['hour', 3600],
+  ['day', daySeconds],
+  ['hour', hourSeconds],
   ['minute', 60],
 ];
 
@@ -111,8 +112,8 @@ export function formatDuration(usecs: bigint): string {
   const absolute = Number(usecs < 0n ? -usecs : usecs);
   if (absolute < 1000) return l10n.t('{0} µs', absolute);
   if (absolute < 1_000_000) return l10n.t('{0} ms', (absolute / 1000).toFixed(1));
-  if (absolute < 60_000_000) return l10n.t('{0} s', (absolute / 1_000_000).toFixed(1));
-  const minutes = Math.round(absolute / 60_000_000);
+  if (absolute < minuteUsecs) return l10n.t('{0} s', (absolute / 1_000_000).toFixed(1));
+  const minutes = Math.round(absolute / minuteUsecs);
   if (minutes < 60) return l10n.t('{0} min', minutes);
   const hours = Math.floor(minutes / 60);
   if (hours < 48) return l10n.t('{0} h {1} min', hours, minutes % 60);

@@ -2,6 +2,7 @@ import { zoneAbbreviation } from './ambiguousTimes';
 import { addDuration, parseDuration } from './duration';
 import { isRealDay } from '../syntax/values';
 import { normaliseTimeText, type TypedDate, parseTypedDate } from './typedDate';
+import { dayMs, hourSeconds, minuteMs, secondUsecs } from './units';
 
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
@@ -25,6 +26,8 @@ export type ZoneOffset = (ms: number) => number;
 export interface NamedTime {
   readonly from: number;
   readonly to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'µs, inclusive';
   /** Whether it is a month or a day, without a time of day. */
   readonly isDay: boolean;
 }
@@ -33,10 +36,6 @@ const localZone = /\blocal\s*$/i;
 
 /** More than any typed time or range needs. A pasted line may be longer. */
 export const maxTimeLength = 1000;
-
-const usecsPerSecond = 1_000_000;
-const minuteMs = 60_000;
-const dayMs = 1440 * minuteMs;
 
 /** Full timestamps to look for inside a line. */
 const isoInside =
@@ -80,7 +79,7 @@ export function parseNamedTime(text: string, given: TimeContext): NamedTime | un
   if (date !== undefined) return resolveNearLog(date, context);
   // Tried after dates, because a date can be all digits too.
   const from = known ?? parseEpoch(typed);
-  return from === undefined ? undefined : { from, to: from + usecsPerSecond - 1, isDay: false };
+  return from === undefined ? undefined : { from, to: from + secondUsecs - 1, isDay: false };
 }
 
 /** Like `parseTimeInput`, but an unsigned duration counts back: `2h`, `1d 12h`, `last 2 hours`. */
@@ -188,8 +187,8 @@ function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
     return { from, to: at(y, m + 1, 1, 0, 0, 0) - 1, isDay: true };
   }
   if (hour === undefined) return { from, to: at(y, m, d + 1, 0, 0, 0) - 1, isDay: true };
-  const length = second !== undefined ? 1 : minute !== undefined ? 60 : 3600;
-  return { from, to: from + length * usecsPerSecond - 1, isDay: false };
+  const length = second !== undefined ? 1 : minute !== undefined ? 60 : hourSeconds;
+  return { from, to: from + length * secondUsecs - 1, isDay: false };
 }
 
 /** The year that puts a date closest to `near` without being in the future. */
@@ -218,7 +217,7 @@ function parseEpoch(text: string): number | undefined {
   const [, digits, fraction = ''] = epoch.exec(text) ?? [];
   if (digits === undefined) return undefined;
   if (digits.length <= 11) {
-    return Number(digits) * usecsPerSecond + Number(fraction.padEnd(6, '0'));
+    return Number(digits) * secondUsecs + Number(fraction.padEnd(6, '0'));
   }
   if (digits.length <= 14)
     return Number(digits) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
@@ -255,7 +254,7 @@ export function parseMoment(text: string, now: number, log?: LogTimes): number |
   const usecs = parseDurationBack(typed, now * 1000) ?? parseTimeInput(typed, context);
   if (usecs === undefined || !isInDateRange(usecs) || usecs < 0) return undefined;
   const named = /\d/.test(typed) ? parseNamedTime(typed, context) : undefined;
-  if (named?.from !== usecs || named.to - named.from >= usecsPerSecond) return usecs;
-  const step = usecs % usecsPerSecond === 0 ? usecsPerSecond : usecs % 1000 === 0 ? 1000 : 1;
+  if (named?.from !== usecs || named.to - named.from >= secondUsecs) return usecs;
+  const step = usecs % secondUsecs === 0 ? secondUsecs : usecs % 1000 === 0 ? 1000 : 1;
   return usecs + step - 1;
 }

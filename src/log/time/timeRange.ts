@@ -13,7 +13,7 @@ import {
 export interface InclusiveUsecsRange {
   readonly from: number;
   readonly to: number;
-  /** Never set: see `TimeRange`. */
+  /** Never set: see `MsRange`. */
   readonly unit?: 'µs, inclusive';
 }
 

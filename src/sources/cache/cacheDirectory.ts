@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import * as path from 'node:path';
+import { dayMs } from '../../log/time/units';
 import { type Clock, systemClock } from '../clock';
 import { parseIndexFileName } from './segment';
 import { mapFiles, nodeCacheFiles, type CacheFiles } from './cacheFiles';
@@ -16,7 +17,7 @@ export interface DirectoryOptions {
 }
 
 /** No process is still writing a file that has not changed for this long. */
-export const abandonedAfterMs = 86_400_000;
+export const abandonedAfterMs = dayMs;
 /** Another process may still be working on a stream that was used this recently. */
 export const inUseMs = 600_000;
 

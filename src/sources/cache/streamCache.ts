@@ -1,5 +1,6 @@
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/collections/binarySearch';
+import { hourMs } from '../../log/time/units';
 import { sortStoredEvents } from '../model/storedEvents';
 import { findVanishedEvents } from '../model/knownEvents';
 import type { StoredEvent } from '../model/logGroup';
@@ -21,7 +22,7 @@ import { ifMissing, isFileGone, type CacheFiles } from './cacheFiles';
  * How late an event may be ingested. A range read sooner than this is shown, but refetched on the
  * next request. CloudHSM does not document its delivery delay.
  */
-export const settleMs = 3_600_000;
+export const settleMs = hourMs;
 
 /** Touched on every use, for LRU eviction. */
 export const usedFile = 'used';

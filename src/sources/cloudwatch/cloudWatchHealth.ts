@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Metric } from '@aws-sdk/client-cloudwatch';
 import { metricNamespace, type PublishedMetric } from '../../log/reference/metrics';
 import { trailEventSource } from '../../log/reference/trailEvents';
+import { dayMs } from '../../log/time/units';
 import { HumanError } from '../humanError';
 import type { AwsConnection } from '../model/connection';
 import {
@@ -35,7 +36,6 @@ import type { MsRange } from '../model/timeRange';
 /** CloudTrail allows two requests per second, per account and region. */
 const lookupSpacingMs = 500;
 const lookupPageSize = 50;
-const day = 24 * 60 * 60 * 1000;
 
 const sdkApis = {
   metrics: openMetricsApi,
@@ -155,7 +155,7 @@ export class CloudWatchHealth implements HealthSource {
 
   async *trail({ range, name, keepsTrying, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     const now = this.now();
-    const from = Math.max(range?.from ?? 0, now - trailDays * day);
+    const from = Math.max(range?.from ?? 0, now - trailDays * dayMs);
     if (range !== undefined && range.to <= from) {
       throw new HumanError(
         l10n.t(

@@ -6,6 +6,7 @@
  * group is searched for the next event, and paging continues there or ends.
  */
 import * as l10n from '@vscode/l10n';
+import { dayMs } from '../../log/time/units';
 import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import {
@@ -24,7 +25,6 @@ const emptyPagesBetweenSearches = 50;
 const searchLimits = { events: 50, pages: 20, rounds: 4 };
 /** Pages without progress before giving up. One more is allowed for each day of the remaining range. */
 const maxStalePages = { ifEventsRemain: 1000, otherwise: 100 };
-const dayMs = 86_400_000;
 /** For a stream whose age is unknown. */
 const maxAgeDays = 3650;
 

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
+import { dayMs } from '../../log/time/units';
 import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import {
@@ -49,7 +50,7 @@ export interface GroupSafety {
 const maxPages = 10;
 
 /** Even an idle cluster logs its daily backup, and the list of streams lags by hours. */
-const maxQuietMs = 2 * 86_400_000;
+const maxQuietMs = 2 * dayMs;
 
 /**
  * Reads a log group's settings, streams and CloudTrail calls. A failed request affects only its own part.
@@ -87,7 +88,7 @@ export async function readGroupSafety(
     logGroup,
     settings,
     streams,
-    historyFrom: health.now() - trailDays * 86_400_000,
+    historyFrom: health.now() - trailDays * dayMs,
     ...calls,
     clusterCalls: { ...clusterCalls, ...(mayBeGone && { mayBeCopy: true }) },
     retentionChanges: {

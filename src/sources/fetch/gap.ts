@@ -24,6 +24,8 @@ export type GapSide = 'low' | 'high';
 export interface FetchGap {
   from: number;
   to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'ms';
   readonly low: GapEnd;
   readonly high: GapEnd;
   /**

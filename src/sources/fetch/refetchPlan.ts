@@ -1,4 +1,5 @@
 /** Decides which cached ranges to fetch again for late events, both in the window and with `--cache`. */
+import { dayMs } from '../../log/time/units';
 import { sequenceOf } from '../model/storedEvents';
 import type { LogStream } from '../model/logGroup';
 import { settleMs, type StreamCache } from '../cache/streamCache';
@@ -13,7 +14,7 @@ import type { TopUp } from './gap';
 import type { FetchTarget } from './lanePlan';
 
 /** The service refuses older events. Source: CloudWatch Logs API Reference, PutLogEvents. */
-export const maxLateMs = 14 * 86_400_000;
+export const maxLateMs = 14 * dayMs;
 /** Parts with fewer events between them are read as one: a page holds about this many. */
 export const typicalPageEvents = 2000;
 

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../log/collections/maps';
 import { printable } from '../../log/text/printable';
+import { dayMs } from '../../log/time/units';
 import { accountOf, logGroupNameOf } from '../model/arn';
 import { HumanError } from '../humanError';
 import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
@@ -137,7 +138,7 @@ export class StreamFolders {
     const settings = await source.settings?.(cluster).catch((error: unknown) => {
       if (!(error instanceof HumanError)) throw error;
     });
-    return now + (source.clockAhead ?? 0) - (settings?.retentionDays ?? Infinity) * 86_400_000;
+    return now + (source.clockAhead ?? 0) - (settings?.retentionDays ?? Infinity) * dayMs;
   }
 
   private isOfGroup(label: StreamLabel): boolean {

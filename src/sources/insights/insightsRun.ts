@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { minuteMs } from '../../log/time/units';
 import type { Clock } from '../clock';
 import { type RetryListener, Retries } from '../retries';
 import { HumanError } from '../humanError';
@@ -21,7 +22,7 @@ const maxPauseMs = 4000;
 const pauseGrowth = 1.4;
 /** Polling interval while waiting for a sign-in, in ms. */
 const loginPauseMs = 5000;
-const defaultLoginTimeoutMs = 15 * 60_000;
+const defaultLoginTimeoutMs = 15 * minuteMs;
 /** Attempts for a query that fails at the service. */
 const maxTries = 2;
 

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes } from '../../log/text/quantities';
+import { dayMs } from '../../log/time/units';
 import { intersectRanges, type MsRange } from '../model/timeRange';
 import type { StoredLogs } from '../model/insightsSource';
 import type { QueryStatistics } from '../model/insightsTable';
@@ -17,7 +18,6 @@ export interface QueryPrice {
 export const queryPrice: QueryPrice = { dollars: 0.005, region: 'us-east-1', date: '2026-06' };
 /** What AWS bills as a gigabyte. */
 const billedBytes = 2 ** 30;
-const dayMs = 86_400_000;
 
 /** Returns the cost of a scan in US dollars. */
 export function queryCost(bytes: number): number {

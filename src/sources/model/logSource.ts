@@ -1,6 +1,7 @@
 /** The interface between log providers (CloudWatch, the sample, test fakes) and the layers above. */
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
+import { dayMs } from '../../log/time/units';
 import type { HealthSource } from './healthSource';
 import type { AwsConnection, EndpointOverride } from './connection';
 import type { InsightsSource } from './insightsSource';
@@ -182,7 +183,7 @@ export async function lookUpStream(
 }
 
 /** Margin for a stale last event time, in ms. Far more than the usual lag. */
-const metadataLagMs = 86_400_000;
+const metadataLagMs = dayMs;
 
 /**
  * Whether a stream's metadata suggests events since a time (Unix ms). It can lag without a limit, so only a request

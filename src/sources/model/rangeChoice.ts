@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { parseTimeRange } from '../../log/time/timeRange';
+import { dayMs, hourMs, minuteMs } from '../../log/time/units';
 import { allTime, type MsRange } from './timeRange';
 
 export interface RangePreset {
@@ -17,12 +18,8 @@ export interface ReferenceTimes {
   readonly offsetMinutes?: (ms: number) => number;
 }
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
-
 /** If a log has been idle this long (ms), ranges end at its newest event. */
-const idleAfterMs = day;
+const idleAfterMs = dayMs;
 
 /**
  * Returns the default end of a range in Unix ms, rounded up to a second: now, or the end of an idle
@@ -40,12 +37,12 @@ export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
     range: { from: to - length, to },
   });
   return [
-    last(l10n.t('Last 15 minutes'), 15 * minute),
-    last(l10n.t('Last hour'), hour),
-    last(l10n.t('Last 12 hours'), 12 * hour),
-    last(l10n.t('Last day'), day),
-    last(l10n.t('Last week'), 7 * day),
-    last(l10n.t('Last 30 days'), 30 * day),
+    last(l10n.t('Last 15 minutes'), 15 * minuteMs),
+    last(l10n.t('Last hour'), hourMs),
+    last(l10n.t('Last 12 hours'), 12 * hourMs),
+    last(l10n.t('Last day'), dayMs),
+    last(l10n.t('Last week'), 7 * dayMs),
+    last(l10n.t('Last 30 days'), 30 * dayMs),
     { label: l10n.t('Everything that is stored'), range: allTime },
   ];
 }

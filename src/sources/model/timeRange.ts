@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import type { UsecsRange } from '../../log/search/searchTimes';
+import { hourMs, minuteMs } from '../../log/time/units';
 
 /** In Unix ms, `to` exclusive. */
 export interface MsRange {
   readonly from: number;
   readonly to: number;
-  /** Never set. It lets the compiler tell this from a `UsecsRange` and a `TimeSpan`. */
+  /** Never set. It makes the compiler refuse a range in another unit, such as a `UsecsRange`. */
   readonly unit?: 'ms';
 }
 
@@ -13,12 +14,12 @@ export interface MsRange {
 export const endOfTime = 8_640_000_000_000_000;
 
 /** How far in the future the service accepts events, in ms. Source: PutLogEvents. */
-export const maxFutureMs = 2 * 3_600_000;
+export const maxFutureMs = 2 * hourMs;
 
 export const allTime: MsRange = { from: 0, to: endOfTime };
 
 /** Context shown on each side of an event. */
-const aroundMs = 15 * 60_000;
+const aroundMs = 15 * minuteMs;
 
 /** Returns the context range for an event at `time` (Unix ms). */
 export function rangeAround(time: number): MsRange {

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { dayMs } from '../../log/time/units';
 import { isInService, type ClusterFacts } from '../model/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../model/logGroup';
@@ -7,9 +8,6 @@ import { blockedStep, type Attempt, type StepResult, type AwsCommandBuilder } fr
 import { formatUtc } from '../../log/time/moments';
 import { accountOf } from '../model/arn';
 
-/** Checks that a cluster's events exist and can be read. */
-
-const dayMs = 24 * 60 * 60 * 1000;
 /** An HSM in use sees a login at least this often. */
 const quietDays = 7;
 

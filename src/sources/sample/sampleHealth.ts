@@ -1,5 +1,6 @@
 // oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
 import { metricNames, type HsmMetricName, type PublishedMetric } from '../../log/reference/metrics';
+import { minuteMs } from '../../log/time/units';
 import { estimateAlarmTimes } from '../model/alarms';
 import {
   clusterId,
@@ -25,8 +26,6 @@ import {
   sampleAccount,
   type StoredSeries,
 } from './sampleFiles';
-
-const minute = 60_000;
 
 /** The sample's fixed current time: the evening of its last day. */
 export const sampleNow = Date.UTC(2026, 3, 17, 18, 40);
@@ -170,7 +169,7 @@ export class SampleHealth implements HealthSource {
   }
 }
 
-const alarmPeriodMs = 5 * minute;
+const alarmPeriodMs = 5 * minuteMs;
 
 /** Extends a resolved alarm's last period to its last state change. */
 function endOf(
@@ -183,8 +182,8 @@ function endOf(
 }
 
 function samplePeriod({ from, to }: MsRange): number {
-  const periods = [1, 5, 15, 60, 120].map((minutes) => minutes * minute);
-  return periods.find((period) => (to - from) / period <= 400) ?? 24 * 60 * minute;
+  const periods = [1, 5, 15, 60, 120].map((minutes) => minutes * minuteMs);
+  return periods.find((period) => (to - from) / period <= 400) ?? 24 * 60 * minuteMs;
 }
 
 function assertSampleCluster({ logGroup }: Cluster): void {
@@ -200,12 +199,12 @@ function seriesIn(
   const worst = metric === 'HsmUsersAvailable' ? Math.min : Math.max;
   const start = Math.floor(range.from / periodMs) * periodMs;
   // Long periods use the same sampling interval as the alarms.
-  const step = Math.min(periodMs, 5 * minute);
+  const step = Math.min(periodMs, 5 * minuteMs);
   const times: number[] = [];
   const values: number[] = [];
   let sum = 0;
   let time = Date.parse(from);
-  for (let at = 0; at < changes.length && time < range.to; at++, time += minute) {
+  for (let at = 0; at < changes.length && time < range.to; at++, time += minuteMs) {
     sum += changes[at] ?? 0;
     if (time < start || time % step !== 0 || changes[at] === null) continue;
     const value = Math.round(sum * 10) / 10;

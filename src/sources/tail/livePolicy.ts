@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
+import { hourMs, minuteMs } from '../../log/time/units';
 import type { Clock } from '../clock';
 
 /** How long an unwatched live session keeps running, in ms. */
-const idleTimeoutMs = 15 * 60_000;
+const idleTimeoutMs = 15 * minuteMs;
 
 /**
  * Decides whether a tail may be live or must poll. AWS bills live tail by the minute, so the user
@@ -38,7 +39,7 @@ export class LivePolicy {
 }
 
 /** The length of a live tail session. Source: CloudWatch Logs API Reference, StartLiveTail. */
-const sessionMs = 3 * 3_600_000;
+const sessionMs = 3 * hourMs;
 
 /**
  * A `whyNotLive` for terminals, where we cannot tell if anyone is watching. Allows one session's

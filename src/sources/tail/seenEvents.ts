@@ -1,8 +1,9 @@
+import { hourMs } from '../../log/time/units';
 import { eventKey } from '../model/knownEvents';
 import type { StoredEvent } from '../model/logGroup';
 
 /** How far back to look for late events, in ms. */
-export const maxDelayMs = 3_600_000;
+export const maxDelayMs = hourMs;
 /** Events to remember. A stream with more per hour gets a shorter look-back. */
 const maxKnown = 50_000;
 /** Events to remember regardless of age, to deduplicate very late live events. */

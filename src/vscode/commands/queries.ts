@@ -4,6 +4,7 @@ import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { isoTime } from '../../log/time/moments';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
+import { dayMs, hourMs } from '../../log/time/units';
 import { baseName } from '../addresses/tabName';
 import { insightsLanguage } from '../platform/languageIds';
 import { plainLabel } from '../ui/plainLabel';
@@ -38,7 +39,7 @@ import { confirm, pickItem } from '../ui/prompts';
 import { rangeBetween } from '../platform/openTexts';
 
 /** The range of a new query, as text and in ms. */
-const defaultRange = { typed: '7d', length: 7 * 86_400_000 };
+const defaultRange = { typed: '7d', length: 7 * dayMs };
 
 /** Opens a library query or an empty one for a cluster, without running it. */
 export const queryInsights: CommandFactory =
@@ -289,9 +290,9 @@ export const chooseQueryRange: CommandFactory = (context) => async () => {
 /** Common ranges that end now, by length in ms. They stay relative in a saved query. */
 const relativeRanges: ReadonlyMap<number, string> = new Map([
   [900_000, '15m'],
-  [3_600_000, '1h'],
+  [hourMs, '1h'],
   [43_200_000, '12h'],
-  [86_400_000, '1d'],
+  [dayMs, '1d'],
   [604_800_000, '7d'],
   [2_592_000_000, '30d'],
 ]);

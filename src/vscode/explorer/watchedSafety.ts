@@ -1,10 +1,11 @@
 import * as vscode from 'vscode';
 import type { PageNote } from '../../answers/explorerModel/viewModel';
 import { plainNote } from '../../answers/loaders/logLoader';
+import { minuteMs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** How long a result is cached. */
-const freshMs = 10 * 60_000;
+const freshMs = 10 * minuteMs;
 
 /** Caches how well a log group is protected. Reading that takes seconds, so the rules do not wait for it. */
 export class WatchedSafety implements vscode.Disposable {

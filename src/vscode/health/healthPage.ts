@@ -7,6 +7,7 @@ import {
   type Metric,
   computeRates,
 } from '../../log/reference/metrics';
+import { hourMs } from '../../log/time/units';
 import { estimateAlarmTimes } from '../../sources/model/alarms';
 import type {
   ClusterMetrics,
@@ -24,13 +25,11 @@ import type {
 } from '../../webview/health/messages';
 import { buildChartMarks } from './chartMarks';
 
-const hour = 60 * 60 * 1000;
-
 export const spanLengthMs: Readonly<Record<HealthSpan, number>> = {
-  hour,
-  day: 24 * hour,
-  week: 7 * 24 * hour,
-  month: 30 * 24 * hour,
+  hour: hourMs,
+  day: 24 * hourMs,
+  week: 7 * 24 * hourMs,
+  month: 30 * 24 * hourMs,
 };
 
 export interface HealthPageParts {
@@ -75,7 +74,7 @@ function buildChart(
     .filter((one) => one.metric === metric.name)
     .map((one) => ({ name: seriesName(one), ...(metric.isCounter ? computeRates(one) : one) }));
   const times = [...new Set(own.flatMap((one) => one.times))].sort((one, other) => one - other);
-  const withGaps = insertGaps(times, read?.periodMs ?? hour);
+  const withGaps = insertGaps(times, read?.periodMs ?? hourMs);
   const isUnread = read?.unread.some((one) => one.metric === metric.name) !== false;
   const message = messageOf(metric, own.length === 0, isUnread, hsmType);
   return {
@@ -145,7 +144,7 @@ function shadesOf(
   const own = all.filter(({ metric }) => metric === alarm.metric);
   const times =
     alarmTimes?.filter((time) => time.alarm === alarm.name) ??
-    estimateAlarmTimes(alarm, own, read?.periodMs ?? hour, range);
+    estimateAlarmTimes(alarm, own, read?.periodMs ?? hourMs, range);
   return times.map(({ from, to }) => ({
     from: from / 1000,
     to: to / 1000,

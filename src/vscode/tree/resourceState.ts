@@ -1,3 +1,4 @@
+import { dayMs } from '../../log/time/units';
 import {
   type ClusterFacts,
   clusterId,
@@ -38,7 +39,6 @@ export function streamState({ stream, parent }: StreamNode, now: number): Resour
   return facts.hsms.some(({ id }) => id === stream.name) ? 'exists' : 'gone';
 }
 
-const dayMs = 24 * 60 * 60 * 1000;
 /**
  * Older clusters did not get the role automatically. Source: AWS CloudHSM User Guide,
  * "Service-linked roles".

@@ -18,6 +18,8 @@ export interface ThresholdMark {
 export interface AlarmShade {
   readonly from: number;
   readonly to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'seconds';
   /** The alarm's name. */
   readonly alarm: string;
 }

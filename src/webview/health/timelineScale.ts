@@ -14,6 +14,8 @@ const characterWidth = 6;
 export interface PlotRange {
   readonly from: number;
   readonly to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'ms';
 }
 
 /** Maps between times and x positions. */

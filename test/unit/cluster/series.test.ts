@@ -1,14 +1,8 @@
 import assert from 'node:assert/strict';
 import { Activity } from '../../../src/cluster/findings/activity/activity';
-import {
-  day,
-  hour,
-  countDays,
-  splitRuns,
-  isMajority,
-  longestPause,
-} from '../../../src/cluster/series';
+import { countDays, splitRuns, isMajority, longestPause } from '../../../src/cluster/series';
 import { atOnce } from '../../../src/log/collections/slices';
+import { dayUsecs, hourUsecs } from '../../../src/log/time/units';
 import { at, quietContext, row } from './findings/madeUpFindings';
 import {
   daily,
@@ -30,14 +24,14 @@ describe('a series of times', () => {
       assert.deepEqual(
         splitRuns(
           hours.map((one) => row(one)),
-          hour,
-          longest * hour,
+          hourUsecs,
+          longest * hourUsecs,
         ).map(({ length }) => length),
         sizes,
       );
       assert.deepEqual(
         Array.from(
-          actsAt(hours).runs(hour, undefined, longest * hour),
+          actsAt(hours).runs(hourUsecs, undefined, longest * hourUsecs),
           ({ from, to }) => to - from,
         ),
         sizes,
@@ -45,7 +39,7 @@ describe('a series of times', () => {
     });
 
   it('measures a pause from the end of something that lasts', () => {
-    assert.equal(splitRuns([{ time: at(0), last: at(5) }, { time: at(6) }], hour).length, 1);
+    assert.equal(splitRuns([{ time: at(0), last: at(5) }, { time: at(6) }], hourUsecs).length, 1);
   });
 
   it('counts work past midnight as one day, for up to six hours', () => {
@@ -111,7 +105,7 @@ describe('routine work', () => {
   });
 
   it('may be older than the log if it begins in the first fourteen days', () => {
-    const end = quietContext().facts.first + 14 * day;
+    const end = quietContext().facts.first + 14 * dayUsecs;
     assert.deepEqual(
       [end - 1, end].map((time) => quietContext().isEarly(time)),
       [true, false],
@@ -138,13 +132,13 @@ describe('the time up to which a silence counts', () => {
     const { end } = verdictOn(events).facts;
     const scopes = [
       {},
-      { readAt: end + hour / 2 },
-      { readAt: end + 5 * hour },
-      { readAt: end + 5 * hour, to: end + 2 * hour },
+      { readAt: end + hourUsecs / 2 },
+      { readAt: end + 5 * hourUsecs },
+      { readAt: end + 5 * hourUsecs, to: end + 2 * hourUsecs },
     ];
     assert.deepEqual(
       scopes.map((scope) => verdictOn(events, {}, scope).context.horizon - end),
-      [0, 0, 4 * hour, 2 * hour - 1],
+      [0, 0, 4 * hourUsecs, 2 * hourUsecs - 1],
     );
   });
 });

@@ -4,6 +4,7 @@ import { failureFact, formatFailureTitle } from '../../../log/client/describeCli
 import { isConnecting, describeUnexplained } from '../../../log/client/lines/describeClientLine';
 import { withTerm, incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
+import { hourUsecs } from '../../../log/time/units';
 import type { TimeFormatter } from '../timeFormatter';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
 import type { PageNote } from '../viewModel';
@@ -35,7 +36,7 @@ export interface ClientFinding {
 }
 
 /** A failure is not ongoing if it last repeated more than this many µs before the end of all logs. */
-const maxAgeUsecs = 3600e6;
+const maxAgeUsecs = hourUsecs;
 
 /** Lists the failures among the matching rows: the ongoing ones first, then the most frequent. */
 export function listClientFindings(

@@ -7,6 +7,7 @@ import { userKey } from '../../../log/table/sender';
 import { termName } from '../../../log/reference/terms';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { capitalised, printable } from '../../../log/text/printable';
+import { minuteUsecs } from '../../../log/time/units';
 import {
   type SummaryGroup,
   type InventoryFacts,
@@ -88,7 +89,7 @@ function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGro
           '1 unknown name tried to log in',
           '{0} unknown names tried to log in',
         ),
-        summary: last - first < 60e6 ? format.moment(first) : format.span(first, last),
+        summary: last - first < minuteUsecs ? format.moment(first) : format.span(first, last),
         search: 'opcode:CN_LOGIN is:failed',
       };
     },

@@ -2,13 +2,14 @@ import { getOrAdd } from '../../../log/collections/maps';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { ReplayCommand } from '../../../log/reference/opcode';
 import { verbOf } from '../../../cluster/record/commands';
+import { hourUsecs } from '../../../log/time/units';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 import type { MovedEvents } from './gatheredLines';
 import { isPrelude } from './foldSummary';
 
 /** A longer pause, in µs, starts a new line. */
-const maxPauseUsecs = 3_600_000_000;
+const maxPauseUsecs = hourUsecs;
 /** A run of this many routine actions folds into one line even if they differ. */
 const minRoutineActions = 6;
 

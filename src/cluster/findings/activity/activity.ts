@@ -3,11 +3,12 @@ import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/collections/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
+import { dayUsecs } from '../../../log/time/units';
 import { isUnknownOpcode } from '../../record/commands';
 import type { EventRef } from '../../record/recordLog';
 import { IntegerList, none, NumberList } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
-import { day, dayOf, eachInSteps, shortestSpan } from '../../series';
+import { dayOf, eachInSteps, shortestSpan } from '../../series';
 import { arePairs } from './actionWording';
 import type { RecordFacts } from './recordFacts';
 import type { Sender } from './senders';
@@ -53,6 +54,8 @@ const maxSample = 64;
 export interface ActRange {
   readonly from: number;
   readonly to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'index';
 }
 
 /** One subject's acts of one kind, in time order. It stores times and event refs, and builds rows on demand. */
@@ -128,8 +131,8 @@ export class Activity implements Act {
   get perDay(): readonly { readonly day: number; readonly count: number }[] {
     const days = [];
     for (let from = 0; from < this.count;) {
-      const start = dayOf(this.timeAt(from)) * day;
-      const to = Math.max(from + 1, this.indexAt(start + day));
+      const start = dayOf(this.timeAt(from)) * dayUsecs;
+      const to = Math.max(from + 1, this.indexAt(start + dayUsecs));
       days.push({ day: start, count: to - from });
       from = to;
     }

@@ -1,5 +1,6 @@
 import { addTo, getOrAdd, groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
+import { dayUsecs } from '../../../log/time/units';
 import {
   resolveThresholds,
   type Review,
@@ -8,7 +9,7 @@ import {
   type RuleSet,
   type Thresholds,
 } from '../rules/rule';
-import { day, dayOf, countDays, endOf, splitRuns, startOf, type Timed } from '../../series';
+import { dayOf, countDays, endOf, splitRuns, startOf, type Timed } from '../../series';
 import type { Activity, AccountFamily, ActivitySubject } from './activity';
 import type { ActivityHistory } from './history';
 import type { RecordFacts } from './recordFacts';
@@ -113,7 +114,7 @@ export class AuditContext {
    */
   isRegular(times: ArrayLike<number>): boolean {
     const { routineDays, routineSpan } = this.thresholds;
-    const span = (dayOf(times[times.length - 1] ?? NaN) - dayOf(times[0] ?? NaN)) * day;
+    const span = (dayOf(times[times.length - 1] ?? NaN) - dayOf(times[0] ?? NaN)) * dayUsecs;
     return span >= routineSpan && countDays(times, routineDays) >= routineDays;
   }
 

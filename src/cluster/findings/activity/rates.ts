@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/collections/binarySearch';
 import { formatInteger } from '../../../log/text/quantities';
+import { dayUsecs } from '../../../log/time/units';
 import { formatTimes } from '../../phrases';
-import { day, dayOf, countDays, longestPause } from '../../series';
+import { dayOf, countDays, longestPause } from '../../series';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 
@@ -28,7 +29,7 @@ export function formatRate(times: Float64Array): string {
   if (days < minDays && interval > slack)
     return l10n.t('{0} in {1} days', formatTimes(times.length), formatInteger(span));
   // Work that goes on around the clock fills only a part of its first and last day.
-  const covered = ((times.at(-1) ?? 0) - (times[0] ?? 0) + longestPause(times)) / day;
+  const covered = ((times.at(-1) ?? 0) - (times[0] ?? 0) + longestPause(times)) / dayUsecs;
   const perDay = times.length / Math.min(span, covered);
   const onWorkingDays = findWorkingDayRate(times, first, last, days);
   if (onWorkingDays !== undefined)
@@ -89,7 +90,8 @@ function findWorkingDayRate(
   let onWeekends = 0;
   for (let one = first; one <= last; one++) {
     if (!isWeekend(one)) weekdays++;
-    else onWeekends += firstAtLeast(times, (one + 1) * day) - firstAtLeast(times, one * day);
+    else
+      onWeekends += firstAtLeast(times, (one + 1) * dayUsecs) - firstAtLeast(times, one * dayUsecs);
   }
   const rate = (times.length - onWeekends) / weekdays;
   const isFit = weekdays <= last - first && 20 * onWeekends < times.length;

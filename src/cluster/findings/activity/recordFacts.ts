@@ -2,6 +2,7 @@ import { getOrAdd, groupBy } from '../../../log/collections/maps';
 import { lastNotAbove, partitionPoint } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
+import { dayUsecs } from '../../../log/time/units';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { readCommandKeys, readOtherKey } from '../../record/commands';
 import { findUserLoss } from '../../record/lostUsers';
@@ -15,7 +16,7 @@ import type { KeyEntry } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserEntry } from '../../record/tables/users';
-import { day, distinct, eachInSteps } from '../../series';
+import { distinct, eachInSteps } from '../../series';
 import { AuditedEvents } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { Fault } from './faults';
@@ -85,7 +86,7 @@ export class RecordFacts {
   ) {
     this.caughtUp = Math.min(...delivery.values());
     this.first = record.first;
-    const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * day);
+    const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * dayUsecs);
     this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
     this.senders = new SenderIds(record);
     this.end = Math.min(to - 1, record.last);

@@ -3,9 +3,9 @@ import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import { partitionPoint } from '../../../log/collections/binarySearch';
 import { streamsOf } from '../../../log/table/pieceTally';
+import { hourUsecs } from '../../../log/time/units';
 import { logOf, noEvent, type EventRef } from '../../record/recordLog';
 import { formatName } from '../../phrases';
-import { hour } from '../../series';
 import type { RecordFacts } from './recordFacts';
 
 /** How many logins of an HSM are compared, at least and at most. */
@@ -31,7 +31,10 @@ export function warnOfSeveralClusters(facts: RecordFacts): readonly string[] {
   for (const one of record.hsms)
     for (const other of record.hsms) {
       // Running clients log in to an HSM that has just joined, and to no other.
-      const [from, to] = [Math.max(one.first, other.first) + hour, Math.min(one.last, other.last)];
+      const [from, to] = [
+        Math.max(one.first, other.first) + hourUsecs,
+        Math.min(one.last, other.last),
+      ];
       if (one === other || !(from < to)) continue;
       const own = between(one.name, from, to).slice(0, maxLogins);
       const last = own.at(-1);

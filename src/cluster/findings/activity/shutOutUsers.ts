@@ -1,10 +1,11 @@
 /** The users who cannot log in at the end of the period, whether or not a finding reports them. */
 import * as l10n from '@vscode/l10n';
 import { atOnce, type Steps } from '../../../log/collections/slices';
+import { weekUsecs } from '../../../log/time/units';
 import { inventoryAtEnd, type InventoryUser } from './inventory/inventory';
 import { lockoutThreshold } from '../../record/lockouts';
 import { joinNames } from '../../phrases';
-import { endOf, longestPause, itemTimes, week } from '../../series';
+import { endOf, longestPause, itemTimes } from '../../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
 
@@ -40,7 +41,7 @@ export function listRefusedAtEnd({ facts, history, thresholds }: AuditContext): 
     const last = endOf(refusals);
     const isMistyped = refusals.length === 1 && facts.usersNamed(name).length === 0;
     if (isMistyped && last < (history.loginTimes.at(-1) ?? last)) return false;
-    const due = Math.min(week, thresholds.alikeFactor * longestPause(itemTimes(refusals)));
+    const due = Math.min(weekUsecs, thresholds.alikeFactor * longestPause(itemTimes(refusals)));
     return end - last <= Math.max(thresholds.occasionPause, due);
   });
 }

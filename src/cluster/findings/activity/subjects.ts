@@ -1,8 +1,9 @@
 /** Builds the context of an audit, merging activities by subject: an account, a family or an unnamed sender. */
 import { groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
+import { dayUsecs, hourUsecs } from '../../../log/time/units';
 import { resolveThresholds, type RuleSet } from '../rules/rule';
-import { day, hour, longestPause } from '../../series';
+import { longestPause } from '../../series';
 import { Activity } from './activity';
 import { AuditContext } from './auditContext';
 import { findFamilies } from './families';
@@ -12,7 +13,7 @@ import { isOnOwnNewKeys } from './actRules';
 import type { ActionRow } from './tables/actionTable';
 
 /** A key that is destroyed this soon after a gap may be a session key from within it. */
-const sessionKeyLifeUsecs = hour;
+const sessionKeyLifeUsecs = hourUsecs;
 
 /** @param readAt when a log group was read, Unix µs */
 export function* readContext(
@@ -111,7 +112,7 @@ function findPools(
   context: AuditContext,
 ): ReadonlyMap<Activity, Activity | undefined> {
   const brief = alike
-    .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < day)
+    .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < dayUsecs)
     .map((activity) => ({ activity, time: activity.first, last: activity.last }));
   const pools = context.splitOccasions(brief).filter(({ length }) => length > 1);
   return new Map(
@@ -149,7 +150,7 @@ function findContinuedRoutine(
   if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
   // A sender with a user id is none of the named users, or the replay would have named it.
   if (unknown.knownBy === 'id') return undefined;
-  const pause = Math.max(day, thresholds.alikeFactor * longestPause(unknown.times));
+  const pause = Math.max(dayUsecs, thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRegular(unknown.times);
   // The log may have this login, although a gap has made its user uncertain.
   const mayBeNamed =

@@ -1,3 +1,4 @@
+import { dayUsecs } from '../../../log/time/units';
 import type { EventRef } from '../../record/recordLog';
 import type { Activity } from '../activity/activity';
 import type { FaultKind } from '../activity/faults';
@@ -14,7 +15,7 @@ import {
   type RuleId,
 } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
-import { day, distinct, startOf } from '../../series';
+import { distinct, startOf } from '../../series';
 
 /** The ways in which an activity can depart from its past. */
 export type Departure =
@@ -181,7 +182,7 @@ export function isNotable({ level, lowered }: Finding): boolean {
 export function weighHarm(finding: Finding): number {
   const { rule, lowered, activity } = finding;
   const isNew = ({ key, time }: ActionRow): boolean =>
-    time - (key?.created?.time ?? -Infinity) < day;
+    time - (key?.created?.time ?? -Infinity) < dayUsecs;
   const isTidying = activity?.verb === 'delete' && actsOf(finding).every(isNew);
   const { weight = Number(isUrgent(rule.level)) } = rule;
   return Math.min(weight, isTidying || lowered.includes('harmless') ? 0 : Infinity);

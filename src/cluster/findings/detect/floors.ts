@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
 import { formatInteger } from '../../../log/text/quantities';
+import { dayUsecs } from '../../../log/time/units';
 import { describeActions } from '../activity/actionWording';
 import type { Activity } from '../activity/activity';
 import type { AuditContext } from '../activity/auditContext';
@@ -13,7 +14,7 @@ import type { FactRow } from '../activity/tables/factRow';
 import { formatLength } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
 import { isSerious, rankOf } from '../rules/rule';
-import { byTime, day, distinct, eachInSteps, splitRuns, startOf, visitInSteps } from '../../series';
+import { byTime, distinct, eachInSteps, splitRuns, startOf, visitInSteps } from '../../series';
 import type { Detection } from './detector';
 import { describeSpray } from './events/refusalWording';
 import { Refusal, findRefusalSeries } from './events/refusals';
@@ -32,7 +33,7 @@ const floors = [
 ] as const;
 
 /** The time within which refused names add up, in µs. */
-const sprayWindowUsecs = 30 * day;
+const sprayWindowUsecs = 30 * dayUsecs;
 
 const eventsOf = (rows: readonly FactRow[]) => new Set(rows.map(({ event }) => event));
 const describe = (rows: readonly FactRow[]) => describeActions(actionsIn(rows));
@@ -104,7 +105,7 @@ function* findExportsAfterGuesses(
 
 function* findOlderKeyExports(context: AuditContext, isUnreported: IsUnreported): Found<ActionRow> {
   const occasionsOf = (rows: readonly ActionRow[]) =>
-    splitRuns(rows, context.thresholds.occasionPause, day);
+    splitRuns(rows, context.thresholds.occasionPause, dayUsecs);
   const all = yield* findExports(context, (row) => !row.isOnKeyOfLogin);
   const unreportedKeys = all.map(({ rows }) => firstPerKey(rows.filter(isUnreported)));
   // Accounts that each stay below the limit are counted together.

@@ -1,6 +1,7 @@
 /** Compares findings with what a review or a baseline has seen of them. Anything new reopens their incident. */
 import * as l10n from '@vscode/l10n';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
+import { weekUsecs } from '../../../log/time/units';
 import { formatUsers } from '../activity/actionWording';
 import type { AuditContext } from '../activity/auditContext';
 import { formatKeys, handleOfId } from '../activity/keyWording';
@@ -10,7 +11,7 @@ import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../../phrases';
 import { isRule, type ReviewCounts } from '../rules/rule';
-import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimes, week } from '../../series';
+import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimes } from '../../series';
 import {
   amountsOf,
   countCovered,
@@ -21,7 +22,7 @@ import {
 } from './coverage';
 
 /** Work follows the week, so a rate is measured over at least this long. */
-const rateWindowUsecs = week;
+const rateWindowUsecs = weekUsecs;
 
 export interface SeenExtent {
   /** The end of the time that was seen, Unix µs, exclusive. */

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { addTo, getOrAdd, groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
+import { dayUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
@@ -15,7 +16,7 @@ import {
 } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, compileWhere } from '../rules/values';
-import { day, flatMapInSteps, once, splitRuns } from '../../series';
+import { flatMapInSteps, once, splitRuns } from '../../series';
 
 /** Splits each finding into the rows that each exception covers, and the rest. */
 export function applyExceptions(
@@ -37,7 +38,7 @@ export function applyExceptions(
     );
     if (parts.some(isOpen)) return parts;
     // If an exception covers a routine's first occasion, report the first one that it does not cover.
-    const [rows, ...later] = splitRuns(laterRows?.() ?? [], thresholds.occasionPause, day);
+    const [rows, ...later] = splitRuns(laterRows?.() ?? [], thresholds.occasionPause, dayUsecs);
     if (rows === undefined) return parts;
     const why = (): string => l10n.t('An exception covers how this routine began, but not this.');
     const rest = { rows, why, occasions: () => later.length + 1, laterRows: () => later.flat() };

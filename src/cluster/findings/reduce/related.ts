@@ -1,6 +1,7 @@
 /** Finds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
 import { groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
+import { dayUsecs } from '../../../log/time/units';
 import type { EventRef } from '../../record/recordLog';
 import { describeActions } from '../activity/actionWording';
 import type { Activity } from '../activity/activity';
@@ -13,7 +14,7 @@ import type { Wording } from '../activity/wording';
 import { actsOf, isState, findingTime, type Finding } from '../detect/finding';
 import { gradeFinding } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
-import { day, dayOf, endOf, startOf } from '../../series';
+import { dayOf, endOf, startOf } from '../../series';
 
 /**
  * Finds routine exports, shares and deletions in the login of a serious finding, or just after a password
@@ -106,7 +107,7 @@ export function* findBackgroundWork(
     if (joins === 'none' || !isSerious(level)) continue;
     const start = findingTime(finding);
     const end = joins === 'start' || isState(finding) ? start : endOf(rows);
-    for (let at = dayOf(start - day); at <= dayOf(end + day); at++) days.add(at);
+    for (let at = dayOf(start - dayUsecs); at <= dayOf(end + dayUsecs); at++) days.add(at);
   }
   const related: Finding[] = [];
   const describe = (rows: readonly FactRow[]): Wording => describeActions(actionsIn(rows));

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Node } from 'jsonc-parser';
 import { quoted } from '../../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
+import { dayUsecs } from '../../../log/time/units';
 import {
   bundledRules,
   bundledThresholds,
@@ -199,7 +200,7 @@ function readTimeRange(
     );
     reader.fail(node, sentence);
   }
-  return { from, to: datePattern.test(text) ? from + 86_400e6 : from };
+  return { from, to: datePattern.test(text) ? from + dayUsecs : from };
 }
 
 function readWhere(reader: RuleReader, node: Node | undefined, table: string): Rule['where'] {

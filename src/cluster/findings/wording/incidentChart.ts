@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { median } from '../../../log/collections/median';
+import type { UsecsRange } from '../../../log/search/searchTimes';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import { dayUsecs, hourUsecs } from '../../../log/time/units';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWording';
 import type { AuditContext } from '../activity/auditContext';
-import type { TimeInterval } from '../detect/departures/usualWork';
 import { isRule } from '../rules/rule';
-import { day, hour } from '../../series';
 import type { DescribedFinding } from './describedFinding';
 import type { Incident } from './incident';
 
@@ -35,7 +35,7 @@ export interface IncidentChart {
 
 const maxBars = 120;
 /** An hourly chart shows this much before the incident, and at most half as much after it. */
-const hourlyPastUsecs = 2 * day;
+const hourlyPastUsecs = 2 * dayUsecs;
 /** A chart needs at least this many bars besides those of the incident. */
 const minBars = 3;
 
@@ -75,9 +75,9 @@ export function buildIncidentChart(
     formatActivity(activity, 'past'),
   );
   const unit = formatUnit(width);
-  const ends = [from, to].map((time) => formatUtc(time).slice(0, width === hour ? 16 : 10));
+  const ends = [from, to].map((time) => formatUtc(time).slice(0, width === hourUsecs ? 16 : 10));
   return {
-    ...{ title, bars, marked, from, to, isHourly: width === hour },
+    ...{ title, bars, marked, from, to, isHourly: width === hourUsecs },
     scale: l10n.t('{0}, up to {1}', unit, formatInteger(Math.max(...bars))),
     text: l10n.t(
       '{0}, {1}, from {2} to {3} UTC: {4} during the incident, and up to {5} at other times.',
@@ -94,7 +94,7 @@ interface Series {
   readonly activity: Activity | undefined;
   /** The times of the incident's acts in it; none if it is about their absence. */
   readonly own: readonly number[];
-  readonly stretch: TimeInterval;
+  readonly stretch: UsecsRange;
 }
 
 function chooseSeries(
@@ -116,35 +116,39 @@ function chooseSeries(
  */
 function chooseAxis(
   activity: Activity,
-  own: TimeInterval,
-  log: TimeInterval,
+  own: UsecsRange,
+  log: UsecsRange,
   isAboutHour: boolean,
-): TimeInterval & { readonly width: number } {
+): UsecsRange & { readonly width: number } {
   const around = (width: number, before: number, after: number) => ({
     from: Math.floor(Math.max(log.from, own.from - before) / width) * width,
     to: Math.min(log.to, own.to + after),
     width,
   });
   const hours = around(
-    hour,
+    hourUsecs,
     isAboutHour ? 2 * hourlyPastUsecs : hourlyPastUsecs,
     hourlyPastUsecs / 2,
   );
   let pastHours = 0;
   let busyHours = 0;
-  for (let start = hours.from; start + hour <= own.from; start += hour, pastHours++)
-    busyHours += Number(activity.countBetween(start, start + hour) > 0);
+  for (let start = hours.from; start + hourUsecs <= own.from; start += hourUsecs, pastHours++)
+    busyHours += Number(activity.countBetween(start, start + hourUsecs) > 0);
   const isBusy = isAboutHour ? busyHours >= minBars : busyHours > pastHours / 3;
-  const fits = own.to - own.from <= hourlyPastUsecs && own.to - hours.from < maxBars * hour;
+  const fits = own.to - own.from <= hourlyPastUsecs && own.to - hours.from < maxBars * hourUsecs;
   if (fits && (isBusy || log.to - log.from <= 2 * hourlyPastUsecs)) return hours;
-  const reach = maxBars * day;
-  const { from, to } = around(day, 0.75 * reach, Math.max(0.25 * reach, log.from + reach - own.to));
-  return { from, to, width: (Math.floor((own.to - from) / reach) + 1) * day };
+  const reach = maxBars * dayUsecs;
+  const { from, to } = around(
+    dayUsecs,
+    0.75 * reach,
+    Math.max(0.25 * reach, log.from + reach - own.to),
+  );
+  return { from, to, width: (Math.floor((own.to - from) / reach) + 1) * dayUsecs };
 }
 
 function formatUnit(width: number): string {
-  if (width === hour) return l10n.t('per hour');
-  return width === day ? l10n.t('per day') : l10n.t('per {0} days', width / day);
+  if (width === hourUsecs) return l10n.t('per hour');
+  return width === dayUsecs ? l10n.t('per day') : l10n.t('per {0} days', width / dayUsecs);
 }
 
 function formatRange(counts: readonly number[]): string {

@@ -1,8 +1,9 @@
 import type { CallListing, NamedListing } from '../../../log/listings/listing';
 import { groupBy } from '../../../log/collections/maps';
+import { hourUsecs } from '../../../log/time/units';
 import type { ClusterChange } from '../../../log/trail/clusterChange';
 import { affectedLogOf, type TrailEvent } from '../../../log/trail/trailEvent';
-import { distinct, hour } from '../../series';
+import { distinct } from '../../series';
 import type { Hsm } from '../tables/hsms';
 
 /** A call that is about a cluster, or may be. */
@@ -69,7 +70,7 @@ export class ClusterCalls {
       const recipients =
         call.recipients.length > 0
           ? call.recipients
-          : parts.flatMap((part) => (part.time < call.time + hour ? part.recipients : []));
+          : parts.flatMap((part) => (part.time < call.time + hourUsecs ? part.recipients : []));
       const backups = distinct(named).filter((backup) => mayBeOwn(owners.get(backup)));
       const mayBeOwnCreation = own === undefined ? named.length === 0 : cluster === own;
       const isCreation =

@@ -2,6 +2,7 @@
 import { userKey } from '../../../log/table/sender';
 import { groupBy } from '../../../log/collections/maps';
 import { partitionPoint } from '../../../log/collections/binarySearch';
+import { secondUsecs } from '../../../log/time/units';
 import type { KeyStoreCall } from '../../../log/trail/keyStoreCall';
 import type { LoggedCluster } from './loggedCluster';
 import type { KeyEntry } from '../tables/keys';
@@ -10,7 +11,6 @@ import { creatorOf, firstSeen } from './listedKeys';
 
 /** How far an event may be from the second of its call, in µs. AWS does not document the delay. */
 const maxDelayUsecs = 5_000_000;
-const second = 1_000_000;
 
 export interface KeyStorePair {
   readonly call: KeyStoreCall;
@@ -58,7 +58,7 @@ export function pairCallsWithKeys(
 
 function pairByHandle(record: LoggedCluster, call: KeyStoreCall): KeyStorePair | undefined {
   if (call.handle === undefined) return undefined;
-  const latest = call.time + second + maxDelayUsecs;
+  const latest = call.time + secondUsecs + maxDelayUsecs;
   const entry = record.keys.withHandleAt(call.handle, latest);
   if (entry === undefined || (entry.created?.time ?? -Infinity) > latest) return undefined;
   const isOver =
@@ -80,7 +80,7 @@ function pairByTime(
     const entry = record.keys.at(at);
     const change = changeOf(entry);
     if (change === undefined) continue;
-    const from = callsBefore(change.time - second - maxDelayUsecs);
+    const from = callsBefore(change.time - secondUsecs - maxDelayUsecs);
     const near = calls.slice(from, callsBefore(change.time + maxDelayUsecs + 1));
     if (near.length === 0) continue;
     const { name } = record.senderOf(change.event);

@@ -2,7 +2,7 @@ import { isSameUser } from '../../../log/table/sender';
 import type { LabelledKey } from '../../../log/event/keyLabel';
 import type { KeyFacts, ListedKey, ListingTime } from '../../../log/listings/listing';
 import { lastNotAbove } from '../../../log/collections/binarySearch';
-import { day } from '../../series';
+import { dayUsecs } from '../../../log/time/units';
 import type { LoggedCluster } from './loggedCluster';
 import { describeCreation } from '../senders';
 import type { RowViews } from '../tables/columns';
@@ -92,7 +92,7 @@ function hasOtherOwner(record: LoggedCluster, entry: KeyEntry, { owner }: KeyFac
 
 /** Whether the log was saved before the listing. A current log has a backup at least every 24 hours. */
 export function endsBeforeListing({ last }: LoggedCluster, { from }: ListingTime): boolean {
-  return last < from - day;
+  return last < from - dayUsecs;
 }
 
 /** The keys that the log has at a time, except session keys, which no other client can list. */

@@ -1,4 +1,5 @@
 import { MergeHeap } from '../../../log/collections/mergeHeap';
+import { dayUsecs } from '../../../log/time/units';
 import { EventReader } from './eventReader';
 import { noEvent, toEventRef, type RecordLog } from '../recordLog';
 import type { RowRuns } from './rowRuns';
@@ -9,7 +10,7 @@ import type { UserNames } from '../tables/userNames';
 /** About a millisecond of work. */
 const eventsPerStep = 2048;
 /** Only a longer jump ahead is redated. A shorter one may be a real pause, read on a host whose clock is behind. */
-const maxAheadUsecs = 30 * 86_400e6;
+const maxAheadUsecs = 30 * dayUsecs;
 
 /** Points at the next event of one boot. */
 class Cursor implements ReplayEvent {

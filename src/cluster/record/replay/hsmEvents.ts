@@ -1,4 +1,5 @@
 import { OutcomeCode } from '../../../log/event/outcome';
+import { dayUsecs } from '../../../log/time/units';
 import { copyDelayUsecs } from '../tables/copies';
 import type { HsmEntry, Backup, HsmTransition } from '../tables/hsms';
 import type { RecordTables } from '../tables/recordTables';
@@ -9,7 +10,7 @@ const maxWitnesses = 256;
 /** A smaller step back in time is not a clock change: an HSM may number and time two events in different orders. */
 const maxDisorderUsecs = 1_000_000;
 /** An HSM replaces another only if it joins within a day of the other's end. */
-const maxVacancyUsecs = 86_400e6;
+const maxVacancyUsecs = dayUsecs;
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {

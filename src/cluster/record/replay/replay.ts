@@ -2,6 +2,7 @@ import { streamsOf } from '../../../log/table/pieceTally';
 import { hsmIdIn } from '../../../log/syntax/hsmId';
 import { getOrAdd, groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
+import { minuteUsecs } from '../../../log/time/units';
 import { isWidespread } from '../../check/checkFindings';
 import { CommandEvents } from './commandEvents';
 import { nameCopiedLogs } from './copiedLogs';
@@ -18,7 +19,7 @@ import { ReplayBoot, type ReplayEvent } from './replayEvent';
 import { UnnamedHsms } from './unnamedHsms';
 
 /** How far new events may lag behind those already replayed, in µs. */
-const maxLateUsecs = 60_000_000;
+const maxLateUsecs = minuteUsecs;
 
 const shortLogEvents = 1000;
 

@@ -1,6 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { connectionOfSession, partitionOf } from '../../../log/event/sessionHandle';
 import { isSameUser } from '../../../log/table/sender';
+import { minuteUsecs } from '../../../log/time/units';
 import { EventReader } from './eventReader';
 import { atOnce, type Steps } from '../../../log/collections/slices';
 import type { EventTable } from '../../../log/table/eventTable';
@@ -34,7 +35,7 @@ export function areOfOneBoot(
 }
 
 /** An HSM's clock gets adjusted, but hardly ever this far back. */
-export const maxClockSetbackUsecs = 60_000_000;
+export const maxClockSetbackUsecs = minuteUsecs;
 
 /** In a shorter run, numbers from two HSMs could be consecutive by chance. */
 export const minConsecutive = 20;

@@ -1,9 +1,9 @@
+import { dayUsecs } from '../../../log/time/units';
+
 /** An assumption fails only after misses on this many days, because those of one day can be a single incident. */
 const independentDays = 3;
 /** An assumption that has never held also fails if `independentDays` misses span more than this many days. */
 const incidentDays = 7;
-
-const day = 86_400e6;
 
 /** Counts how often an assumption about the log was tested, and how often it held. */
 export class AssumptionTally {
@@ -18,7 +18,7 @@ export class AssumptionTally {
   add(isHeld: boolean, time: number): void {
     this.count++;
     if (isHeld) this.held++;
-    else this.missed.add(Math.floor(time / day));
+    else this.missed.add(Math.floor(time / dayUsecs));
   }
 
   addHeld(count: number): void {

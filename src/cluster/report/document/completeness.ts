@@ -9,11 +9,12 @@ import {
   formatEventCount,
   formatInteger,
 } from '../../../log/text/quantities';
+import { dayUsecs } from '../../../log/time/units';
 import { isChangedOrMissing } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
 import { joinSentences } from '../../phrases';
-import { day, distinct } from '../../series';
+import { distinct } from '../../series';
 import { type Hsm, countMissingEvents } from '../../record/tables/hsms';
 import { hsmsInPeriod } from '../periodFacts';
 import type { DocSection, BarSegment, DocText, TimelineBlock } from './document';
@@ -134,7 +135,7 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
     table: { kind: 'table', columns, rows },
     bars,
     ends:
-      end - begin < 2 * day
+      end - begin < 2 * dayUsecs
         ? [calendar.moment(begin), calendar.moment(end)]
         : [calendar.day(begin), calendar.day(end)],
     mark:
@@ -169,11 +170,11 @@ function buildSegments(
         // A checkpoint gives only the days of a range, so limit it to the HSM's first and last event.
         const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
         const to = Math.min(
-          (last.day + 1) * day,
+          (last.day + 1) * dayUsecs,
           (checkpoint?.made ?? 0) * 1000,
           hsm?.last ?? Infinity,
         );
-        return { kind, from: Math.min(to, Math.max(first.day * day, hsm?.first ?? 0)), to };
+        return { kind, from: Math.min(to, Math.max(first.day * dayUsecs, hsm?.first ?? 0)), to };
       });
   const all: BarSegment[] = [
     ...own.map(({ first, last }): BarSegment => ({ kind: 'events', from: first, to: last })),

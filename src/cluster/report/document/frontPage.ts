@@ -2,11 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
+import { dayUsecs } from '../../../log/time/units';
 import type { Routine } from '../../findings/activity/routine';
 import { groupIncidents } from '../../findings/incidentGroups';
 import { formatLength, formatLostUsers, formatNames, joinSentences } from '../../phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
-import { day, distinct } from '../../series';
+import { distinct } from '../../series';
 import { openIncidents } from '../../findings/verdict';
 import type { Change } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
@@ -36,7 +37,9 @@ export function buildFrontPage(input: DocumentFacts): FrontPage {
   const { subject, calendar, begin, facts } = input;
   const length = facts.end - begin;
   const days =
-    length < 2 * day ? formatLength(length) : l10n.t('{0} days', Math.round(length / day));
+    length < 2 * dayUsecs
+      ? formatLength(length)
+      : l10n.t('{0} days', Math.round(length / dayUsecs));
   const given = (term: string, text: string | undefined): FrontPage['scope'] =>
     text === undefined ? [] : [[term, printable(text, 40)]];
   const lacking = formatList(listUnloggedDays(input));

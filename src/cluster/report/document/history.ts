@@ -2,9 +2,10 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import { formatInteger } from '../../../log/text/quantities';
+import { dayUsecs, hourUsecs } from '../../../log/time/units';
 import { formatActions } from '../../findings/activity/actionWording';
 import type { Activity } from '../../findings/activity/activity';
-import { day, distinct, hour, splitRuns, startOf } from '../../series';
+import { distinct, splitRuns, startOf } from '../../series';
 import type { ActionRow } from '../../findings/activity/tables/actionTable';
 import { listBackupEvents } from '../periodFacts';
 import type { DocBlock, Inline, DocSection } from './document';
@@ -57,10 +58,10 @@ function buildCommandTable(
     .map((activity) => ({ activity, rows: listCommands(activity, facts.from) }));
   const count = (some: typeof lasting): number =>
     some.reduce((sum, { rows }) => sum + rows.length, 0);
-  const pause = count(lasting) > maxSingle ? hour : -1;
+  const pause = count(lasting) > maxSingle ? hourUsecs : -1;
   const occasionsOf = (some: typeof lasting): readonly (readonly ActionRow[])[] =>
     some
-      .flatMap(({ rows }) => splitRuns(rows, pause, day))
+      .flatMap(({ rows }) => splitRuns(rows, pause, dayUsecs))
       .sort((one, other) => startOf(one) - startOf(other));
   const isRoutine = ({ activity: { user, verb, object } }: (typeof lasting)[number]): boolean =>
     verdict.routine.some((one) => one.verb === verb && one.object === object && one.isOf(user));

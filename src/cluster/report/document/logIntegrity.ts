@@ -4,6 +4,7 @@ import { lastPathPart } from '../../../log/syntax/streamNames';
 import { pluralise, formatEventCount } from '../../../log/text/quantities';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
+import { dayUsecs } from '../../../log/time/units';
 import {
   formatCheckpointAge,
   isChangedOrMissing,
@@ -14,7 +15,7 @@ import type { ComparedRange } from '../../checkpoints/ranges';
 import type { Fault } from '../../findings/activity/faults';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import { formatFaults } from '../../findings/detect/faultWording';
-import { day, distinct } from '../../series';
+import { distinct } from '../../series';
 import { countMissingEvents } from '../../record/tables/hsms';
 import type { DocText } from './document';
 import type { DocumentFacts } from './documentFacts';
@@ -51,7 +52,7 @@ function describeUnverified(
   return l10n.t(
     'The checkpoint lacks {0} ({1})',
     hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
-    calendar.days(days[0] * day, days[1] * day),
+    calendar.days(days[0] * dayUsecs, days[1] * dayUsecs),
   );
 }
 
@@ -118,13 +119,15 @@ function claimPartialRead({ facts, files }: DocumentFacts): Claim | undefined {
 export function listUnloggedDays({ facts, begin, calendar }: DocumentFacts): readonly string[] {
   const { from, to, end, first, record } = facts;
   const isNewCluster = record.users.some(
-    ({ isFirst, created }) => isFirst && (created?.time ?? Infinity) < first + day,
+    ({ isFirst, created }) => isFirst && (created?.time ?? Infinity) < first + dayUsecs,
   );
   return [
-    Number.isFinite(from) && from + day < begin && !isNewCluster
-      ? calendar.days(from, begin - day, true)
+    Number.isFinite(from) && from + dayUsecs < begin && !isNewCluster
+      ? calendar.days(from, begin - dayUsecs, true)
       : [],
-    Number.isFinite(to) && end + day < to - 1 ? calendar.days(end + day, to - 1, true) : [],
+    Number.isFinite(to) && end + dayUsecs < to - 1
+      ? calendar.days(end + dayUsecs, to - 1, true)
+      : [],
   ].flat();
 }
 
@@ -149,7 +152,9 @@ function claimMissingLogs(input: DocumentFacts): Claim | undefined {
       l10n.t('its events go from {0} to {1}', first ?? '', last ?? ''),
     ];
   }
-  const late = facts.gapsBetween(begin + day, facts.end).findLast(({ isBeginning }) => isBeginning);
+  const late = facts
+    .gapsBetween(begin + dayUsecs, facts.end)
+    .findLast(({ isBeginning }) => isBeginning);
   if (late === undefined) return undefined;
   const hsm = printable(lastPathPart(late.hsm), 24);
   return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];
@@ -164,7 +169,7 @@ export function claimVerification(input: VerifiedFacts): Claim {
   }
   const checkpoint = formatCheckpointAge(test, calendar.day(test.made * 1000));
   const own = test.ranges.filter(
-    (one) => (one.day + 1) * day > facts.from && one.day * day < facts.to,
+    (one) => (one.day + 1) * dayUsecs > facts.from && one.day * dayUsecs < facts.to,
   );
   if (test.result === 'changed') {
     return own.some(isChangedOrMissing)
@@ -210,11 +215,12 @@ function formatVerified(
   same: readonly ComparedRange[],
   { facts, calendar }: VerifiedFacts,
 ): string {
-  const starts = same.map((one) => one.day * day).sort((one, other) => one - other);
+  const starts = same.map((one) => one.day * dayUsecs).sort((one, other) => one - other);
   const first = starts[0] ?? 0;
   const last = starts.at(-1) ?? 0;
   const { from, to, record } = facts;
-  const isCut = from > Math.max(first, record.first) || to <= Math.min(last + day - 1, record.last);
+  const isCut =
+    from > Math.max(first, record.first) || to <= Math.min(last + dayUsecs - 1, record.last);
   const events = isCut ? l10n.t('its events') : formatEventCount(countEvents(same, 'same'));
   return `${events} (${calendar.days(first, last)})`;
 }

@@ -4,10 +4,10 @@ import { capitalised, printable } from '../../../log/text/printable';
 import { formatHex } from '../../../log/text/exactNumber';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import { dayUsecs } from '../../../log/time/units';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges, formatRangeVerdict } from '../../checkpoints/ranges';
 import { formatHexRange } from '../../phrases';
-import { day } from '../../series';
 import { hsmsInPeriod } from '../periodFacts';
 import type { DocBlock, Inline, DocSection } from './document';
 import type { DocumentFacts } from './documentFacts';
@@ -209,7 +209,7 @@ function buildCheckpointBlocks({ checkpoint, calendar }: DocumentFacts): readonl
       verdict === 'changed' || verdict === 'missing' ? { kind: 'alarm', text } : text,
       boot.kind === 'certificates' ? l10n.t('Certificates') : (boot.hsm ?? l10n.t('Unnamed')),
       boot.rebootCounter ?? '',
-      calendar.days(first.day * day, last.day * day),
+      calendar.days(first.day * dayUsecs, last.day * dayUsecs),
       formatHexRange(first.sequences?.[0], last.sequences?.[1]),
       formatInteger(events),
     ];

@@ -1,6 +1,6 @@
+import { dayMs } from '../../time/units';
 import type { ClientLine } from '../lines/clientLine';
 import { sourceKeyOfThread } from '../lines/lineSource';
-import { dayMs } from '../lines/lineTimes';
 import type { MatchedLines } from './lineMatcher';
 import type { PieceColumns } from './pieceColumns';
 import type { ClientFileForm } from './rowTexts';

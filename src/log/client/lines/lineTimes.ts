@@ -3,11 +3,10 @@ import { memoize } from '../../collections/maps';
 import { zoneHours } from '../../time/ambiguousTimes';
 import { parseMonthName } from '../../time/calendarNames';
 import { parseOffsetMinutes } from '../../time/typedDate';
+import { dayMs, hourMs, minuteMs } from '../../time/units';
 import { withoutDecoration } from './looksLikeClientLog';
 import { isJsonLine, unwrapRecords, type WrappedRecord } from './wrappedRecords';
 import { isoForm, matchHeaderTime } from './headerTime';
-
-export const dayMs = 86_400_000;
 
 /** The defaults for a time that is printed without a zone, a year or a date. */
 export interface LogClock {
@@ -141,9 +140,7 @@ function lastBefore(latest: number, inYear: (year: number) => number): number {
 
 /** NaN for an ambiguous abbreviation. */
 function offsetOf(zone: string): number {
-  return /^[+-]/.test(zone)
-    ? parseOffsetMinutes(zone) * 60_000
-    : (zoneHours[zone] ?? 0) * 3_600_000;
+  return /^[+-]/.test(zone) ? parseOffsetMinutes(zone) * minuteMs : (zoneHours[zone] ?? 0) * hourMs;
 }
 
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;

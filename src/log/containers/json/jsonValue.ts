@@ -17,7 +17,7 @@ export class JsonValue {
     private readonly base: number,
     private readonly node: Node,
     private readonly firstErrorOffset: number,
-    private readonly placeOf: Locate,
+    private readonly locate: Locate,
   ) {}
 
   /** Parses the value in [start, end). `isWhole` is false after a syntax error. */
@@ -25,13 +25,13 @@ export class JsonValue {
     bytes: ByteText,
     start: number,
     end: number,
-    placeOf: Locate,
+    locate: Locate,
   ): { readonly value: JsonValue | undefined; readonly isWhole: boolean } {
     const errors: ParseError[] = [];
     // With one character per byte, node offsets are byte offsets.
     const node = parseTree(bytes.text.slice(start, end), errors);
     const whole = errors.length === 0 ? Infinity : Math.min(...errors.map(({ offset }) => offset));
-    const value = node && new JsonValue(bytes, start, node, whole, placeOf);
+    const value = node && new JsonValue(bytes, start, node, whole, locate);
     return { value, isWhole: errors.length === 0 };
   }
 
@@ -49,7 +49,7 @@ export class JsonValue {
   }
 
   get location(): SourceLocation | undefined {
-    return this.placeOf(this.start, this.to);
+    return this.locate(this.start, this.to);
   }
 
   /** In bytes. */
@@ -146,6 +146,6 @@ export class JsonValue {
   }
 
   private wrap(node: Node): JsonValue {
-    return new JsonValue(this.bytes, this.base, node, this.firstErrorOffset, this.placeOf);
+    return new JsonValue(this.bytes, this.base, node, this.firstErrorOffset, this.locate);
   }
 }

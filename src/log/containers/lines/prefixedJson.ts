@@ -67,8 +67,11 @@ function isPrefixed(text: string): boolean {
 }
 
 /** Joins the lines without their prefixes, which by default end where indented JSON begins. */
-export function stripLinePrefixes(lines: readonly string[], placeOf = findIndentedStart): string {
-  const prefix = new RepeatedPrefix(placeOf);
+export function stripLinePrefixes(
+  lines: readonly string[],
+  findTextStart = findIndentedStart,
+): string {
+  const prefix = new RepeatedPrefix(findTextStart);
   return lines.map((line) => line.slice(prefix.read(line).at)).join('\n');
 }
 

@@ -25,13 +25,13 @@ export class ForeignTextBuffer {
   }
 
   /** Appends [start, end). */
-  add({ bytes, text }: ByteText, start: number, end: number, placeOf: Locate): void {
+  add({ bytes, text }: ByteText, start: number, end: number, locate: Locate): void {
     const piece = text.slice(start, end);
     let from = 0;
     if (this.trimmedLength === 0) {
       from = piece.search(this.significant);
       if (from < 0) return;
-      this.place = placeOf(start + from, end);
+      this.place = locate(start + from, end);
     }
     let last = piece.length;
     while (last > from && blank.test(piece.charAt(last - 1))) last--;

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import type { AwsCredentialIdentity } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
+import { minuteMs } from '../../../log/time/units';
 import { configError } from './configFile';
 import type { MergedProfile } from './configuration';
 import { SignInNeeded } from './environmentFallback';
@@ -12,7 +13,7 @@ import { hasOpenQuote, parsePosixCommand, parseWindowsCommand } from './shellWor
 export type ProcessInput = 'terminal' | 'pipe' | 'none';
 
 /** Long enough to sign in with a browser. */
-const timeoutMs = 5 * 60_000;
+const timeoutMs = 5 * minuteMs;
 const maxOutput = 1 << 20;
 
 /**

@@ -4,6 +4,7 @@ import * as sdk from '@aws-sdk/credential-providers';
 import { externalDataInterceptor } from '@smithy/core/config';
 import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
+import { hourSeconds } from '../../../log/time/units';
 import type { AwsConnection } from '../../model/connection';
 import { quietLogger as logger } from '../calls/quietLogger';
 import {
@@ -88,7 +89,7 @@ export async function createCredentialProvider(
           RoleSessionName: values.role_session_name ?? `aws-sdk-js-${Date.now()}`,
           ExternalId: values.external_id,
           SerialNumber: values.mfa_serial,
-          DurationSeconds: Number(values.duration_seconds) || 3600,
+          DurationSeconds: Number(values.duration_seconds) || hourSeconds,
         },
         masterCredentials,
         clientConfig,

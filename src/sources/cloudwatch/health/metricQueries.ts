@@ -5,6 +5,7 @@ import {
   metrics,
   type HsmMetricName,
 } from '../../../log/reference/metrics';
+import { dayMs, minuteMs } from '../../../log/time/units';
 import type { MsRange } from '../../model/timeRange';
 
 /**
@@ -14,15 +15,12 @@ import type { MsRange } from '../../model/timeRange';
 export const maxQueries = 500;
 const maxPoints = 100_800;
 
-const minute = 60_000;
-const day = 24 * 60 * minute;
-
 /** Candidate periods, and CloudWatch's retention at each resolution. */
 const periods: readonly { readonly ms: number; readonly keptMs: number }[] = [
-  { ms: minute, keptMs: 15 * day },
-  { ms: 5 * minute, keptMs: 63 * day },
-  { ms: 15 * minute, keptMs: 63 * day },
-  ...[1, 2, 3, 6, 12, 24].map((hours) => ({ ms: hours * 60 * minute, keptMs: 455 * day })),
+  { ms: minuteMs, keptMs: 15 * dayMs },
+  { ms: 5 * minuteMs, keptMs: 63 * dayMs },
+  { ms: 15 * minuteMs, keptMs: 63 * dayMs },
+  ...[1, 2, 3, 6, 12, 24].map((hours) => ({ ms: hours * 60 * minuteMs, keptMs: 455 * dayMs })),
 ];
 
 /** A chart is too narrow to show more. */
@@ -92,7 +90,7 @@ export function choosePeriodMs({ from, to }: MsRange, count: number, now: number
       length / ms <= maxPointsOfSeries &&
       Math.ceil(length / ms) * Math.max(1, count) <= maxPoints,
   );
-  return fits?.ms ?? day;
+  return fits?.ms ?? dayMs;
 }
 
 /** @param account the owning account, if not the caller's */

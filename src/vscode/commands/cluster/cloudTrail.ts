@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../../log/text/withoutLinks';
+import { dayMs } from '../../../log/time/units';
 import { looksLikeTrail } from '../../../log/trail/trailRecords';
 import { readToStart } from '../../streams/fetchedLog';
 import { streamUri } from '../../addresses/streamAddress';
@@ -65,8 +66,6 @@ async function askForFile(): Promise<vscode.Uri | undefined> {
   });
   return file;
 }
-
-const dayMs = 24 * 60 * 60 * 1000;
 
 /**
  * Opens the start of an added HSM's log stream, or the end of a removed one's. Defaults to the

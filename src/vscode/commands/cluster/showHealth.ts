@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
+import { hourMs } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
 import { AuditLog } from '../../../log/table/auditLog';
 import { trailEventOffset, type TrailText } from '../../../log/trail/trailText';
@@ -20,8 +21,6 @@ import { withCancellableProgress } from '../../ui/progress';
 import { withErrorReporting } from '../errorReporting';
 import { showInText } from '../goTo/showAt';
 import { pickClusterRow } from '../pickers/rowPick';
-
-const hourMs = 60 * 60_000;
 
 /** Shows the metrics of a cluster as charts, under one timeline of audit and CloudTrail events. */
 export const showHealth: CommandFactory =

@@ -10,6 +10,7 @@ import {
   type ExceptionProposal,
 } from '../../../cluster/findings/wording/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
+import { dayUsecs } from '../../../log/time/units';
 import { plainLabel } from '../../ui/plainLabel';
 import { askForAnswer, pickItem, pickItems } from '../../ui/prompts';
 import type { CommandContext } from '../context';
@@ -53,7 +54,7 @@ async function buildChoices(
   const wide = findings.map((one) => one.wide ?? one.narrow);
   const families = distinct(wide.map(({ family }) => family));
   const today = Math.max(clock() * 1000, ...narrow.map(({ since }) => since));
-  const dayAfter = (days: number): string => formatUtcDay(today + days * 86_400e6);
+  const dayAfter = (days: number): string => formatUtcDay(today + days * dayUsecs);
   const text = (await readRulesText(teamRules.uri)).trim() || '{}';
   const changed = (families.length > 0 ? [narrow, wide] : [narrow]).map((all) =>
     readRules(buildExceptions(all, dayAfter(90), '-').reduce(withException, text)),

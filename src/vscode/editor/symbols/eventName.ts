@@ -5,11 +5,10 @@ import type { AuditLog } from '../../../log/table/auditLog';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { OpcodeCategory } from '../../../log/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../../log/reference/opcodes';
+import { dayUsecs } from '../../../log/time/units';
 import { plainLabel } from '../../ui/plainLabel';
 import { readPrintedKeys } from '../../../cluster/record/commands';
 import { type LabelAt, labelledHandle } from '../../../log/event/keyLabel';
-
-const usecsPerDay = 86_400_000_000;
 
 /** Names a log's events by time, opcode and outcome, caching the shared parts. */
 export class EventNames {
@@ -24,7 +23,7 @@ export class EventNames {
   /** The UTC day since 1970; undefined if the event has no time. */
   day(row: number): number | undefined {
     const usecs = this.log.table.time(row);
-    return isNaN(usecs) ? undefined : Math.floor(usecs / usecsPerDay);
+    return isNaN(usecs) ? undefined : Math.floor(usecs / dayUsecs);
   }
 
   /** `03:12:07.140 CN_LOGIN failed` */
@@ -89,7 +88,7 @@ function namedKind(facts: ShapeFacts | undefined): NamedKind {
 /** Formats Unix µs as `03:12:07.140 `, with the trailing space; '' for NaN. */
 export function formatSymbolTime(usecs: number): string {
   if (isNaN(usecs)) return '';
-  const ms = Math.floor((usecs - Math.floor(usecs / usecsPerDay) * usecsPerDay) / 1000);
+  const ms = Math.floor((usecs - Math.floor(usecs / dayUsecs) * dayUsecs) / 1000);
   const seconds = Math.floor(ms / 1000);
   const minutes = Math.floor(seconds / 60);
   return (

@@ -9,6 +9,7 @@ import { addTo } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { findSessionLogin } from '../../../cluster/subjects/relations';
+import { hourUsecs } from '../../../log/time/units';
 import { formatSymbolTime, type EventNames } from './eventName';
 import { formatHex } from '../../../log/text/exactNumber';
 
@@ -24,8 +25,6 @@ export interface OutlineGroup {
 
 /** A day with more events is split by hour. */
 const maxEventsPerDay = 2000;
-
-const usecsPerHour = 3_600_000_000;
 
 /** A few tenths of a millisecond of work. */
 export const outlineRowsPerStep = 4096;
@@ -141,5 +140,5 @@ export function* splitRowRuns(
 }
 
 function hour(usecs: number): number | undefined {
-  return isNaN(usecs) ? undefined : Math.floor(usecs / usecsPerHour) % 24;
+  return isNaN(usecs) ? undefined : Math.floor(usecs / hourUsecs) % 24;
 }

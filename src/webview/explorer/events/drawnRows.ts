@@ -26,7 +26,7 @@ export class DrawnRows<ScreenLine extends DrawnLine<unknown>> {
       lines.map((source) => {
         const old = before.get(source.line);
         const row = old !== undefined && isSame(old.source, source) ? old.row : this.draw(source);
-        return [source.line, { source: source, row }];
+        return [source.line, { source, row }];
       }),
     );
     for (const [line, { row }] of before) if (this.drawn.get(line)?.row !== row) row.remove();

@@ -10,7 +10,7 @@ import { program } from '../program';
 
 const sampleLog = path.join(
   __dirname,
-  '../../../../sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz',
+  '../../../../../sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz',
 );
 
 describe('a command that runs out of memory', () => {

@@ -5,8 +5,9 @@ import type { FactRow, Involved } from '../../../../src/cluster/findings/activit
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { gradeFinding } from '../../../../src/cluster/findings/rules/levels';
 import { bundledRules, type RuleId } from '../../../../src/cluster/findings/rules/rule';
-import { hour, once } from '../../../../src/cluster/series';
+import { once } from '../../../../src/cluster/series';
 import { toEventRef } from '../../../../src/cluster/record/recordLog';
+import { hourUsecs } from '../../../../src/log/time/units';
 import { judge } from './scenarios/scenario';
 
 /** That of a small cluster in which nothing happens. */
@@ -14,11 +15,11 @@ export const quietContext: () => AuditContext = once(() => judge(() => undefined
 
 /** So many hours after a midnight that is long after the start of that cluster's log. Unix µs. */
 export function at(hours: number): number {
-  return Date.parse('2030-01-01T00:00Z') * 1000 + hours * hour;
+  return Date.parse('2030-01-01T00:00Z') * 1000 + hours * hourUsecs;
 }
 
 export function hoursOf(rows: readonly FactRow[]): readonly number[] {
-  return rows.map(({ time }) => (time - at(0)) / hour);
+  return rows.map(({ time }) => (time - at(0)) / hourUsecs);
 }
 
 /** Rows at the same hour stand for the same event. */

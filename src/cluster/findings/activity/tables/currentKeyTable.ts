@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
 import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
+import { dayUsecs, hourUsecs, minuteUsecs } from '../../../../log/time/units';
 import type { NamedKey } from '../../../record/names/clusterNames';
 import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../inventory/inventory';
 import { keyColumns, buildInventoryCell } from '../inventory/inventoryColumns';
@@ -10,7 +11,7 @@ import type { EventRef } from '../../../record/recordLog';
 import { formatLength } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { DurationBounds, FactValue, Where } from '../../rules/values';
-import { day, distinct, hour } from '../../../series';
+import { distinct } from '../../../series';
 import { formatKeys, type MentionedKey } from '../keyWording';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
@@ -175,7 +176,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
 
 /** Rounds down, so that “at least” stays true. */
 function formatAge(usecs: number): string {
-  const unit = [day, hour, 60e6].find((one) => usecs >= 2 * one);
+  const unit = [dayUsecs, hourUsecs, minuteUsecs].find((one) => usecs >= 2 * one);
   if (unit === undefined && usecs >= 2e6) return l10n.t('{0} seconds', Math.floor(usecs / 1e6));
   return formatLength(usecs - (usecs % (unit ?? 1e6)));
 }

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatDuration } from '../../../../log/time/moments';
+import { hourUsecs } from '../../../../log/time/units';
 import { roleOfUserType } from '../../../record/clusterState';
 import { findUserLoss } from '../../../record/lostUsers';
 import type { EventRef } from '../../../record/recordLog';
@@ -18,7 +19,6 @@ import { formatName, formatNames } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { FactValue, Where } from '../../rules/values';
-import { hour } from '../../../series';
 import type { RecordFacts } from '../recordFacts';
 import { describeClause } from '../wording';
 import type { FactRow, Involved, TableRows } from './factRow';
@@ -31,7 +31,7 @@ export function* readUserRows(facts: RecordFacts, where: Where = {}): TableRows 
   const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended - 1 : []));
   ends.sort((one, other) => other - one);
   // If all HSMs were deleted, compare them just before each of the last deletions, so that findings do not vanish.
-  const moments = lastHsmTime < end ? ends.filter((time) => lastHsmTime - time < hour) : [end];
+  const moments = lastHsmTime < end ? ends.filter((time) => lastHsmTime - time < hourUsecs) : [end];
   for (const user of record.users) {
     const rowAt = (time: number): UserRow => new UserRow(facts, user, time);
     const last = rowAt(lastHsmTime);

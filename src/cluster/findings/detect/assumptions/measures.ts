@@ -4,6 +4,7 @@ import { groupBy } from '../../../../log/collections/maps';
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { ReplayCommand } from '../../../../log/reference/opcode';
 import type { Steps } from '../../../../log/collections/slices';
+import { dayUsecs } from '../../../../log/time/units';
 import { commandOf, isUnknownOpcode } from '../../../record/commands';
 import { logOf, noEvent, type EventRef, rowOf } from '../../../record/recordLog';
 import { copyDelayUsecs } from '../../../record/tables/copies';
@@ -11,7 +12,7 @@ import { AssumptionTally } from '../../../record/tables/assumptionTally';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { day, dayOf, eachInSteps, startOf, visitInSteps } from '../../../series';
+import { dayOf, eachInSteps, startOf, visitInSteps } from '../../../series';
 import { findHsmSilences } from '../events/silentHsms';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */
@@ -166,7 +167,7 @@ export function* countGaplessDays({ facts, thresholds }: AuditContext): Steps<As
   const byHsm = groupBy(gaps, ({ hsm }) => hsm);
   for (const { name, first, last } of record.hsms) {
     const missed = new Set(byHsm.get(name)?.map((gap) => dayOf(gap.to)));
-    for (const one of missed) occasions.add(false, one * day);
+    for (const one of missed) occasions.add(false, one * dayUsecs);
     occasions.addHeld(dayOf(Math.min(last, end)) - dayOf(first) + 1 - missed.size);
     yield;
   }

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
+import { dayUsecs } from '../../../../log/time/units';
 import type { ClusterCalls } from '../../../record/names/clusterCalls';
 import type { EventRefs } from '../../../record/recordLog';
 import type { AuditContext } from '../../activity/auditContext';
@@ -11,7 +12,6 @@ import type { Routine } from '../../activity/routine';
 import { formatNames, formatSender } from '../../../phrases';
 import { isSerious } from '../../rules/rule';
 import {
-  day,
   dayOf,
   distinct,
   endOf,
@@ -64,7 +64,7 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
         'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
         formatUtcDay(from),
       );
-    if (from > covered + day)
+    if (from > covered + dayUsecs)
       return l10n.t(
         'The saved CloudTrail events have no call of CloudHSM from {0} to {1}, so that time may be missing.',
         formatUtcDay(covered),
@@ -72,7 +72,7 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
       );
     covered = Math.max(covered, to);
   }
-  return covered + day < facts.end || all.every(({ from, to }) => from > to)
+  return covered + dayUsecs < facts.end || all.every(({ from, to }) => from > to)
     ? l10n.t(
         'The saved CloudTrail events have no call of CloudHSM after {0}, so that time may be missing.',
         formatUtcDay(covered),
@@ -97,7 +97,8 @@ function explainUnreadRegions(
     const saved = sources.map(({ calls }) => calls).filter((one) => one.regions?.has(region));
     const first = copies.find(({ recipients }) => recipients.includes(region))?.time ?? NaN;
     return (
-      saved.some(({ from }) => from <= first + day) && saved.some(({ to }) => to + day >= facts.end)
+      saved.some(({ from }) => from <= first + dayUsecs) &&
+      saved.some(({ to }) => to + dayUsecs >= facts.end)
     );
   };
   const unread = distinct(copies.flatMap((one) => one.recipients)).filter((one) => !isRead(one));
@@ -132,7 +133,7 @@ function judgeHabit(
   context: AuditContext,
 ): Habit {
   const { facts, thresholds } = context;
-  const occasions = splitRuns(own, thresholds.occasionPause, day);
+  const occasions = splitRuns(own, thresholds.occasionPause, dayUsecs);
   const dated = own.filter(({ time }) => time > 0);
   const isRoutine = context.isRegular(itemTimes(dated));
   const rule = own[0]?.rule;
@@ -173,7 +174,7 @@ function buildGroup(calls: readonly ClassifiedCall[], found: readonly Finding[])
         one.measure?.measured === 0 &&
         isOpen(one) &&
         isSerious(one.level) &&
-        Math.abs(findingTime(one) - time) < day / 24,
+        Math.abs(findingTime(one) - time) < dayUsecs / 24,
     );
   const members = calls.map((call) => {
     const { event, name, recipients } = call;
@@ -201,7 +202,7 @@ function buildRoutine(all: readonly ClassifiedCall[], { facts }: AuditContext): 
     first.rule === 'backup-copied'
       ? l10n.t('copies backups to {0}', formatNames(first.recipients) || l10n.t('another region'))
       : l10n.t('deletes backups');
-  const days = groupBy(calls, ({ time }) => dayOf(time) * day);
+  const days = groupBy(calls, ({ time }) => dayOf(time) * dayUsecs);
   return [
     {
       ...{ user: undefined, isOf: () => false, verb: 'backup', object: 'cluster', what },

@@ -4,6 +4,7 @@ import type { ReplayCommand, Verb } from '../../../../log/reference/opcode';
 import { knownResponse } from '../../../../log/search/searchableTexts';
 import { printable } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
+import { minuteUsecs } from '../../../../log/time/units';
 import { commandOf, verbOf } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
 import { busyResponses } from '../../../record/tables/eventLists';
@@ -25,7 +26,7 @@ import { isStillGoing } from '../events/refusals';
 /** Routine failures count as new at this many times their earlier peak. */
 const worseFactor = 3;
 /** An hourly job may start a little late, which must not split its failures. In µs. */
-const jitterUsecs = 60e6;
+const jitterUsecs = minuteUsecs;
 
 export const failingCommands: Detector<ActionRow> = {
   rules: ['failed-commands'],

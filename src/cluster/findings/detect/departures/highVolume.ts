@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../../../log/collections/maps';
 import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
+import { dayUsecs, weekUsecs } from '../../../../log/time/units';
 import { arePairs } from '../../activity/actionWording';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWording';
@@ -12,14 +13,14 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength, joinSentences } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
 import { guidanceOf, type Guidance } from '../../rules/ruleWording';
-import { day, lengthOf, startOf, week } from '../../../series';
+import { lengthOf, startOf } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
 import { surgeMeasure, findSurges, type Surge, type SurgeLimits } from './surges';
 
 /** Bursts that are closer together than this belong to one migration. */
-const migrationPauseUsecs = week;
+const migrationPauseUsecs = weekUsecs;
 
 type SurgeDetection = Detection<ActionRow>;
 
@@ -170,7 +171,7 @@ export const sprees: Detector<ActionRow> = {
 /** Work that is harmless in itself, but far more of it than the subject has ever done. */
 export const floods: Detector<ActionRow> = {
   rules: ['flood', 'surge'],
-  needs: ['whole log', ({ pastDays }) => pastDays * day],
+  needs: ['whole log', ({ pastDays }) => pastDays * dayUsecs],
   isCircumstantial: true,
   *find(context) {
     const { burstWindow, floodCount, floodFactor, surgeWindow, surgeCount, surgeFactor } =
@@ -208,7 +209,7 @@ function* findRecordHighs(
   const { pastDays, learningPeriod } = context.thresholds;
   const { subject, times, verb } = activity;
   const firstSeen = Math.min(...context.activitiesOf(subject).map((one) => one.first));
-  const pastFrom = firstSeen + pastDays * day;
+  const pastFrom = firstSeen + pastDays * dayUsecs;
   for (const surge of yield* findSurges(times, undefined, { ...limits, pastFrom }, context)) {
     const time = times[surge.from] ?? 0;
     if (context.isInSetUp(time) || (surge.laterDays > 0 && time - firstSeen < learningPeriod))

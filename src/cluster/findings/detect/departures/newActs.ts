@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
+import { dayUsecs, weekUsecs } from '../../../../log/time/units';
 import { nameSenders } from '../../activity/actionWording';
 import type { Activity, ActRange } from '../../activity/activity';
 import { describeActs, formatActivity, formatSubject } from '../../activity/activityWording';
@@ -12,18 +13,18 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatTimes } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { day, countDays, endOf, once, startOf, week } from '../../../series';
+import { countDays, endOf, once, startOf } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
 import { formatRarity } from './rarity';
 
 /** Occasions of rare work that are closer together than this are one run. */
-const runPauseUsecs = week;
+const runPauseUsecs = weekUsecs;
 /** Work on this many keys is done in bulk, by a migration or an application. */
 const bulkKeys = 10;
 /** Copies of new keys are counted together for `length`, across a `pause` such as a weekend. */
-const copyRun = { length: week, pause: 3 * day };
+const copyRun = { length: weekUsecs, pause: 3 * dayUsecs };
 
 type NewAct = Detection<ActionRow>;
 
@@ -65,7 +66,7 @@ export const firstOccasions: Detector<ActionRow> = {
     const { occasionPause } = context.thresholds;
     for (const [rule, activity] of listSensitiveWork(context)) {
       const isRoutine = context.isRoutine(activity);
-      const [first] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
+      const [first] = activity.runs(occasionPause, undefined, isRoutine ? dayUsecs : Infinity);
       if (first === undefined) continue;
       const found = reportNewAct(rule, activity, first, context);
       yield isRoutine ? reportRoutineStart(found, activity, context) : found;
@@ -77,7 +78,7 @@ function reportRoutineStart(found: NewAct, activity: Activity, context: AuditCon
   const { occasionPause } = context.thresholds;
   const isOld = context.isEarly(activity.first);
   const end = endOf(found.rows);
-  const occasions = (): number => [...activity.runs(occasionPause, undefined, day)].length;
+  const occasions = (): number => [...activity.runs(occasionPause, undefined, dayUsecs)].length;
   const later = (): readonly ActionRow[] => {
     const usual = context.withoutIncidents(activity);
     return usual.rows({ from: usual.indexAt(end + 1), to: usual.count });
@@ -145,7 +146,7 @@ export const laterOccasions: Detector<ActionRow> = {
 /** Any other command that a subject with a steady past has never sent before. */
 export const newCommands: Detector<ActionRow> = {
   rules: ['unusual-command'],
-  needs: ['whole log', ({ pastDays }) => pastDays * day],
+  needs: ['whole log', ({ pastDays }) => pastDays * dayUsecs],
   isCircumstantial: true,
   *find(context) {
     const { occasionPause, pastDays } = context.thresholds;
@@ -155,7 +156,7 @@ export const newCommands: Detector<ActionRow> = {
       if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < activity.first)
         continue;
       if (verb === 'copy') yield findNewlyPersistentKeys(activity, context);
-      const [first] = activity.runs(occasionPause, undefined, day);
+      const [first] = activity.runs(occasionPause, undefined, dayUsecs);
       if (first === undefined) continue;
       if (context.countPastDays(subject, activity.first - occasionPause, pastDays) < pastDays)
         continue;
@@ -188,7 +189,7 @@ function findNewlyPersistentKeys(copies: Activity, context: AuditContext): NewAc
     .filter(({ verb }) => verb === 'create' || verb === 'import');
   // An application gets its persistent keys on its first day.
   const firstSeen = Math.min(...creations.map((one) => one.first));
-  const from = copies.indexAt(firstSeen + day);
+  const from = copies.indexAt(firstSeen + dayUsecs);
   const [first] = copies.runs(copyRun.pause, { from, to: copies.count }, copyRun.length);
   if (first === undefined || first.to - first.from < bulkKeys) return undefined;
   const rows = copies.rows(first);
@@ -198,7 +199,7 @@ function findNewlyPersistentKeys(copies: Activity, context: AuditContext): NewAc
   );
   const days = Math.max(...earlier.map((times) => countDays(times)));
   // A lone HSM copies no key.
-  const hadOthers = facts.hsmsAt(time - thresholds.pastDays * day).length > 1;
+  const hadOthers = facts.hsmsAt(time - thresholds.pastDays * dayUsecs).length > 1;
   if (days < thresholds.pastDays || !hadOthers || !isOnOwnNewKeys(rows, context)) return undefined;
   if (context.isEarly(time) && context.isRegular(copies.times.subarray(from))) return undefined;
   return {

@@ -1,8 +1,9 @@
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { Steps } from '../../../../log/collections/slices';
+import { dayUsecs } from '../../../../log/time/units';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, countDays, eachInSteps, splitRuns } from '../../../series';
+import { dayOf, countDays, eachInSteps, splitRuns } from '../../../series';
 
 /** An occasion on which a routine used a new key, or one that it had not used for a long time. */
 export interface NewValue {
@@ -56,14 +57,14 @@ export function* findNewValues(
     const isBack =
       use !== undefined &&
       pause >= Math.max(retiredAfter, pauseFactor * use.longestPause) &&
-      countDays(times.subarray(activity.indexAt(use.last + day), at), routineDays + 1) >
+      countDays(times.subarray(activity.indexAt(use.last + dayUsecs), at), routineDays + 1) >
         routineDays;
     if (use === undefined || isBack) {
       use ??= { first: at, began: time, last: time, longestPause: 0, days: 1, open: undefined };
       uses.set(value, use);
       use.open = [];
       starts.push({ use, time, indexes: use.open, pause: isBack ? pause : undefined });
-    } else if (pause > occasionPause || time - (times[use.open?.[0] ?? 0] ?? 0) >= day)
+    } else if (pause > occasionPause || time - (times[use.open?.[0] ?? 0] ?? 0) >= dayUsecs)
       use.open = undefined;
     use.open?.push(at);
     if (dayOf(time) > dayOf(use.last)) use.days++;
@@ -74,7 +75,7 @@ export function* findNewValues(
   const novel = starts.filter(({ use, time, pause }) => {
     const age = time - activity.first;
     const isRoutine =
-      use.days >= routineDays && (dayOf(use.last) - dayOf(use.began)) * day >= routineSpan;
+      use.days >= routineDays && (dayOf(use.last) - dayOf(use.began)) * dayUsecs >= routineSpan;
     return pause !== undefined || !(age < startPeriod || (age < learningPeriod && isRoutine));
   });
   const allDays = new Set(novel.map(({ time }) => dayOf(time))).size;

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
 import { formatUtc } from '../../../../log/time/moments';
+import { dayUsecs, hourUsecs, weekUsecs } from '../../../../log/time/units';
 import { formatUsers } from '../../activity/actionWording';
 import { Activity, type ActRange } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWording';
@@ -10,16 +11,7 @@ import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, toStep, type Wording } from '../../activity/wording';
 import { formatLength } from '../../../phrases';
 import type { Thresholds } from '../../rules/rule';
-import {
-  day,
-  dayOf,
-  distinct,
-  eachInSteps,
-  firstOfEach,
-  hour,
-  startOf,
-  week,
-} from '../../../series';
+import { dayOf, distinct, eachInSteps, firstOfEach, startOf } from '../../../series';
 import type { Detector } from '../detector';
 import type { Reasons } from '../finding';
 
@@ -28,20 +20,20 @@ const scheduledHours = 3;
 
 /** The UTC hour of the day. */
 function hourOf(time: number): number {
-  return Math.floor((time - dayOf(time) * day) / hour);
+  return Math.floor((time - dayOf(time) * dayUsecs) / hourUsecs);
 }
 
 /** Whether two hours of the day are at most `reach` µs apart. */
 function areNear(one: number, other: number, reach: number): boolean {
   const distance = Math.abs(one - other);
-  return Math.min(distance, 24 - distance) <= Math.ceil(reach / hour);
+  return Math.min(distance, 24 - distance) <= Math.ceil(reach / hourUsecs);
 }
 
 /** Whether a time is on a weekend in every time zone: from Saturday 08:00 to Sunday 16:00 UTC. */
 function isWeekend(time: number): boolean {
   // 3 January 1970 was a Saturday.
-  const sinceSaturday = (time - 2 * day) % week;
-  return sinceSaturday >= 8 * hour && sinceSaturday < 40 * hour;
+  const sinceSaturday = (time - 2 * dayUsecs) % weekUsecs;
+  return sinceSaturday >= 8 * hourUsecs && sinceSaturday < 40 * hourUsecs;
 }
 
 /** The hours of the day at which an account has logged in. */
@@ -147,7 +139,7 @@ export function* mergeAdminLogins({ activities }: AuditContext): Steps<Activity 
 
 export const unusualHours: Detector<LoginRow> = {
   rules: ['unusual-login'],
-  needs: ['whole log', ({ hourDays }) => hourDays * day],
+  needs: ['whole log', ({ hourDays }) => hourDays * dayUsecs],
   isCircumstantial: true,
   *find(context) {
     const users = listClientLogins(context).filter((one) => !isAdmin(one));
@@ -179,13 +171,13 @@ function formatUsualHours(
   { thresholds }: AuditContext,
 ): Reasons {
   const { unusualHours: reach } = thresholds;
-  const before = logins.times.subarray(0, logins.indexAt(dayOf(time) * day));
+  const before = logins.times.subarray(0, logins.indexAt(dayOf(time) * dayUsecs));
   return [
     l10n.t(
       'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
       days,
       logins.subject === undefined ? l10n.t('the admins') : formatSubject(logins),
-      formatLength(Math.ceil(reach / hour) * hour),
+      formatLength(Math.ceil(reach / hourUsecs) * hourUsecs),
       formatUtc(time).slice(11, 16),
     ),
     before.some((one) => areNear(hourOf(one), hourOf(time), reach)) &&

@@ -1,6 +1,7 @@
 /** Finds a routine that works on, or wraps with, a key that does not fit its pattern. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
+import { weekUsecs } from '../../../../log/time/units';
 import type { EventRef } from '../../../record/recordLog';
 import { none } from '../../../record/tables/columns';
 import { moveToWrappingStep } from '../../../record/wrappingKeys';
@@ -12,12 +13,12 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import { keyRules, ruleForAct } from '../../activity/actRules';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../../phrases';
-import { dayOf, eachInSteps, startOf, itemTimes, week } from '../../../series';
+import { dayOf, eachInSteps, startOf, itemTimes } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { findNewValues, type NewValue } from './newValues';
 
 /** A wrapping key that is first used this soon after it was generated is a rotation. */
-const rotationAgeUsecs = week;
+const rotationAgeUsecs = weekUsecs;
 /** With fewer exports than this, a different wrapping key may just be one that is seldom used. */
 const fewExports = 10;
 

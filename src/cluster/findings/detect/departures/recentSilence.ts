@@ -1,11 +1,12 @@
 /** A silence that is too recent for a finding, because late events may yet end it. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
+import { dayUsecs } from '../../../../log/time/units';
 import type { Activity } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatLength, formatSome } from '../../../phrases';
-import { day, distinct } from '../../../series';
+import { distinct } from '../../../series';
 import type { Finding } from '../finding';
 import { sameStopUsecs, stoppedWork } from './stoppedWork';
 
@@ -56,7 +57,7 @@ function findPausedWork(work: readonly Activity[], context: AuditContext): Activ
       facts.first,
     );
   const pause = pauseAt(now);
-  const step = length < pastDays * day ? length / 24 : day;
+  const step = length < pastDays * dayUsecs ? length / 24 : dayUsecs;
   const earlier = Array.from({ length: 28 }, (_, at) => now - (Math.ceil(pause / step) + at) * step)
     .filter((time) => time > facts.first)
     .map(pauseAt);

@@ -1,12 +1,13 @@
 /** Finds an account that logs in after a far longer pause than any before, or for the first time in weeks. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
+import { weekUsecs } from '../../../../log/time/units';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../../phrases';
-import { dayOf, countDays, eachInSteps, longestPause, week } from '../../../series';
+import { dayOf, countDays, eachInSteps, longestPause } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import type { Measure } from '../finding';
 import {
@@ -21,7 +22,7 @@ import { findOlderLogins } from './olderLogins';
 /** A pause of this many times the longest before stands out, even with little history. */
 const clearFactor = 7;
 /** With little history, a pause must be this much longer than `retiredAfter`. */
-const shortHistoryMarginUsecs = week;
+const shortHistoryMarginUsecs = weekUsecs;
 
 export const returningAccounts: Detector<LoginRow> = {
   rules: ['unusual-login'],

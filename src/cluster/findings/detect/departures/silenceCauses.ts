@@ -1,19 +1,21 @@
 /** The harmless explanations for a silence. */
 import { median } from '../../../../log/collections/median';
 import type { Steps } from '../../../../log/collections/slices';
+import type { UsecsRange } from '../../../../log/search/searchTimes';
+import { dayUsecs, hourUsecs, weekUsecs } from '../../../../log/time/units';
 import type { EventRef } from '../../../record/recordLog';
 import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { day, dayOf, endOf, hour, isMajority, startOf, week } from '../../../series';
+import { dayOf, endOf, isMajority, startOf } from '../../../series';
 import { findHsmSilences } from '../events/silentHsms';
-import { findOverdueLimit, measureUsualWork, type TimeInterval } from './usualWork';
+import { findOverdueLimit, measureUsualWork } from './usualWork';
 
 /** How much time on either side of a handover is compared, and how many acts in it count as work. */
-const handover = { span: week, acts: 3 };
+const handover = { span: weekUsecs, acts: 3 };
 /** Work winds down within this time of a holiday, to less than its usual pace divided by `factor`. */
-const holidayEdge = { length: 4 * hour, factor: 3 };
+const holidayEdge = { length: 4 * hourUsecs, factor: 3 };
 
 /** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */
 export function deletionTime({ user }: Activity, time: number, { facts }: AuditContext): number {
@@ -22,7 +24,7 @@ export function deletionTime({ user }: Activity, time: number, { facts }: AuditC
 }
 
 /** The times in which some HSM logged nothing while the others did. */
-export function* findSilentHsmTimes(context: AuditContext): Steps<readonly TimeInterval[]> {
+export function* findSilentHsmTimes(context: AuditContext): Steps<readonly UsecsRange[]> {
   const silences =
     context.facts.record.hsms.length < 2 ? [] : yield* context.shared(findHsmSilences);
   return silences.map(({ rows }) => ({ from: startOf(rows), to: endOf(rows) }));
@@ -34,8 +36,8 @@ export function* findSilentHsmTimes(context: AuditContext): Steps<readonly TimeI
  */
 export function isExplained(
   activity: Activity,
-  { from, to }: TimeInterval,
-  unseen: readonly TimeInterval[],
+  { from, to }: UsecsRange,
+  unseen: readonly UsecsRange[],
   context: AuditContext,
 ): boolean {
   const { facts } = context;
@@ -47,7 +49,7 @@ export function isExplained(
   if (isMajority(lost, to - from)) return true;
   // A retired account is deleted some time after its last work, perhaps after one more login.
   const deleted = deletionTime(activity, from, context);
-  if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
+  if (deleted > from + dayUsecs && deleted <= to + context.thresholds.occasionPause) return true;
   if (verb === 'backup') return facts.hsmsAt(from + (to - from) / 2).length === 0;
   const isOwn = (event: EventRef): boolean => {
     const time = facts.record.timeOf(event);
@@ -58,7 +60,7 @@ export function isExplained(
   if (facts.events.withCopies(Unsuccessful.unreadable).some(isOwn)) return true;
   // Another user id is another user, but a connection may be anyone's.
   const mayBeSame = (other: Activity): boolean => {
-    if (knownBy === 'id') return other.knownBy !== 'id' && other.first > from - day;
+    if (knownBy === 'id') return other.knownBy !== 'id' && other.first > from - dayUsecs;
     return isUnnamed ? other.first > activity.first : other.isUnnamed && other.knownBy !== 'id';
   };
   // Those that began last are the likeliest successors.
@@ -74,7 +76,7 @@ export function isExplained(
  */
 export function isHandover(
   { subject }: Activity,
-  { from, to }: TimeInterval,
+  { from, to }: UsecsRange,
   context: AuditContext,
 ): boolean {
   const { occasionPause, alikeFactor } = context.thresholds;
@@ -92,7 +94,7 @@ export function isHandover(
     const isPrompt = taken.countBetween(from - span / 4, from + occasionPause) > 0;
     return isPrompt && alikeFactor * Math.min(before, after) >= Math.max(before, after);
   };
-  const others = span > day && work[0] ? context.activitiesLike(work[0]) : [];
+  const others = span > dayUsecs && work[0] ? context.activitiesLike(work[0]) : [];
   return others.some((other) => work.every((one) => takesOver(other.subject, one)));
 }
 
@@ -102,7 +104,7 @@ export function isHandover(
  */
 export function mayBeHoliday(
   activity: Activity,
-  { from, to }: TimeInterval,
+  { from, to }: UsecsRange,
   context: AuditContext,
 ): boolean {
   const { thresholds } = context;
@@ -127,7 +129,7 @@ export function mayBeHoliday(
   const isEdge = (inside: number, outside: number): boolean =>
     usualIn(inside) >= stopCount / 2 && isAtPace(outside);
   if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
-  const weeks = Math.ceil((to - from) / week) * week;
+  const weeks = Math.ceil((to - from) / weekUsecs) * weekUsecs;
   const away = new Set<ActivitySubject>();
   const atWork = new Set<ActivitySubject>();
   for (const other of context.routines.filter((one) => one.subject !== activity.subject)) {
@@ -150,14 +152,12 @@ export function mayBeHoliday(
  * Whether a pause in a schedule's first week comes again a week later, as a weekend does.
  * @param slack how early or late a run may be, in µs
  */
-export function isFirstRest(
-  activity: Activity,
-  { from, to }: TimeInterval,
-  slack: number,
-): boolean {
+export function isFirstRest(activity: Activity, { from, to }: UsecsRange, slack: number): boolean {
   const isComparable =
-    from - week < activity.first && to - from < week && to + week <= activity.last;
-  return isComparable && activity.countBetween(from + week + slack, to + week - slack) === 0;
+    from - weekUsecs < activity.first && to - from < weekUsecs && to + weekUsecs <= activity.last;
+  return (
+    isComparable && activity.countBetween(from + weekUsecs + slack, to + weekUsecs - slack) === 0
+  );
 }
 
 /** Whether some day of the week usually has far less than the others. */

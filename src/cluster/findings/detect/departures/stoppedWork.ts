@@ -1,6 +1,8 @@
 /** Finds a silence at a time at which other days always had work. */
 import * as l10n from '@vscode/l10n';
 import { atOnce } from '../../../../log/collections/slices';
+import type { UsecsRange } from '../../../../log/search/searchTimes';
+import { dayUsecs, hourUsecs } from '../../../../log/time/units';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
 import { commandPhrase, nameDoer, formatActivity } from '../../activity/activityWording';
@@ -8,15 +10,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, joinNames, formatTimes, joinSentences } from '../../../phrases';
-import {
-  day,
-  countDays,
-  distinct,
-  eachInSteps,
-  hour,
-  longestPause,
-  shortestSpan,
-} from '../../../series';
+import { countDays, distinct, eachInSteps, longestPause, shortestSpan } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { buildAbsenceRow } from '../events/missingEvents';
 import { findRefusalSeries, type Refusal } from '../events/refusals';
@@ -29,19 +23,19 @@ import {
   mayBeHoliday,
   findSilentHsmTimes,
 } from './silenceCauses';
-import { findOverdueLimit, measureUsualWork, type TimeInterval, type UsualWork } from './usualWork';
+import { findOverdueLimit, measureUsualWork, type UsualWork } from './usualWork';
 
 /** Connections or work that end this close together stopped at the same time, in µs. */
 export const sameStopUsecs = 600e6;
 /** An absence is unusual from this length, and this many times the longest before. */
-const unusualAbsence = { length: hour, factor: 5 };
+const unusualAbsence = { length: hourUsecs, factor: 5 };
 /** This soon after an HSM has joined, a login may only replace a connection whose end was not logged. */
-const rejoinUsecs = hour;
+const rejoinUsecs = hourUsecs;
 /** Only this much of a silence is compared, since work repeats weekly. */
-const comparedUsecs = 7 * day;
+const comparedUsecs = 7 * dayUsecs;
 
 /** A pause that may be a silence. */
-interface Pause extends TimeInterval {
+interface Pause extends UsecsRange {
   /** The index of the last act before it. */
   readonly index: number;
 }
@@ -51,7 +45,7 @@ const handedOver = { lowered: ['handover'], isOngoing: false } as const;
 
 export const stoppedWork: Detector = {
   rules: ['routine-stopped'],
-  needs: ['whole log', 'separate HSMs', ({ pastDays }) => pastDays * day],
+  needs: ['whole log', 'separate HSMs', ({ pastDays }) => pastDays * dayUsecs],
   isCircumstantial: true,
   *find(context) {
     const { pastDays } = context.thresholds;
@@ -66,7 +60,7 @@ export const stoppedWork: Detector = {
 };
 
 /** The length of a pause, in µs. One that reaches the horizon has not ended, and is measured up to now. */
-function pauseLength({ from, to }: TimeInterval, { horizon, now }: AuditContext): number {
+function pauseLength({ from, to }: UsecsRange, { horizon, now }: AuditContext): number {
   return (to >= horizon ? Math.max(to, now) : to) - from;
 }
 
@@ -131,7 +125,7 @@ function describeAbsence(logins: Activity, pause: Pause, context: AuditContext):
 }
 
 /** Whether several connections ended as a silence began, and no crypto user was logged in or at work during it. */
-function areAllCutOff({ from, to }: TimeInterval, { facts, history }: AuditContext): boolean {
+function areAllCutOff({ from, to }: UsecsRange, { facts, history }: AuditContext): boolean {
   const { logins } = facts.record;
   let ended = 0;
   for (let at = 0; at < logins.length; at++) {
@@ -147,7 +141,7 @@ function areAllCutOff({ from, to }: TimeInterval, { facts, history }: AuditConte
 }
 
 /** The refusals during a silence. A slow job is refused too rarely for a finding of its own. */
-function findRefusals({ from, to }: TimeInterval, context: AuditContext): readonly Refusal[] {
+function findRefusals({ from, to }: UsecsRange, context: AuditContext): readonly Refusal[] {
   const series = [...atOnce(context.shared(findRefusalSeries)).values()].flat();
   return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to));
 }
@@ -208,11 +202,11 @@ function* findSilences(activity: Activity, context: AuditContext): DetectorRun<D
   const { stopLength, stopCount, overdueCount } = thresholds;
   const { times, verb } = activity;
   const overdue = findOverdueLimit(activity, thresholds);
-  const reported: TimeInterval[] = [];
+  const reported: UsecsRange[] = [];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
   const unseen = verb === 'login' ? [] : yield* context.shared(findSilentHsmTimes);
   const dense = shortestSpan(times, stopCount);
-  const least = Math.min(dense, overdue, verb === 'backup' ? day : Infinity);
+  const least = Math.min(dense, overdue, verb === 'backup' ? dayUsecs : Infinity);
   const shortest = Math.max(stopLength, least);
   yield;
   for (const { to: next } of activity.runs(shortest - 1)) {
@@ -220,7 +214,8 @@ function* findSilences(activity: Activity, context: AuditContext): DetectorRun<D
     if (pause.to - pause.from < shortest) continue;
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionTime(activity, pause.from, context) <= pause.to;
-    if (isDeleted && activity.countBetween(pause.from - day, pause.from) < overdueCount) continue;
+    if (isDeleted && activity.countBetween(pause.from - dayUsecs, pause.from) < overdueCount)
+      continue;
     const usual = measureMissedWork(activity, pause, { overdue, isDeleted, reported }, context);
     yield;
     const isSilence = usual !== undefined || areBackupsOverdue(activity, pause, context);
@@ -239,18 +234,14 @@ type MissedWork = UsualWork & { readonly length: number; readonly limit: number 
 function measureMissedWork(
   activity: Activity,
   pause: Pause,
-  {
-    overdue,
-    isDeleted,
-    reported,
-  }: { overdue: number; isDeleted: boolean; reported: TimeInterval[] },
+  { overdue, isDeleted, reported }: { overdue: number; isDeleted: boolean; reported: UsecsRange[] },
   context: AuditContext,
 ): MissedWork | undefined {
   const { stopLength, stopCount, stopMargin, stopRuns } = context.thresholds;
   const length = pause.to - pause.from;
   const slack = overdue / (2 * stopRuns + 1);
   // Trim both ends of the pause, because runs may start a little early or late.
-  const margin = Math.min(Math.min(length, day) / stopCount, slack);
+  const margin = Math.min(Math.min(length, dayUsecs) / stopCount, slack);
   const compared = Math.min(length, Math.max(comparedUsecs, overdue === Infinity ? 0 : overdue));
   const isMissed = length >= overdue && !isFirstRest(activity, pause, slack);
   const limit = isMissed && !isDeleted ? stopRuns : stopCount;
@@ -262,7 +253,7 @@ function measureMissedWork(
     excluded: reported,
   };
   // If the silence is too long to compare as a whole, its first day is compared.
-  for (const part of distinct([compared, Math.min(compared, day)])) {
+  for (const part of distinct([compared, Math.min(compared, dayUsecs)])) {
     const from = pause.from + margin;
     const to = Math.min(pause.to - margin, pause.from + part);
     const usual = measureUsualWork(activity.times, { from, to }, comparison, context.thresholds);
@@ -319,7 +310,7 @@ function areBackupsOverdue(
   return (
     verb === 'backup' &&
     to >= horizon &&
-    to - from > pauseFactor * Math.max(longestPause(times), day) &&
+    to - from > pauseFactor * Math.max(longestPause(times), dayUsecs) &&
     countDays(times, rhythmDays) >= rhythmDays
   );
 }
@@ -340,7 +331,7 @@ function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Det
     until = Math.max(until, login.left ?? login.until ?? Infinity);
     const to = times[index + 1] ?? horizon;
     const isLong = to - until >= Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
-    if (isLong && left === until && left - logins.first >= thresholds.pastDays * day)
+    if (isLong && left === until && left - logins.first >= thresholds.pastDays * dayUsecs)
       pauses.push({ from: left, to, index, longest });
     else if (!context.isInSetUp(to))
       longest = Math.max(longest, to - (facts.isJoinTime(to, rejoinUsecs) ? until : left));
@@ -353,7 +344,7 @@ function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Det
       continue;
     if (deletionTime(logins, from, context) <= to || isExplained(logins, pause, [], context))
       continue;
-    const days = Math.floor((from - logins.first) / day);
+    const days = Math.floor((from - logins.first) / dayUsecs);
     yield {
       ...reportSilence(logins, pause, from, context),
       measure: { unit: 'µs', measured: pauseLength(pause, context), usual: pause.longest, days },

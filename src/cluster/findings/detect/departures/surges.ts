@@ -1,9 +1,10 @@
 import { inBatches } from '../../../../log/collections/batches';
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { Steps } from '../../../../log/collections/slices';
+import { dayUsecs } from '../../../../log/time/units';
 import type { ActRange } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, countDays, once } from '../../../series';
+import { dayOf, countDays, once } from '../../../series';
 import type { Measure } from '../finding';
 
 /** A range of acts with far more in one window of time than in any earlier window. */
@@ -134,7 +135,7 @@ function countLaterDays(
     const time = times[at] ?? 0;
     if (context.thresholds.alikeFactor * (sizes[at] ?? 0) < size || time < next) continue;
     alike.push(time);
-    next = (dayOf(time) + 1) * day;
+    next = (dayOf(time) + 1) * dayUsecs;
   }
   return context.isRegular(alike) ? Math.max(1, countDays(alike) - 1) : 0;
 }

@@ -1,17 +1,12 @@
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import { median } from '../../../../log/collections/median';
+import type { UsecsRange } from '../../../../log/search/searchTimes';
+import { dayUsecs } from '../../../../log/time/units';
 import type { Activity } from '../../activity/activity';
 import type { Thresholds } from '../../rules/rule';
-import { day } from '../../../series';
 
 /** Work that rests on most days shows what is usual once its weekday has this many samples. */
 const minWeeks = 3;
-
-/** A stretch of time, in Unix µs. */
-export interface TimeInterval {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The median work in the same hours of other days. */
 export interface UsualWork {
@@ -32,7 +27,7 @@ export interface DayComparison {
   /** Whether later days count too, because there are few earlier ones. */
   readonly isEarly: boolean;
   /** Earlier silences, which say nothing about what is usual. */
-  readonly excluded: readonly TimeInterval[];
+  readonly excluded: readonly UsecsRange[];
 }
 
 /**
@@ -43,16 +38,16 @@ export interface DayComparison {
  */
 export function measureUsualWork(
   times: Float64Array,
-  { from, to }: TimeInterval,
+  { from, to }: UsecsRange,
   { grain, least, needed, isEarly, excluded }: DayComparison,
   { comparedDays, pastDays, restDays, usualPercent }: Thresholds,
 ): UsualWork | undefined {
   const first = times[0] ?? 0;
   const last = times.at(-1) ?? 0;
   const sampleAt = (back: number): Sample | [] => {
-    const start = from - back * day;
-    const end = to - back * day;
-    if (start < first - day / 2 || end > last || (start < to && end > from)) return [];
+    const start = from - back * dayUsecs;
+    const end = to - back * dayUsecs;
+    if (start < first - dayUsecs / 2 || end > last || (start < to && end > from)) return [];
     if (excluded.some((one) => start < one.to && end > one.from)) return [];
     const index = firstAtLeast(times, start);
     const count = firstAtLeast(times, end) - index;

@@ -1,20 +1,21 @@
 /** Finds what happens to the HSMs themselves. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
+import { dayUsecs, hourUsecs, weekUsecs } from '../../../../log/time/units';
 import type { Hsm, HsmTransition } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatTimes, joinSentences } from '../../../phrases';
-import { byTime, day, endOf, hour, lengthOf, week } from '../../../series';
+import { byTime, endOf, lengthOf } from '../../../series';
 import { formatCaller } from '../calls/callWording';
 import type { Detector } from '../detector';
 import { buildAbsenceRow } from './missingEvents';
 
 /** How long it takes to replace an HSM. The new one may restart in that time. */
-const replacementUsecs = hour;
+const replacementUsecs = hourUsecs;
 /** Removing an HSM that was in the cluster for less than this is not a shortage. */
-const temporaryHsmUsecs = week;
+const temporaryHsmUsecs = weekUsecs;
 
 export type TransitionRow = FactRow & { readonly turn: HsmTransition };
 
@@ -115,8 +116,8 @@ export const fewHsms: Detector<TransitionRow> = {
       const until = next?.time ?? horizon;
       const size = until - turn.time;
       if (left === 1 && size < replacementUsecs) continue;
-      const earlier = Math.max(facts.first + day, turn.time - temporaryHsmUsecs);
-      if (left > 1 && (size < day || facts.hsmsAt(earlier).length <= left)) continue;
+      const earlier = Math.max(facts.first + dayUsecs, turn.time - temporaryHsmUsecs);
+      if (left > 1 && (size < dayUsecs || facts.hsmsAt(earlier).length <= left)) continue;
       const members = facts.hsmsAt(turn.time - replacementUsecs);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;

@@ -1,9 +1,10 @@
 /** What explains refused logins, other than someone guessing. */
 import { lastNotAbove } from '../../../../log/collections/binarySearch';
+import { dayUsecs, weekUsecs } from '../../../../log/time/units';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RuleId } from '../../rules/rule';
-import { day, endOf, startOf, week } from '../../../series';
+import { endOf, startOf } from '../../../series';
 import type { FindingAlias, Finding } from '../finding';
 import type { Refusal, RefusalSeries } from './refusals';
 
@@ -80,7 +81,9 @@ export function isOutage(
   // A server that stays logged in may leave no other trace of its work.
   const wasAtWork = (back: number): boolean =>
     countAt(time, back) >= least || (isLoggedIn(middle - back) && !isLoggedIn(middle));
-  return (time - day < context.facts.first ? [last - time] : [day, week]).some(wasAtWork);
+  return (time - dayUsecs < context.facts.first ? [last - time] : [dayUsecs, weekUsecs]).some(
+    wasAtWork,
+  );
 }
 
 function isOfAdmin([first]: readonly Refusal[]): boolean {

@@ -1,5 +1,6 @@
 import { knownResponse } from '../../../../log/search/searchableTexts';
 import type { Steps } from '../../../../log/collections/slices';
+import { dayUsecs } from '../../../../log/time/units';
 import { roleOfUserType } from '../../../record/clusterState';
 import { wrongPasswordCode } from '../../../record/lockouts';
 import { rowOf, type EventRef } from '../../../record/recordLog';
@@ -10,7 +11,6 @@ import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import type { FactValue } from '../../rules/values';
 import {
-  day,
   endOf,
   flatMapInSteps,
   lengthOf,
@@ -125,7 +125,7 @@ function findRestStart(
 ): number | undefined {
   const { refusalsWithoutLogin, habitOccasions } = context.thresholds;
   const unresolved = refusals.filter(({ time }) => time > (lastLogin ?? -Infinity));
-  const recent = splitRuns(unresolved, day).at(-1) ?? [];
+  const recent = splitRuns(unresolved, dayUsecs).at(-1) ?? [];
   const series = context
     .splitOccasions(recent)
     .filter(({ length }) => length >= refusalsWithoutLogin);

@@ -3,13 +3,14 @@ import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
+import { hourUsecs } from '../../../../log/time/units';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes, joinSentences } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { byTime, endOf, hour, lengthOf, splitRuns, startOf } from '../../../series';
+import { byTime, endOf, lengthOf, splitRuns, startOf } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { findPasswordChange, listFormerAliases, isOutage, linkRefusals } from './refusalCauses';
 import {
@@ -25,9 +26,9 @@ import {
 import { findRefusalSeries, type Refusal, type RefusalSeries } from './refusals';
 
 /** An application that is refused for longer than this has lost work. */
-const longOutageUsecs = hour;
+const longOutageUsecs = hourUsecs;
 /** Only the refusals within this time of the start of a series can link it to a spray. */
-const sprayReachUsecs = hour;
+const sprayReachUsecs = hourUsecs;
 
 type Refusals = Detection<Refusal | LoginRow>;
 

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
+import { dayUsecs } from '../../../../log/time/units';
 import type { TimedEvent } from '../../../record/recordLog';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
@@ -9,7 +10,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../../phrases';
-import { byTime, day, isMajority, lengthOf, startOf, visitInSteps } from '../../../series';
+import { byTime, isMajority, lengthOf, startOf, visitInSteps } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
 import { buildAbsenceRow } from './missingEvents';
@@ -99,7 +100,7 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
         turn: { time, before: { time: from } = after },
       }: TransitionRow): boolean =>
         from >= after.time &&
-        from < after.time + day &&
+        from < after.time + dayUsecs &&
         isMajority(from - time, after.time - before.time);
       if (before.time >= facts.to || setbacks.some(isUndone)) return;
       if (after.time < facts.to) test(before, after);
@@ -114,7 +115,7 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
       const { isOpen = false, time = 0 } = own.at(-1) ?? {};
       const successor = record.hsms.find(
-        ({ first }) => isOpen && first > time && first < time + day && first <= end,
+        ({ first }) => isOpen && first > time && first < time + dayUsecs && first <= end,
       );
       found.push({
         rule: 'hsm-silent',

@@ -1,6 +1,7 @@
 /** Finds commands that no other rule can judge. They need no past to be a finding. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
+import { dayUsecs, hourUsecs, weekUsecs } from '../../../../log/time/units';
 import { commandOf } from '../../../record/commands';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
@@ -12,14 +13,14 @@ import { formatKeys } from '../../activity/keyWording';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import type { RuleId } from '../../rules/rule';
-import { day, countDays, hour, once, week } from '../../../series';
+import { countDays, once } from '../../../series';
 import { readExtractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
 
 /** A key that is inserted this soon after its handle was deleted may be the same key. */
-const repairWindowUsecs = week;
+const repairWindowUsecs = weekUsecs;
 /** An HSM that has been quiet for less than this may merely have had nothing to log. */
-const idleUsecs = hour;
+const idleUsecs = hourUsecs;
 
 /** Whether one of the detectors in this file covers an activity. */
 export function isStrange({ verb, detail, isOfUnknownCommand }: Activity): boolean {
@@ -37,7 +38,7 @@ function* reportOccasions(
   context: AuditContext,
 ): Generator<Detection<ActionRow>> {
   const isRoutine = context.isRoutine(activity);
-  const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, day);
+  const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, dayUsecs);
   if (first === undefined) return;
   const describe = (rows: readonly ActionRow[]): Wording => describeActs(activity, rows);
   const found = {

@@ -5,6 +5,7 @@ import type { ListedKey } from '../../../../log/listings/listing';
 import { addTo } from '../../../../log/collections/maps';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { formatUtcDay } from '../../../../log/time/moments';
+import { dayUsecs } from '../../../../log/time/units';
 import type { ComparedListing, KeyList } from '../../../record/names/comparedListings';
 import {
   compareKey,
@@ -18,7 +19,7 @@ import { rowOf } from '../../../record/recordLog';
 import type { KeyEntry } from '../../../record/tables/keys';
 import { findInitialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { day, dayOf, once } from '../../../series';
+import { dayOf, once } from '../../../series';
 import { firstDayReason, explainLack, oneHsmReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
@@ -198,7 +199,7 @@ function explainBusyCluster(
   const days = new Set<number>();
   for (let at = record.keys.length - 1; at >= 0 && days.size < busyDays; at--) {
     const entry = record.keys.at(at);
-    if (firstSeen(entry) < record.last - 7 * day) break;
+    if (firstSeen(entry) < record.last - 7 * dayUsecs) break;
     if (entry.created !== undefined && entry.kind !== 'session')
       days.add(dayOf(entry.created.time));
   }

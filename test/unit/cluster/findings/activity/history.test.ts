@@ -4,9 +4,9 @@ import {
   formatSubject,
 } from '../../../../../src/cluster/findings/activity/activityWording';
 import { Activity } from '../../../../../src/cluster/findings/activity/activity';
-import { day } from '../../../../../src/cluster/series';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { dayUsecs } from '../../../../../src/log/time/units';
 import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { contextOn, second, secondOf } from '../detect/contexts';
 import { play, times, verdictOn } from '../scenarios/scenario';
@@ -220,7 +220,7 @@ describe('an activity', () => {
       acts.rows({ from: 1, to: 3 }).map(({ time }) => secondOf(time)),
       [2, 3],
     );
-    assert.deepEqual([...acts.runs(day, { from: 1, to: 3 })], [{ from: 1, to: 3 }]);
+    assert.deepEqual([...acts.runs(dayUsecs, { from: 1, to: 3 })], [{ from: 1, to: 3 }]);
   });
 
   it('finds the first login that is later than a time, if there is one', () => {

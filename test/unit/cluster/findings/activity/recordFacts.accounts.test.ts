@@ -7,8 +7,9 @@ import {
   isOnOwnNewKeys,
 } from '../../../../../src/cluster/findings/activity/actRules';
 import { isAttempt } from '../../../../../src/cluster/findings/detect/departures/failingCommands';
-import { hour, once } from '../../../../../src/cluster/series';
+import { once } from '../../../../../src/cluster/series';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
+import { hourUsecs } from '../../../../../src/log/time/units';
 import { activity } from '../madeUpFindings';
 import {
   aDay,
@@ -328,8 +329,8 @@ describe('the facts about a period', () => {
     const ranges = [
       [0, from - 1],
       [0, from],
-      [to, to + hour],
-      [to + 1, to + hour],
+      [to, to + hourUsecs],
+      [to + 1, to + hourUsecs],
     ] as const;
     assert.deepEqual(
       ranges.map(([start, end]) => facts.gapsBetween(start, end).length),
@@ -347,10 +348,12 @@ describe('the facts about a period', () => {
     assert.equal(facts.hsmsAt(first).length, facts.hsmsAt(first - 1).length + 1);
     const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
     assert.deepEqual(
-      [-1, 0, hour - 1, hour].map((later) => facts.isJoinTime(restart + later, hour)),
+      [-1, 0, hourUsecs - 1, hourUsecs].map((later) =>
+        facts.isJoinTime(restart + later, hourUsecs),
+      ),
       [false, true, true, false],
     );
-    assert.equal(facts.isJoinTime(first, hour), false);
+    assert.equal(facts.isJoinTime(first, hourUsecs), false);
   });
 
   it('show every user only if the log is complete from the cluster’s first day', () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { estimateDelivery } from '../../../../../src/cluster/findings/activity/delivery';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
-import { hour } from '../../../../../src/cluster/series';
 import { atOnce } from '../../../../../src/log/collections/slices';
+import { hourUsecs } from '../../../../../src/log/time/units';
 import { scriptedRecord } from '../../../../fixtures/cluster/scriptedLog';
 import { second, secondOf, type Scope } from '../detect/contexts';
 import { aDay, anHour, judge, visit } from '../scenarios/scenario';
@@ -16,7 +16,7 @@ describe('the delivery of a log group', () => {
   /** The second up to which each HSM has delivered, if the group is read five hours in. */
   const delivered = (...lines: string[]) =>
     Array.from(
-      estimateDelivery(scriptedRecord(...lines), second(5 * anHour), hour),
+      estimateDelivery(scriptedRecord(...lines), second(5 * anHour), hourUsecs),
       ([hsm, time]) => [hsm.name, secondOf(time)],
     );
 
@@ -48,7 +48,7 @@ describe('the delivery of a log group', () => {
 
   it('has caught up as far as its slowest HSM, which counts as silent only up to then', () => {
     const record = scriptedRecord(...alive(0, 'ab'), ...alive(4.5 * anHour));
-    const delivery = estimateDelivery(record, second(5 * anHour), hour);
+    const delivery = estimateDelivery(record, second(5 * anHour), hourUsecs);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
     assert.equal(facts.caughtUp, second(4 * anHour));
     assert.deepEqual(
@@ -133,7 +133,7 @@ describe('a range of time', () => {
     });
     const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
     assert.deepEqual(
-      [restart - hour, restart].map((time) => facts.isComplete(time, time)),
+      [restart - hourUsecs, restart].map((time) => facts.isComplete(time, time)),
       [false, true],
     );
   });
@@ -206,7 +206,7 @@ describe('the beginning of a log', () => {
 
   it('does not count as an HSM joining, unlike the arrival of a later HSM', () => {
     const joins = (at: number) =>
-      factsOf([...alive(0), ...alive(at, 'b')]).isJoinTime(second(at + 5), hour);
+      factsOf([...alive(0), ...alive(at, 'b')]).isJoinTime(second(at + 5), hourUsecs);
     assert.deepEqual([anHour, anHour + 1].map(joins), [false, true]);
   });
 });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
-import { day } from '../../../../../src/cluster/series';
 import { Unsuccessful } from '../../../../../src/cluster/record/tables/eventLists';
 import { atOnce } from '../../../../../src/log/collections/slices';
+import { dayUsecs } from '../../../../../src/log/time/units';
 import { responses } from '../../../../fixtures/sample/codes';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
@@ -143,7 +143,7 @@ describe('the facts of a record', () => {
     const facts = factsOf([login, '100 a 1.1 WRAP_KEY 7', '200 a 1.1 GENERATE_KEY 8']);
     assert.deepEqual(
       Array.from(facts.record.keys, (key) => facts.ageOf(key, second(aDay))),
-      [day, day - 200e6],
+      [dayUsecs, dayUsecs - 200e6],
     );
   });
 

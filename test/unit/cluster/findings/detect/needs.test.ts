@@ -5,8 +5,8 @@ import { lastingLevelOf } from '../../../../../src/cluster/findings/detect/findi
 import { lengthReason, findUnmetNeed } from '../../../../../src/cluster/findings/detect/needs';
 import { listVerdictNotes } from '../../../../../src/cluster/findings/detect/notTested';
 import { bundledRules } from '../../../../../src/cluster/findings/rules/rule';
-import { day, hour } from '../../../../../src/cluster/series';
 import { atOnce } from '../../../../../src/log/collections/slices';
+import { dayUsecs, hourUsecs } from '../../../../../src/log/time/units';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import {
   aDay,
@@ -100,8 +100,11 @@ describe('the requirement of a detector', () => {
   });
 
   it('is reported as a shortfall if the required and the actual length would print the same', () => {
-    assert.match(lengthReason(90 * day, 90 * day - hour) ?? '', /the log is 1 hour short\.$/);
-    assert.match(lengthReason(90 * day, 10 * day) ?? '', /the log has 10 days\.$/);
+    assert.match(
+      lengthReason(90 * dayUsecs, 90 * dayUsecs - hourUsecs) ?? '',
+      /the log is 1 hour short\.$/,
+    );
+    assert.match(lengthReason(90 * dayUsecs, 10 * dayUsecs) ?? '', /the log has 10 days\.$/);
   });
 });
 

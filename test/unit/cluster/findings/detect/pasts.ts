@@ -4,8 +4,8 @@ import {
   type Act,
   type ActivitySubject,
 } from '../../../../../src/cluster/findings/activity/activity';
-import { hour } from '../../../../../src/cluster/series';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
+import { hourUsecs } from '../../../../../src/log/time/units';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
@@ -67,7 +67,7 @@ export function batches(
   const work = new Activity(facts, subject, act);
   for (const [days, count] of all.toSorted(([one], [other]) => one - other))
     for (let at = 0; at < count; at++)
-      work.add(toEventRef(0, 0), facts.first + Math.round(days * 24 * hour) + at * 1e6);
+      work.add(toEventRef(0, 0), facts.first + Math.round(days * 24 * hourUsecs) + at * 1e6);
   return work;
 }
 

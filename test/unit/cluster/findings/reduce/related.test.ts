@@ -6,8 +6,9 @@ import {
   findBackgroundWork,
   findSameLoginWork,
 } from '../../../../../src/cluster/findings/reduce/related';
-import { day, dayOf, hour, once } from '../../../../../src/cluster/series';
+import { dayOf, once } from '../../../../../src/cluster/series';
 import { atOnce } from '../../../../../src/log/collections/slices';
+import { dayUsecs, hourUsecs } from '../../../../../src/log/time/units';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { finding, row } from '../madeUpFindings';
 import { aDay, anHour, judge, makeKeys, visit, type Scenario } from '../scenarios/scenario';
@@ -144,7 +145,7 @@ describe('the routine changes to users around a finding', () => {
   const context = once(
     () =>
       judge((cluster) => {
-        cluster.now = BigInt((dayOf(Number(cluster.now)) + 9) * day - hour / 6);
+        cluster.now = BigInt((dayOf(Number(cluster.now)) + 9) * dayUsecs - hourUsecs / 6);
         for (const name of ['archive_app', 'signing_app']) {
           visit(cluster, 'security_officer', (client) => client.changePassword(name));
           cluster.pass(1200);
@@ -157,7 +158,7 @@ describe('the routine changes to users around a finding', () => {
   const work = (...findings: Finding[]) => atOnce(findBackgroundWork(findings, context()));
   const added = (...findings: Finding[]) => indexesIn(resets(), work(...findings));
   /** A row so many days after that midnight. */
-  const after = (days: number) => ({ ...row(0), time: (dayOf(resets().last) + days) * day });
+  const after = (days: number) => ({ ...row(0), time: (dayOf(resets().last) + days) * dayUsecs });
   const at = (days: readonly number[], more: Partial<Finding> = {}) =>
     finding('flood', days.map(after), more);
 

@@ -3,7 +3,7 @@ import { withItem, withoutReviews } from '../../../../../src/cluster/findings/ru
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { isOfCluster, resolveThresholds } from '../../../../../src/cluster/findings/rules/rule';
 import { RulesError } from '../../../../../src/cluster/findings/rules/ruleReader';
-import { hour } from '../../../../../src/cluster/series';
+import { hourUsecs } from '../../../../../src/log/time/units';
 
 const own = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: {} };
 const review = { incident: 'a', reason: 'Drill', findings: 1 };
@@ -88,7 +88,7 @@ describe('reading a rules file', () => {
     );
     assert.deepEqual(
       [burstKeys, burstFactor, burstWindow, occasionPause],
-      [1, 1.5, 2 * hour, hour],
+      [1, 1.5, 2 * hourUsecs, hourUsecs],
     );
   });
 

@@ -10,7 +10,7 @@ import {
   exactValues,
   compileWhere,
 } from '../../../../../src/cluster/findings/rules/values';
-import { hour } from '../../../../../src/cluster/series';
+import { hourUsecs } from '../../../../../src/log/time/units';
 import { at } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 
@@ -58,7 +58,7 @@ describe('a comparison in a rule', () => {
   });
 
   it('matches an exact duration or count', () => {
-    assert.deepEqual([hour, hour + 1].map(compileCondition('1h')), [true, false]);
+    assert.deepEqual([hourUsecs, hourUsecs + 1].map(compileCondition('1h')), [true, false]);
     assert.deepEqual([() => 2, () => 3].map(compileCondition(2)), [true, false]);
   });
 

@@ -17,7 +17,7 @@ import {
   compileWhere,
   compileCondition,
 } from '../../../../../src/cluster/findings/rules/values';
-import { hour } from '../../../../../src/cluster/series';
+import { hourUsecs } from '../../../../../src/log/time/units';
 import { finding } from '../madeUpFindings';
 import { setRule } from '../madeUpContext';
 
@@ -42,8 +42,8 @@ describe('the test of a value', () => {
   it('compares a duration, a flag and a number exactly', () => {
     assert.deepEqual(
       [
-        compileCondition(['2h', '1h'])(hour),
-        compileCondition('1h')(hour + 1),
+        compileCondition(['2h', '1h'])(hourUsecs),
+        compileCondition('1h')(hourUsecs + 1),
         compileCondition(false)(false),
         compileCondition(false)(true),
         compileCondition(2)(() => 2),
@@ -91,7 +91,7 @@ describe('the test of a value', () => {
   it('can be looked up exactly, unless it has a range or a pattern', () => {
     const values = exactValues(['Ann', 2, '1h'])!;
     assert.deepEqual(
-      ['ANN', () => 2, hour, 'bob'].map((value) => values.includes(exactForm(value))),
+      ['ANN', () => 2, hourUsecs, 'bob'].map((value) => values.includes(exactForm(value))),
       [true, true, true, false],
     );
     assert.deepEqual([{ not: 'a' }, ['a', 'b*']].map(exactValues), [undefined, undefined]);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Incident } from '../../../../../src/cluster/findings/wording/incident';
 import { formatRate } from '../../../../../src/cluster/findings/activity/rates';
-import { day } from '../../../../../src/cluster/series';
+import { dayUsecs } from '../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import {
@@ -331,7 +331,9 @@ describe('the routine of a verdict', () => {
     ['3 times in 181 days', (at) => Number(at % 90 === 0)],
   ] as const satisfies readonly (readonly [string, (day: number) => number])[])
     it(`describes a rate as “${expected}”`, () => {
-      const all = times(181, (at) => times(countOn(at), (act) => monday + at * day + act)).flat();
+      const all = times(181, (at) =>
+        times(countOn(at), (act) => monday + at * dayUsecs + act),
+      ).flat();
       assert.equal(formatRate(Float64Array.from(all)), expected);
     });
 });

@@ -11,10 +11,10 @@ import { readContext } from '../../../../../../src/cluster/findings/activity/sub
 import type { FactRow } from '../../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Detector } from '../../../../../../src/cluster/findings/detect/detector';
 import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
-import { hour } from '../../../../../../src/cluster/series';
 import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
 import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/collections/slices';
+import { hourUsecs } from '../../../../../../src/log/time/units';
 import { recordLogs } from '../../../../../fixtures/cluster/clusterStory';
 import { at, quietContext } from '../../madeUpFindings';
 import { play, times, type Scenario } from '../../scenarios/scenario';
@@ -71,7 +71,7 @@ export function contextBefore(happens: Scenario, later: Scenario): AuditContext 
 
 /** So many hours after the start of a Monday, long after the quiet cluster's log. Unix µs. */
 export function onHour(hours: number): number {
-  return at(6 * 24) + Math.round(hours * hour);
+  return at(6 * 24) + Math.round(hours * hourUsecs);
 }
 
 /** The hours in [from, to), so many minutes apart. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { longLogins } from '../../../../../../src/cluster/findings/detect/departures/longLogins';
-import { hour } from '../../../../../../src/cluster/series';
+import { hourUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { anHour, daily, times, visit } from '../../scenarios/scenario';
 import { contextBefore, only, outcomes, worded } from './departures';
@@ -40,7 +40,7 @@ describe('the finding for a long login', () => {
   it('has the login, its length and the limit', () => {
     const { question, rows, activity, measure, size } = found();
     const hours = [size, measure!.measured, measure!.usual, measure!.limit].map((one) =>
-      (one! / hour).toFixed(1),
+      (one! / hourUsecs).toFixed(1),
     );
     assert.deepEqual([question, rows.map(({ time }) => time)], ['longer', [activity?.last]]);
     assert.deepEqual(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { outOfPattern } from '../../../../../../src/cluster/findings/detect/departures/outOfPattern';
-import { day } from '../../../../../../src/cluster/series';
+import { dayUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import { aDay, command, daily, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
@@ -142,7 +142,7 @@ describe('a key that is older than those of a routine', () => {
       'The key was at least 7 days old. The usual keys of this routine were at most 2 days old.',
     );
     assert.deepEqual(
-      [question, measure?.unit, measure?.days, Math.round(measure!.limit! / day)],
+      [question, measure?.unit, measure?.days, Math.round(measure!.limit! / dayUsecs)],
       ['new', 'µs', 3, 6],
     );
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { returningAccounts } from '../../../../../../src/cluster/findings/detect/departures/returningAccounts';
-import { day } from '../../../../../../src/cluster/series';
+import { dayUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import { aDay, anHour, command, daily, times, visit } from '../../scenarios/scenario';
@@ -58,7 +58,7 @@ describe('the finding for an account that returns', () => {
       comeBack(cluster, 20);
     });
     const inDays = [measure!.measured, measure!.usual!, measure!.limit!].map((one) =>
-      Math.round(one / day),
+      Math.round(one / dayUsecs),
     );
     assert.deepEqual(
       [question, activity?.user, rows.map(({ time }) => time)],

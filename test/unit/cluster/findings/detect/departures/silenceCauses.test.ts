@@ -7,7 +7,7 @@ import {
   isHandover,
   mayBeHoliday,
 } from '../../../../../../src/cluster/findings/detect/departures/silenceCauses';
-import { hour } from '../../../../../../src/cluster/series';
+import { hourUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { quietContext } from '../../madeUpFindings';
 import { aDay, times, visit } from '../../scenarios/scenario';
@@ -50,7 +50,12 @@ describe('a silence', () => {
     ([from, to]: readonly [number, number]) => {
       const context = contextOf(remove);
       const { end } = context.facts;
-      return isExplained(job(), { from: end + from * hour, to: end + to * hour }, [], context);
+      return isExplained(
+        job(),
+        { from: end + from * hourUsecs, to: end + to * hourUsecs },
+        [],
+        context,
+      );
     },
     [
       [[-23, 0], false],
@@ -62,7 +67,7 @@ describe('a silence', () => {
 
   it('is not explained by a deletion after the audited period', () => {
     const isDeleted = [contextOf(remove), contextBefore(() => undefined, remove)].map(
-      (context) => deletionTime(job(), context.facts.first + 24 * hour, context) < Infinity,
+      (context) => deletionTime(job(), context.facts.first + 24 * hourUsecs, context) < Infinity,
     );
     assert.deepEqual(isDeleted, [true, false]);
   });
@@ -95,7 +100,7 @@ describe('a silence', () => {
     ([name, from, to]: readonly [string, number, number]) => {
       const context = unreadable();
       const { end } = context.facts;
-      const silence = { from: end + from * hour, to: end + to * hour };
+      const silence = { from: end + from * hourUsecs, to: end + to * hourUsecs };
       return isExplained(workAt(name, [0]), silence, [], context);
     },
     [
@@ -312,7 +317,7 @@ describe('the first weekend of a schedule', () => {
       user,
       days.map((day) => 24 * day),
     );
-    return isFirstRest(job, stretch(24 * from, 24 * to), hour);
+    return isFirstRest(job, stretch(24 * from, 24 * to), hourUsecs);
   };
   outcomes('must recur a week later', isRest, [
     [[4, 7, 12, 13], true],

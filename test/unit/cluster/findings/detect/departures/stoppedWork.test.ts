@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Activity } from '../../../../../../src/cluster/findings/activity/activity';
 import { stoppedWork } from '../../../../../../src/cluster/findings/detect/departures/stoppedWork';
-import { hour } from '../../../../../../src/cluster/series';
+import { hourUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { aDay, anHour, guess, times, visit } from '../../scenarios/scenario';
 import { contextWith, onHour, only, outcomes, steadily, workAt, worded } from './departures';
@@ -136,7 +136,7 @@ describe('steady work that stops', () => {
     worded(stoppedWork, contextWith(work, end));
   const silence = (end: number, ...work: readonly Activity[]) =>
     only(stoppedWork, contextWith(work, end));
-  const hoursAfter = (time = NaN): number => Math.round((time - onHour(last)) / hour);
+  const hoursAfter = (time = NaN): number => Math.round((time - onHour(last)) / hourUsecs);
 
   outcomes(
     'is not reported for failures or for copies of keys',
@@ -151,7 +151,7 @@ describe('steady work that stops', () => {
     'lasts until now, but links other findings for 12 hours at most',
     (hours: number) => {
       const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
-      return [hoursAfter(rows[0]?.last), hoursAfter(cause?.until), size! / hour];
+      return [hoursAfter(rows[0]?.last), hoursAfter(cause?.until), size! / hourUsecs];
     },
     [
       [5, [6, 6, 5]],
@@ -161,7 +161,7 @@ describe('steady work that stops', () => {
 
   it('stops being ongoing a week after the work was due', () => {
     const { rows, began } = silence(last + 200, workAt(user, hourly));
-    assert.equal(rows[0]!.last! - began!, 7 * 24 * hour);
+    assert.equal(rows[0]!.last! - began!, 7 * 24 * hourUsecs);
   });
 
   it('is linked only to findings at its start, and is a repeat of earlier silences of the same work', () => {

@@ -8,9 +8,9 @@ import {
   measureUsualWork,
   type DayComparison,
 } from '../../../../../../src/cluster/findings/detect/departures/usualWork';
-import { day, hour } from '../../../../../../src/cluster/series';
 import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/collections/slices';
+import { dayUsecs, hourUsecs } from '../../../../../../src/log/time/units';
 import { activity, at, quietContext } from '../../madeUpFindings';
 import { times } from '../../scenarios/scenario';
 
@@ -21,7 +21,7 @@ describe('the usual work for a quiet time of day', () => {
     return measureUsualWork(
       Float64Array.from([...acts, at(5)]).sort(),
       { from: at(0), to: at(3) },
-      { grain: hour, least: 2, needed: 2, isEarly: false, excluded: [], ...comparison },
+      { grain: hourUsecs, least: 2, needed: 2, isEarly: false, excluded: [], ...comparison },
       quietContext().thresholds,
     );
   }
@@ -89,7 +89,7 @@ describe('the usual work for a quiet time of day', () => {
 
   it('counts acts that are close together as one', () => {
     assert.deepEqual(
-      [hour, hour + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
+      [hourUsecs, hourUsecs + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
       [2, undefined],
     );
   });
@@ -102,7 +102,7 @@ describe('a schedule', () => {
     let hours = 0;
     for (const [index, pause] of [0, ...pauses].entries())
       job.add(toEventRef(0, index), at((hours += pause)));
-    return findOverdueLimit(job, quietContext().thresholds) / hour;
+    return findOverdueLimit(job, quietContext().thresholds) / hourUsecs;
   }
   const steady = (count: number): number[] => times(count, () => 2);
 
@@ -134,7 +134,7 @@ describe('a surge within a one-hour window', () => {
   const batch = (hours: number, count: number): number[] =>
     times(count, (index) => at(hours) + index * 1e6);
   function surges(acts: readonly number[], limits: Partial<SurgeLimits> = {}) {
-    const all = { window: hour, least: 10, factor: 3, ...limits };
+    const all = { window: hourUsecs, least: 10, factor: 3, ...limits };
     return atOnce(findSurges(Float64Array.from(acts), undefined, all, quietContext()));
   }
 
@@ -157,7 +157,7 @@ describe('a surge within a one-hour window', () => {
 
   it('ends after a week if it never stops', () => {
     const acts = times(24 * 20, (index) => at(index));
-    const [{ to } = assert.fail()] = surges(acts, { window: day });
+    const [{ to } = assert.fail()] = surges(acts, { window: dayUsecs });
     assert.equal(to, 10 + 24 * 7);
   });
 });
