@@ -145,3 +145,8 @@ export function hashOf(text: string): string {
   for (const letter of text) hash = Math.imul(hash ^ (letter.codePointAt(0) ?? 0), 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
+
+/** Whether an anomaly is a property of the whole log: more than four cases, in over one event in ten. */
+export function isWidespread(count: number, events: number): boolean {
+  return count > 4 && count * 10 > events;
+}

@@ -2,12 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
-import type { Page } from '../../log/containers/notes/pages';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { getOrAdd } from '../../log/collections/maps';
 import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { Steps } from '../../log/collections/slices';
 import type { EventTable } from '../../log/table/eventTable';
+import type { Page } from '../../log/table/logPart';
 import { formatInteger } from '../../log/text/quantities';
 import { minuteUsecs } from '../../log/time/units';
 import type { NamedLog } from './namedLog';

@@ -1,6 +1,6 @@
 /** `get-log-events` does not page by itself, and always has tokens. Only its size shows that more may follow. */
-import type { Page } from '../../log/containers/notes/pages';
 import { utf8Length } from '../../log/syntax/byteText';
+import type { Page } from '../../log/table/logPart';
 import type { NamedLog } from './namedLog';
 
 /** Source: CloudWatch Logs API reference, GetLogEvents; PutLogEvents for how bytes are counted. */

@@ -6,9 +6,9 @@ import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
 import type { Cluster } from '../../sources/model/logGroup';
 import { allTime } from '../../sources/model/timeRange';
-import type { ExpiringLog } from '../questions/groupedLogs';
 import { indexFetchedEvents } from './fetchedBatch';
 import { UnfetchedParts } from './inputErrors';
+import type { LogFile } from './logFile';
 
 /**
  * Presents all streams of a log group as a file that can be read once. Nothing comes from a cache.
@@ -53,4 +53,10 @@ export async function fetchGroupRetention(
     );
     return undefined;
   }
+}
+
+/** A file, or a log group, whose events may expire. */
+export interface ExpiringLog extends LogFile {
+  /** Only for a log group that was read. Resolves to undefined if the period is unknown. */
+  readonly retention?: () => Promise<Retention | undefined>;
 }

@@ -1,12 +1,11 @@
 import type { Fault } from '../../cluster/findings/activity/faults';
 import type { RecordLog } from '../../cluster/record/recordLog';
 import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
-import type { Page } from '../../log/containers/notes/pages';
 import type { NamedListing } from '../../log/listings/listing';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
-import type { EventLocation } from '../../log/table/logPart';
+import type { EventLocation, Page } from '../../log/table/logPart';
 import { dayMs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 

@@ -1,9 +1,9 @@
-import { type Page, type PageClaims, parseTextClaims } from '../../log/containers/notes/pages';
+import { parseTextClaims } from '../../log/containers/notes/pages';
 import { lastAtOrBefore } from '../../log/collections/binarySearch';
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
 import { JoinedLogs } from '../../log/table/joinedLog';
-import type { LogPart } from '../../log/table/logPart';
+import type { LogPart, Page, PageClaims } from '../../log/table/logPart';
 import type { TextSpill } from '../../sources/files/textSpill';
 import type { Checksum, LogInput, NamedLog } from './namedLog';
 import type { Batch, EventBatch } from './eventBatch';

@@ -14,6 +14,7 @@ import {
   subtractRanges,
 } from '../../sources/model/timeRange';
 import { parseGapsAction } from '../explorerModel/missingEvents';
+import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
 import { withListings } from '../input/namedLog';
 import {
@@ -25,14 +26,7 @@ import {
 } from './clusterNotes';
 import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
 import { followCluster } from './clusterTail';
-import {
-  type TailViewer,
-  type LogLoader,
-  ReadAction,
-  type LoadListener,
-  type LoadedLogs,
-  warningNote,
-} from './logLoader';
+import type { LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
 import {
   charactersRead,
   selectStreams,

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { plainNote, ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageAction, PageNote } from '../explorerModel/viewModel';
 import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
@@ -7,7 +8,7 @@ import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
 import { type MsRange, endOfTime } from '../../sources/model/timeRange';
 import type { ClusterStreams } from './clusterStreams';
-import { type TailViewer, warningNote, ReadAction, plainNote } from './logLoader';
+import type { TailViewer } from './logLoader';
 
 /** The status of a running tail. */
 export interface TailStatus {

@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
+import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote as ShownNote } from '../explorerModel/viewModel';
-import { type LogLoader, ReadAction, warningNote, type LoadListener } from './logLoader';
+import type { LoadListener, LogLoader } from './logLoader';
 import { type FileInput, FileReading } from './fileReading';
 
 /** Further notes appear only in Show as Text. */

@@ -14,6 +14,7 @@ import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { findUnparsedParts } from '../decoded/unparsedParts';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
+import { plainNote, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote as ShownNote } from '../explorerModel/viewModel';
 import { createNodeDisk } from '../input/disk';
 import { EventBatch } from '../input/eventBatch';
@@ -25,7 +26,7 @@ import { isPlainList, type NamedListing } from '../../log/listings/listing';
 import { readListing } from '../../log/listings/readListing';
 import { withListings } from '../input/namedLog';
 import { isUnread, type Note, type NoteCode } from '../input/note';
-import { type LoadedLog, plainNote, warningNote, isClientText } from './logLoader';
+import { isClientText, type LoadedLog } from './logLoader';
 
 /** A file or folder path, or a function that returns a document's log. */
 export type FileInput = string | (() => Promise<LoadedLog>);

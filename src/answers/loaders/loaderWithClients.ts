@@ -2,17 +2,11 @@ import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
+import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import { withListings } from '../input/namedLog';
 import type { PageNote } from '../explorerModel/viewModel';
 import { asHumanError } from '../../sources/humanError';
-import {
-  warningNote,
-  type LoadListener,
-  type LogLoader,
-  type LoadedLogs,
-  ReadAction,
-  type TailViewer,
-} from './logLoader';
+import type { LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
 
 /** A cluster in CloudWatch together with client logs from files or documents. */
 export class LoaderWithClients implements LogLoader {

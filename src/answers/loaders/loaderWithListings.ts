@@ -2,15 +2,10 @@ import { basename } from 'node:path';
 import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
+import { warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
 import { type NamedLog, withListings } from '../input/namedLog';
-import {
-  type LogLoader,
-  type LoadListener,
-  type LoadedLog,
-  type LoadedLogs,
-  warningNote,
-} from './logLoader';
+import type { LoadedLog, LoadedLogs, LoadListener, LogLoader } from './logLoader';
 import { isEmptyListing } from '../../log/listings/readListing';
 
 /** A listing's `problems`, each after the name of its file. */

@@ -5,7 +5,7 @@ import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientInput } from '../explorerModel/client/exploredClients';
-import type { PageNote, PageAction } from '../explorerModel/viewModel';
+import type { PageNote } from '../explorerModel/viewModel';
 
 /** A log and its origin: a stream name, or the URI of a file or document. */
 export interface LoadedLog extends NamedLog {
@@ -59,24 +59,6 @@ export interface LogLoader {
   notes(search: Search, isComplete?: boolean): readonly PageNote[];
   /** Records an action for the next `read`. */
   request(action: string, search: Search): void;
-}
-
-/** Ids of actions that both the page and commands ask for. */
-export const ReadAction = {
-  reload: 'reload',
-  reloadFiles: 'reloadFiles',
-  more: 'more',
-  rest: 'rest',
-  search: 'searchUnread',
-  live: 'live',
-} as const;
-
-export function warningNote(text: string, action?: PageAction): PageNote {
-  return { words: [{ text }], isWarning: true, ...(action && { action }) };
-}
-
-export function plainNote(text: string, action?: PageAction): PageNote {
-  return { ...warningNote(text, action), isWarning: false };
 }
 
 /** Whether a text that was read for audit events is a client log instead. */

@@ -9,16 +9,11 @@ import { atOnce, type StepRunner, type Steps } from '../../log/collections/slice
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
+import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogSet } from '../logSet/logSet';
 import { clustersOf } from '../input/namedLog';
-import {
-  assertOneCluster,
-  type ExpiringLog,
-  readGroupedLogs,
-  fetchGroupExpiry,
-  newHash,
-} from './groupedLogs';
+import { assertOneCluster, fetchGroupExpiry, newHash, readGroupedLogs } from './groupedLogs';
 import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './logGrouper';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';

@@ -3,26 +3,17 @@ import * as l10n from '@vscode/l10n';
 import type { HashFactory } from '../../cluster/checkpoints/canonicalForm';
 import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
 import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
-import {
-  computeExpiry,
-  type Retention,
-  describeShortening,
-} from '../../cluster/checkpoints/retention';
+import { computeExpiry, describeShortening } from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
+import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 import { type GroupedLogs, LogGrouper } from './logGrouper';
 
 export const newHash: HashFactory = () => createHash('sha256');
-
-/** A file, or a log group, whose events may expire. */
-export interface ExpiringLog extends LogFile {
-  /** Only for a log group that was read. Resolves to undefined if the period is unknown. */
-  readonly retention?: () => Promise<Retention | undefined>;
-}
 
 /**
  * Reads logs for hashing. Their text stays in the files, or goes to `spill`.

@@ -2,9 +2,10 @@ import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
 import type { StepRunner } from '../../log/collections/slices';
 import { TextSpill } from '../../sources/files/textSpill';
+import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import { checkpointGroupedLogs } from './checkpoint';
-import { type ExpiringLog, readGroupedLogs } from './groupedLogs';
+import { readGroupedLogs } from './groupedLogs';
 import type { SavedCheckpoint } from './references';
 import { verifyGroupedLogs } from './verify';
 

@@ -13,14 +13,14 @@ import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { settleMs } from '../../sources/cache/streamCache';
 import type { Batch } from '../input/eventBatch';
+import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import {
   assertOneCluster,
-  type ExpiringLog,
-  readGroupedLogs,
   fetchGroupExpiry,
   type GroupExpiry,
   newHash,
+  readGroupedLogs,
 } from './groupedLogs';
 import type { GroupedLogs } from './logGrouper';
 import type { ReferenceCopy, SavedCheckpoint } from './references';

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
+import type { ExpiringLog } from '../../answers/input/groupLog';
 import { resolveLogFiles } from '../../answers/input/logFile';
-import type { ExpiringLog } from '../../answers/questions/groupedLogs';
 import { startOfDay } from '../../answers/questions/verify';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { printHumanError, connectionOptions } from '../connection/connectionOptions';

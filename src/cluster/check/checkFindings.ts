@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { FieldId } from '../../log/syntax/auditEvent';
+import { isWidespread } from '../series';
 import { checkByCode, type CheckCode, type Severity } from './checks';
 
 /** Something that a check noticed about a log. */
@@ -35,15 +36,6 @@ interface FindingDetails {
   readonly field?: FieldId;
   readonly related?: number | undefined;
   readonly severity?: Severity;
-}
-
-/** Findings of one kind are merged if there are more than four and they affect over one event in ten. */
-const maxIsolated = 4;
-const widespreadOneIn = 10;
-
-/** Whether an anomaly is common enough to be a property of the whole log. */
-export function isWidespread(count: number, events: number): boolean {
-  return count > maxIsolated && count * widespreadOneIn > events;
 }
 
 /** Collects the findings of all checks. */

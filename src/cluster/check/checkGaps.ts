@@ -1,6 +1,7 @@
 import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { AuditLog } from '../../log/table/auditLog';
-import { isWidespread, type CheckFindings } from './checkFindings';
+import { isWidespread } from '../series';
+import type { CheckFindings } from './checkFindings';
 import * as sentences from './orderSentences';
 import { type BootRows, checkedRowsPerStep, type StreamRows } from './streamRows';
 

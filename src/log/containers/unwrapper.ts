@@ -1,6 +1,6 @@
 import type * as Yaml from 'js-yaml';
+import type { PageClaims } from '../table/logPart';
 import type { Damage } from './notes/describeDamage';
-import type { PageClaims } from './notes/pages';
 import type { RecordRun, EventRecord } from './records/recordRun';
 import type { NoteLocation } from './sourceLocation';
 

@@ -1,4 +1,3 @@
-import type { Page } from '../containers/notes/pages';
 import type { LogBytes } from '../scan/logBytes';
 import { withSpaces } from '../text/blanks';
 import type { AuditLog } from './auditLog';
@@ -128,4 +127,25 @@ function collectNonEvents(log: AuditLog, size: number, firstLine: number | undef
     texts.push({ before: row, line, text: readStrayText(log, row, start, keptEnd) });
   }
   return { bytes, places, texts, skipped: 0 };
+}
+
+/** What one response of an API or a search engine says about its own completeness. */
+export interface PageClaims {
+  /** Why more may follow: a token for the next page, a full page, an unfinished query, or the AWS CLI's error. */
+  readonly stop?: 'token' | 'full' | 'query' | 'error' | undefined;
+  readonly rows?: number;
+  /** The tokens of `get-log-events`. Empty if `--query` may have removed them. */
+  readonly tokens?: readonly string[] | undefined;
+  /** How many rows there are in all pages. */
+  readonly total?: number | undefined;
+  /** For rows without messages: their earliest and latest time, Unix µs. */
+  readonly times?: { readonly first: number; readonly last: number };
+  /** The HSMs that such rows name. */
+  readonly hsms?: readonly string[];
+}
+
+/** One response. Its events are the rows [from, to) of its file. */
+export interface Page extends PageClaims {
+  readonly from: number;
+  readonly to: number;
 }

@@ -1,4 +1,4 @@
-import { ReadAction } from '../../answers/loaders/logLoader';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import * as alarms from './cluster/alarms';
 import * as cloudTrail from './cluster/cloudTrail';
 import * as connections from './connections';

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { getOrAdd } from '../../log/collections/maps';
 import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
@@ -20,7 +21,7 @@ import {
 import { ExplorerTab } from './explorerTab';
 import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
-import { type TailViewer, ReadAction } from '../../answers/loaders/logLoader';
+import type { TailViewer } from '../../answers/loaders/logLoader';
 import { sameUri } from '../platform/openTexts';
 import { showPage } from '../ui/panelPage';
 

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
@@ -28,7 +29,7 @@ import { FileLoader } from '../../answers/loaders/fileLoader';
 import { LoaderWithListings } from '../../answers/loaders/loaderWithListings';
 import type { AddedListings } from '../listings/addedListings';
 import { TabLoading } from './tabLoading';
-import { type LogLoader, type LoadedLog, ReadAction } from '../../answers/loaders/logLoader';
+import type { LoadedLog, LogLoader } from '../../answers/loaders/logLoader';
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/loaders/fileReading';
 import { findOpenDocument } from '../platform/openTexts';

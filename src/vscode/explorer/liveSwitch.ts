@@ -1,15 +1,11 @@
 import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
+import { ReadAction, warningNote } from '../../answers/explorerModel/pageNotes';
 import type { Overview, PageNote } from '../../answers/explorerModel/viewModel';
 import { tabName, baseName } from '../addresses/tabName';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TabLoading } from './tabLoading';
-import {
-  type LoadedLogs,
-  type TailViewer,
-  warningNote,
-  ReadAction,
-} from '../../answers/loaders/logLoader';
+import type { LoadedLogs, TailViewer } from '../../answers/loaders/logLoader';
 
 /**
  * `restored` follows a window reload: it polls, which is free, until the user resumes the live

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
+import { plainNote, warningNote } from '../../answers/explorerModel/pageNotes';
 import { explorerScheme } from '../addresses/schemes';
 import type { PageNote, Overview } from '../../answers/explorerModel/viewModel';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import type { ExplorerDocument } from './explorerSource';
-import { warningNote, plainNote } from '../../answers/loaders/logLoader';
 
 /**
  * Adds the reader's notes and error to an overview. The error appears above the rows, or instead of

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { openRulesAction } from '../../answers/explorerModel/findings/findingNotes';
 import { showGapAction } from '../../answers/explorerModel/missingEvents';
 import { parseSearchAction } from '../../answers/explorerModel/overview/emptyState';
-import { ReadAction } from '../../answers/loaders/logLoader';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { asHumanError } from '../../sources/humanError';
 import { noLogsUri } from '../addresses/noLogsAddress';

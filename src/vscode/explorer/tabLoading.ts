@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import type { Search } from '../../log/search/search';
 import { type HumanError, asHumanError } from '../../sources/humanError';
-import {
-  type LoadedLogs,
-  type TailViewer,
-  type LogLoader,
-  type LoadListener,
-  ReadAction,
+import type {
+  LoadedLogs,
+  LoadListener,
+  LogLoader,
+  TailViewer,
 } from '../../answers/loaders/logLoader';
 import { LoadQueue } from '../../answers/loaders/loadQueue';
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
+import { warningNote } from '../../answers/explorerModel/pageNotes';
 import type { PageNote } from '../../answers/explorerModel/viewModel';
-import { warningNote } from '../../answers/loaders/logLoader';
 import { printable } from '../../log/text/printable';
 import { asHumanError } from '../../sources/humanError';
 import type { TabContext } from './tabView';

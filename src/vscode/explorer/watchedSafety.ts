@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
+import { plainNote } from '../../answers/explorerModel/pageNotes';
 import type { PageNote } from '../../answers/explorerModel/viewModel';
-import { plainNote } from '../../answers/loaders/logLoader';
 import { minuteMs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 

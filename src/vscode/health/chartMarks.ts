@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../log/collections/maps';
-import { formatDecimal, formatAxisValue } from '../../log/text/quantities';
+import { formatAxisValue } from '../../log/reference/metricValues';
+import { formatDecimal } from '../../log/text/quantities';
 import { metricLimitOf, type Metric } from '../../log/reference/metrics';
 import { printable } from '../../log/text/printable';
 import { displayedThreshold, comparisonSign } from '../../sources/model/alarms';

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { formatMetricValue, formatDecimal, formatAxisValue } from '../../log/text/quantities';
+import { formatAxisValue, formatMetricValue } from '../../log/reference/metricValues';
+import { formatDecimal } from '../../log/text/quantities';
 import { printable } from '../../log/text/printable';
 import { newerHsmType, type Metric } from '../../log/reference/metrics';
 import { comparisonSign } from '../../sources/model/alarms';

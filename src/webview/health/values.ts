@@ -1,5 +1,6 @@
 import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
-import { formatDecimal, formatMetricValue } from '../../log/text/quantities';
+import { formatMetricValue } from '../../log/reference/metricValues';
+import { formatDecimal } from '../../log/text/quantities';
 import type { MetricChart, HealthStrings } from './messages';
 import type { PlotRange } from './timelineScale';
 

@@ -3,11 +3,11 @@ import * as l10n from '@vscode/l10n';
 import { formatLevelCounts } from '../../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
-import { ReadAction, plainNote, warningNote } from '../../loaders/logLoader';
 import { whyNoRecord } from '../../questions/audit';
 import type { ExplorerFacts, ExplorerState } from '../explorerFacts';
 import { searchAction } from '../overview/emptyState';
 import type { LocatedIncident } from '../overview/locatedIncidents';
+import { plainNote, ReadAction, warningNote } from '../pageNotes';
 import type { PageAction, PageNote } from '../viewModel';
 
 /** Opens the rules file. */

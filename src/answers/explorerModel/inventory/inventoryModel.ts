@@ -11,11 +11,11 @@ import { type Search, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/collections/slices';
 import type { LogSet } from '../../logSet/logSet';
-import { plainNote, warningNote } from '../../loaders/logLoader';
 import { whyNoRecord } from '../../questions/audit';
 import type { ExplorerFacts } from '../explorerFacts';
 import type { ExplorerModel } from '../explorerModel';
 import { searchAction } from '../overview/emptyState';
+import { plainNote, warningNote } from '../pageNotes';
 import type { PageNote } from '../viewModel';
 import {
   type SummaryGroup,

@@ -3,7 +3,7 @@ import { hsmIdIn } from '../../../log/syntax/hsmId';
 import { getOrAdd, groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
 import { minuteUsecs } from '../../../log/time/units';
-import { isWidespread } from '../../check/checkFindings';
+import { isWidespread } from '../../series';
 import { CommandEvents } from './commandEvents';
 import { nameCopiedLogs } from './copiedLogs';
 import { visitInOrder, type EventVisitor } from './eventMerge';

@@ -2,11 +2,11 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { connectionOfSession, partitionOf } from '../../../log/event/sessionHandle';
 import { isSameUser } from '../../../log/table/sender';
 import { minuteUsecs } from '../../../log/time/units';
+import { isWidespread } from '../../series';
 import { EventReader } from './eventReader';
 import { atOnce, type Steps } from '../../../log/collections/slices';
 import type { EventTable } from '../../../log/table/eventTable';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { isWidespread } from '../../check/checkFindings';
 
 const loginOpcode = 'CN_LOGIN';
 /** Opcodes that end a login. */

@@ -1,7 +1,8 @@
+import type { PageClaims } from '../../table/logPart';
 import type { Container } from '../container';
 import { findRecordOrigin, mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
 import { ForeignTextBuffer } from '../notes/foreignTextBuffer';
-import { parsePageClaims, type PageClaims, parseSearchClaims } from '../notes/pages';
+import { parsePageClaims, parseSearchClaims } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';
 import { SplitEvents } from '../records/splitEvents';
 import { findPayloads } from './findPayloads';

@@ -1,26 +1,6 @@
+import type { PageClaims } from '../../table/logPart';
 import type { LogText } from '../../text/logText';
 import type { JsonValue } from '../json/jsonValue';
-
-/** What one response of an API or a search engine says about its own completeness. */
-export interface PageClaims {
-  /** Why more may follow: a token for the next page, a full page, an unfinished query, or the AWS CLI's error. */
-  readonly stop?: 'token' | 'full' | 'query' | 'error' | undefined;
-  readonly rows?: number;
-  /** The tokens of `get-log-events`. Empty if `--query` may have removed them. */
-  readonly tokens?: readonly string[] | undefined;
-  /** How many rows there are in all pages. */
-  readonly total?: number | undefined;
-  /** For rows without messages: their earliest and latest time, Unix µs. */
-  readonly times?: { readonly first: number; readonly last: number };
-  /** The HSMs that such rows name. */
-  readonly hsms?: readonly string[];
-}
-
-/** One response. Its events are the rows [from, to) of its file. */
-export interface Page extends PageClaims {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** A token that promises another page. Those of `get-log-events` do not: it always has both. */
 const token = /"next_?token"\s*:\s*"[^"]/i;

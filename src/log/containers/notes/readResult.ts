@@ -2,9 +2,9 @@ import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink } from '../unwrapper';
 import type { NoteLocation } from '../sourceLocation';
 import type { Damage, DamagedPart } from './describeDamage';
-import { awsCliError, type Page, type PageClaims } from './pages';
+import { awsCliError } from './pages';
 import type { RecordRun, ReadEvents, EventRecord } from '../records/recordRun';
-import type { NonEvents } from '../../table/logPart';
+import type { NonEvents, Page, PageClaims } from '../../table/logPart';
 
 /** Places kept for each kind of note; the rest are only counted. */
 const maxPlaces = 100;

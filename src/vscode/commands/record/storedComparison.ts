@@ -1,10 +1,9 @@
 import * as vscode from 'vscode';
 import { type Disk, createNodeDisk } from '../../../answers/input/disk';
-import { uncachedGroup } from '../../../answers/input/groupLog';
+import { type ExpiringLog, uncachedGroup } from '../../../answers/input/groupLog';
 import { InputNotes } from '../../../answers/input/inputNotes';
 import { resolveLogFiles } from '../../../answers/input/logFile';
 import { noteText } from '../../../answers/input/note';
-import type { ExpiringLog } from '../../../answers/questions/groupedLogs';
 import {
   assertReferenceOutside,
   assertNotItself,

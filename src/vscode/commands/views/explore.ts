@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { ReadAction } from '../../../answers/explorerModel/pageNotes';
 import { searchOfTime } from '../../../log/search/searchText';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { withoutTime } from '../../../log/search/search';
@@ -14,7 +15,6 @@ import { baseName } from '../../addresses/tabName';
 import { findEventPiece } from '../../editor/reading/documentPieces';
 import { clientLanguage, isAudit, mayHoldEvents } from '../../platform/languageIds';
 import type { TabRequest } from '../../explorer/tabRequest';
-import { ReadAction } from '../../../answers/loaders/logLoader';
 import { clientLineId } from '../../../answers/explorerModel/client/clientTimeline';
 import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
 import type { TreeNode } from '../../tree/nodes';

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { ReadAction } from '../../../../src/answers/explorerModel/pageNotes';
 import { LogSet } from '../../../../src/answers/logSet/logSet';
 import { sampleClusterName } from '../../../../src/sources/sample/sampleFiles';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
@@ -16,11 +17,7 @@ import {
   type ClusterMemory,
 } from '../../../../src/answers/loaders/clusterLoader';
 import { tailNotes } from '../../../../src/answers/loaders/clusterNotes';
-import {
-  type LoadedLogs,
-  ReadAction,
-  type LogLoader,
-} from '../../../../src/answers/loaders/logLoader';
+import type { LoadedLogs, LogLoader } from '../../../../src/answers/loaders/logLoader';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { LogSource } from '../../../../src/sources/model/logSource';

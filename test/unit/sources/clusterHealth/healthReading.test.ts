@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { formatMetricValue } from '../../../../src/log/text/quantities';
+import { formatMetricValue } from '../../../../src/log/reference/metricValues';
 import {
   metricNames,
   metrics,

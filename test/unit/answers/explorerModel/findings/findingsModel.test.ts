@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { ReadAction } from '../../../../../src/answers/explorerModel/pageNotes';
 import { groupOfOne } from '../../../../../src/cluster/findings/detect/observations';
 import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
@@ -11,7 +12,6 @@ import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel'
 import { LogSet } from '../../../../../src/answers/logSet/logSet';
 import type { NamedLog } from '../../../../../src/answers/input/namedLog';
 import { auditLogs, type AuditOptions } from '../../../../../src/answers/questions/audit';
-import { ReadAction } from '../../../../../src/answers/loaders/logLoader';
 import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withException } from '../../../../../src/cluster/findings/rules/editRules';

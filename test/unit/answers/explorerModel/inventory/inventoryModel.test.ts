@@ -1,9 +1,9 @@
 import * as assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
+import { ReadAction } from '../../../../../src/answers/explorerModel/pageNotes';
 import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel';
 import { readLogs } from '../../../../../src/answers/loaders/fileReading';
-import { ReadAction } from '../../../../../src/answers/loaders/logLoader';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';

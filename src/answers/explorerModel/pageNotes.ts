@@ -1,0 +1,19 @@
+import type { PageAction, PageNote } from './viewModel';
+
+/** Ids of actions that both the page and commands ask for. */
+export const ReadAction = {
+  reload: 'reload',
+  reloadFiles: 'reloadFiles',
+  more: 'more',
+  rest: 'rest',
+  search: 'searchUnread',
+  live: 'live',
+} as const;
+
+export function warningNote(text: string, action?: PageAction): PageNote {
+  return { words: [{ text }], isWarning: true, ...(action && { action }) };
+}
+
+export function plainNote(text: string, action?: PageAction): PageNote {
+  return { ...warningNote(text, action), isWarning: false };
+}
