@@ -108,7 +108,7 @@ function decimal(at: usize, length: usize): i32 {
 function readHeader(pattern: Pattern, line: usize, row: usize): bool {
   const process = pattern.processLength == 0 ? 0 : decimal(line + pattern.processAt, pattern.processLength);
   const thread = pattern.threadLength == 0 ? -1 : decimal(line + pattern.threadAt, pattern.threadLength);
-  // Must match `threadKey` and `sourceKey` in src/log/client/lines/.
+  // Must match `threadKey` and `hashSourceName` in src/log/client/lines/.
   let key = f64((i64(thread + 1) << 22) + process);
   if (pattern.sourceLength != 0) {
     let hash: u32 = 0;

@@ -23,7 +23,7 @@ function fourthBit(at: usize): u32 {
   return 1 << (u32(load<u8>(at, 3)) & 15);
 }
 
-// The sets of clues, as bits in the order of `clueSets`.
+// The sets of clues, as bits in the order of `buildClueSets`.
 const always = 1;
 const ofForm = 2;
 const despiteLevel = 4;
@@ -33,7 +33,7 @@ const ofException = 32;
 
 /**
  * Adds the clue at the start of `source`. It has three letters or more; there is room for 1023.
- * @param set its index in `clueSets`
+ * @param set its index in `buildClueSets`
  */
 export function addClue(length: u32, set: u32): void {
   const clue = clues + 32 * ++clueCount;
@@ -162,7 +162,7 @@ const messageEnd: u32 = 0x22656761; // age"
 const lastLineEnd: u16 = 0x226e; // n"
 
 /**
- * Whether `recordsIn` finds exactly one record in a line of JSON, and no escape can hide a clue: at
+ * Whether `unwrapRecords` finds exactly one record in a line of JSON, and no escape can hide a clue: at
  * most one member may be a message, which is not empty, and the only escape is a final line end.
  */
 function isOneRecord(line: usize, end: usize): bool {

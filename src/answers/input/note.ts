@@ -37,7 +37,7 @@ export const noteKinds = {
   'deleted-stream': { exitCode: 0, effect: 'deleted-stream' },
   /** Events of `--cache` that are damaged, and that CloudWatch no longer has. */
   'damaged-cache': { exitCode: 2, effect: 'damaged-cache' },
-  /** Text between events. `strayFaults` finds what could be an event. */
+  /** Text between events. `findStrayFaults` finds what could be an event. */
   stray: { exitCode: 0, effect: 'stray-text', isInEvents: true },
   mixed: { exitCode: 0, effect: 'mixed-hsms', isInEvents: true },
   /** Events differ from what an HSM prints. The replay finds those that it cannot judge. */

@@ -21,7 +21,7 @@ export interface StateOptions {
 export interface StateAnswer {
   /** The members that come from listings are null if there are none. */
   readonly state: ClusterInventory;
-  /** The version of `schemas/state-N.schema.json` for JSON and CSV: 2 with listings. See `inSchema`. */
+  /** The version of `schemas/state-N.schema.json` for JSON and CSV: 2 with listings. See `restrictToSchema`. */
   readonly version: 1 | 2;
   readonly tables: readonly RecordTable[];
 }

@@ -56,7 +56,7 @@ export interface UnwrapOptions {
   readonly yaml?: Pick<typeof Yaml, 'EVENT_ID' | 'getScalarValue' | 'parseEvents'>;
 }
 
-/** The options of a reader, as completed by `unwrapperOf`. */
+/** The options of a reader, as completed by `createUnwrapper`. */
 export interface ReaderOptions extends UnwrapOptions {
   /** The number of containers around this one. */
   readonly depth: number;

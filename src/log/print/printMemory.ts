@@ -56,7 +56,7 @@ export class PrintMemory {
   readonly lines: Uint32Array;
   readonly offsets: Float64Array;
   readonly sizes: Uint32Array;
-  /** See `RowTexts`. */
+  /** See `PrinterTexts`. */
   readonly rowTexts: Uint32Array;
   readonly texts: Uint8Array;
 

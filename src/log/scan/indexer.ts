@@ -44,7 +44,7 @@ export class Indexer {
 
   /**
    * @param from the start of a line outside any event
-   * @param to the end of the log, or a `certainStart`
+   * @param to the end of the log, or a `findSplitPoint`
    * @param line the line number at `from`
    * @param add receives the pieces in order
    */

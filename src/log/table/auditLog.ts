@@ -102,7 +102,7 @@ export class AuditLog {
 }
 
 /**
- * Reuses the rows before the last `certainStart` in the common prefix. The event there is scanned
+ * Reuses the rows before the last `findSplitPoint` in the common prefix. The event there is scanned
  * again, since it may have gained lines.
  */
 function reuseRows(before: AuditLog, text: string): IndexFrom | undefined {

@@ -10,7 +10,7 @@ import { FileText } from './fileText';
 const partSize = 1 << 20;
 
 /**
- * Indexes a raw log from a pipe or gzip stream, in parts split at `certainStart` lines.
+ * Indexes a raw log from a pipe or gzip stream, in parts split at `findSplitPoint` lines.
  * @param isLive yield events as they arrive instead of waiting for a full part
  * @param begin the file offset of the first chunk; undefined if the text is not the file's own
  */

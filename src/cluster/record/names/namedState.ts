@@ -17,7 +17,7 @@ import type { ComparedListing } from './comparedListings';
 /* The state of a cluster with what its listings add. Unknown values are null. */
 
 export interface NamedKeyState extends KeyState {
-  /** As it is listed. See `shownLabel`. */
+  /** As it is listed. See `formatKeyLabel`. */
   readonly label: string | null;
   /** Whether the label comes from CloudTrail. */
   readonly labelInferred: boolean;
