@@ -8,6 +8,7 @@ import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
 import type { ReportFile, ReportRequest, ReportSubject } from '../../cluster/report/report';
 import { inBatches } from '../../log/collections/batches';
 import type { StepRunner, Steps } from '../../log/collections/slices';
+import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
 import { parseLogGroupArn } from '../../sources/model/arn';
@@ -87,7 +88,7 @@ export function* countOmittedEvents(set: LogSet): Steps<ReportRequest['uncounted
 export function* countEventsByHsm(
   set: LogSet,
   record: ClusterRecord,
-  { from, to }: { readonly from: number; readonly to: number },
+  { from, to }: UsecsRange,
 ): Steps<ReadonlyMap<string, number>> {
   const counts = new Map<string, number>();
   const add = (log: RecordLog, row: number, count: number): void => {

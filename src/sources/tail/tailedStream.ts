@@ -1,3 +1,4 @@
+import { minuteMs } from '../../log/time/units';
 import type { Clock } from '../clock';
 import { eventsInRange, sortStoredEvents } from '../model/storedEvents';
 import { CatchUpDetector } from '../fetch/catchingUp';
@@ -17,7 +18,6 @@ export interface TailedEvent extends StreamEvent {
  * in one page.
  */
 const lookBackEveryMs = 20_000;
-const lastMinute = 60_000;
 /** The delay that counts as late, in ms. CloudWatch normally takes a few seconds. */
 const lateAfterMs = 60_000;
 
@@ -98,7 +98,7 @@ export class TailedStream {
     const isAll = this.isBehind || begun >= this.next.all;
     const isMinute = isAll || looksBack || begun >= this.next.minute;
     const range = {
-      from: isMinute ? seen.horizon(isAll ? maxDelayMs : lastMinute) : seen.resumeAt,
+      from: isMinute ? seen.horizon(isAll ? maxDelayMs : minuteMs) : seen.resumeAt,
       to,
     };
     const catchingUp = new CatchUpDetector(() => clock.now());

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
+import type { MsRange } from '../../../sources/model/timeRange';
 import { countClientRows } from '../client/clientSelection';
 import type { EventSet } from '../columns/eventSet';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
@@ -19,7 +20,7 @@ export function findChartRange(
   explored: ExplorerFacts,
   selection: SearchSelection,
   { from, to }: UsecsRange,
-): { readonly from: number; readonly to: number } | undefined {
+): MsRange | undefined {
   const [first, last] = findChartEnds(explored, selection) ?? [];
   if (first === undefined || last === undefined) return undefined;
   const start = Math.floor(Math.max(first, from) / 1000);
@@ -47,7 +48,7 @@ export function* buildBars(
   { events: all, clients, counts, format }: ExplorerFacts,
   found: EventSet,
   foundClientRows: Uint8Array,
-  { from, to }: { readonly from: number; readonly to: number },
+  { from, to }: MsRange,
 ): Steps<Pick<EventChart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>> {
   const timeOf = (bar: number): number => from + ((to - from) * bar) / barCount;
   const positionAt = (ms: number): number => all.positionAt(ms * 1000);

@@ -5,6 +5,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/table/sender';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { printable } from '../../../log/text/printable';
+import type { MsRange } from '../../../sources/model/timeRange';
 import type { HsmLane } from './laneLimit';
 import { toPlainText } from '../viewModel';
 import type { ReplayCommand } from '../../../log/reference/opcode';
@@ -26,7 +27,7 @@ import { keysWithHandle } from '../columns/keyLabels';
 export function buildHsmLanes(
   record: ClusterRecord,
   { hsms: searched }: SearchSelection,
-  span: { readonly from: number; readonly to: number },
+  span: MsRange,
   explored: ExplorerFacts,
 ): readonly HsmLane[] {
   const { missing, state, format } = explored;
@@ -105,7 +106,7 @@ export function* buildHistoryLanes(
   record: ClusterRecord,
   subject: SearchSubject,
   { folds: { events }, found, counts }: SearchSelection,
-  span: { readonly from: number; readonly to: number },
+  span: MsRange,
   { format, names, state }: ExplorerFacts,
 ): Steps<readonly HsmLane[]> {
   const entries: readonly Lifetime[] =
@@ -193,7 +194,7 @@ export function buildKeyNotes(
 function findHeldRanges(
   entry: Lifetime,
   hsm: Hsm,
-  { from, to }: { readonly from: number; readonly to: number },
+  { from, to }: MsRange,
 ): readonly (readonly [number, number])[] {
   const changes = [
     hsm.first,
