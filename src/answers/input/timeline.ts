@@ -58,6 +58,10 @@ export function* findRowsByLog(
 /**
  * Merges logs by time. An event without a time stays after its predecessor. HSM clocks differ
  * slightly, so the order across logs is approximate.
+ *
+ * Four other merges share these rules but need their own loop: `mergedEvents.ts` streams without holding its files,
+ * `eventColumns.ts` adds live events in place, `streamMerge.ts` takes events that are not decoded yet, and
+ * `replay/eventMerge.ts` follows the sequence numbers of each boot, whatever the times say.
  * @param rows the rows to take from each log, in log order
  */
 export function* mergeLogsByTime(

@@ -19,7 +19,7 @@ const userLogType = 'MGMT_USER_DETAILS_LOG';
 
 /** A line counts as added if at most one in this many similar events has it. */
 const rareOneIn = 4;
-/** Replaces `fewest` for newer firmware. */
+/** Replaces `rareOneIn` for newer firmware. */
 const newerRareOneIn = 50;
 
 /** More groups than any real log has; the rest are ignored. */

@@ -81,7 +81,8 @@ describe('the documentation', () => {
         (file) => `/${folder}/${file.replaceAll(path.sep, '/')}`,
       ),
     );
-    for (const [, name = ''] of map.matchAll(/([\w./]+\.(?:ts|mjs))\b/g)) {
+    const recipes = /^## Where to change what$.*?^## /ms.exec(read('CONTRIBUTING.md'))![0];
+    for (const [, name = ''] of (map + recipes).matchAll(/([\w./]+\.(?:ts|mjs))\b/g)) {
       assert.ok(files.some((file) => file.endsWith(`/${name}`)) || existsSync(name), name);
     }
   });
