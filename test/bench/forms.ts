@@ -90,7 +90,7 @@ function inEditor(work: (logs: readonly NamedLog[]) => unknown): TimedTask {
 }
 
 function exported(format: Exports.ExportFormat): TimedTask {
-  const file = path.join(sources, 'vscode/documents/export/exportedEvents.js');
+  const file = path.join(sources, 'vscode/export/exportedEvents.js');
   const { exportSteps } = loadWithFakeVscode(file) as typeof Exports;
   return inEditor((logs) => {
     const files: unknown = logs.map(({ name }) => ({ scheme: 'file', fsPath: name }));

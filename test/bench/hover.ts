@@ -31,11 +31,12 @@ interface EditorModules {
 }
 
 function editorModules(): EditorModules {
-  const load = (file: string) => loadWithFakeVscode(path.join(sources, 'vscode/editor', file));
+  const load = (file: string) => loadWithFakeVscode(path.join(sources, 'vscode', file));
   return {
-    documents: (load('reading/auditDocuments.js') as { AuditDocuments: typeof AuditDocuments })
-      .AuditDocuments,
-    hover: (load('auditHover.js') as { AuditHover: typeof AuditHover }).AuditHover,
+    documents: (
+      load('editor/reading/auditDocuments.js') as { AuditDocuments: typeof AuditDocuments }
+    ).AuditDocuments,
+    hover: (load('hovers/auditHover.js') as { AuditHover: typeof AuditHover }).AuditHover,
   };
 }
 

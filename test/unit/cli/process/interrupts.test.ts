@@ -4,14 +4,15 @@ import { readdirSync } from 'node:fs';
 import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 
-const moduleAt = (name: string): string => JSON.stringify(require.resolve(`../../../src/${name}`));
+const moduleAt = (name: string): string =>
+  JSON.stringify(require.resolve(`../../../../src/${name}`));
 
 /** Runs a script in a process that has begun its command, and has a log in a temporary folder. */
 async function runWithTemporaryLog(script: string) {
   const temporary = await temporaryFolder('interrupts');
   const program = `
-    const interrupts = new (require(${moduleAt('cli/interrupts')}).Interrupts)();
-    interrupts.begun();
+    const interrupts = new (require(${moduleAt('cli/process/interrupts')}).Interrupts)();
+    interrupts.finishLoading();
     const folder = require(${moduleAt('sources/files/temporaryPath')}).makeTemporaryFolder();
     fs.writeFileSync(folder.path + '/log', 'events');
     const send = (signal) => process.kill(process.pid, signal);
