@@ -8,23 +8,19 @@ import Mocha from 'mocha';
 import CountingReporter from './countingReporter';
 import { testFiles } from './mochaRun';
 import { runProgram } from './runProgram';
-import { removeSlowTests } from './slowTests';
+import { chosenNames } from './testChoice';
 import { testEnvironment } from './testEnvironment';
 import { testMs } from './timeouts';
 
 async function main(): Promise<void> {
   const [share = 1, shares = 1] = process.argv.slice(2).map(Number);
-  const grep = process.env[testEnvironment.grep] ?? '';
-  const mocha = new Mocha({
-    timeout: testMs,
-    ...(grep ? { fgrep: grep } : {}),
-  });
+  const grep = chosenNames({ ...process.env, [testEnvironment.unmarked]: '@slow' });
+  const mocha = new Mocha({ timeout: testMs, grep });
   const folder = path.resolve(__dirname, '../unit');
   mocha.files = testFiles(folder)
     .filter((_, index) => index % shares === share - 1)
     .map((file) => path.join(folder, file));
   await mocha.loadFilesAsync();
-  removeSlowTests(mocha.suite);
   mocha.reporter(CountingReporter);
   const failures = await new Promise<number>((resolve) => mocha.run(resolve));
   if (failures > 0) throw new Error(`${failures} test(s) failed.`);
