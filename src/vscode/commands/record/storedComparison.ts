@@ -37,8 +37,7 @@ export async function compareStored<Reference extends SavedCheckpoint | Referenc
 ): Promise<readonly [Result, readonly string[]]> {
   const messages: string[] = [];
   const addMessage = (sentence: string): void => void messages.push(sentence);
-  const runComparison = async (signal: AbortSignal): Promise<Result> => {
-    const disk = createNodeDisk({ signal });
+  const runComparison = async (disk: Disk, signal: AbortSignal): Promise<Result> => {
     const newNotes = (): InputNotes => new InputNotes(disk, (note) => addMessage(noteText(note)));
     const notes = newNotes();
     const referenceNotes = newNotes();
@@ -59,13 +58,15 @@ export async function compareStored<Reference extends SavedCheckpoint | Referenc
     } finally {
       referenceNotes.end(false);
       notes.end(false);
-      disk.close();
       signal.throwIfAborted();
     }
   };
   try {
     return [
-      await withCancellableProgress(vscode.l10n.t('Verifying {0}', name), runComparison),
+      await withCancellableProgress(vscode.l10n.t('Verifying {0}', name), (signal) => {
+        const disk = createNodeDisk({ signal });
+        return runComparison(disk, signal).finally(() => disk.close());
+      }),
       messages,
     ];
   } catch (error) {
