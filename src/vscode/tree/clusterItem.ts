@@ -118,7 +118,9 @@ function tooltip(
     lines.push(
       cluster.retentionDays === undefined
         ? vscode.l10n.t('Events never expire.')
-        : vscode.l10n.t('Events expire after {0} days.', cluster.retentionDays),
+        : cluster.retentionDays === 1
+          ? vscode.l10n.t('Events expire after 1 day.')
+          : vscode.l10n.t('Events expire after {0} days.', cluster.retentionDays),
     );
     if (cluster.storedBytes !== undefined) {
       lines.push(vscode.l10n.t('Stored, compressed: {0}', formatBytes(cluster.storedBytes)));

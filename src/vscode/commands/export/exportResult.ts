@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { pluralise } from '../../../log/text/quantities';
 import { bareName, baseName } from '../../addresses/tabName';
 import { writeFileAtomically } from '../../files/atomicFiles';
 import { csvByteOrderMark } from '../../../log/export/csv';
@@ -43,7 +44,7 @@ export const exportResult: CommandFactory =
     );
     if (target === undefined) return;
     await writeFileAtomically(target, new TextEncoder().encode(format.write(result.table)));
-    const count = result.table.rows.length.toLocaleString(vscode.env.language);
+    const { length } = result.table.rows;
     const file = baseName(target);
-    await offerToOpen(target, vscode.l10n.t('{0} rows are in {1}.', count, file));
+    await offerToOpen(target, pluralise(length, '1 row is in {1}.', '{0} rows are in {1}.', file));
   };
