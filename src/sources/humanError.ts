@@ -14,11 +14,11 @@ export type Remedy =
 /**
  * How a caller can recover:
  * - `passing`: transient, so retry later
- * - `placeLost`: the pagination token expired, so resume from a timestamp
+ * - `pageTokenLost`: the pagination token expired, so resume from a timestamp
  * - `signIn`: retry after the user signs in
  * - `unavailable`: permanent, but there is a fallback
  */
-export type ErrorNature = 'passing' | 'placeLost' | 'signIn' | 'unavailable';
+export type ErrorNature = 'passing' | 'pageTokenLost' | 'signIn' | 'unavailable';
 
 /** An error in the 30 or so characters that fit a row of the sidebar. */
 export interface ErrorSummary {

@@ -11,7 +11,7 @@ const firstPauseMs = 500;
 const maxPauseMs = 30_000;
 
 /** Whether to resume from the pagination token or from a timestamp. */
-export type ResumeFrom = 'fromPlace' | 'fromTime';
+export type ResumeFrom = 'fromToken' | 'fromTime';
 
 /** Called once per run of repeated failures. */
 export type RetryListener = (trouble: HumanError) => void;
@@ -60,10 +60,10 @@ export class Retries {
     if (nature === undefined) throw error;
     // Retry once: the next call reloads credentials, which may have been renewed.
     if (nature === 'signIn' && ++this.signIns > 1) throw error;
-    if (nature === 'placeLost' && ++this.restarts > maxRestarts) throw error;
+    if (nature === 'pageTokenLost' && ++this.restarts > maxRestarts) throw error;
     if (this.failures === notifyAfter) this.onTrouble?.(error);
     if (nature === 'passing') await this.pause(signal);
-    return nature === 'placeLost' ? 'fromTime' : 'fromPlace';
+    return nature === 'pageTokenLost' ? 'fromTime' : 'fromToken';
   }
 
   private async pause(signal?: AbortSignal): Promise<void> {

@@ -98,14 +98,14 @@ function registerOutline(audit: Workbench['audit'], labels: LabelSource): vscode
   const register = (): vscode.Disposable =>
     vscode.languages.registerDocumentSymbolProvider(auditLanguage, outline, { label: 'CloudHSM' });
   let registered = register();
-  const again = (): void => {
+  const reregister = (): void => {
     registered.dispose();
     registered = register();
   };
   return vscode.Disposable.from(
-    groups.onDidChange(again),
-    events.onDidChange(again),
-    labels.onDidChange(again),
+    groups.onDidChange(reregister),
+    events.onDidChange(reregister),
+    labels.onDidChange(reregister),
     new vscode.Disposable(() => {
       registered.dispose();
     }),

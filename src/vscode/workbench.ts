@@ -229,7 +229,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
           alias: (stream) => streamKeyFor(name, stream),
         }),
       onUserAction: () => mfa.allowPrompts(),
-      turns: new LoadQueue(),
+      loadQueue: new LoadQueue(),
       documents: logs,
       streams,
       globalState,

@@ -223,7 +223,7 @@ async function fetchBench(): Promise<void> {
     const requestMs = median(pages.request.map((run) => run.ms));
     const small = readOnce('parallel', fewer, fewerEvents);
     const ms = median(runs.parallel.map((run) => run.ms));
-    const ours: Throughput = { what: 'Fetch into the spool', events, bytes: served.bytes, ms };
+    const ours: Throughput = { what: 'Fetch into the cache', events, bytes: served.bytes, ms };
     const serialMs = median(runs.serial.map((run) => run.ms));
     const others: Throughput[] = [
       { ...ours, what: 'a serial reader on the same SDK', ms: serialMs },

@@ -36,7 +36,7 @@ export const groupReaders: Readonly<Record<string, GroupReader>> = {
 
 /** Times a stream's tab until its model has rows: the first ones, or those of the whole cluster. */
 async function inTab(source: LogSource, cluster: Cluster, isFirst: boolean): Promise<Timed> {
-  const folder = await temporaryFolder('cloudhsm-bench-spool');
+  const folder = await temporaryFolder('cloudhsm-bench-cache');
   const cache = openEventCache(folder.path, () => 1e10);
   const start = performance.now();
   const tab = new ClusterTab({ source, cluster, cache, clock: systemClock }, `hsm:"${chosen}"`);

@@ -21,7 +21,7 @@ import { type FetchRun, streamOfBench } from './fetchStream';
 
 /** The work from clicking a stream to having its decoded text. */
 async function first(source: CloudWatchSource): Promise<number> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-spool-'));
+  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-cache-'));
   try {
     const { ranges } = openDiskCaches(folder, () => 1e10);
     const kept: Promise<void>[] = [];
@@ -53,7 +53,7 @@ async function request(source: CloudWatchSource): Promise<number> {
 }
 
 async function parallel(source: CloudWatchSource): Promise<number> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-spool-'));
+  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-cache-'));
   try {
     let count = 0;
     const newId = (): string => `s${count++}`;

@@ -52,10 +52,10 @@ function manyEvents(count: number): HealthTimeline {
     lane: Uint8Array.from({ length: count }, () => random.integer(0, 5)),
     failed: Uint8Array.from({ length: count }, () => (random.chance(0.05) ? 1 : 0)),
     kind: new Uint32Array(count),
-    place: new Uint16Array(count),
+    source: new Uint16Array(count),
     again: new Uint8Array(count),
     kinds: ['CN_LOGIN'],
-    places: ['hsm-a'],
+    sources: ['hsm-a'],
   };
 }
 
@@ -101,7 +101,7 @@ async function main(): Promise<void> {
     const view = await openBarePage<ToPage, FromPage>(browser, script, {
       size: { width: 1400, height: 900 },
     });
-    await view.send({ type: 'words', words: healthStrings() });
+    await view.send({ type: 'strings', strings: healthStrings() });
     const draws: number[] = [];
     for (let round = -1; round < rounds; round++) {
       const ms = await drawMs(view);

@@ -100,7 +100,7 @@ export interface EventChart {
     readonly name: string;
     readonly title: string;
     /** Whether the lane shows a key or user instead of the HSM's coverage. */
-    readonly isLife?: boolean;
+    readonly isLifetime?: boolean;
     /** Whether it stands for several HSMs, so that a break between spans is no gap. */
     readonly isShared?: boolean;
     /** True if no event shows the key or user arriving on this HSM. */

@@ -8,7 +8,7 @@ import type { LogStream } from '../../sources/model/logGroup';
 import type { SearchProgress } from '../../sources/search/logSearch';
 import {
   allTime,
-  toSearchedTime,
+  toUsecsRange,
   toMsRange,
   type MsRange,
   subtractRanges,
@@ -306,10 +306,10 @@ export class ClusterLoader implements LogLoader {
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAt,
-      unread: this.streams.unreadOf(log.origin).map(toSearchedTime),
+      unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const { doneSearch } = this;
-    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(toSearchedTime) };
+    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(toUsecsRange) };
   }
 
   private get progressMessage(): string {

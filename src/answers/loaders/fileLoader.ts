@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
 import { ReadAction, warningNote } from '../explorerModel/pageNotes';
-import type { PageNote as ShownNote } from '../explorerModel/viewModel';
+import type { PageNote } from '../explorerModel/viewModel';
 import type { LoadListener, LogLoader } from './logLoader';
 import { type FileInput, FileReading } from './fileReading';
 
@@ -13,7 +13,7 @@ export class FileLoader implements LogLoader {
   readonly canFetch = false;
   private isStale = true;
   private edition = 0;
-  private pageNotes: readonly ShownNote[] = [];
+  private pageNotes: readonly PageNote[] = [];
   /** Releases the temporary files of the latest reading. */
   private release: (() => void) | undefined;
 
@@ -31,7 +31,7 @@ export class FileLoader implements LogLoader {
     if (action === ReadAction.reload || action === ReadAction.reloadFiles) this.isStale = true;
   }
 
-  notes(_search?: Search, isComplete = false): readonly ShownNote[] {
+  notes(_search?: Search, isComplete = false): readonly PageNote[] {
     const rest = this.pageNotes.length - maxNotes;
     if (isComplete || rest <= 0) return this.pageNotes;
     const more = warningNote(l10n.t('{0} more notes: Show as Text lists them.', rest));

@@ -15,7 +15,7 @@ import { HumanError } from '../../sources/humanError';
 import { findUnparsedParts } from '../decoded/unparsedParts';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { plainNote, warningNote } from '../explorerModel/pageNotes';
-import type { PageNote as ShownNote } from '../explorerModel/viewModel';
+import type { PageNote } from '../explorerModel/viewModel';
 import { createNodeDisk } from '../input/disk';
 import { EventBatch } from '../input/eventBatch';
 import { DamagedFile } from '../input/inputErrors';
@@ -118,7 +118,7 @@ export class FileReading {
   }
 
   /** Warnings first. The explorer counts duplicates itself, and says itself that a log is empty or missing. */
-  get pageNotes(): readonly ShownNote[] {
+  get pageNotes(): readonly PageNote[] {
     const { all } = this.notes;
     const others = all.filter(({ code }) => code !== 'skipped' && code !== 'repeated');
     const isReported = (file: string | undefined): boolean =>

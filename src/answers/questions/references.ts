@@ -26,7 +26,7 @@ const maxUnpackedBytes = 1 << 28;
 
 interface Reference {
   /** The file or folder with the reference's own logs, if it has any. */
-  readonly place?: string | undefined;
+  readonly logsPath?: string | undefined;
 }
 
 export interface SavedCheckpoint extends Reference {
@@ -55,7 +55,7 @@ export async function openReference(
   if (await isCheckpoint(name, disk)) return readCheckpoint(name, disk);
   const files = await copies();
   await checkEvidence(name, disk, notes);
-  return { files, notes, place: name };
+  return { files, notes, logsPath: name };
 }
 
 /**
@@ -63,21 +63,21 @@ export async function openReference(
  * @throws HumanError if `logs` include the reference's own files, which would hide a loss of events
  */
 export function assertReferenceOutside(
-  { place }: Reference,
+  { logsPath }: Reference,
   operands: readonly string[],
   logs: readonly LogFile[],
 ): void {
-  if (place === undefined) return;
+  if (logsPath === undefined) return;
   const isWithin = (name: string): boolean => {
     // On Windows this ignores case, and is absolute for another drive.
-    const relative = path.relative(place, name);
+    const relative = path.relative(logsPath, name);
     return relative.split(path.sep)[0] !== '..' && !path.isAbsolute(relative);
   };
   if (!logs.some(({ name }) => isWithin(name)) || operands.every(isWithin)) return;
   throw new HumanError(
     l10n.t(
       'The reference is inside the folder to verify, so its events would count as part of the log. Move {0} out of that folder.',
-      printable(place),
+      printable(logsPath),
     ),
   );
 }
@@ -123,9 +123,9 @@ export async function readCheckpoint(
     const hash = newHash();
     hash.update(bytes);
     const folder = path.dirname(file);
-    const place = (await readManifest(folder, disk)) === undefined ? undefined : folder;
+    const logsPath = (await readManifest(folder, disk)) === undefined ? undefined : folder;
     const checkpoint = parseCheckpoint(decodeSavedBytes(bytes, maxUnpackedBytes).text);
-    return { checkpoint, sha256: hash.digest('hex'), place };
+    return { checkpoint, sha256: hash.digest('hex'), logsPath };
   } catch (cause) {
     const sentence =
       cause instanceof InvalidCheckpoint ? cause.message : readErrorMessage(cause, file);

@@ -86,13 +86,13 @@ function describeFields(
   usual: ReadonlySet<string>,
 ): readonly string[] {
   /** Words of the firmware are shown, unless they could be or contain someone's name. */
-  const safe = (text: string, form: RegExp): string =>
+  const redact = (text: string, form: RegExp): string =>
     form.test(text) && !users.some((user) => user !== '' && text.toLowerCase().includes(user))
       ? text
       : '<text>';
   const label = ({ id, label: text }: Pick<AuditField, 'label'> & { id: string }): string =>
     id === 'unknown'
-      ? safe(text, /^[A-Za-z][A-Za-z /()_]{0,40}$/).replace(/(?<![<a-z])[a-z]+/gi, (word) =>
+      ? redact(text, /^[A-Za-z][A-Za-z /()_]{0,40}$/).replace(/(?<![<a-z])[a-z]+/gi, (word) =>
           usual.has(text) || firmwareWords.has(word.toLowerCase()) ? word : '<word>',
         )
       : text;
@@ -104,7 +104,7 @@ function describeFields(
     if (field.form === 'named') {
       const name = lookups.some((byName) => byName(field.name))
         ? field.name
-        : safe(field.name, /^[A-Z][A-Z0-9]*_\w+$/);
+        : redact(field.name, /^[A-Z][A-Z0-9]*_\w+$/);
       const code = /\((?:0x[\da-f]{1,4}|\d{1,4})\)$/i.exec(field.value)?.[0];
       return distinct([name, name === '<text>' ? undefined : code]).join(' ');
     }
@@ -113,7 +113,7 @@ function describeFields(
     if (isUnreadable) return `<${kindOf(field.value)}: the result cannot be read>`;
     const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
     const number = code !== undefined && code < 1000n ? String(code) : '<number>';
-    return `${number} ${known?.name ?? safe(text, /^RET_[A-Z_]+$/)}`;
+    return `${number} ${known?.name ?? redact(text, /^RET_[A-Z_]+$/)}`;
   };
   return [
     ...event.fields.map((field) => `${label(field)}: ${valueOf(field)}`),

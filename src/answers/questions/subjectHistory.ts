@@ -150,7 +150,7 @@ function* findByLabel(set: LogSet, record: ClusterRecord, label: string): Steps<
   const { keys, sentence } = findLabel(value, record.names);
   const search = labelSearch(value, keys);
   const lives = keys.flatMap((key) =>
-    [...record.keys.withHandle(key.handle)].filter((life) => isLabelledEntry(key, life)),
+    [...record.keys.withHandle(key.handle)].filter((entry) => isLabelledEntry(key, entry)),
   );
   return {
     events: listHistoryEvents(
@@ -172,7 +172,7 @@ function listKeyLifetimes(
     const { handle } = key;
     const label = record.names.label(handle, lastSeen(key)) ?? null;
     const lives = summariseLifetimes(record, { key: handle }, [key]);
-    return lives.map((life) => ({ ...life, handle: String(handle), label }));
+    return lives.map((lifetime) => ({ ...lifetime, handle: String(handle), label }));
   });
 }
 

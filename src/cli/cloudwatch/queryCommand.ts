@@ -213,8 +213,8 @@ async function runQuery(
 
 /** Converts the service's character offset to a line and column. */
 function withLineAndColumn(mistake: QuerySyntaxError, text: string): HumanError {
-  if (mistake.place === undefined) return mistake;
-  const before = text.slice(0, mistake.place.from).split('\n');
+  if (mistake.span === undefined) return mistake;
+  const before = text.slice(0, mistake.span.from).split('\n');
   const column = (before.at(-1)?.length ?? 0) + 1;
   return new HumanError(
     l10n.t('{0} (line {1}, column {2})', mistake.message, before.length, column),

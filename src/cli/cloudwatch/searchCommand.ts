@@ -59,10 +59,10 @@ export const searchCommand: CliCommand = {
     l10n.t('the arguments are invalid'),
   ],
   validate(args) {
-    const wrong = validateSearch(args);
+    const mistake = validateSearch(args);
     return (
       validateOperand('search', args) ??
-      (wrong && (suggestDecode(args) ?? wrong)) ??
+      (mistake && (suggestDecode(args) ?? mistake)) ??
       validateTimeRange(args) ??
       validatePrintOptions(args)
     );
@@ -75,17 +75,17 @@ export const searchCommand: CliCommand = {
 
 /**
  * Searches CloudWatch and prints the matches.
- * @param back the default lookback, in ms
+ * @param lookbackMs how far back to search without `--since`
  */
 export async function searchAndPrint(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  back: number,
+  lookbackMs: number,
 ): Promise<CommandResult> {
   const now = systemClock.now();
   const request = await resolveEventRequest(args, io, now, signal, {
-    since: Math.max(0, now - back),
+    since: Math.max(0, now - lookbackMs),
   });
   const { source, cluster, streams, printer } = request;
   printNote(io, ...searchWarnings(args));
@@ -121,7 +121,7 @@ export async function searchAndPrint(
       ),
     );
   }
-  printNote(io, ...clockSkewNotes(args, source, back), ...describeUnsearched(result));
+  printNote(io, ...clockSkewNotes(args, source, lookbackMs), ...describeUnsearched(result));
   return { isWhole: result.unread.length === 0, hasMatch: printer.count > 0 };
 }
 

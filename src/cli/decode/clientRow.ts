@@ -14,13 +14,13 @@ export function clientCell(line: ClientLine, column: EventColumn): string {
 }
 
 /** A code's name that starts this early in a message, as after `HSM Error: `, is not repeated. */
-const earlyName = 20;
+const maxNameAt = 20;
 
 /** The name of the error code, the call and the message: a terminal may cut off the end. */
 export function clientMessage(line: ClientLine): string {
   const [name, call] = [line.codes.find(isErrorCode)?.name, line.function];
   const message = clientCell(line, 'meaning');
-  const hasName = name === undefined || message.slice(0, earlyName + name.length).includes(name);
+  const hasName = name === undefined || message.slice(0, maxNameAt + name.length).includes(name);
   const hasCall = call === undefined || message.includes(call);
   return `${hasName ? '' : `${escapeCell(name)}: `}${hasCall ? '' : `${escapeCell(call)}: `}${message}`;
 }

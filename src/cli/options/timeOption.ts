@@ -4,7 +4,7 @@ import type { CommandArgs, CliOption } from '../command';
 import { printNote, type Io } from '../io';
 import { formatLocalIso } from '../terminal/localTime';
 import type { LogSource } from '../../sources/model/logSource';
-import { allTime, type MsRange, toMsRange, toSearchedTime } from '../../sources/model/timeRange';
+import { allTime, type MsRange, toMsRange, toUsecsRange } from '../../sources/model/timeRange';
 import { parsePeriodArgs } from './period';
 import { isoMicroseconds } from '../../log/time/moments';
 import type { UsecsRange } from '../../log/search/searchTimes';
@@ -52,7 +52,7 @@ export function resolveFetchRange(
 /** Prints how the times were interpreted, unless the range is the whole log. */
 export function printRange(args: CommandArgs, io: Pick<Io, 'complain'>, range: MsRange): void {
   if (range.from !== allTime.from || range.to !== allTime.to)
-    printPeriod(args, io, toSearchedTime(range));
+    printPeriod(args, io, toUsecsRange(range));
 }
 
 export function printPeriod(

@@ -3,7 +3,7 @@ import type { FieldId } from '../../log/syntax/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { visitLines } from '../../log/syntax/fieldLine';
 import { commandKeyOf, type CheckedKinds } from './eventKinds';
-import type { LineGroup as Group, LineGroups } from './lineGroups';
+import type { LineGroup, LineGroups } from './lineGroups';
 
 /** Lines that newer firmware prints in every event. */
 const commonFields: ReadonlySet<FieldId> = new Set(['versionNo', 'userId']);
@@ -37,7 +37,7 @@ class Peers {
   all = 0;
   private readonly counts = new Map<FieldId, number>();
 
-  add({ count }: Group, ids: readonly FieldId[]): void {
+  add({ count }: LineGroup, ids: readonly FieldId[]): void {
     this.all += count;
     for (const id of ids) this.counts.set(id, this.having(id) + count);
   }
@@ -67,7 +67,7 @@ export function* findRareOptionalLines(
 ): Generator<undefined, readonly AddedLine[], undefined> {
   if (log.length < rareOneIn) return [];
   const known = new Map<string, Peers>();
-  const samples = new Map<Group, Sample>();
+  const samples = new Map<LineGroup, Sample>();
   for (const group of lineGroups.all.slice(0, maxGroups)) {
     yield;
     const facts = kinds.all.get(group.kind)?.facts;
@@ -83,7 +83,7 @@ export function* findRareOptionalLines(
     const similar = `${group.boot}\n${(isOnUsers ? commandKeyOf(facts) : facts.logType) ?? ''}`;
     samples.set(group, { ids, isOnUsers, boot: join(group.boot), similar: join(similar) });
   }
-  const found = new Map<Group, FieldId>();
+  const found = new Map<LineGroup, FieldId>();
   for (const [group, sample] of samples) {
     const id = sample.ids.find((one) => isAdded(sample, one));
     if (id !== undefined) found.set(group, id);

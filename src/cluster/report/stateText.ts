@@ -91,7 +91,7 @@ export function formatStateHeader(
       l10n.t('This is the log of one HSM. A login that ended on another HSM is listed as open.'),
     );
   }
-  if (keys.some(({ kind, made: created }) => kind === null && created !== null)) {
+  if (keys.some(({ kind, made }) => kind === null && made !== null)) {
     lines.push(l10n.t('A key without a kind may be a session key that no longer exists.'));
   }
   if (keys.some(({ isExportUnsure }) => isExportUnsure))

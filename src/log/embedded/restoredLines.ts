@@ -45,10 +45,10 @@ export function restoreLines(rest: MappedText, prefix: string): MappedText {
   const mark = suffixOfLine(firstLine);
   const words = wordsOfPrefix(prefix);
   const findOwnLabel = (line: string) => {
-    const place = findLabelInLine(line);
-    if (place === undefined || place.at === 0) return place;
-    const ownWords = wordsOfPrefix(line.slice(0, place.at));
-    return ownWords.every((word) => words.includes(word)) ? place : undefined;
+    const label = findLabelInLine(line);
+    if (label === undefined || label.at === 0) return label;
+    const ownWords = wordsOfPrefix(line.slice(0, label.at));
+    return ownWords.every((word) => words.includes(word)) ? label : undefined;
   };
   const repeated = new RepeatedPrefix(findOwnLabel);
   if (prefix !== '') repeated.read(withSpaces(prefix) + firstLine);

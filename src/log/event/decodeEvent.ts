@@ -24,14 +24,14 @@ import {
  * Decodes an event into fields with exact positions. Never throws: anything unrecognised is kept as
  * printed, but without passwords: a tool transcript may follow an event directly.
  * @param segment the event's range in `text`, from `segments` or an `EventTable`
- * @param place the segment's position in the log, for spans; defaults to line 0, column 0
+ * @param position the segment's position in the log, for spans; defaults to line 0, column 0
  */
 export function decodeEvent(
   text: string,
   segment: Segment,
-  place: TextPosition = { offset: segment.start, line: 0, column: 0 },
+  position: TextPosition = { offset: segment.start, line: 0, column: 0 },
 ): LogEvent {
-  const spans = new SpanLocator(text, segment.start, place);
+  const spans = new SpanLocator(text, segment.start, position);
   return segment.kind === 'certificate'
     ? decodeCertificate(text, segment, spans)
     : decodeAudit(text, segment, spans);

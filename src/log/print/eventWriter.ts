@@ -144,10 +144,10 @@ export class EventWriter {
     const isRoom = this.gatheredBytes + length < memory.source.length;
     if (!isRoom || gathered.length === memory.starts.length) this.writeGathered();
     if (length <= maxUint16) {
-      const place = this.gatheredBytes;
-      events.bytes.fill(memory.source.subarray(place, place + length), start);
+      const sourceAt = this.gatheredBytes;
+      events.bytes.fill(memory.source.subarray(sourceAt, sourceAt + length), start);
       // Keeps a trailing name from running into the next event.
-      memory.source[place + length] = lineFeed;
+      memory.source[sourceAt + length] = lineFeed;
     }
     this.setRows(gathered.length, events, row, 1, this.gatheredBytes);
     gathered.push({ events, row });
@@ -183,19 +183,19 @@ export class EventWriter {
 
   /**
    * Fills the printer's columns, from index `at`, with consecutive rows of one piece.
-   * @param place where the text of row `from` is in the source buffer
+   * @param sourceAt where the text of row `from` is in the source buffer
    */
   private setRows(
     at: number,
     events: WritableEvents,
     from: number,
     count: number,
-    place: number,
+    sourceAt: number,
   ): void {
     if (at === 0) this.texts.makeRoom();
     const { piece, first } = events.table.partAt(from);
     if (piece === undefined) throw new RangeError(`no event ${from} of ${events.table.length}`);
-    const shift = place - (piece.starts[from - first] ?? 0);
+    const shift = sourceAt - (piece.starts[from - first] ?? 0);
     const step = events.isInPlace === true ? count : 1;
     for (let done = 0; done < count; done += step) {
       const row = from + done;

@@ -31,7 +31,7 @@ export class OrderedFetch {
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { streams, range, onProgress } = this.request;
     if (streams.length === 0) return;
-    const folder = scratchFolder();
+    const folder = createScratchFolder();
     const directory = new CacheDirectory(diskDirectory(folder.path));
     try {
       const targets: FetchTarget[] = [];
@@ -50,7 +50,7 @@ export class OrderedFetch {
   }
 }
 
-function scratchFolder(): TemporaryPath {
+function createScratchFolder(): TemporaryPath {
   try {
     return makeTemporaryFolder();
   } catch (cause) {

@@ -30,12 +30,12 @@ export interface Offsets {
 /** A trimmed header value. */
 export interface HeaderValue {
   readonly value: string;
-  readonly place: Offsets;
+  readonly span: Offsets;
 }
 
 export interface HeaderError {
   readonly message: string;
-  readonly place: Offsets;
+  readonly span: Offsets;
 }
 
 export interface QueryDocument {
@@ -83,7 +83,7 @@ export function parseQueryDocument(document: string): QueryDocument {
     const before = isList ? list : undefined;
     header.set(key, {
       value: before === undefined ? value : `${before.value}, ${value}`,
-      place: { from: before?.place.from ?? to - value.length, to },
+      span: { from: before?.span.from ?? to - value.length, to },
     });
   }
   return { title, header, text: document.slice(textAt), textAt };
@@ -119,7 +119,7 @@ export function buildRunnableQuery(
   const mistakes: HeaderError[] = [];
   const start = { from: 0, to: Math.max(1, textAt) };
   const mistake = (key: HeaderKey, message: string): void => {
-    mistakes.push({ message, place: header.get(key)?.place ?? start });
+    mistakes.push({ message, span: header.get(key)?.span ?? start });
   };
   const value = (key: HeaderKey): string => header.get(key)?.value ?? '';
 

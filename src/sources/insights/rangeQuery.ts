@@ -41,11 +41,11 @@ export class RangeQuery {
   /** Maps an error position from `textFor` back to the original query. */
   mapErrorToOriginal(mistake: QuerySyntaxError, { from, to }: MsRange): QuerySyntaxError {
     const at = this.filterOffset;
-    if (at === undefined || mistake.place === undefined) return mistake;
+    if (at === undefined || mistake.span === undefined) return mistake;
     const { length } = rangeFilter(from, to);
-    const moved = (place: number): number => (place < at ? place : Math.max(at, place - length));
-    const place = { from: moved(mistake.place.from), to: moved(mistake.place.to) };
-    return new QuerySyntaxError(mistake.message, place, { cause: mistake.cause });
+    const moved = (index: number): number => (index < at ? index : Math.max(at, index - length));
+    const span = { from: moved(mistake.span.from), to: moved(mistake.span.to) };
+    return new QuerySyntaxError(mistake.message, span, { cause: mistake.cause });
   }
 
   /** Undefined for a query with commands that look beyond its range or choose its log groups. */

@@ -78,10 +78,10 @@ export interface InsightsSource {
 export class QuerySyntaxError extends HumanError {
   override readonly name = 'QuerySyntaxError';
 
-  /** @param place character offsets (`to` exclusive), if the service reports them */
+  /** @param span character offsets (`to` exclusive), if the service reports them */
   constructor(
     message: string,
-    readonly place: { readonly from: number; readonly to: number } | undefined,
+    readonly span: { readonly from: number; readonly to: number } | undefined,
     options?: ErrorOptions,
   ) {
     super(message, undefined, options);

@@ -27,7 +27,7 @@ export function rangeAround(time: number): MsRange {
 }
 
 /** Converts to a search range, in µs. */
-export function toSearchedTime({ from, to }: MsRange): UsecsRange {
+export function toUsecsRange({ from, to }: MsRange): UsecsRange {
   return { from: from * 1000, to: to === endOfTime ? Infinity : to * 1000 };
 }
 
@@ -93,8 +93,8 @@ export function splitRangeEvenly({ from, to }: MsRange, count: number): MsRange[
 
 /** Formats a range in UTC. */
 export function formatIsoRange({ from, to }: MsRange): string {
-  const clock = (ms: number): string => new Date(ms).toISOString();
-  const start = from === 0 ? l10n.t('the start') : clock(from);
-  const end = to === endOfTime ? l10n.t('the end') : clock(to);
+  const iso = (ms: number): string => new Date(ms).toISOString();
+  const start = from === 0 ? l10n.t('the start') : iso(from);
+  const end = to === endOfTime ? l10n.t('the end') : iso(to);
   return l10n.t('{0} to {1}', start, end);
 }

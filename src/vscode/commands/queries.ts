@@ -215,9 +215,9 @@ async function fetchResultTable(
     // The document may have changed since.
     if (error instanceof QuerySyntaxError && document.version === version) {
       const { textAt } = parseQueryDocument(document.getText());
-      const { from, to } = error.place ?? { from: 0, to: query.text.trimEnd().length };
-      const place = { from: textAt + from, to: textAt + to };
-      queries.mark(document, [{ message: error.message, place }]);
+      const { from, to } = error.span ?? { from: 0, to: query.text.trimEnd().length };
+      const span = { from: textAt + from, to: textAt + to };
+      queries.mark(document, [{ message: error.message, span }]);
     }
     throw error;
   }
@@ -276,13 +276,13 @@ export const chooseQueryRange: CommandFactory = (context) => async () => {
   const picked = await pickRange(title, context.clock());
   if (picked === undefined) return;
   const text = rangeText(picked, context.clock());
-  const place = parseQueryDocument(document.getText()).header.get('range')?.place;
+  const span = parseQueryDocument(document.getText()).header.get('range')?.span;
   const edit = new vscode.WorkspaceEdit();
-  if (place === undefined) {
+  if (span === undefined) {
     edit.insert(document.uri, new vscode.Position(0, 0), `# range: ${text}\n`);
   } else {
-    const value = rangeBetween(document, place.from, place.to);
-    edit.replace(document.uri, value, place.to === place.from ? ` ${text}` : text);
+    const value = rangeBetween(document, span.from, span.to);
+    edit.replace(document.uri, value, span.to === span.from ? ` ${text}` : text);
   }
   await vscode.workspace.applyEdit(edit);
 };

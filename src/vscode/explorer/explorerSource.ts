@@ -60,7 +60,7 @@ export interface ExplorerSourceHost {
     connection: string,
     group: Omit<FolderOptions, 'alias'>,
   ) => Promise<CachingFetcher>;
-  readonly turns: LoadQueue;
+  readonly loadQueue: LoadQueue;
   readonly documents: Pick<SourceLogs, 'open'>;
   readonly streams: Pick<StreamDocuments, 'get'>;
   readonly globalState: vscode.Memento;
@@ -114,7 +114,7 @@ async function openClusterSource(
     const health = await sourceOf(connection).health?.();
     return (await health?.facts(listed, signal))?.hsms;
   };
-  const { reading, watch } = startLoading(
+  const { loading, watch } = startLoading(
     clients.length === 0 ? logs : new LoaderWithClients(logs, files, listHsms, lifetime.signal),
     { files: clients, listed: [clusterUri(connection, logGroup)] },
     host,
@@ -123,7 +123,7 @@ async function openClusterSource(
     readGroupSafety(sourceOf(connection), listed, hasKeyStore, signal);
   const safety = new WatchedSafety(readSafety, now, logError);
   return {
-    loading: reading,
+    loading,
     safety,
     now,
     sourceLog: (log, search) => {
@@ -150,7 +150,7 @@ async function openClusterSource(
     },
     dispose: () => {
       remember({ streams: remembered().streams ?? [] });
-      vscode.Disposable.from(watch, reading, safety).dispose();
+      vscode.Disposable.from(watch, loading, safety).dispose();
       lifetime.abort();
     },
   };
@@ -158,12 +158,12 @@ async function openClusterSource(
 
 function openFilesSource(sources: readonly vscode.Uri[], host: ExplorerSourceHost): ExplorerSource {
   const logs = new FileLoader(() => sources.map((source) => fileInputOf(source, host)));
-  const { reading, watch } = startLoading(logs, { files: sources, listed: sources }, host);
+  const { loading, watch } = startLoading(logs, { files: sources, listed: sources }, host);
   return {
-    loading: reading,
+    loading,
     now: () => systemClock.now(),
     sourceLog: (log) => ({ ...log, source: vscode.Uri.parse(log.origin), isExplored: true }),
-    dispose: () => void vscode.Disposable.from(watch, reading).dispose(),
+    dispose: () => void vscode.Disposable.from(watch, loading).dispose(),
   };
 }
 
@@ -171,15 +171,15 @@ function openFilesSource(sources: readonly vscode.Uri[], host: ExplorerSourceHos
 function startLoading(
   logs: LogLoader,
   { files, listed }: Readonly<Record<'files' | 'listed', readonly vscode.Uri[]>>,
-  { listings, logError, turns }: ExplorerSourceHost,
-): { readonly reading: TabLoading; readonly watch: vscode.Disposable } {
+  { listings, logError, loadQueue }: ExplorerSourceHost,
+): { readonly loading: TabLoading; readonly watch: vscode.Disposable } {
   const withListings = new LoaderWithListings(logs, listings.of(...listed));
-  const reading = new TabLoading(withListings, logError, logs.canFetch ? turns : undefined);
+  const loading = new TabLoading(withListings, logError, logs.canFetch ? loadQueue : undefined);
   const watch = vscode.Disposable.from(
-    reloadOnChange(files, reading),
+    reloadOnChange(files, loading),
     listings.onDidChange(() => withListings.setListings(listings.of(...listed))),
   );
-  return { reading, watch };
+  return { loading, watch };
 }
 
 /** A file is read from disk unless it has unsaved changes. */
@@ -204,15 +204,15 @@ export function fileInputOf(
 }
 
 /** Reloads logs when they change. The longer a reload takes, the longer the delay before the next. */
-function reloadOnChange(sources: readonly vscode.Uri[], reading: TabLoading): vscode.Disposable {
+function reloadOnChange(sources: readonly vscode.Uri[], loading: TabLoading): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
   let builds: readonly BuildTime[] = [];
   const reload = async (): Promise<void> => {
     timer = undefined;
     const since = systemClock.now();
     const search = parseSearch('', clockOfNow(since * 1000));
-    reading.loader.request(ReadAction.reloadFiles, search);
-    await reading.loadFor(search);
+    loading.loader.request(ReadAction.reloadFiles, search);
+    await loading.loadFor(search);
     builds = [{ since, until: systemClock.now() }];
   };
   const changed = (): void => {

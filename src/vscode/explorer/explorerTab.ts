@@ -139,7 +139,7 @@ export class ExplorerTab implements vscode.Disposable {
       }),
       panel.onDidChangeViewState(() => {
         this.isReady &&= panel.visible;
-        loading.turns.update();
+        loading.loadQueue.update();
         this.live.showState();
         if (!panel.visible) this.views.update();
       }),
@@ -292,7 +292,7 @@ export class ExplorerTab implements vscode.Disposable {
     switch (message.type) {
       case 'ready':
         [this.isReady, this.isFirstLoad] = [true, false];
-        this.outbox.send({ type: 'words', words: explorerStrings() });
+        this.outbox.send({ type: 'strings', strings: explorerStrings() });
         this.notes.load();
         this.views.load(message.state);
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
@@ -373,7 +373,7 @@ export class ExplorerTab implements vscode.Disposable {
   private show(): void {
     this.live.showState();
     if (this.isFirstLoad && this.panel.visible && this.model.overview.lines > 0)
-      this.outbox.send({ type: 'words', words: explorerStrings(), isEarly: true });
+      this.outbox.send({ type: 'strings', strings: explorerStrings(), isEarly: true });
     else if (!this.isReady) return;
     const { document, live, model, loading } = this;
     if (model.overview.search !== this.searchText) return; // a newer search is running

@@ -63,7 +63,7 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   }
 
   private post(findings: FindingsViewModel): void {
-    this.context.post({ words: findingsStrings(), findings });
+    this.context.post({ strings: findingsStrings(), findings });
   }
 
   receive(message: FromFindings): void {

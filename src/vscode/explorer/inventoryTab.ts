@@ -78,7 +78,7 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     const order = JSON.stringify([context.model.selection.search.text, sorting]);
     context.post({
       type: 'inventory',
-      words: inventoryStrings(),
+      strings: inventoryStrings(),
       inventory: view,
       isSame: order === this.displayed?.order,
       selected: inventory.lineOf(this.selected),

@@ -28,7 +28,7 @@ export class LiveSwitch {
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
   constructor(
-    private readonly reading: TabLoading,
+    private readonly loading: TabLoading,
     private readonly panel: vscode.WebviewPanel,
     uri: vscode.Uri,
   ) {
@@ -40,15 +40,15 @@ export class LiveSwitch {
   }
 
   get state(): Overview['live'] {
-    const { mode, reading } = this;
-    if (reading.loader.follow === undefined) return 'unavailable';
-    if (!reading.isFollowing) return 'off';
+    const { mode, loading } = this;
+    if (loading.loader.follow === undefined) return 'unavailable';
+    if (!loading.isFollowing) return 'off';
     return mode === 'restored' ? 'on' : mode;
   }
 
   /** The logs that the tab shows. */
   get logs(): LoadedLogs {
-    return (this.state === 'paused' ? this.frozen : undefined) ?? this.reading.loaded;
+    return (this.state === 'paused' ? this.frozen : undefined) ?? this.loading.loaded;
   }
 
   /** While paused, the time of the last event shown, Unix µs; otherwise Infinity. */
@@ -66,7 +66,7 @@ export class LiveSwitch {
       [...logs, ...clients].reduce((sum, { log }) => sum + log.length, 0);
     const text = l10n.t(
       'Paused. Events waiting: {0}.',
-      count(this.reading.loaded) - count(this.logs),
+      count(this.loading.loaded) - count(this.logs),
     );
     return [warningNote(text, { id: ReadAction.live, label: l10n.t('Resume') })];
   }
@@ -83,7 +83,7 @@ export class LiveSwitch {
   }
 
   dispose(): void {
-    this.reading.unfollow(this.audience);
+    this.loading.unfollow(this.audience);
     this.status.dispose();
   }
 
@@ -93,7 +93,7 @@ export class LiveSwitch {
     this.frozen = mode === 'paused' ? this.logs : undefined;
     this.mode = mode;
     if (mode !== 'paused') this.isAsked = mode === 'on';
-    if (mode === 'off') this.reading.unfollow(this.audience);
-    else this.reading.follow(this.audience);
+    if (mode === 'off') this.loading.unfollow(this.audience);
+    else this.loading.follow(this.audience);
   }
 }

@@ -25,11 +25,11 @@ export class TabLoading implements vscode.Disposable {
   private following: AbortController | undefined;
   private readonly audiences = new Set<TailViewer>();
 
-  /** @param turns the queue that all tabs share for requests to AWS */
+  /** @param loadQueue the queue that all tabs share for requests to AWS */
   constructor(
     readonly loader: LogLoader,
     private readonly logError: (error: unknown) => void,
-    readonly turns = new LoadQueue(),
+    readonly loadQueue = new LoadQueue(),
   ) {}
 
   get isReading(): boolean {
@@ -46,7 +46,7 @@ export class TabLoading implements vscode.Disposable {
    * @param isVisible whether the user can see the search's tab
    */
   loadFor(search: Search, outdated?: AbortSignal, isVisible = () => true): Promise<void> {
-    const { loader, lifetime, turns } = this;
+    const { loader, lifetime, loadQueue } = this;
     // For a cluster, skip the queue: its last entry may belong to a hidden tab, which can wait a long time.
     if (!loader.needsRead(search)) return loader.canFetch ? Promise.resolve() : this.queue;
     const read = async (interrupted: AbortSignal): Promise<void> => {
@@ -58,7 +58,7 @@ export class TabLoading implements vscode.Disposable {
       await this.catchErrors(loader.read(search, this.onRead, signal), signal);
     };
     this.waiting++;
-    this.queue = turns.enqueue({ loader: this, isVisible, read }).then(() => {
+    this.queue = loadQueue.enqueue({ loader: this, isVisible, read }).then(() => {
       this.waiting--;
       this.changes.fire();
     });

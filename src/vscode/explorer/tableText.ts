@@ -11,15 +11,15 @@ const maxRows = 100_000;
 /** The table as text, below the warnings about it. */
 export async function renderTableText(
   model: ExplorerModel,
-  reading: TabLoading,
+  loading: TabLoading,
   search: Search,
 ): Promise<string> {
   await inSlices(model.finishTable(), hostSlicing);
   const { coverage, lines } = model.overview;
-  const warnings = [...coverage.notes, ...reading.loader.notes(search, true)].flatMap(
+  const warnings = [...coverage.notes, ...loading.loader.notes(search, true)].flatMap(
     ({ isWarning, words }) => (isWarning ? toPlainText(words) : []),
   );
-  if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
+  if (loading.error !== undefined) warnings.push(printable(loading.error.message, 2048));
   if (lines > maxRows)
     warnings.push(
       l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', lines - maxRows),

@@ -100,7 +100,7 @@ export class HealthView implements vscode.Disposable {
     const { globalState } = this.host.actions;
     switch (message.type) {
       case 'ready':
-        this.send({ type: 'words', words: healthStrings(), zone: globalState.get(zoneKey) });
+        this.send({ type: 'strings', strings: healthStrings(), zone: globalState.get(zoneKey) });
         await this.load(this.span);
         return;
       case 'span':

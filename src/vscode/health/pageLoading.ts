@@ -58,7 +58,7 @@ function combineParts(
     (part) => part?.causes ?? [],
   );
   const { listed = [], times } = alarms?.value ?? {};
-  const ofHistory = times?.causes ?? [];
+  const historyCauses = times?.causes ?? [];
   return {
     summary: summariseHealth(recent.value, alarms?.value?.listed, facts),
     metrics: metrics.value,
@@ -70,12 +70,12 @@ function combineParts(
       ...new Set(failed.map((one) => asHumanError(one).message)),
       ...(metrics.value?.notes ?? []),
       ...(alarms === undefined ? [l10n.t('The alarms are still being read.')] : []),
-      ...ofHistory.map(
+      ...historyCauses.map(
         (cause) =>
           `${asHumanError(cause).message} ${l10n.t('Until then the times of alarms are computed from the points of the charts.')}`,
       ),
     ],
-    causes: [...failed, ...ofHistory],
+    causes: [...failed, ...historyCauses],
   };
 }
 

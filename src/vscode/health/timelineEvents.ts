@@ -68,7 +68,7 @@ interface Entry {
   readonly lane: number;
   readonly failed: boolean;
   readonly kind: string;
-  readonly place: number;
+  readonly source: number;
   /** Row of the log, or index of the CloudTrail event. */
   readonly row: number;
   /** Whether this duplicates an entry on another lane. */
@@ -85,7 +85,7 @@ export function buildTimelineEvents(
   trailCutAt?: number,
 ): TimelineEvents {
   const entries: Entry[] = [];
-  for (const [place, { log }] of streams.entries()) addLog(entries, log, place);
+  for (const [source, { log }] of streams.entries()) addLog(entries, log, source);
   for (const [row, event] of trail.entries()) {
     if (Number.isNaN(event.time)) continue;
     entries.push({
@@ -93,7 +93,7 @@ export function buildTimelineEvents(
       lane: lanes.indexOf('trail'),
       failed: event.rejection !== undefined,
       kind: event.name,
-      place: streams.length,
+      source: streams.length,
       row,
       again: false,
     });
@@ -104,7 +104,7 @@ export function buildTimelineEvents(
     locate: (row) => {
       const entry = entries[row];
       if (entry === undefined) return undefined;
-      const own = streams[entry.place];
+      const own = streams[entry.source];
       if (own === undefined) return { kind: 'trail', id: trail[entry.row]?.id, time: entry.time };
       const { table } = own.log;
       return {
@@ -136,7 +136,7 @@ function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
  * Failures also go on the failure lane. Events without a lane (reads, sessions, successful logins)
  * are skipped.
  */
-function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
+function addLog(entries: Entry[], { table }: AuditLog, source: number): void {
   for (let row = 0; row < table.length; row++) {
     const opcode = table.opcode(row);
     const time = table.time(row) / 1000;
@@ -144,7 +144,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
     const category = categoryOf(opcode);
     const lane = category === undefined ? undefined : laneOfCategory[category];
     const failed = table.outcome(row) === OutcomeCode.failure;
-    const entry = { time, failed, kind: opcode, place, row };
+    const entry = { time, failed, kind: opcode, source, row };
     if (failed) {
       entries.push({ ...entry, lane: lanes.indexOf('failures'), again: lane !== undefined });
     }
@@ -152,7 +152,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
   }
 }
 
-function toColumns(entries: readonly Entry[], places: readonly string[]): HealthTimeline {
+function toColumns(entries: readonly Entry[], sources: readonly string[]): HealthTimeline {
   const kinds = new Map<string, number>();
   return {
     lanes: lanes.map((lane) => l10n.t(laneLabels[lane])),
@@ -160,9 +160,9 @@ function toColumns(entries: readonly Entry[], places: readonly string[]): Health
     lane: new Uint8Array(entries.map(({ lane }) => lane)),
     failed: new Uint8Array(entries.map(({ failed }) => Number(failed))),
     kind: new Uint32Array(entries.map(({ kind }) => getOrAdd(kinds, kind, () => kinds.size))),
-    place: new Uint16Array(entries.map(({ place }) => place)),
+    source: new Uint16Array(entries.map(({ source }) => source)),
     again: new Uint8Array(entries.map(({ again }) => Number(again))),
-    places: places.map((place) => printable(place)),
+    sources: sources.map((source) => printable(source)),
     kinds: [...kinds.keys()].map((kind) => printable(kind)),
   };
 }

@@ -222,7 +222,7 @@ export class CheckProblems implements vscode.Disposable {
       yield;
     }
     const left = listed.length - worst.length;
-    if (left > 0) problems.unshift(moreRemark(log, left));
+    if (left > 0) problems.unshift(overflowRemark(log, left));
     const parts = this.isOff(uri, notUnderstoodCode) ? [] : findUnparsedParts({ log });
     for (const { row, sentence } of parts.toReversed())
       problems.unshift(...remark(notUnderstoodCode, 'warning', firstLineSpan(log, row), sentence));
@@ -254,14 +254,14 @@ export class CheckProblems implements vscode.Disposable {
 
   private configuredLevel(uri: vscode.Uri, code: string): Level | undefined {
     const levels = Object(this.rules.levels(uri)) as Readonly<Record<string, unknown>>;
-    const set = levels[code] ?? levels['*'];
-    return isLevel(set) ? set : undefined;
+    const level = levels[code] ?? levels['*'];
+    return isLevel(level) ? level : undefined;
   }
 
   private level(uri: vscode.Uri, code: string, defaultSeverity: Severity): Level {
     if (this.rules.isHidden(uri, code)) return 'off';
-    const set = this.configuredLevel(uri, code);
-    if (set !== undefined) return set;
+    const level = this.configuredLevel(uri, code);
+    if (level !== undefined) return level;
     const eventCount = this.excerptSizes.get(uri.toString());
     return eventCount !== undefined && isSkippedInExcerpt(code, eventCount)
       ? 'off'
@@ -309,7 +309,7 @@ function buildDiagnostic(
   return problem;
 }
 
-function moreRemark(log: AuditLog, left: number): vscode.Diagnostic {
+function overflowRemark(log: AuditLog, left: number): vscode.Diagnostic {
   return problemAt(
     rangeOfSpan(firstLineSpan(log, 0)),
     vscode.l10n.t(

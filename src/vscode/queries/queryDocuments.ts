@@ -53,7 +53,7 @@ export class QueryDocuments implements vscode.Disposable {
   mark(document: vscode.TextDocument, mistakes: readonly HeaderError[]): void {
     this.diagnostics.set(
       document.uri,
-      mistakes.map(({ message, place: { from, to } }) =>
+      mistakes.map(({ message, span: { from, to } }) =>
         problemAt(rangeBetween(document, from, to), message, vscode.DiagnosticSeverity.Error),
       ),
     );

@@ -127,7 +127,7 @@ export class FetchedStream extends FetchedLog {
     try {
       await this.addFrom(this.olderToken, signal);
     } catch (error) {
-      if (!(error instanceof HumanError) || error.nature !== 'placeLost') throw error;
+      if (!(error instanceof HumanError) || error.nature !== 'pageTokenLost') throw error;
       // Pagination tokens expire after a day.
       this.olderToken = undefined;
       await this.addFrom(undefined, signal);
@@ -139,14 +139,14 @@ export class FetchedStream extends FetchedLog {
     const gap = this.olderGap;
     const byTime = token === undefined;
     const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: token };
-    const fresh = createKnownEventFilter(byTime ? gap.high.pending : []);
+    const dropKnown = createKnownEventFilter(byTime ? gap.high.pending : []);
     let readAt = this.clock();
     const size = this.eventCount === 0 ? { pageEvents: firstPageEvents } : {};
     for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
       // A request by time returns the boundary millisecond again.
       if (byTime && this.olderToken === undefined) gap.high.pending = [];
       this.olderToken = page.next;
-      const events = fresh(page.events);
+      const events = dropKnown(page.events);
       this.cachePage(gap, 'high', page, readAt);
       this.fetched.addOlder(events, isGapClosed(gap));
       this.touch();

@@ -61,7 +61,7 @@ export interface LinesResponse<Content> extends Omit<LinesRequest, 'count'> {
 export type ToPage =
   | { readonly type: 'echo' }
   /** `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state. */
-  | { readonly type: 'words'; readonly words: ExplorerStrings; readonly isEarly?: boolean }
+  | { readonly type: 'strings'; readonly strings: ExplorerStrings; readonly isEarly?: boolean }
   | {
       readonly type: 'overview';
       readonly overview: Overview;

@@ -131,7 +131,7 @@ class Page {
 
   receive(message: ToPage): void {
     switch (message.type) {
-      case 'words':
+      case 'strings':
         break;
       case 'echo':
         this.ignoreKeys();
@@ -354,10 +354,10 @@ adoptStyle(style, searchStyle, tabsStyle, ...eventsStyles, ...viewStyles);
 const api = acquireVsCodeApi();
 let page: Page | undefined;
 function receive(message: ToPage): void {
-  if (message.type === 'words') {
+  if (message.type === 'strings') {
     if (message.isEarly === true && api.getState() !== undefined) return;
     page ??= new Page(
-      message.words,
+      message.strings,
       api.getState(),
       (sent) => api.postMessage(sent),
       (state) => api.setState(state),

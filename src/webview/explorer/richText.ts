@@ -4,7 +4,7 @@ import { button, element } from '../rendering';
 /** Handles clicks on links in a sentence. */
 export interface LinkHost {
   /** Adds a term to the search. */
-  term(term: string, not: boolean): void;
+  term(term: string, isNegated: boolean): void;
   /** Navigates to another search, and selects an event by its id. Escape goes back. */
   follow(search: string, event?: string): void;
   act(id: string): void;

@@ -105,8 +105,8 @@ export class MetricChartView {
     const { strings } = this.host;
     const parts = series.slice(0, maxTipLines).map(({ name, values }) => {
       const { newest, lowest, highest } = summariseSeries(values);
-      const word = (value: number | undefined): string => formatChartValue(format, value, strings);
-      return `${name}: ${strings.newest} ${word(newest)}, ${strings.lowest} ${word(lowest)}, ${strings.highest} ${word(highest)}`;
+      const text = (value: number | undefined): string => formatChartValue(format, value, strings);
+      return `${name}: ${strings.newest} ${text(newest)}, ${strings.lowest} ${text(lowest)}, ${strings.highest} ${text(highest)}`;
     });
     const more = series.length - parts.length;
     return [

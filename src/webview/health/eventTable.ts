@@ -18,7 +18,7 @@ export function renderEventTable(
 ): HTMLElement {
   const rows = [...events.times.keys()].filter((row) => events.again[row] !== 1).reverse();
   const cellsOf = (row: number): readonly HtmlCell[] => {
-    const { times, kind, kinds, place, places, lane, lanes, failed } = events;
+    const { times, kind, kinds, source, sources, lane, lanes, failed } = events;
     const what = kinds[kind[row] ?? 0] ?? '';
     return [
       formatChartTime(format, times[row] ?? 0),
@@ -26,7 +26,7 @@ export function renderEventTable(
       button(failed[row] === 1 ? `${what} (${strings.failed})` : what, () => open(row), {
         class: 'link',
       }),
-      places[place[row] ?? 0] ?? '',
+      sources[source[row] ?? 0] ?? '',
     ];
   };
   let visibleCount = Math.min(rowsAtOnce, rows.length);

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { timePresets } from '../../answers/explorerModel/timePresets';
-import { explorerStrings as explorerWords } from '../explorer/explorerStrings';
+import { explorerStrings } from '../explorer/explorerStrings';
 
 /** The page's localised strings. The extension sends them, because a webview cannot call `l10n`. */
 export function healthStrings() {
-  const { time, more, utc, local, timeZone, views } = explorerWords();
+  const { time, more, utc, local, timeZone, views } = explorerStrings();
   return {
     time,
     more,

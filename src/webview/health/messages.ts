@@ -71,14 +71,14 @@ export interface HealthTimeline {
   readonly failed: Uint8Array;
   /** Index into `kinds`. */
   readonly kind: Uint32Array;
-  /** Index into `places`. */
-  readonly place: Uint16Array;
+  /** Index into `sources`. */
+  readonly source: Uint16Array;
   /** 1 if the row duplicates one on the event's category lane. */
   readonly again: Uint8Array;
   /** Opcodes and API call names. Untrusted. */
   readonly kinds: readonly string[];
   /** HSM names and "CloudTrail". Untrusted. */
-  readonly places: readonly string[];
+  readonly sources: readonly string[];
 }
 
 /** The cluster's current health, whatever time the charts show. */
@@ -108,7 +108,7 @@ export interface HealthPage {
 export type HealthStrings = Readonly<ReturnType<typeof healthStrings>>;
 
 export type ToPage =
-  | { readonly type: 'words'; readonly words: HealthStrings; readonly zone?: string | undefined }
+  | { readonly type: 'strings'; readonly strings: HealthStrings; readonly zone?: string | undefined }
   | { readonly type: 'loading'; readonly span: HealthSpan }
   | { readonly type: 'page'; readonly page: HealthPage }
   /** Loading ended with an error. */

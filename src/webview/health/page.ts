@@ -93,7 +93,7 @@ class Page {
 
   receive(message: ToPage): void {
     switch (message.type) {
-      case 'words':
+      case 'strings':
         break;
       case 'loading':
         this.isLoading = true;
@@ -340,8 +340,8 @@ const api = acquireVsCodeApi();
 let page: Page | undefined;
 window.addEventListener('message', ({ data }) => {
   const message = data as ToPage;
-  if (message.type === 'words')
-    page ??= new Page(message.words, message.zone, (sent) => api.postMessage(sent));
+  if (message.type === 'strings')
+    page ??= new Page(message.strings, message.zone, (sent) => api.postMessage(sent));
   else page?.receive(message);
 });
 api.postMessage({ type: 'ready' });

@@ -199,12 +199,12 @@ export class TimelineView implements TimelineMarks {
 
   /** The tooltip lines for a row. */
   tooltipLines(row: number): readonly string[] {
-    const { times, kind, kinds, place, places, failed, lane, lanes } = this.timeline;
+    const { times, kind, kinds, source, sources, failed, lane, lanes } = this.timeline;
     const what = kinds[kind[row] ?? 0] ?? '';
     return [
       formatChartTime(this.host.formatter(), times[row] ?? 0),
       failed[row] === 1 ? `${what} (${this.host.strings.failed})` : what,
-      `${places[place[row] ?? 0] ?? ''} · ${lanes[lane[row] ?? 0] ?? ''}`,
+      `${sources[source[row] ?? 0] ?? ''} · ${lanes[lane[row] ?? 0] ?? ''}`,
     ];
   }
 

@@ -114,7 +114,7 @@ describe('exporting', () => {
       from: new Date(range.from).toISOString(),
       to: new Date(range.to).toISOString(),
     });
-    // One part is spooled and the rest is denied, so the result is incomplete.
+    // One part is cached and the rest is denied, so the result is incomplete.
     const longer = { from: ms + 150_000, to: ms + 400_000 };
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
     await vscode.window.showTextDocument(

@@ -15,7 +15,7 @@ import { EagerClock } from '../../fixtures/eagerClock';
 import { eagerRates } from '../../fixtures/eagerRates';
 import { labHsm } from '../../fixtures/labStreams';
 import { useGroupEndpoint } from '../cli/cloudwatch/groupEndpoint';
-import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchSpool';
+import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchCache';
 
 const { cluster } = stream;
 const minute = 60_000;

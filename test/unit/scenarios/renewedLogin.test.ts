@@ -9,7 +9,7 @@ import { tailEvents } from '../../../src/sources/tail/tail';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { EagerClock } from '../../fixtures/eagerClock';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
-import { type ScratchCache, scratchCache } from '../sources/fetch/scratchSpool';
+import { type ScratchCache, scratchCache } from '../sources/fetch/scratchCache';
 import { keptStreams, State } from '../vscode/streams/keptStreams';
 
 const start = Date.UTC(2026, 2, 12);

@@ -19,7 +19,7 @@ import { testEnvironment } from '../../host/testEnvironment';
 import { until } from '../../host/until';
 import { runCommand } from '../cli/fakeIo';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
-import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchSpool';
+import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchCache';
 import { CacheRuns, cacheStep } from './cacheRuns';
 
 const { cluster } = stream;

@@ -42,7 +42,7 @@ describe('a reader whose requests fail', () => {
   });
 
   it('gives up on tokens that keep expiring, despite the pages between them', async () => {
-    const expired = new HumanError('Expired.', undefined, { nature: 'placeLost' });
+    const expired = new HumanError('Expired.', undefined, { nature: 'pageTokenLost' });
     for (let restarts = 0; restarts < 100; restarts++) {
       await fail(1, expired);
       retries.succeeded();

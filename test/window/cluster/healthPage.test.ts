@@ -35,10 +35,10 @@ const timeline: HealthTimeline = {
   lane: Uint8Array.of(0, 1),
   failed: Uint8Array.of(1, 0),
   kind: Uint32Array.of(0, 1),
-  place: Uint16Array.of(0, 0),
+  source: Uint16Array.of(0, 0),
   again: Uint8Array.of(0, 0),
   kinds: ['CN_LOGIN', 'CN_CREATE_USER'],
-  places: ['hsm-a', 'CloudTrail'],
+  sources: ['hsm-a', 'CloudTrail'],
 };
 const noEvents: HealthTimeline = {
   ...timeline,
@@ -46,7 +46,7 @@ const noEvents: HealthTimeline = {
   lane: new Uint8Array(),
   failed: new Uint8Array(),
   kind: new Uint32Array(),
-  place: new Uint16Array(),
+  source: new Uint16Array(),
   again: new Uint8Array(),
 };
 
@@ -83,7 +83,7 @@ describe("the health view's page in a browser of its own", function () {
   async function open(theme: PageTheme, zone?: string): Promise<void> {
     const script = path.join(projectRoot, 'dist', 'health.js');
     view = await openBarePage(browser, script, { size: { width: 900, height: 800 }, theme });
-    await view.send({ type: 'words', words: healthStrings(), zone });
+    await view.send({ type: 'strings', strings: healthStrings(), zone });
   }
 
   const press = (name: string): Promise<void> => view.page.getByRole('button', { name }).click();
@@ -234,7 +234,7 @@ describe("the health view's page in a browser of its own", function () {
       lanes: [...timeline.lanes, 'CloudTrail'],
       lane: Uint8Array.of(0, 2),
       kinds: ['CN_LOGIN', 'DeleteHsm'],
-      place: Uint16Array.of(0, 1),
+      source: Uint16Array.of(0, 1),
     };
     await view.send({ type: 'page', page: quiet });
     await view.send({ type: 'timeline', timeline: trail, notes: [] });
@@ -321,7 +321,7 @@ describe("the health view's page in a browser of its own", function () {
       lane: Uint8Array.from({ length: 2 * count }, (_, row) => row % 2),
       failed: new Uint8Array(2 * count).fill(1),
       kind: new Uint32Array(2 * count),
-      place: new Uint16Array(2 * count),
+      source: new Uint16Array(2 * count),
       again: Uint8Array.from({ length: 2 * count }, (_, row) => 1 - (row % 2)),
     };
     await view.send({ type: 'page', page: quiet });

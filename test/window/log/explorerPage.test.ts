@@ -35,7 +35,7 @@ describe("the explorer's page in a browser of its own", () => {
     const script = path.join(projectRoot, 'dist', 'explorer.js');
     view = await openBarePage(browser, script, { size: { width: 970, height: 710 }, ...options });
     ({ page } = view);
-    await view.send({ type: 'words', words: explorerStrings() });
+    await view.send({ type: 'strings', strings: explorerStrings() });
   }
 
   /** Shows an overview with its lines. */
@@ -505,7 +505,7 @@ describe("the explorer's page in a browser of its own", () => {
     await view.send({
       type: 'view',
       view: 'findings',
-      message: { words: findingsStrings(), findings },
+      message: { strings: findingsStrings(), findings },
     });
     const actions = [{ id: 'remedy', label: 'Sign In' }];
     await show({ empty: { words: [{ text: 'The session has expired.' }], actions } }, []);
@@ -558,7 +558,7 @@ describe("the explorer's page in a browser of its own", () => {
       failures: { ...incidents, items: [] },
       chosen: undefined,
     };
-    const message: ToFindings = { words: findingsStrings(), findings };
+    const message: ToFindings = { strings: findingsStrings(), findings };
     await view.send({ type: 'view', view: 'findings', message });
     const expanded = page.locator('.incident [aria-expanded="true"]');
     assert.equal(await expanded.count(), hostileTexts.length);
@@ -623,10 +623,10 @@ describe("the explorer's page in a browser of its own", () => {
       empty: undefined,
       groups: texts.map((id) => ({ id, title: id, summary: id, items: [[{ text: id }]] })),
     };
-    const words = inventoryStrings();
+    const strings = inventoryStrings();
     const message: ToInventory = {
       type: 'inventory',
-      words,
+      strings,
       inventory,
       top,
       isSame: false,

@@ -5,7 +5,7 @@ import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts
 import { formatLevel } from '../../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
-import type { ClusterInventory as State } from '../../../cluster/findings/activity/inventory/inventory';
+import type { ClusterInventory } from '../../../cluster/findings/activity/inventory/inventory';
 import {
   type InventoryColumns,
   type InventoryCell,
@@ -18,7 +18,7 @@ import type { CellView, IncidentLevel, ColumnView, GroupView } from './inventory
 
 /** A cluster at one time. */
 export interface InventoryFacts {
-  readonly state: State;
+  readonly state: ClusterInventory;
   readonly facts: RecordFacts;
   readonly history: ActivityHistory;
   /** Undefined until the rules have been checked. */

@@ -36,7 +36,7 @@ export function limitLanes(
     name: l10n.t('{0} more', count),
     title: l10n.t('{0} more HSMs. Search for one with hsm: to see its lane.', count),
     isShared: true,
-    isLife: others.some(({ isLife }) => isLife),
+    isLifetime: others.some(({ isLifetime }) => isLifetime),
     spans: others.flatMap(({ spans }) => spans),
     marks: others.flatMap(({ marks }) => marks.filter((mark) => mark.isWarning || mark.label)),
   };

@@ -151,7 +151,7 @@ export function* buildHistoryLanes(
       hsm: hsm.name,
       name: shortHsm(hsm.name),
       title: printable(hsm.name),
-      isLife: true,
+      isLifetime: true,
       spans,
       marks: own,
       ...(isRestored && { isInferred: true, before: l10n.t('from a backup') }),

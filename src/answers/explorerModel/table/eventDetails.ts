@@ -43,7 +43,7 @@ import {
 } from '../viewModel';
 import { formatHex } from '../../../log/text/exactNumber';
 
-/** The details of the selected event: what it means, what to do, and how its actor is known. */
+/** The details of the selected event: what it means, what to do, and how its sender is known. */
 export function buildEventDetails(
   context: TableContext,
   { record, verdict }: Pick<ExplorerFacts, 'record' | 'verdict'>,
@@ -65,7 +65,7 @@ export function buildEventDetails(
     // If the log shows the cause, drop the usual cause and keep only the advice.
     ...(cause.length > 0 ? explanation.slice(-1) : explanation),
   ];
-  const actor = record && explainSender(record, kind, logIndex, row, format);
+  const sender = record && explainSender(record, kind, logIndex, row, format);
   const printed = log.eventText(row);
   const redacted = maskEventSecrets(printed);
   const title = rawTitle(folds, index, format);
@@ -75,7 +75,7 @@ export function buildEventDetails(
     paragraphs,
     facts: [
       ...incidentFacts(incidentMarks.at(position), logIndex, row),
-      ...listFacts(kind, format.full(time), actor),
+      ...listFacts(kind, format.full(time), sender),
     ],
     rawTitle: redacted === printed ? title : l10n.t('{0}, passwords hidden', title),
     raw: highlightRawText(event.kind, redacted),
@@ -133,7 +133,7 @@ function explainOldPassword(
   ];
 }
 
-/** Explains how the actor was inferred, or why it is unknown. */
+/** Explains how the sender was inferred, or why it is unknown. */
 function explainSender(
   record: ClusterRecord,
   kind: EventKind,
@@ -142,8 +142,8 @@ function explainSender(
   format: TimeFormatter,
 ): RichText | undefined {
   if (kind.facts.isCertificate || kind.command === 'login') return undefined;
-  const actor = record.senderAt(logIndex, row);
-  if (actor.name === undefined) {
+  const sender = record.senderAt(logIndex, row);
+  if (sender.name === undefined) {
     const why = {
       service: undefined,
       'no-login': undefined, // usually the HSM's own command
@@ -154,32 +154,32 @@ function explainSender(
       'several-hsms': l10n.t(
         'The user is unknown: the log mixes events from several HSMs without naming them.',
       ),
-    }[actor.why];
+    }[sender.why];
     return why === undefined ? undefined : [{ text: why }];
   }
-  if (actor.sure !== 'inferred') return undefined;
-  const who = formatSenderCell({ ...kind, who: actor.name, isInferred: true });
+  if (sender.sure !== 'inferred') return undefined;
+  const who = formatSenderCell({ ...kind, who: sender.name, isInferred: true });
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
-  if (actor.login === undefined) return fillSentence(sentence, who, l10n.t('other events'));
-  const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
+  if (sender.login === undefined) return fillSentence(sentence, who, l10n.t('other events'));
+  const [table, login] = [record.tableOf(sender.login), rowOf(sender.login)];
   const time = table.time(login);
   const sequence = formatTerm('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
     text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', format.time(time)),
-    search: [formatTerm('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),
+    search: [formatTerm('user', sender.name), sequence, ...timeTerms(time, time)].join(' '),
   };
   return fillSentence(sentence, who, link);
 }
 
-/** @param actor stands in for the name if that is inferred or unknown */
+/** @param sender stands in for the name if that is inferred or unknown */
 function listFacts(
   kind: EventKind,
   time: string,
-  actor: RichText | undefined,
+  sender: RichText | undefined,
 ): EventDetails['facts'] {
-  const who = actor ?? formatSenderCell(kind);
+  const who = sender ?? formatSenderCell(kind);
   const role =
-    actor === undefined && isSameUser(kind.who, kind.user)
+    sender === undefined && isSameUser(kind.who, kind.user)
       ? roleOfUserType(kind.facts.userType)
       : null;
   const asRole = role === null ? [] : [{ text: `, ${termName(role)}` }];

@@ -38,12 +38,12 @@ export interface FoldSummary {
  * @param side which action represents the line
  */
 export function summariseFold(
-  { events, positions: shown }: { readonly events: EventColumns; readonly positions: Uint32Array },
+  { events, positions: whole }: { readonly events: EventColumns; readonly positions: Uint32Array },
   from: number,
   to: number,
   side: 'first' | 'last',
 ): FoldSummary {
-  const positions = shown.subarray(from, to);
+  const positions = whole.subarray(from, to);
   const numbers: number[] = [];
   const actions = countActions(events, positions, numbers);
   const all = numbers.flatMap((number) => events.kinds.all[number] ?? []);
@@ -74,8 +74,8 @@ export function summariseFold(
     // The HSM that executed the command comes first.
     hsms: [...new Set([kind.hsm, ...hsms])],
     mixed,
-    from: events.timeAt(shown[from] ?? 0),
-    to: events.timeAt(shown[to - 1] ?? 0),
+    from: events.timeAt(whole[from] ?? 0),
+    to: events.timeAt(whole[to - 1] ?? 0),
   };
 }
 

@@ -67,13 +67,13 @@ export class AuditedEvents {
     const { record } = this;
     const lists = names.map((name) => this.withCopies(name));
     const length = lists.reduce((sum, list) => sum + list.length, 0);
-    const read = { places: new Float64Array(length), times: new Float64Array(length) };
+    const read = { refs: new Float64Array(length), times: new Float64Array(length) };
     let count = 0;
     for (const list of lists) {
       const add = (at: number): void => {
         const ref = list[at] ?? noEvent;
         if (record.originalOf(logOf(ref), rowOf(ref)) !== undefined) return;
-        read.places[count] = ref;
+        read.refs[count] = ref;
         read.times[count++] = record.timeOf(ref);
       };
       yield* eachInSteps(list.length, add, rowsPerStep);
@@ -82,7 +82,7 @@ export class AuditedEvents {
     const order = yield* orderByTime(read.times.subarray(0, count));
     const [refs, times] = [new Float64Array(count), new Float64Array(count)];
     const move = (at: number): void => {
-      refs[at] = read.places[order[at] ?? 0] ?? 0;
+      refs[at] = read.refs[order[at] ?? 0] ?? 0;
       times[at] = read.times[order[at] ?? 0] ?? 0;
     };
     yield* eachInSteps(count, move, rowsPerStep);

@@ -100,7 +100,7 @@ class Linker {
     const edits = changes.filter(({ verb }) => verb !== 'export');
     const changed = isNamed ? keyIdsOf(edits) : edits.flatMap(({ handles }) => handles);
     const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
-    const opened = changes.flatMap((one) => (isNamed && one.isOnUserOfLogin ? [] : one.user));
+    const opened = changes.flatMap((one) => (isNamed && one.isOnOwnNewUser ? [] : one.user));
     for (const one of subjectsOf(accounts, changed)) this.join(`used ${one}`);
     for (const one of subjectsOf(opened, changed))
       addTo(this.waiting, `changed ${one}`, { index, until: last + this.pause });

@@ -7,7 +7,7 @@ import type { RecordLog } from '../recordLog';
 import { formatHex } from '../../../log/text/exactNumber';
 import { growArray } from '../../../log/collections/typedArrays';
 
-/** The events of one start whose session handles share their first byte. */
+/** The events of one boot whose session handles share their first byte. */
 interface PartitionRows {
   readonly partition: number;
   readonly rows: number[];
@@ -86,12 +86,12 @@ export class UnnamedHsms {
   private hasOverlap(table: EventTable): boolean {
     const spans = [...this.seen.values()].map((first, at, firsts) => {
       const ends = [table.time(first), table.time((firsts[at + 1] ?? table.length) - 1)];
-      return { start: table.bootKey(first), from: Math.min(...ends), to: Math.max(...ends) };
+      return { boot: table.bootKey(first), from: Math.min(...ends), to: Math.max(...ends) };
     });
     return spans.some((one) => {
       const middle = (one.from + one.to) / 2;
       return spans.some(
-        (other) => other.start !== one.start && other.from < middle && middle < other.to,
+        (other) => other.boot !== one.boot && other.from < middle && middle < other.to,
       );
     });
   }

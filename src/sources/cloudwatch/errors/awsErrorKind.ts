@@ -25,7 +25,7 @@ export type AwsErrorKind =
   | 'throttled'
   | 'logGroupGone'
   | 'logStreamGone'
-  | 'placeExpired'
+  | 'pageTokenExpired'
   | 'serviceFailure'
   | 'proxyLogin'
   | 'unknownCall'
@@ -148,7 +148,7 @@ function classifyByName(error: AwsError): AwsErrorKind | undefined {
   if (name === 'ResourceNotFoundException') {
     return /stream/i.test(message) ? 'logStreamGone' : 'logGroupGone';
   }
-  if (name === 'InvalidParameterException' && /token/i.test(message)) return 'placeExpired';
+  if (name === 'InvalidParameterException' && /token/i.test(message)) return 'pageTokenExpired';
   if (message.startsWith('Region not accepted')) return 'noSuchRegion';
 
   if (name === 'AccessDenied' && message.startsWith('MultiFactorAuthentication failed')) {

@@ -73,7 +73,7 @@ const natures: Partial<Record<AwsErrorKind, ErrorNature>> = {
   gatewayFailure: 'passing',
   noAnswer: 'passing',
   noNetwork: 'passing',
-  placeExpired: 'placeLost',
+  pageTokenExpired: 'pageTokenLost',
   noCredentials: 'signIn',
   expiredCredentials: 'signIn',
   signedOut: 'signIn',
@@ -194,7 +194,7 @@ function chooseAdvice(
         call.logStream ?? '',
         call.logGroup ?? '',
       );
-    case 'placeExpired':
+    case 'pageTokenExpired':
       return l10n.t(
         'CloudWatch Logs page tokens last 24 hours, and this one has expired. Open the log again.',
       );

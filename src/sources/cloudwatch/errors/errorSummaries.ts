@@ -23,7 +23,7 @@ const summaries: Readonly<Record<AwsErrorKind, readonly [cause: string, retryLab
   throttled: ['Too many requests', 'Try again in a minute'],
   logGroupGone: ['Log group not found'],
   logStreamGone: ['Log stream not found'],
-  placeExpired: ['The list has expired'],
+  pageTokenExpired: ['The list has expired'],
   serviceFailure: ['The service failed', 'Try again in a minute'],
   proxyLogin: ['Proxy needs a password', 'Set http.proxy, then try again'],
   unknownCall: ['Endpoint lacks this API'],

@@ -91,14 +91,14 @@ function tooManyQueries({ cause }: HumanError): HumanError {
   );
 }
 
-function offsetsInError(thrown: unknown): QuerySyntaxError['place'] {
+function offsetsInError(thrown: unknown): QuerySyntaxError['span'] {
   const { queryCompileError } = Object(thrown) as Partial<MalformedQueryException>;
   const { startCharOffset: from, endCharOffset: to } = queryCompileError?.location ?? {};
   if (typeof from !== 'number') return undefined;
   return { from, to: typeof to === 'number' && to > from ? to : from + 1 };
 }
 
-function offsetsInMessage(message: string, text: string): QuerySyntaxError['place'] {
+function offsetsInMessage(message: string, text: string): QuerySyntaxError['span'] {
   const [, line, position] = positionPattern.exec(message)?.map(Number) ?? [];
   if (line === undefined || position === undefined) return undefined;
   const before = text.split('\n').slice(0, line - 1);

@@ -13,7 +13,7 @@ import type { HealthExport, HealthActions, ViewedCluster } from '../../health/he
 import type { TimelineEventLocation, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../../sources/model/healthSource';
 import { HumanError } from '../../../sources/humanError';
-import { rangeAround, type MsRange, toSearchedTime } from '../../../sources/model/timeRange';
+import { rangeAround, type MsRange, toUsecsRange } from '../../../sources/model/timeRange';
 import { connectionNodeOf, type ClusterNode, type HealthNode } from '../../tree/nodes';
 import type { CommandFactory, CommandContext } from '../context';
 import { askForTarget, proposeFolder, offerToOpen } from '../export/exportTarget';
@@ -70,7 +70,7 @@ async function openEvents(
     ({ viewColumn } = await vscode.window.showTextDocument(trail, { viewColumn, preview: false }));
   }
   if (streams.length === 0) return;
-  const search = searchOfTime(toSearchedTime(range));
+  const search = searchOfTime(toUsecsRange(range));
   await (await context.explorers()).show(clusterUri(connection, logGroup), { search }, viewColumn);
 }
 

@@ -140,10 +140,10 @@ function awaitSelection(pick: vscode.QuickPick<vscode.QuickPickItem>): Promise<r
 }
 
 function regionItem({ region, clusters }: RegionResult, isAdded: boolean): vscode.QuickPickItem {
-  const place = regions.find(({ name }) => name === region)?.location ?? region;
+  const location = regions.find(({ name }) => name === region)?.location ?? region;
   return {
     label: region,
-    description: isAdded ? vscode.l10n.t('{0} · already in the sidebar', place) : place,
+    description: isAdded ? vscode.l10n.t('{0} · already in the sidebar', location) : location,
     detail: plainLabel(clusters.map(({ name }) => name).join(', '), 400),
   };
 }

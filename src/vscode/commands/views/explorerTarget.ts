@@ -19,7 +19,7 @@ import { auditLanguage, decodedLanguage, clientLanguage } from '../../platform/l
 import { type ClusterNode, type StreamNode, connectionNodeOf } from '../../tree/nodes';
 import { readListingFile } from '../../../sources/files/listingFile';
 import { HumanError } from '../../../sources/humanError';
-import { toSearchedTime, allTime } from '../../../sources/model/timeRange';
+import { toUsecsRange, allTime } from '../../../sources/model/timeRange';
 import { activeFile } from '../activeLog';
 import type { CommandContext } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
@@ -92,7 +92,7 @@ function toExplorerTarget(
     search: joinSearches(
       filter?.text ?? '',
       text === undefined ? '' : formatTerm('text', text),
-      searchOfTime(toSearchedTime(stream.range ?? allTime)),
+      searchOfTime(toUsecsRange(stream.range ?? allTime)),
     ),
   };
 }

@@ -24,7 +24,7 @@ export function namesWidth(lanes: readonly Lane[]): number {
 }
 
 function laneHeight(lanes: readonly Lane[]): number {
-  return lanes.some(({ isLife }) => isLife) ? 16 : 12;
+  return lanes.some(({ isLifetime }) => isLifetime) ? 16 : 12;
 }
 
 /** The labels of all marks, which share one row above the lanes. */
@@ -83,7 +83,7 @@ function laneLabels(lane: Lane, x: Scale, y: number): readonly SVGElement[] {
 }
 
 function renderSpans(
-  { spans, isLife = false, isInferred = false, isShared = false }: Lane,
+  { spans, isLifetime = false, isInferred = false, isShared = false }: Lane,
   x: Scale,
   y: number,
 ): readonly SVGElement[] {
@@ -96,7 +96,7 @@ function renderSpans(
       class: look,
     });
   return spans.flatMap(([from, to], at) => {
-    if (isLife) return band(from, to, 7, isInferred && at === 0 ? 'life restored' : 'life');
+    if (isLifetime) return band(from, to, 7, isInferred && at === 0 ? 'life restored' : 'life');
     const before = spans[at - 1]?.[1];
     return [
       ...(before === undefined || isShared ? [] : [band(before, from, 6, 'hole')]),

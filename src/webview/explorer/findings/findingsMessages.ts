@@ -8,7 +8,7 @@ import type { findingsStrings } from './findingsStrings';
 export type FindingsStrings = Readonly<ReturnType<typeof findingsStrings>>;
 
 export interface ToFindings {
-  readonly words: FindingsStrings;
+  readonly strings: FindingsStrings;
   readonly findings: FindingsViewModel;
 }
 

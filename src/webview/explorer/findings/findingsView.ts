@@ -111,10 +111,10 @@ class FindingsView implements PageView<ToFindings> {
     refocus();
   }
 
-  private createContext({ words }: ToFindings): RenderContext {
+  private createContext({ strings }: ToFindings): RenderContext {
     const { host } = this;
     return {
-      strings: words,
+      strings,
       links: host,
       isExpanded: (key, byDefault) =>
         this.state.toggled?.find(([one]) => one === key)?.[1] ?? byDefault,
@@ -243,9 +243,9 @@ class FindingsView implements PageView<ToFindings> {
     event.preventDefault();
   }
 
-  private announce({ words, findings: { notes, verdict, failures } }: ToFindings): void {
+  private announce({ strings, findings: { notes, verdict, failures } }: ToFindings): void {
     const count =
-      verdict && (verdict.allClear?.title ?? `${words.incidents}: ${verdict.incidents.total}`);
+      verdict && (verdict.allClear?.title ?? `${strings.incidents}: ${verdict.incidents.total}`);
     const sentences = notes.map((note) => toPlainText(note.words));
     const counts = [count ?? [], failures.items.length === 0 ? [] : failures.total].flat();
     const text = [...counts.map((one) => `${one}.`), ...sentences].join(' ');

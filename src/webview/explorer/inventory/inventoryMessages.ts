@@ -11,7 +11,7 @@ export type InventoryStrings = Readonly<ReturnType<typeof inventoryStrings>>;
 
 export interface InventoryUpdate {
   readonly type: 'inventory';
-  readonly words: InventoryStrings;
+  readonly strings: InventoryStrings;
   readonly inventory: InventoryViewModel;
   /** Whether it has the same search and sorting as before, so that the table stays where it is. */
   readonly isSame: boolean;

@@ -78,7 +78,7 @@ export class InventoryTable {
   }
 
   show(update: InventoryUpdate): void {
-    const { inventory, words, top, selected, isSame } = update;
+    const { inventory, strings, top, selected, isSame } = update;
     const { version, lines } = inventory;
     const before = this.displayed?.inventory;
     this.displayed = update;
@@ -86,7 +86,7 @@ export class InventoryTable {
     this.root.style.flexBasis = `${headHeight + lines * this.host.lineHeight}px`;
     this.root.style.minHeight = `${headHeight + Math.min(lines, 3) * this.host.lineHeight}px`;
     this.grid.setAttribute('aria-rowcount', String(lines + 1));
-    this.grid.setAttribute('aria-description', words.help);
+    this.grid.setAttribute('aria-description', strings.help);
     this.store.resize(lines);
     this.store.reset(version);
     this.store.add(version, 0, top);
@@ -111,7 +111,7 @@ export class InventoryTable {
   private layOut(hasOtherColumns = false): void {
     const { clientWidth, clientHeight } = this.rows;
     if (this.displayed === undefined) return;
-    const { words, inventory } = this.displayed;
+    const { strings, inventory } = this.displayed;
     const { columns, sorting, lines } = inventory;
     const dropped =
       clientWidth === 0
@@ -120,14 +120,14 @@ export class InventoryTable {
     this.scroller.resize(lines, clientHeight);
     this.draw();
     if (!hasOtherColumns && dropped.size === this.rowContext?.dropped.size) return;
-    this.rowContext = { strings: words, links: this.host, columns, dropped };
+    this.rowContext = { strings, links: this.host, columns, dropped };
     const tracks = columns
       .filter(({ id }) => !dropped.has(id))
       .map(({ width, grow }) => (grow ? `minmax(${width}px, ${grow}fr)` : `${width}px`));
     this.root.style.setProperty('--columns', `14px ${tracks.join(' ')}`);
     const focused = this.head.querySelector<HTMLElement>(':focus')?.dataset.column;
     this.head.replaceChildren(
-      element('span', { role: 'columnheader' }, element('span', { class: 'said' }, words.incident)),
+      element('span', { role: 'columnheader' }, element('span', { class: 'said' }, strings.incident)),
       ...columns.map((column) => this.renderHeader(column, sorting, dropped.has(column.id))),
     );
     if (focused !== undefined)

@@ -65,14 +65,14 @@ class InventoryView implements PageView<ToInventory> {
       this.table.add(message.version, message.first, message.lines);
       return;
     }
-    const { inventory, words } = message;
+    const { inventory, strings } = message;
     const before = this.displayed?.inventory;
     const hadFocus = [this.empty, this.table.root].some((one) =>
       one.contains(document.activeElement),
     );
     this.displayed = message;
     if (before === undefined || hasChangedParts(before, inventory, 'asOf'))
-      this.showTime(inventory.asOf, words);
+      this.showTime(inventory.asOf, strings);
     if (hasChangedParts(before, inventory, 'notes', 'listings', 'command')) this.showNotes(message);
     if (hasChangedParts(before, inventory, 'empty'))
       this.empty.replaceChildren(
@@ -80,7 +80,7 @@ class InventoryView implements PageView<ToInventory> {
       );
     if (hasChangedParts(before, inventory, 'groups'))
       this.groups.replaceChildren(
-        ...inventory.groups.map((group) => this.renderGroup(group, words)),
+        ...inventory.groups.map((group) => this.renderGroup(group, strings)),
       );
     this.table.show(message);
     if (hadFocus && (before?.lines ?? 0) * inventory.lines === 0) this.focus();
@@ -120,19 +120,19 @@ class InventoryView implements PageView<ToInventory> {
 
   private showNotes({
     inventory: { notes, listings, command, add },
-    words,
+    strings,
   }: InventoryUpdate): void {
     const { host, listingLinks } = this;
     const lines = listings.map((note) => renderNoteLine(note, listingLinks));
     if (command !== undefined) {
       const copy = (): void => host.send({ type: 'copyCommand' });
-      const link = button(words.copy, copy, { class: 'link', 'aria-label': words.copyTitle });
+      const link = button(strings.copy, copy, { class: 'link', 'aria-label': strings.copyTitle });
       lines.push(element('p', { class: 'command' }, element('code', {}, command), link));
     }
     lines[0]?.prepend(svgIcon('file'));
     lines.at(-1)?.append(' ', actionButton(add, listingLinks));
     this.notes.replaceChildren(
-      ...(lines.length === 0 ? [] : [element('span', { class: 'legend inferred' }, words.dotted)]),
+      ...(lines.length === 0 ? [] : [element('span', { class: 'legend inferred' }, strings.dotted)]),
       ...lines,
       ...notes.map((note) => renderNoteLine(note, host)),
     );

@@ -31,7 +31,7 @@ import { textOf } from '../../../fixtures/exploredCluster';
 import { searched } from '../../../fixtures/filters';
 import { tellStory } from '../../../fixtures/sample/story';
 import { MemorySource } from '../../sources/fetch/memorySource';
-import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchSpool';
+import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
 
 const { signal } = new AbortController();
 

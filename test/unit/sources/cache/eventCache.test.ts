@@ -8,7 +8,7 @@ import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/cache/c
 import { settleMs, StreamCache } from '../../../../src/sources/cache/streamCache';
 import { allTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { scratchCache, spooled, type ScratchCache } from '../fetch/scratchSpool';
+import { scratchCache, cachedEvents, type ScratchCache } from '../fetch/scratchCache';
 
 const now = 1_750_000_000_000;
 
@@ -25,7 +25,7 @@ async function write(cache: StreamCache, from: number, to: number, text?: string
   await cache.commit(writer);
 }
 
-describe('the spool', () => {
+describe('the cache', () => {
   let clock: EagerClock;
   let scratch: ScratchCache;
   let cache: EventCache;
@@ -63,8 +63,8 @@ describe('the spool', () => {
     await writer.add(events(0, 3), { from: 0, to: 5 });
     await stream.commit(writer);
 
-    assert.deepEqual(await spooled(stream), [...events(0, 3), ...events(20, 15)]);
-    assert.deepEqual(await spooled(stream, { from: 2, to: 22 }), [
+    assert.deepEqual(await cachedEvents(stream), [...events(0, 3), ...events(20, 15)]);
+    assert.deepEqual(await cachedEvents(stream, { from: 2, to: 22 }), [
       ...events(2, 1),
       ...events(20, 2),
     ]);
@@ -108,7 +108,7 @@ describe('the spool', () => {
     const writer = stream.createWriter(now);
     await writer.add(halves, { from: 0, to: 2 });
     await stream.commit(writer);
-    const texts = (await spooled(stream)).map(({ message }) => message);
+    const texts = (await cachedEvents(stream)).map(({ message }) => message);
     assert.deepEqual(texts, ['a\ufffd', '\ufffdb']);
   });
 
@@ -117,8 +117,8 @@ describe('the spool', () => {
     const writer = stream.createWriter(now);
     await writer.add(events(0, 5), { from: 0, to: 5 });
 
-    assert.deepEqual(await spooled(stream), []);
-    assert.deepEqual(await spooled(await scratch.other().open(['a'])), []);
+    assert.deepEqual(await cachedEvents(stream), []);
+    assert.deepEqual(await cachedEvents(await scratch.other().open(['a'])), []);
   });
 
   it('prefers the latest read where two windows overlap, and duplicates no event', async () => {
@@ -130,7 +130,7 @@ describe('the spool', () => {
 
     await here.refresh();
 
-    assert.deepEqual(await spooled(here), [
+    assert.deepEqual(await cachedEvents(here), [
       ...events(0, 10, 'here'),
       ...events(10, 5, 'there'),
       ...events(15, 2, 'again'),
@@ -169,7 +169,7 @@ describe('the spool', () => {
     await stream.sweep();
 
     assert.equal((await names(stream)).length, 3); // text, index and `used` marker
-    assert.deepEqual(await spooled(stream), events(0, 20, 'new'));
+    assert.deepEqual(await cachedEvents(stream), events(0, 20, 'new'));
   });
 
   it('evicts the least recently used stream, but none that is in use', async () => {
@@ -183,7 +183,7 @@ describe('the spool', () => {
 
     await cache.makeRoom();
 
-    const left = async (name: string) => (await spooled(await scratch.other().open([name]))).length;
+    const left = async (name: string) => (await cachedEvents(await scratch.other().open([name]))).length;
     assert.deepEqual([await left('old'), await left('older'), await left('open')], [30, 0, 30]);
   });
 
@@ -198,7 +198,7 @@ describe('the spool', () => {
 
     assert.deepEqual(stream.cachedRanges(allTime), [{ from: 60, to: 90 }, range]);
     const other = await scratch.other().open(['a']);
-    assert.deepEqual(await spooled(other), [...events(60, 30), ...events(100, 30)]);
+    assert.deepEqual(await cachedEvents(other), [...events(60, 30), ...events(100, 30)]);
   });
 
   it('may evict a stream as soon as it has released it', async () => {
@@ -209,7 +209,7 @@ describe('the spool', () => {
       cache.release(stream);
     }
     await cache.makeRoom();
-    const left = async (name: string) => (await spooled(await scratch.other().open([name]))).length;
+    const left = async (name: string) => (await cachedEvents(await scratch.other().open([name]))).length;
     assert.deepEqual([await left('old'), await left('new')], [0, 50]);
   });
 
@@ -221,7 +221,7 @@ describe('the spool', () => {
     cache.release(stream);
     await assert.rejects(cache.makeRoom(), HumanError);
     await writer.commit();
-    const { length } = await spooled(await scratch.other().open(['a']));
+    const { length } = await cachedEvents(await scratch.other().open(['a']));
     assert.equal(length, 105);
   });
 
@@ -263,7 +263,7 @@ describe('the spool', () => {
       assert.match(error.message, /allows 0 MB/);
       return true;
     });
-    assert.equal((await spooled(await other.open(['a']))).length, 50);
+    assert.equal((await cachedEvents(await other.open(['a']))).length, 50);
   });
 
   it('deletes the leftover files of a killed window after a day', async () => {
@@ -284,6 +284,6 @@ describe('the spool', () => {
     await cache.makeRoom();
 
     assert.equal((await names(stream)).length, 3);
-    assert.deepEqual(await spooled(stream), events(0, 3));
+    assert.deepEqual(await cachedEvents(stream), events(0, 3));
   });
 });

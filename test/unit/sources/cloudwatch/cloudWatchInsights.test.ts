@@ -248,7 +248,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     for (const text of ['fields @message | fitler x', 'fields @message\n| filter @message = = 1']) {
       await assert.rejects(run({ text }), (error) => {
         assert.ok(error instanceof QuerySyntaxError);
-        const { from, to } = error.place ?? assert.fail('no place');
+        const { from, to } = error.span ?? assert.fail('no span');
         assert.equal(text.slice(from, to), text.includes('fitler') ? 'fitler' : '=');
         assert.equal(from, text.includes('fitler') ? 18 : text.lastIndexOf('='));
         assert.match(error.message, /does not understand the query: unexpected symbol found \S+$/);
@@ -271,7 +271,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     );
     await assert.rejects(run({ text }), (error) => {
       assert.ok(error instanceof QuerySyntaxError);
-      assert.equal(error.place?.from, text.indexOf('fitler'));
+      assert.equal(error.span?.from, text.indexOf('fitler'));
       return true;
     });
   });

@@ -7,7 +7,7 @@ interface MemoryFile {
   readonly time: number;
 }
 
-/** In-memory spool files, for tests that write many and do not test the disk. */
+/** In-memory cache files, for tests that write many and do not test the disk. */
 export function memoryFiles(): CacheFiles {
   const files = new Map<string, MemoryFile>();
   const found = (file: string): MemoryFile => {

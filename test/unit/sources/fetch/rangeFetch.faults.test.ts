@@ -19,7 +19,7 @@ import { essence, seededEvents } from '../../../endpoint/seededEvents';
 import { makeAwsFiles, type AwsFiles } from '../cloudwatch/awsFiles';
 import { all } from '../pages';
 import { fullAfter } from './fullDisk';
-import { scratchCache, spooled, stream, type ScratchCache } from './scratchSpool';
+import { scratchCache, cachedEvents, stream, type ScratchCache } from './scratchCache';
 
 const start = 1_600_000_000_000;
 const { logGroup } = stream.cluster;
@@ -96,7 +96,7 @@ describe('a fetch from an endpoint', () => {
 
   /** Asserts that every event was either fetched or reported as missing. */
   async function assertAccounted(fetch: RangeFetch, all: readonly StoredEvent[]): Promise<void> {
-    const kept = await spooled(cache);
+    const kept = await cachedEvents(cache);
     const told = all.filter(({ timestamp }) =>
       fetch.unread.some(({ range }) => timestamp >= range.from && timestamp < range.to),
     );
@@ -124,8 +124,8 @@ describe('a fetch from an endpoint', () => {
 
     await toEnd(fetchOf());
 
-    assert.deepEqual(await spooled(cache), got.map(essence));
-    assert.deepEqual(await spooled(cache), filtered.map(essence));
+    assert.deepEqual(await cachedEvents(cache), got.map(essence));
+    assert.deepEqual(await cachedEvents(cache), filtered.map(essence));
   });
 
   describe('neither loses nor duplicates events', () => {
@@ -186,7 +186,7 @@ describe('a fetch from an endpoint', () => {
         const own = await window.open(['stream']);
         const fetch = fetchOf({ cache: window, streams: [{ stream, cache: own }] });
         await toEnd(fetch);
-        return { unread: fetch.unread, events: await spooled(own) };
+        return { unread: fetch.unread, events: await cachedEvents(own) };
       }),
     );
     for (const { events, unread } of reads) {
@@ -199,7 +199,7 @@ describe('a fetch from an endpoint', () => {
     const third = scratch.other();
     const own = await third.open(['stream']);
     await toEnd(fetchOf({ cache: third, streams: [{ stream, cache: own }], range }));
-    assert.deepEqual(await spooled(own, range), held());
+    assert.deepEqual(await cachedEvents(own, range), held());
     assert.deepEqual(endpoint.requests, []);
   });
 
@@ -216,7 +216,7 @@ describe('a fetch from an endpoint', () => {
         const fetch = await toEnd(fetchOf());
 
         assert.match(fetch.unread[0]?.reason?.message ?? '', sentence);
-        assert.ok((await spooled(cache)).length >= 200);
+        assert.ok((await cachedEvents(cache)).length >= 200);
         await assertAccounted(fetch, held());
 
         off();
@@ -228,7 +228,7 @@ describe('a fetch from an endpoint', () => {
       });
     }
 
-    it('when the spool’s disk is full, and fetches only the rest once there is room', async () => {
+    it('when the cache’s disk is full, and fetches only the rest once there is room', async () => {
       await serve(600);
       const bytes = held().reduce((sum, { message }) => sum + Buffer.byteLength(message), 0);
       const disk = fullAfter(bytes / 2);
@@ -239,7 +239,7 @@ describe('a fetch from an endpoint', () => {
       const fetch = await toEnd(fetchOf({ cache: window, streams }));
 
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^The disk is full/);
-      const kept = await spooled(cache);
+      const kept = await cachedEvents(cache);
       assert.ok(kept.length >= 100 && kept.length < 500, `${kept.length} kept`);
       await assertAccounted(fetch, held());
 
@@ -251,7 +251,7 @@ describe('a fetch from an endpoint', () => {
       assert.ok(endpoint.requests.length < 20, `${endpoint.requests.length} requests`);
     });
 
-    it('when the streams in use exceed the spool’s limit, and names the setting', async () => {
+    it('when the streams in use exceed the cache’s limit, and names the setting', async () => {
       await serve(1200);
       let limit = 20_000;
       const window = scratch.other({ limit: () => limit });
@@ -267,12 +267,12 @@ describe('a fetch from an endpoint', () => {
         fetch.unread[0]?.reason?.message,
         'The logs in use take 2 MB on disk, and the setting cloudhsm.storage.limit allows 0 MB. Events fetched so far are kept. Raise it (to 4, for example) or close other logs, then fetch again to get the rest.',
       );
-      assert.equal((await spooled(cache)).length, 1);
+      assert.equal((await cachedEvents(cache)).length, 1);
 
       limit = 4e6;
       const again = await toEnd(fetchOf({ cache: window, streams }));
       assert.deepEqual(again.unread, []);
-      assert.equal((await spooled(cache)).length, 1 + held().length);
+      assert.equal((await cachedEvents(cache)).length, 1 + held().length);
     });
 
     it('when the stream is deleted in mid-fetch', async () => {
@@ -287,7 +287,7 @@ describe('a fetch from an endpoint', () => {
       const fetch = await toEnd(fetchOf());
 
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^Log stream hsm-a does not exist/);
-      assert.ok((await spooled(cache)).length > 0);
+      assert.ok((await cachedEvents(cache)).length > 0);
       await assertAccounted(fetch, all);
     });
   });
@@ -317,7 +317,7 @@ describe('a fetch from an endpoint', () => {
     await toEnd(fetchOf());
 
     arriving = false;
-    const kept = await spooled(cache);
+    const kept = await cachedEvents(cache);
     const all = held();
     const texts = kept.map(({ message }) => message);
     assert.equal(new Set(texts).size, texts.length, 'nothing is double');
@@ -344,6 +344,6 @@ describe('a fetch from an endpoint', () => {
     );
 
     await toEnd(fetchOf());
-    assert.deepEqual(await spooled(cache), all);
+    assert.deepEqual(await cachedEvents(cache), all);
   });
 });

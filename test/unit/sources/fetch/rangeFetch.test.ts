@@ -13,7 +13,7 @@ import { memoryFiles } from './memoryFiles';
 import { fullAfter } from './fullDisk';
 import { MemorySource } from './memorySource';
 import { all } from '../pages';
-import { scratchCache, spooled, stream, type ScratchCache } from './scratchSpool';
+import { scratchCache, cachedEvents, stream, type ScratchCache } from './scratchCache';
 import { until } from '../../../host/until';
 
 const start = 1_600_000_000_000;
@@ -108,7 +108,7 @@ describe('fetching a time range', () => {
             const fetch = await toEnd(fetchOf(source, { streams, range, lanes, cache: window }));
 
             assert.deepEqual(fetch.unread, []);
-            assert.deepEqual(await spooled(own, range), inside(events, range));
+            assert.deepEqual(await cachedEvents(own, range), inside(events, range));
           }
         },
       ),
@@ -124,7 +124,7 @@ describe('fetching a time range', () => {
       if (count > 0) break;
     }
 
-    assert.equal((await spooled(cache)).at(-1)?.message, 'event 999\n');
+    assert.equal((await cachedEvents(cache)).at(-1)?.message, 'event 999\n');
   });
 
   it('makes few more requests than there are pages @slow', async () => {
@@ -132,7 +132,7 @@ describe('fetching a time range', () => {
 
     await toEnd(fetchOf(source));
 
-    assert.equal((await spooled(cache)).length, 6000);
+    assert.equal((await cachedEvents(cache)).length, 6000);
     assert.ok(source.asked <= 210, `${source.asked} pages for 200`);
   });
 
@@ -163,7 +163,7 @@ describe('fetching a time range', () => {
 
       await toEnd(fetchOf(source, { cache: window, streams: [{ stream, cache: own }] }));
 
-      assert.equal((await spooled(own)).length, 6000);
+      assert.equal((await cachedEvents(own)).length, 6000);
       assert.equal(seen.most, 4);
       assert.ok(source.asked <= 203, `${source.asked} pages for 200`);
     });
@@ -182,7 +182,7 @@ describe('fetching a time range', () => {
       const fetch = await toEnd(fetchOf(source, { streams }));
 
       assert.deepEqual(fetch.unread, []);
-      for (const one of streams) assert.deepEqual(await spooled(one.cache), evenly(300));
+      for (const one of streams) assert.deepEqual(await cachedEvents(one.cache), evenly(300));
     });
   });
 
@@ -196,7 +196,7 @@ describe('fetching a time range', () => {
 
     await toEnd(fetchOf(source));
 
-    assert.equal((await spooled(cache)).length, 5000);
+    assert.equal((await cachedEvents(cache)).length, 5000);
     assert.ok(source.asked <= 215, `${source.asked} pages for 200`);
   });
 
@@ -216,7 +216,7 @@ describe('fetching a time range', () => {
     await toEnd(fetchOf(source, { lanes: 6 }));
 
     assert.equal(most, 6);
-    assert.equal((await spooled(cache)).length, 5002);
+    assert.equal((await cachedEvents(cache)).length, 5002);
   });
 
   it('reads several streams at once, and reports what is missing from each', async () => {
@@ -235,7 +235,7 @@ describe('fetching a time range', () => {
 
     const fetch = await toEnd(fetchOf(source, { streams }));
 
-    assert.equal((await spooled(cache)).length, 300);
+    assert.equal((await cachedEvents(cache)).length, 300);
     assert.deepEqual(
       fetch.unread.map((unread) => [unread.stream.name, unread.range, unread.reason?.message]),
       [['hsm-b', allTime, 'The stream is gone.']],
@@ -269,10 +269,10 @@ describe('fetching a time range', () => {
 
       assert.ok(source.asked <= 4, `${source.asked} pages`);
       assert.deepEqual(
-        (await spooled(cache)).slice(-3).map(({ message }) => message),
+        (await cachedEvents(cache)).slice(-3).map(({ message }) => message),
         ['late', 'a', 'new'],
       );
-      assert.equal((await spooled(cache)).length, 503);
+      assert.equal((await cachedEvents(cache)).length, 503);
     });
 
     it('stops its requests at once when cancelled, and then reads only the missing parts', async () => {
@@ -287,7 +287,7 @@ describe('fetching a time range', () => {
         ({ asked } = source);
       }
 
-      const kept = (await spooled(cache)).length;
+      const kept = (await cachedEvents(cache)).length;
       assert.equal(source.asked, asked);
       assert.ok(kept > 400, `${kept} kept`);
       assert.ok(fetch.unread.length > 0);
@@ -295,7 +295,7 @@ describe('fetching a time range', () => {
 
       source.asked = 0;
       await toEnd(fetchOf(source));
-      assert.deepEqual(await spooled(cache), events);
+      assert.deepEqual(await cachedEvents(cache), events);
       assert.ok(source.asked <= (2000 - kept) / 20 + 20, `${source.asked} pages`);
     });
 
@@ -332,7 +332,7 @@ describe('fetching a time range', () => {
       );
 
       assert.equal(source.asked, 0);
-      assert.deepEqual(await spooled(reopened), events);
+      assert.deepEqual(await cachedEvents(reopened), events);
     });
   });
 
@@ -349,7 +349,7 @@ describe('fetching a time range', () => {
       const fetch = await toEnd(fetchOf(source));
 
       assert.deepEqual(fetch.unread, []);
-      assert.deepEqual(await spooled(cache), events);
+      assert.deepEqual(await cachedEvents(cache), events);
       assert.ok(clock.sleeps.every((pause) => pause >= 250));
     });
 
@@ -377,14 +377,14 @@ describe('fetching a time range', () => {
       const source = new MemorySource(events, 20);
       source.beforePage = (asked) => {
         if (asked > 3 && asked % 4 === 0) {
-          throw new HumanError('Too old.', 'retry', { nature: 'placeLost' });
+          throw new HumanError('Too old.', 'retry', { nature: 'pageTokenLost' });
         }
       };
 
       const fetch = await toEnd(fetchOf(source));
 
       assert.deepEqual(fetch.unread, []);
-      assert.deepEqual(await spooled(cache), events);
+      assert.deepEqual(await cachedEvents(cache), events);
     });
 
     it('tries new credentials once, and keeps the events fetched before', async () => {
@@ -398,7 +398,7 @@ describe('fetching a time range', () => {
 
       const fetch = await toEnd(fetchOf(source, { lanes: 1 }));
 
-      const kept = await spooled(cache);
+      const kept = await cachedEvents(cache);
       assert.equal(source.asked, 18);
       assert.ok(kept.length >= 15 * 20 - 20);
       const missing = fetch.unread;
@@ -421,7 +421,7 @@ describe('fetching a time range', () => {
         fetchOf(source, { cache: window, streams: [{ stream, cache: full }] }),
       );
 
-      const kept = await spooled(full);
+      const kept = await cachedEvents(full);
       assert.ok(kept.length > 100 && kept.length < 600, `${kept.length} kept`);
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^The disk is full/);
       const told = events.filter((event) =>
@@ -464,8 +464,8 @@ describe('fetching a time range', () => {
       );
 
       assert.deepEqual(fetch.unread, []);
-      assert.equal((await spooled(fresh)).length, 2000);
-      assert.deepEqual(await spooled(await window.open(['stream'])), []);
+      assert.equal((await cachedEvents(fresh)).length, 2000);
+      assert.deepEqual(await cachedEvents(await window.open(['stream'])), []);
     });
   });
 });

@@ -4,7 +4,7 @@ import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { endOfTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from './memorySource';
-import { scratchCache, stream, type ScratchCache } from './scratchSpool';
+import { scratchCache, stream, type ScratchCache } from './scratchCache';
 
 const start = 1_750_000_000_000;
 const hour = 3_600_000;
@@ -71,7 +71,7 @@ describe('the range reader', () => {
     });
   }
 
-  it('keeps the spool bounded when a log is read repeatedly @slow', async () => {
+  it('keeps the cache bounded when a log is read repeatedly @slow', async () => {
     const range = { from: start - hour, to: endOfTime };
     const source = new MemorySource(events(start - hour, 60, 60_000, 'x'.repeat(1000)), 100);
     let shown: readonly StoredEvent[] = [];
@@ -86,7 +86,7 @@ describe('the range reader', () => {
     assert.ok(cache.bytes < 30 * 62_000, `${cache.bytes} bytes of a log of 62 kB an hour`);
   });
 
-  it('returns its events even if cleaning up the spool fails', async () => {
+  it('returns its events even if cleaning up the cache fails', async () => {
     const source = new MemorySource(events(start - hour, 60), 100);
     scratch.cache.sweep = () => Promise.reject(new Error('no space'));
     const range = { from: start - hour, to: start };

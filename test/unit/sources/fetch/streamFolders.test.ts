@@ -13,7 +13,7 @@ import { numberedEvents } from '../../../fixtures/clusterTab';
 import { eagerRates } from '../../../fixtures/eagerRates';
 import { projectRoot } from '../../../host/projectPaths';
 import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
-import { type ScratchCache, scratchCache, stream } from './scratchSpool';
+import { type ScratchCache, scratchCache, stream } from './scratchCache';
 
 const { cluster } = stream;
 const region = 'us-east-1';

@@ -246,11 +246,11 @@ describe('a run of Logs Insights', () => {
     const sent =
       'filter toMillis(@timestamp) >= 1773273600000 and toMillis(@timestamp) < 1773273601000 | ';
     const at = text.indexOf('==');
-    const place = { from: at + sent.length, to: at + sent.length + 2 };
-    source.failures.start.push(new QuerySyntaxError('unexpected', place));
+    const span = { from: at + sent.length, to: at + sent.length + 2 };
+    source.failures.start.push(new QuerySyntaxError('unexpected', span));
     await assert.rejects(ran(source, { text }), (error) => {
       assert.ok(error instanceof QuerySyntaxError);
-      assert.deepEqual(error.place, { from: at, to: at + 2 });
+      assert.deepEqual(error.span, { from: at, to: at + 2 });
       return true;
     });
   });

@@ -25,7 +25,7 @@ function query(document: string): RunnableQuery {
 function mistakes(document: string): readonly (readonly [about: string, message: string])[] {
   const found = read(document);
   assert.ok(!('text' in found));
-  return found.map(({ message, place }) => [document.slice(place.from, place.to), message]);
+  return found.map(({ message, span }) => [document.slice(span.from, span.to), message]);
 }
 
 const head = '# connection: prod\n# log groups: /aws/cloudhsm/cluster-a\n';
@@ -90,7 +90,7 @@ describe('a query document', () => {
 
   it('places the value of an empty key after its colon', () => {
     const empty = parseQueryDocument('# range:\nfields a').header.get('range');
-    assert.deepEqual(empty, { value: '', place: { from: 8, to: 8 } });
+    assert.deepEqual(empty, { value: '', span: { from: 8, to: 8 } });
   });
 
   it('has no row limit if it names none, or a former default', () => {
@@ -124,8 +124,8 @@ describe('a query document', () => {
       const header = { connection: 'prod', 'log groups': '/a', range: '1h', [key]: value };
       const lines = Object.entries(header).map(([name, said]) => `# ${name}: ${said}\n`);
       const document = `${lines.join('')}fields a`;
-      const [[place, message] = ['', '']] = mistakes(document);
-      assert.equal(place, about === '' ? value : about);
+      const [[span, message] = ['', '']] = mistakes(document);
+      assert.equal(span, about === '' ? value : about);
       assert.match(message, says);
     });
   }
@@ -166,8 +166,8 @@ describe('a query document', () => {
         assert.equal(document.slice(textAt), text);
         const found = read(document);
         if ('text' in found) return;
-        for (const { place } of found) {
-          assert.ok(place.from >= 0 && place.from <= place.to);
+        for (const { span } of found) {
+          assert.ok(span.from >= 0 && span.from <= span.to);
         }
       }),
     );

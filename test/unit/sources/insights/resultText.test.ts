@@ -10,7 +10,7 @@ import { formatCost, formatEstimate } from '../../../../src/sources/insights/que
 import { renderQueryResult } from '../../../../src/sources/insights/resultText';
 import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableText';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { scratchCache } from '../fetch/scratchSpool';
+import { scratchCache } from '../fetch/scratchCache';
 
 const now = 1_750_000_000_000;
 const range = { from: now - 86_400_000, to: now };

@@ -4,7 +4,7 @@ import {
   intersectRanges,
   subtractRanges,
   type MsRange,
-  toSearchedTime,
+  toUsecsRange,
   toMsRange,
 } from '../../../../src/sources/model/timeRange';
 import type { InclusiveUsecsRange } from '../../../../src/log/time/timeRange';
@@ -20,13 +20,13 @@ describe('time ranges', () => {
   it('do not compile in another unit, or with another kind of end', () => {
     const range: MsRange = { from: 1, to: 2 };
     const span: InclusiveUsecsRange = { from: 1000, to: 1999 };
-    assert.deepEqual(toMsRange(toSearchedTime(range)), range);
+    assert.deepEqual(toMsRange(toUsecsRange(range)), range);
     // @ts-expect-error µs are not ms
-    toSearchedTime(toSearchedTime(range));
+    toUsecsRange(toUsecsRange(range));
     // @ts-expect-error ms are not µs
     toMsRange(range);
     // @ts-expect-error a span is in µs
-    toSearchedTime(span);
+    toUsecsRange(span);
     // @ts-expect-error a span includes its end
     toMsRange(span);
   });

@@ -8,7 +8,7 @@ import { nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
 import { settleMs } from '../../../../src/sources/cache/streamCache';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../../sources/fetch/memorySource';
-import { scratchCache, type ScratchCache } from '../../sources/fetch/scratchSpool';
+import { scratchCache, type ScratchCache } from '../../sources/fetch/scratchCache';
 import { keptStreams, State } from './keptStreams';
 import { start, now, address, events, unasked, text } from './storedEvents';
 
@@ -130,7 +130,7 @@ describe('a stream that is open', () => {
       ...unasked,
       read: (stream, options) => {
         if (options.from === undefined) return source.read(stream, options);
-        throw new HumanError('The page is not known any more.', 'retry', { nature: 'placeLost' });
+        throw new HumanError('The page is not known any more.', 'retry', { nature: 'pageTokenLost' });
       },
     });
     await fetched.load();
@@ -143,7 +143,7 @@ describe('a stream that is open', () => {
   });
 
   describe('after a reload of its window', () => {
-    // Events over 14 days and an hour old are spooled for good. Only the last of these are newer.
+    // Events over 14 days and an hour old are cached for good. Only the last of these are newer.
     beforeEach(() => {
       clock.time = start + 97_500 + settleMs + maxLateMs;
     });

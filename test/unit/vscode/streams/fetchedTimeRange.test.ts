@@ -11,7 +11,7 @@ import { HumanError } from '../../../../src/sources/humanError';
 import type { EventCache } from '../../../../src/sources/cache/eventCache';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../../sources/fetch/memorySource';
-import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchSpool';
+import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
 import { start, now, address, events, login, text } from './storedEvents';
 import { keptStreams, State } from './keptStreams';
 
@@ -27,16 +27,16 @@ describe('a time range of a stream', () => {
   const range = { from: start + 10_000, to: start + 40_000 };
   const rangeOf = (
     source: MemorySource,
-    spool = scratch.cache,
+    cache = scratch.cache,
     name = stream.name,
     read: Partial<RangeRead> = {},
   ): FetchedTimeRange => {
-    const reader = new RangeReader(spool, clock, () => 0.5);
+    const reader = new RangeReader(cache, clock, () => 0.5);
     return new FetchedTimeRange(
       { ...address, stream: name, range },
       () => source,
       {
-        ...keptStreams(spool, new State(), clock),
+        ...keptStreams(cache, new State(), clock),
         read: async (connection, options) => ({
           ...(await reader.read({ ...options, key: [connection, options.stream.name] })),
           ...read,
@@ -74,8 +74,8 @@ describe('a time range of a stream', () => {
       new MemorySource(login(100, 'hsm-a'), 7),
       new MemorySource(login(100, 'hsm-b'), 7),
     ];
-    const merged = async (spool: EventCache): Promise<string> => {
-      const ranges = sources.map((source, index) => rangeOf(source, spool, `hsm-${index}`));
+    const merged = async (cache: EventCache): Promise<string> => {
+      const ranges = sources.map((source, index) => rangeOf(source, cache, `hsm-${index}`));
       await Promise.all(ranges.map((one) => one.load()));
       assert.deepEqual(
         ranges.map(({ missing }) => missing),

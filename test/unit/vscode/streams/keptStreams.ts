@@ -19,11 +19,11 @@ export class State {
 
 /** A stream store, and a way to await its writes. */
 export function keptStreams(
-  spool: EventCache,
+  cache: EventCache,
   state: State,
   clock: Clock,
 ): StreamStore & { readonly written: () => Promise<void> } {
-  const reader = new RangeReader(spool, clock, () => 0.5);
+  const reader = new RangeReader(cache, clock, () => 0.5);
   const failures: unknown[] = [];
   let writing: Promise<void> = Promise.resolve();
   return {

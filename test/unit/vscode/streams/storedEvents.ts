@@ -1,7 +1,7 @@
 import type { LogSource } from '../../../../src/sources/model/logSource';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { MemorySource } from '../../sources/fetch/memorySource';
-import { stream } from '../../sources/fetch/scratchSpool';
+import { stream } from '../../sources/fetch/scratchCache';
 
 export const start = 1_600_000_000_000;
 export const now = 1_750_000_000_000;

@@ -178,9 +178,9 @@ function* visitCommands(
   if (refs.length === 0) return;
   const handles = new Set(keys.map(({ handle }) => toExactNumber(BigInt(handle))));
   yield* eachInSteps(refs.length, (index) => {
-    const [place = noEvent, time = NaN] = [refs[index], times[index]];
-    for (const handle of [facts.keysOf(place)[0] ?? -1, facts.otherKeyOf(place) ?? -1])
-      if (time <= at && handles.has(handle)) visit(handle, { ref: place, time });
+    const [ref = noEvent, time = NaN] = [refs[index], times[index]];
+    for (const handle of [facts.keysOf(ref)[0] ?? -1, facts.otherKeyOf(ref) ?? -1])
+      if (time <= at && handles.has(handle)) visit(handle, { ref, time });
   });
 }
 

@@ -51,7 +51,7 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   /** Whether its target is a crypto user created in the same login. Such an account has access to no older key. */
-  get isOnUserOfLogin(): boolean {
+  get isOnOwnNewUser(): boolean {
     const { created } = this.facts.userAt(this.user ?? '', this.time) ?? {};
     const creation = created && new ActionRow(this.facts, created.event, created.time);
     return creation?.createsAdmin === false && creation.login?.event === this.login?.event;

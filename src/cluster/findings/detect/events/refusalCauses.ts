@@ -44,7 +44,7 @@ export function linkRefusals(
 ): Pick<Finding, 'cause' | 'causedBy' | 'mergeKey'> {
   const [first] = refusals;
   if (first === undefined || rule === 'password-spray') return {};
-  const isAdmin = isOfAdmin(refusals);
+  const isAdmin = isAdminRefusal(refusals);
   // Do not blame the change of an admin's password: the admin may first log in weeks later.
   const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
   return {
@@ -66,10 +66,10 @@ export function isOutage(
 ): boolean {
   const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
   if (context.facts.deletionOf(user, time) !== undefined) return true;
-  if (last - time < stopLength || rows.length < least || isOfAdmin(rows)) return false;
+  if (last - time < stopLength || rows.length < least || isAdminRefusal(rows)) return false;
   const work = context.workOf(context.subjectOf(user));
-  const countAt = (from: number, back: number): number =>
-    work.reduce((sum, one) => sum + one.countBetween(from - back, last - back), 0);
+  const countAt = (from: number, shift: number): number =>
+    work.reduce((sum, one) => sum + one.countBetween(from - shift, last - shift), 0);
   const logins = context.history.logins.get(user);
   const isLoggedIn = (at: number): boolean =>
     logins !== undefined &&
@@ -79,13 +79,13 @@ export function isOutage(
   const middle = (time + last) / 2;
   if (countAt(middle, 0) > 0) return false;
   // A server that stays logged in may leave no other trace of its work.
-  const wasAtWork = (back: number): boolean =>
-    countAt(time, back) >= least || (isLoggedIn(middle - back) && !isLoggedIn(middle));
+  const wasAtWork = (shift: number): boolean =>
+    countAt(time, shift) >= least || (isLoggedIn(middle - shift) && !isLoggedIn(middle));
   return (time - dayUsecs < context.facts.first ? [last - time] : [dayUsecs, weekUsecs]).some(
     wasAtWork,
   );
 }
 
-function isOfAdmin([first]: readonly Refusal[]): boolean {
+function isAdminRefusal([first]: readonly Refusal[]): boolean {
   return first?.value('role') === 'crypto officer';
 }

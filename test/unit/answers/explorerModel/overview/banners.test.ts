@@ -184,8 +184,8 @@ describe('what matters in the explorer', () => {
       `Key ${key}: created on 2 March by payments_app, exported on 2 March, deleted on 2 March by payments_app.`,
     );
     assert.equal(chart?.lanes.length, 3);
-    for (const { isLife, spans } of chart.lanes) {
-      assert.ok(isLife);
+    for (const { isLifetime, spans } of chart.lanes) {
+      assert.ok(isLifetime);
       assert.equal(spans.length, 1);
     }
   });

@@ -167,7 +167,7 @@ const cases: readonly Case[] = [
     when: 'a place in a log is too old',
     thrown: service('InvalidParameterException', 'The specified nextToken is invalid.'),
     call: reading,
-    kind: 'placeExpired',
+    kind: 'pageTokenExpired',
     says: /24 hours.*Open the log again/,
     remedy: 'retry',
   },

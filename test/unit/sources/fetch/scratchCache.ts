@@ -21,12 +21,12 @@ export interface ScratchCache {
   remove(): Promise<void>;
 }
 
-/** Creates a spool in a temporary folder. */
+/** Creates a cache in a temporary folder. */
 export async function scratchCache(
   clock: Clock,
   options: Partial<EventCacheOptions> = {},
 ): Promise<ScratchCache> {
-  const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-spool-'));
+  const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-cache-'));
   let windows = 0;
   const open = (own: Partial<EventCacheOptions> = {}): EventCache => {
     const window = windows++;
@@ -44,11 +44,11 @@ export async function scratchCache(
 }
 
 /** Returns all cached events of a range, in order. */
-export async function spooled(
-  spool: StreamCache,
+export async function cachedEvents(
+  cache: StreamCache,
   range: MsRange = allTime,
 ): Promise<StoredEvent[]> {
   const events: StoredEvent[] = [];
-  for await (const batch of spool.events(range)) events.push(...batch);
+  for await (const batch of cache.events(range)) events.push(...batch);
   return events;
 }
