@@ -16,10 +16,7 @@ export class ViewLines {
   private readonly lineOfEntry: Int32Array;
   eventCount = 0;
 
-  /**
-   * @param maxEvents the maximum number of events
-   * @param maxCharacters the maximum text length, in UTF-16 code units
-   */
+  /** @param maxCharacters in UTF-16 code units */
   constructor(
     maxEvents: number,
     private readonly maxCharacters: number,

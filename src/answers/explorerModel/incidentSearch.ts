@@ -24,6 +24,7 @@ export function resolveIncidentTerms(search: Search, explored: ExplorerFacts): S
   const terms = search.terms.map((term): Term => {
     const { wanted, from, to } = term;
     if (wanted.kind !== 'incident') return term;
+    // The parser knows no incidents, so it has marked this term as a fault.
     faults = faults.filter((fault) => fault.from !== from);
     const located = findIncidentById(wanted.id, explored);
     const isKnown = located !== undefined || clients.rows.findFailure(wanted.id) !== undefined;

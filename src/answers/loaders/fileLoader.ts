@@ -38,7 +38,7 @@ export class FileLoader implements LogLoader {
     return [...this.pageNotes.slice(0, maxNotes), more];
   }
 
-  /** @param signal also ends the life of the logs that were read */
+  /** @param signal also releases the logs that were read */
   async read(_search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     this.isStale = false;
     const edition = this.edition++;

@@ -43,7 +43,7 @@ export async function readLogs(
   return reading.logs;
 }
 
-/** One reading of files and documents, by the reader and with the notes of the command line. */
+/** Reads files and documents once, with the same reader and notes as the command line. */
 export class FileReading {
   logs: LoadedLog[] = [];
   readonly clients: NamedClientLog[] = [];
@@ -64,7 +64,7 @@ export class FileReading {
     this.notes = new InputNotes(this.disk);
   }
 
-  /** See `ReadLogs.hold`. */
+  /** See `LoadedLogs.hold`. */
   readonly hold = (): (() => void) => {
     const release = (): void => {
       if (!this.holders.delete(release) || this.holders.size > 0) return;

@@ -25,7 +25,7 @@ export function renderAuditSarif(
   const notes = distinct([...verdict.notes, ...baselineNotes(verdict, baseline, alerts, clusters)]);
   const { results, ...run } = buildSarifFindings({ ...verdict, notes }, alerts);
   const { input } = logs[0] ?? {};
-  /** The place of a finding without an event. */
+  /** The location of a finding without an event. */
   const whole = input?.isFile === true ? { source: { file: input.name } } : { cluster };
   const originOf = (event: EventRef): EventOrigin => {
     const [named, row] = [logs[logOf(event)], rowOf(event)];

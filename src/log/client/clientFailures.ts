@@ -45,7 +45,7 @@ const maxTracked = 900;
 /** Searching a piece for this many threads takes as long as looking up each of its rows. */
 const fewThreads = 16;
 /**
- * An attempt to connect after a longer pause is a new start: a container has the same process id
+ * An attempt to connect after a longer pause means a restart: a container has the same process id
  * each time. Linux gives up on a silent address after about two minutes.
  */
 const maxRetryPauseMs = 600_000;
@@ -91,7 +91,7 @@ export class ClientFailures {
   private readonly attempts = new Map<string, Attempts>();
   /** The HSM that each thread is connecting to. */
   private readonly hsmByThread = new Map<number, string | undefined>();
-  /** The last key into `tries`, since building one takes longer than counting an attempt. */
+  /** The last key into `attempts`, since building one takes longer than counting an attempt. */
   private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
   private readonly chains: ErrorChains;

@@ -33,7 +33,7 @@ export const maxFilterPatternLength = 1024;
 
 /**
  * Builds a filter pattern that narrows a query on the server. It may match too much, which
- * `matching` then removes. Returns `''` if no pattern is safe.
+ * `filterByQuery` then removes. Returns `''` if no pattern is safe.
  *
  * Plain terms must all occur in an event, on any line. Terms prefixed with `?` are alternatives,
  * but only if every term has the prefix (User Guide, "Filter pattern syntax"). So a pattern can

@@ -33,7 +33,7 @@ export const Hole = {
   text: 6,
   /** `2026-03-12T03:12:07.140812Z` */
   iso: 7,
-  /** A fixed number of digits, given with `numbered`. */
+  /** A fixed number of digits, given with `withOperand`. */
   digits: 8,
 } as const;
 

@@ -2,7 +2,7 @@ import { fromOpcodeList, type Opcode } from './opcode';
 import { freezeRows } from './table';
 import { interpretingPage, userGuide } from './userGuide';
 
-/** Keys: made, changed, deleted, shared, exported, imported and copied between HSMs. */
+/** Keys: created, changed, deleted, shared, exported, imported and copied between HSMs. */
 export const keyOpcodes: readonly Opcode[] = freezeRows<Opcode>([
   {
     name: 'CN_GENERATE_KEY',

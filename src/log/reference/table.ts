@@ -3,7 +3,7 @@ export function freezeRows<Row extends object>(rows: readonly Row[]): readonly R
   return Object.freeze(rows.map((row) => Object.freeze(row)));
 }
 
-/** Like `table`, for rows keyed by id. */
+/** Like `freezeRows`, for rows keyed by id. */
 export function freezeById<Id extends string, Row extends object>(
   rows: Readonly<Record<Id, Row>>,
 ): Readonly<Record<Id, Row>> {

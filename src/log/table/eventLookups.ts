@@ -77,7 +77,7 @@ export class EventLookups {
     );
   }
 
-  /** Whether `once` has a value under this name for the table as it is now. */
+  /** Whether `cached` has a value under this name for the table as it is now. */
   has(name: string): boolean {
     return this.length === this.table.length && this.cache.has(name);
   }

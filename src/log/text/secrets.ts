@@ -257,7 +257,7 @@ const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
 /**
  * Masks passwords and PINs in text from a command, an environment, a configuration or a tool
  * transcript. Such text also loses its colours, which can stand between a command's words.
- * @param above the line before the text, or its `announcer`
+ * @param above the line before the text, or its `nextMaskContext`
  */
 export function maskSecrets(text: string, above = ''): string {
   const plain = withoutColours(text);
@@ -367,7 +367,7 @@ export function nextMaskContext(line: string, above: string | undefined): string
   return announcesSecret(result) ? result : `${result} --password`;
 }
 
-/** The `announcer` after `password: …`, or after the `value: …` of such an entry. */
+/** The `nextMaskContext` after `password: …`, or after the `value: …` of such an entry. */
 function openedValue(line: string, above: string | undefined): string | undefined {
   const found = clue.test(line) ? openValue.exec(withoutColours(line)) : null;
   if (found === null || maskSecrets(line, above) === line) return undefined;
@@ -375,7 +375,7 @@ function openedValue(line: string, above: string | undefined): string | undefine
   return ' '.repeat(found.index + before.length) + (openQuote === undefined ? inValue : inBlock);
 }
 
-/** The `announcer` after a line that does not end what the line above has announced. */
+/** The `nextMaskContext` after a line that does not end what the line above has announced. */
 function stillAnnounced(line: string, above: string): string | undefined {
   const announced = announcementFor(line, above);
   const isOpen = announced === 'indented' || announced === 'folded';

@@ -92,9 +92,7 @@ export const openNewerEvents: CommandFactory =
         missing ??= stream.missing;
       } finally {
         // Show what arrived, even if the rest failed.
-        if (stream.changed !== before) {
-          await showAddedEvents({ decoded, streams }, uri);
-        }
+        if (stream.changed !== before) await showAddedEvents({ decoded, streams }, uri);
       }
     };
     await withCancellableProgress(
@@ -108,9 +106,7 @@ export const openNewerEvents: CommandFactory =
   };
 
 function newerEventsMessage(count: number): string {
-  if (count === 0) {
-    return vscode.l10n.t('No new events. CloudHSM delivers with some delay.');
-  }
+  if (count === 0) return vscode.l10n.t('No new events. CloudHSM delivers with some delay.');
   return count === 1
     ? vscode.l10n.t('1 newer event came in.')
     : vscode.l10n.t('{0} newer events came in.', count);
@@ -183,19 +179,15 @@ export const fetchGap: CommandFactory =
         return { count: found, isChanged: stream.changed !== before };
       },
     );
-    if (isChanged) {
-      await showAddedEvents({ decoded, streams }, uri);
-    }
-    const sentence =
-      count > 0
-        ? count === 1
-          ? vscode.l10n.t('1 event came in.')
-          : vscode.l10n.t('{0} events came in.', count)
-        : vscode.l10n.t(
-            'CloudWatch has no other events of that time: they are missing there, too.',
-          );
-    vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
+    if (isChanged) await showAddedEvents({ decoded, streams }, uri);
+    vscode.window.setStatusBarMessage(`$(check) ${gapMessage(count)}`, 8000);
   };
+
+function gapMessage(count: number): string {
+  if (count > 1) return vscode.l10n.t('{0} events came in.', count);
+  if (count === 1) return vscode.l10n.t('1 event came in.');
+  return vscode.l10n.t('CloudWatch has no other events of that time: they are missing there, too.');
+}
 
 /** The arguments of the quick fix at the cursor. */
 async function findGapAtCursor(): Promise<readonly [vscode.Uri, MsRange]> {

@@ -41,7 +41,7 @@ export class TabActions {
     return error && (remedyButton(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
   }
 
-  /** Runs an `Action` by its id. */
+  /** Runs a `PageAction` by its id. */
   run(id: string): void {
     this.act(id).catch((error: unknown) => this.showError(error));
   }

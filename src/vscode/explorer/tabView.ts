@@ -7,7 +7,7 @@ import type { TabHost } from './tabHost';
 
 /** What a tab offers its parts. */
 export interface TabContext {
-  /** Its `facts` have the record, the verdict and the clock; its `logSet` answers questions. */
+  /** Its `facts` have the record, the verdict and the time format; its `logSet` answers questions. */
   readonly model: ExplorerModel;
   readonly send: (message: ToPage) => void;
   /** Shows a toast, which screen readers announce. */
@@ -35,7 +35,7 @@ export interface ViewContext<Posted = unknown> extends Omit<TabContext, 'send'> 
 export interface TabView<Received = unknown, State = unknown> {
   /** The page has loaded, and shows nothing yet: VS Code unloads it with a hidden tab. `update` follows. */
   load(state: State | undefined): void;
-  /** The logs, the record, the verdict, the reading's state, the clock, the search or `isVisible` changed. */
+  /** The logs, the record, the verdict, the loading state, the time format, the search or `isVisible` changed. */
   update(): void;
   /** Receives what the view's `PageView` sends. */
   receive(message: Received): void;

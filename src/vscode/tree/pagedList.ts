@@ -56,7 +56,7 @@ export class PagedList<Item> {
     await pagination.pending;
   }
 
-  /** Clears the list, so that the next `begin` refetches. */
+  /** Clears the list, so that the next `loadFirst` refetches. */
   reset(): void {
     this.pagination.abort.abort();
     this.pagination = newPagination();

@@ -167,5 +167,5 @@ export type FromPage =
       readonly first: number;
       readonly end: number;
     }
-  /** Runs an `Action` by id. */
+  /** Runs a `PageAction` by id. */
   | { readonly type: 'action'; readonly id: string };

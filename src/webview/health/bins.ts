@@ -36,7 +36,7 @@ export function binEvents(
   return { counts, failed };
 }
 
-/** The row in a lane nearest to a time; undefined if none is within `reach` ms. */
+/** The row in a lane nearest to a time; undefined if none is within `reachMs`. */
 export function findNearestRow(
   timeline: Pick<HealthTimeline, 'times' | 'lane'>,
   lane: number,

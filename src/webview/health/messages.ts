@@ -108,7 +108,11 @@ export interface HealthPage {
 export type HealthStrings = Readonly<ReturnType<typeof healthStrings>>;
 
 export type ToPage =
-  | { readonly type: 'strings'; readonly strings: HealthStrings; readonly zone?: string | undefined }
+  | {
+      readonly type: 'strings';
+      readonly strings: HealthStrings;
+      readonly zone?: string | undefined;
+    }
   | { readonly type: 'loading'; readonly span: HealthSpan }
   | { readonly type: 'page'; readonly page: HealthPage }
   /** Loading ended with an error. */

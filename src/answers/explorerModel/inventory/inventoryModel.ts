@@ -95,7 +95,7 @@ export class InventoryModel {
     private readonly source: Source,
   ) {}
 
-  /** Whether `show` would be up to date without `build`. */
+  /** Whether `buildView` would be up to date without `build`. */
   get isBuilt(): boolean {
     const { found, search } = this.source.selection;
     return (
@@ -229,7 +229,7 @@ export class InventoryModel {
     };
   }
 
-  /** Up to `count` lines of the last `show`, starting at the zero-based `first`. */
+  /** Up to `count` lines of the last `buildView`, starting at the zero-based `first`. */
   lines(first: number, count: number): readonly InventoryLine[] {
     return this.visible.slice(first, first + count).map((item) => {
       if (typeof item === 'string') return { kind: 'heading', text: item };

@@ -172,7 +172,7 @@ export function describeFold(context: SentenceContext, line: FoldSummary): RichT
   return [...parts, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
 }
 
-/** Describes mixed routine work, beginning with the command that `LineEvents.rounds` counts. */
+/** Describes mixed routine work, beginning with the command that `FoldSummary.rounds` counts. */
 function describeRoutine(commands: ReadonlySet<ReplayCommand>): string {
   const creates = commands.has('generate-key') || commands.has('import-key');
   const deletes = commands.has('destroy-key');
@@ -212,7 +212,7 @@ function failureReason(facts: ShapeFacts): string {
   return known?.short === undefined ? printed : l10n.t(known.short);
 }
 
-/** Fills in `{0}`, or drops it if `words` is empty. */
+/** Fills in `{0}`, or drops it if `parts` is empty. */
 function fillSubject(sentence: string, parts: RichText): RichText {
   return parts.length === 0
     ? [{ text: sentence.replace(/ ?\{0\}/, '') }]

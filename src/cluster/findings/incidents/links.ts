@@ -17,14 +17,14 @@ import { distinct, endOf, visitInSteps } from '../../series';
 /**
  * How close a link must be. Each kind includes those before it.
  * - `named`, for a headline: a login or a cause in common, or a change to the account or key that the other uses.
- *   A new crypto user is the cause of nothing that it does, and a handle that comes back is another key.
+ *   Creating a crypto user does not explain what that user does, and a reused handle is another key.
  * - `related`, for an incident: a user or key of a serious finding, or an HSM and what went wrong on it.
  * - `near`, which reviews up to version 0.3.0 went by: any user or key, or an HSM and anything on it.
  */
 type Closeness = 'named' | 'related' | 'near';
 
 /**
- * Groups the findings that are linked. Only a login and a command that is a cause link over more than `pause`.
+ * Groups linked findings. Those more than `pause` apart need a shared login, or a command that caused them.
  * @param findings in time order
  */
 export function* linkFindings(

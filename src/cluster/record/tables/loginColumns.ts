@@ -131,7 +131,7 @@ export class HsmLoginColumns {
   readonly named = new NumberList();
   /** The same login on the next HSM. */
   readonly next = new IntegerList();
-  /** Sparse. */
+  /** A map, because few HSM logins have one. */
   readonly logout = new Map<number, EventRef>();
 
   constructor(readonly logins: LoginColumns) {}

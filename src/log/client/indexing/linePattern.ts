@@ -18,7 +18,7 @@ export interface ByteSpan {
 /** A byte that differs between the lines of a pattern. */
 export interface VaryingByte {
   readonly at: number;
-  /** `first`: 1 to 9. */
+  /** `first` is a leading digit, 1 to 9. */
   readonly is: 'digit' | 'first' | 'hex';
 }
 
@@ -126,7 +126,7 @@ function maskVaryingDigits(text: string, trial: Uint8Array): string | undefined 
 
 const readableTime = /^(?:\d{13}$|20\d\d\D\d\d\D\d\d\D\d\d:\d\d:\d\d(?:[.,]\d{3,})?(?![.,\d]))/;
 
-/** A wrapper may print the same time as the record. */
+/** Finds the bytes of a line's time by changing each candidate, because a wrapper may print the same time. */
 function findTimeSpan(
   bytes: Uint8Array,
   { time, printed }: LineTimestamp,
@@ -150,7 +150,7 @@ function zoneOf({ time, printed }: LineTimestamp, { length }: ByteSpan): number 
 const members = ['process', 'thread', 'key'] as const;
 type MemberSpans = Partial<Record<(typeof members)[number], ByteSpan>>;
 
-/** @param stampLength of the time with its zone */
+/** @param stampLength the length of the time with its zone */
 function findVaryingNumbers(
   bytes: Uint8Array,
   sample: ClientLine,
@@ -177,7 +177,7 @@ function findVaryingNumbers(
     } else {
       const trial = decodeClientLine(decodeLineBytes(withOtherDigits(bytes, digits)));
       if (!meansTheSame(trial)) continue;
-      // A count of errors is no error once it is 0.
+      // A count of errors must not vary, because 0 means success.
       const zeroed = bytes.slice().fill(0x30, index, index + digits.length);
       if (beginsError(sample) && !beginsError(decodeClientLine(decodeLineBytes(zeroed)))) continue;
       for (const member of members.filter((name) => trial[name] !== sample[name])) {

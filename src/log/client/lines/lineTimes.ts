@@ -34,7 +34,7 @@ const timeMember =
 /** Docker's member comes last, after whatever the application printed. */
 const dockerTime = /"time":"(\d{4}-[^"]{14,25}Z)"\}$/;
 
-/** Finds the time of each record in a line. That of a wrapper wins, because it has a zone. */
+/** Finds the time of each record in a line. A wrapper's time wins, because it has a zone. */
 export function createStampReader(
   line: string,
   logClock: LogClock,

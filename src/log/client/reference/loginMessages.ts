@@ -77,7 +77,7 @@ export const loginMessages: readonly ClientMessage[] = [
   },
 ];
 
-/** AWS does not publish the CLI's messages, so these match the words that any such refusal has. */
+/** AWS does not publish the CLI's messages, so these match likely words. A missing first letter allows either case. */
 function refusal(wordings: readonly string[], fact: Omit<ClientFact, 'name' | keyof FactSource>) {
   const [name = '', ...also] = wordings.map((words) => `"data":…${words}`);
   const provenance = 'AWS documents the rule, but not the words of the refusal.';

@@ -127,7 +127,11 @@ export class InventoryTable {
     this.root.style.setProperty('--columns', `14px ${tracks.join(' ')}`);
     const focused = this.head.querySelector<HTMLElement>(':focus')?.dataset.column;
     this.head.replaceChildren(
-      element('span', { role: 'columnheader' }, element('span', { class: 'said' }, strings.incident)),
+      element(
+        'span',
+        { role: 'columnheader' },
+        element('span', { class: 'said' }, strings.incident),
+      ),
       ...columns.map((column) => this.renderHeader(column, sorting, dropped.has(column.id))),
     );
     if (focused !== undefined)

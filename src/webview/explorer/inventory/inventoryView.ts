@@ -132,7 +132,9 @@ class InventoryView implements PageView<ToInventory> {
     lines[0]?.prepend(svgIcon('file'));
     lines.at(-1)?.append(' ', actionButton(add, listingLinks));
     this.notes.replaceChildren(
-      ...(lines.length === 0 ? [] : [element('span', { class: 'legend inferred' }, strings.dotted)]),
+      ...(lines.length === 0
+        ? []
+        : [element('span', { class: 'legend inferred' }, strings.dotted)]),
       ...lines,
       ...notes.map((note) => renderNoteLine(note, host)),
     );

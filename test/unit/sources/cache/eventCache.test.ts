@@ -183,7 +183,8 @@ describe('the cache', () => {
 
     await cache.makeRoom();
 
-    const left = async (name: string) => (await cachedEvents(await scratch.other().open([name]))).length;
+    const left = async (name: string) =>
+      (await cachedEvents(await scratch.other().open([name]))).length;
     assert.deepEqual([await left('old'), await left('older'), await left('open')], [30, 0, 30]);
   });
 
@@ -209,7 +210,8 @@ describe('the cache', () => {
       cache.release(stream);
     }
     await cache.makeRoom();
-    const left = async (name: string) => (await cachedEvents(await scratch.other().open([name]))).length;
+    const left = async (name: string) =>
+      (await cachedEvents(await scratch.other().open([name]))).length;
     assert.deepEqual([await left('old'), await left('new')], [0, 50]);
   });
 

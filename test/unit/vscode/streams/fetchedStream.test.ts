@@ -130,7 +130,9 @@ describe('a stream that is open', () => {
       ...unasked,
       read: (stream, options) => {
         if (options.from === undefined) return source.read(stream, options);
-        throw new HumanError('The page is not known any more.', 'retry', { nature: 'pageTokenLost' });
+        throw new HumanError('The page is not known any more.', 'retry', {
+          nature: 'pageTokenLost',
+        });
       },
     });
     await fetched.load();

@@ -57,7 +57,7 @@ export function linkRefusals(
 }
 
 /**
- * Whether refusals kept an account from its work, so that the next login is a repair and no lucky guess.
+ * Whether refusals kept an account from its work, so that the next login is a repair, not a lucky guess.
  * Either the user had been deleted, or an application did nothing for a long time in which it usually works.
  */
 export function isOutage(
