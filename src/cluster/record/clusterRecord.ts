@@ -88,6 +88,11 @@ export class ClusterRecord {
     return this.replay.logs;
   }
 
+  /** Maps an event to the next of its HSM, if that is in another log. */
+  get continuations(): ReadonlyMap<EventRef, EventRef> {
+    return this.replay.continuations;
+  }
+
   get formerNames(): FormerNames {
     return (this.knownFormerNames ??= new FormerNames(this.logs));
   }

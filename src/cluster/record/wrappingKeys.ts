@@ -1,7 +1,9 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
+import type { ClusterRecord } from './clusterRecord';
 import { documentedName, type CommandFacts } from './commands';
+import { type EventRef, logOf, noEvent, rowOf, toEventRef } from './recordLog';
 import { EventReader } from './replay/eventReader';
 
 /** The two events of an export or import are at most this far apart: in µs, and in rows. */
@@ -30,22 +32,39 @@ export function findWrappingStep(table: EventTable, row: number): number | undef
   return moveToWrappingStep(readerAt(table, row))?.row;
 }
 
-function readerAt(table: EventTable, row: number): EventReader {
-  const event = new EventReader();
-  event.moveTo(table, row);
-  return event;
+/** Like `findWrappingStep`, but follows an export into the next file. */
+export function findWrappingEvent(record: ClusterRecord, event: EventRef): EventRef | undefined {
+  return moveToWrappingStep(new Cursor(record).goTo(event))?.ref;
+}
+
+/** A reader that can move between logs. */
+class Cursor extends EventReader {
+  ref = noEvent;
+
+  constructor(readonly source: Pick<ClusterRecord, 'tableOf' | 'continuations'>) {
+    super();
+  }
+
+  goTo(ref: EventRef): this {
+    this.ref = ref;
+    this.moveTo(this.source.tableOf(ref), rowOf(ref));
+    return this;
+  }
+}
+
+function readerAt(table: EventTable, row: number): Cursor {
+  return new Cursor({ tableOf: () => table, continuations: new Map() }).goTo(toEventRef(0, row));
 }
 
 /** Moves from an export or import to the event that records its wrapping key. */
-export function moveToWrappingStep(event: EventReader): EventReader | undefined {
+function moveToWrappingStep(event: Cursor): Cursor | undefined {
   const step = directionOf(event.facts);
   if (step === undefined || !moveInSession(event, step) || !isSuccessfulStep(event.facts))
     return undefined;
-  const partner = event.row;
+  const partner = event.ref;
   // Between an export and an import, it could belong to either.
   if (moveInSession(event, step) && directionOf(event.facts) === -step) return undefined;
-  event.moveTo(event.table, partner);
-  return event;
+  return event.goTo(partner);
 }
 
 /** Whether the wrapping key is recorded after (1) or before (-1) a command. */
@@ -62,14 +81,18 @@ function isSuccessfulStep({ ended, isWrappingStep }: CommandFacts): boolean {
  * Moves to the next (1) or previous (-1) event of the same session. A log may begin with its newest event.
  * @returns false if there is none; the reader is then on any row
  */
-function moveInSession(event: EventReader, step: 1 | -1): boolean {
-  const { table, row, session, bootKey, time, sequence } = event;
+function moveInSession(event: Cursor, step: 1 | -1): boolean {
+  const { ref, session, time, sequence } = event;
   if (session === undefined) return false;
   for (const direction of [step, -step]) {
+    let { bootKey } = event.goTo(ref);
     for (let distance = 1; distance <= maxDistanceRows; distance++) {
-      const other = row + direction * distance;
-      if (other < 0 || other >= table.length) break;
-      event.moveTo(table, other);
+      const mayLeaveLog = step === 1 && event.bootKey === bootKey;
+      const next = mayLeaveLog ? event.source.continuations.get(event.ref) : undefined;
+      const row = event.row + direction;
+      if (next !== undefined) ({ bootKey } = event.goTo(next));
+      else if (row >= 0 && row < event.table.length) event.goTo(toEventRef(logOf(event.ref), row));
+      else break;
       if (event.bootKey !== bootKey) continue;
       if (Math.abs(event.time - time) > maxDelayUsecs) break;
       if (Math.sign(event.sequence - sequence) === -step) break;

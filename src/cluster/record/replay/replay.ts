@@ -11,7 +11,7 @@ import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
 import { HsmEntry, type HsmGap } from '../tables/hsms';
 import { reserveRows } from '../tables/columns';
-import { logOf, type RecordLog } from '../recordLog';
+import { type EventRef, logOf, type RecordLog } from '../recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOfRow, groupEventsByBoot, bootId, type BootEvents } from './bootEvents';
 import { RecordTables } from '../tables/recordTables';
@@ -53,6 +53,8 @@ export class Replay implements EventVisitor {
   senderVersion = {};
   /** With generated names for unnamed HSMs that can be distinguished. */
   logs: readonly RecordLog[] = [];
+  /** See `ClusterRecord.continuations`. */
+  readonly continuations = new Map<EventRef, EventRef>();
   /** For each log, the number of rows read and the last row's fingerprint. */
   private progress: readonly { readonly rows: number; readonly last: string }[] = [];
   private isReading = false;
@@ -113,6 +115,8 @@ export class Replay implements EventVisitor {
     const late = this.lateFacts;
     const boots = events.map((one) => ({ boot: this.getOrAddBoot(one), rows: one.rows }));
     for (const one of events) this.count(one);
+    for (const { boot, rows } of boots)
+      if (boot.isOneHsm) rows.addContinuations(boot.previousEvent, this.continuations);
     if (this.progress.length === 0)
       this.reserve(events.reduce((sum, { rows }) => sum + rows.length, 0));
     this.time = Math.max(this.time, yield* visitInOrder(boots, this.logs, this.time, this));

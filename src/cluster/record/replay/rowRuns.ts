@@ -38,6 +38,15 @@ export class RowRuns {
     return refs as EventRefs;
   }
 
+  /** Maps each event to the next wherever the log changes. `before` precedes the first event. */
+  addContinuations(before: EventRef, continuations: Map<EventRef, EventRef>): void {
+    for (let run = 0, last = before; run < this.logs.length; run++) {
+      const log = this.logs.at(run);
+      if (logOf(last) !== log) continuations.set(last, toEventRef(log, this.firsts.at(run)));
+      last = toEventRef(log, this.ends.at(run) - 1);
+    }
+  }
+
   /** The rows, split wherever the log changes. */
   splitByLog(): readonly { readonly log: number; readonly rows: Uint32Array }[] {
     const rows = new Uint32Array(this.length);

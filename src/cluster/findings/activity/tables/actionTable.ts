@@ -5,10 +5,10 @@ import { isMasked } from '../../../../log/text/masking';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { CommandSender } from '../../../record/senders';
 import { documentedName, verbOf } from '../../../record/commands';
-import { logOf, toEventRef, rowOf, type EventRef } from '../../../record/recordLog';
+import { rowOf, type EventRef } from '../../../record/recordLog';
 import { type Sharing, readSharing } from '../../../record/sharing';
 import type { KeyEntry } from '../../../record/tables/keys';
-import { moveToWrappingStep } from '../../../record/wrappingKeys';
+import { findWrappingEvent } from '../../../record/wrappingKeys';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { compileCondition, type FactValue, type Where } from '../../rules/values';
 import { distinct } from '../../../series';
@@ -154,8 +154,7 @@ export class ActionRow implements FactRow<Columns> {
   /** The event that names the wrapping key. */
   get wrappingEvent(): EventRef | undefined {
     const { event, facts, verb } = this;
-    const step = verb === 'export' ? moveToWrappingStep(facts.record.fieldsOf(event)) : undefined;
-    return step && toEventRef(logOf(event), step.row);
+    return verb === 'export' ? findWrappingEvent(facts.record, event) : undefined;
   }
 
   /** Only a password change can target the sender's own account. */

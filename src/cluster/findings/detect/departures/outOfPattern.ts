@@ -4,7 +4,7 @@ import { formatInteger } from '../../../../log/text/quantities';
 import { weekUsecs } from '../../../../log/time/units';
 import type { EventRef } from '../../../record/recordLog';
 import { none } from '../../../record/tables/columns';
-import { moveToWrappingStep } from '../../../record/wrappingKeys';
+import { findWrappingEvent } from '../../../record/wrappingKeys';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
@@ -68,7 +68,8 @@ const generated = 2 ** 31 - 2;
 
 /** The wrapping key of an export, as its index among the record's keys. */
 function readWrappingValue(event: EventRef, time: number, facts: RecordFacts): number {
-  const wrappingKey = moveToWrappingStep(facts.record.fieldsOf(event))?.key ?? 0;
+  const step = findWrappingEvent(facts.record, event);
+  const wrappingKey = step === undefined ? 0 : facts.record.fieldsOf(step).key;
   if (wrappingKey !== 0) return facts.record.keys.indexAt(wrappingKey, time);
   const table = facts.record.tableOf(event);
   // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
