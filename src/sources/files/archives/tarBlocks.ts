@@ -73,9 +73,9 @@ async function readHeader(input: ByteQueue): Promise<Buffer | undefined> {
 /** Whether the bytes after an end marker may hold logs, as they do if damage has zeroed a header. */
 function mayHideLogs(rest: Uint8Array): boolean {
   const text = Buffer.from(rest).toString('latin1').replace(/^\0+/, '');
-  const marks = ['\0'.repeat(2 * blockBytes), 'ustar', '\x1f\x8b\b', 'PK\x03\x04'];
+  const marks = ['\0'.repeat(2 * blockBytes), 'ustar', '\x1f\x8b\b', 'H4sI', 'PK\x03\x04'];
   const hasMark = marks.some((mark) => text.includes(mark));
-  return hasMark || eventClue.test(text) || rest.length === maxExtraBytes;
+  return hasMark || eventClue.test(text.replaceAll('\0', '')) || rest.length === maxExtraBytes;
 }
 
 function hasValidChecksum(header: Buffer): boolean {

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import { detectArchiveForm } from '../../../../../src/sources/files/archives/archiveForm';
 import { readTarEntries } from '../../../../../src/sources/files/archives/tarEntries';
 import { packed } from '../../../../fixtures/archives';
 
@@ -20,5 +22,31 @@ describe('a tar file of many members @slow', () => {
     const names: string[] = [];
     await assert.rejects(list(120_001, names), /more than 120,000 members/);
     assert.ok(names.length < 10_000);
+  });
+});
+
+describe('bytes after the end of a small tar file', () => {
+  async function list(...parts: Buffer[]): Promise<readonly string[]> {
+    const all = Buffer.concat(parts);
+    const bytes = {
+      size: all.length,
+      fill: (into: Uint8Array, at: number) => all.copy(into, 0, at),
+    };
+    assert.equal(detectArchiveForm('logs', bytes), 'tar');
+    const names = [];
+    for await (const { name } of readTarEntries(bytes)) names.push(name);
+    return names;
+  }
+
+  it('may follow its compressed data', async () => {
+    const text = Array.from({ length: 100 }, (_, at) => at * at).join();
+    const tgz = gzipSync(await packed('tar', { 'a.log': text }));
+    assert.deepEqual(await list(tgz, Buffer.from('done\n')), ['a.log']);
+  });
+
+  it('are a fault if they hold encoded events', async () => {
+    const [tar, text] = [await packed('tar', { 'a.log': '' }), 'Opcode : CN_LOGIN (0xd)'];
+    await assert.rejects(list(tar, Buffer.from(gzipSync(text).toString('base64'))), /incomplete/);
+    await assert.rejects(list(tar, Buffer.from(text, 'utf16le')), /incomplete/);
   });
 });
