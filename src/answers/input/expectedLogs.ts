@@ -5,7 +5,7 @@ import { dayInName } from '../../log/listings/listing';
 import { groupBy } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
 import type { InclusiveUsecsRange } from '../../log/time/timeRange';
-import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
+import { exportedObjectName, hsmInPath, namesInPath } from '../../sources/files/pathNames';
 import type { EventlessContent } from './inputErrors';
 import { joinSequenceSpans, runsThrough, type SequenceSpan } from './sequenceSpans';
 
@@ -86,7 +86,10 @@ export class ExpectedLogs {
    */
   isMissingLog(file: string, name: string, content: EventlessContent): boolean {
     const id = hsmInPath(file);
-    const isAllOfHsm = isUsualHsmId(id) && !this.hsms.has(id) && !this.idsInPaths.has(id);
+    // A word has no digit between its letters, and no objects of an export task.
+    const isHsm =
+      !!id && (isUsualHsmId(id) || /[a-z]\d[a-z]/.test(id) || exportedObjectName.test(file));
+    const isAllOfHsm = isHsm && !this.hsms.has(id) && !this.idsInPaths.has(id);
     // A downloader may call its temporary file anything.
     if (isAllOfHsm && content === 'failure') return true;
     const [hsm, pattern] = [this.ownerOf(file), patternOf(file)];

@@ -1,6 +1,8 @@
 /** `get-log-events` does not page by itself, and always has tokens. Only its size shows that more may follow. */
 import { utf8Length } from '../../log/syntax/byteText';
+import { exportedObjectName } from '../../sources/files/pathNames';
 import type { Page } from '../../log/table/logPart';
+import { mayBeOfOneHsm } from './hsmGuesses';
 import type { NamedLog } from './namedLog';
 
 /** Source: CloudWatch Logs API reference, GetLogEvents; PutLogEvents for how bytes are counted. */
@@ -11,15 +13,22 @@ const trimmedBytes = [0, 1, 2];
 
 /** The pages of a log, of which the full ones have `stop` set. A file without pages is one page. */
 export function markFullPages(named: NamedLog): readonly Page[] {
-  const { log, name, pages, arn, readAt } = named;
-  // `--query` and jq remove the tokens. The events of this operation never name their stream.
-  const mayBePage = (arn ?? readAt) === undefined && (log.table.stream(0) ?? name) === name;
+  const { log, pages } = named;
   return (pages ?? [{ from: 0, to: log.length, tokens: [] }]).map((page) => {
     const hasTokens = (page.tokens?.length ?? 0) > 0;
-    if (page.stop || page.tokens === undefined || !(hasTokens || mayBePage)) return page;
-    const isFull = (hasTokens && page.rows === pageLimits.events) || fillsPage(named, page);
+    if (page.stop || page.tokens === undefined) return page;
+    const isFull = hasTokens
+      ? page.rows === pageLimits.events || fillsPage(named, page)
+      : mayHaveLostTokens(named) && fillsPage(named, page) && mayBeOfOneHsm(log.table);
     return isFull ? { ...page, stop: 'full' } : page;
   });
+}
+
+/** `--query` and jq remove the tokens. A page names neither its stream nor its cluster. */
+function mayHaveLostTokens(named: NamedLog): boolean {
+  const { log, name, fileName = '', arn, readAt, cluster, clusters = [] } = named;
+  if ((arn ?? readAt) !== undefined || exportedObjectName.test(fileName)) return false;
+  return (log.table.stream(0) ?? name) === name && [...clusters].every((one) => one === cluster);
 }
 
 /** Whether the events fit into a page, and one more would not. */

@@ -1,5 +1,4 @@
 import { basename } from 'node:path';
-import { hasHsmId } from '../../log/syntax/hsmId';
 import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
 import { type Batch, EventBatch } from './eventBatch';
 import { type FileNames, HsmGuesses } from './hsmGuesses';
@@ -24,7 +23,8 @@ export function withGuessedHsms<File extends BatchedFile>(
 ): readonly File[] {
   const named = files.map((file): readonly [File, FileNames] => {
     const known = namesInPath(file.name).stream ?? given;
-    return [file, { known, inPath: hsmInPath(file.name), isOwn: hasHsmId(basename(file.name)) }];
+    const inPath = hsmInPath(file.name);
+    return [file, { known, inPath, isOwn: !!inPath && basename(file.name).includes(inPath) }];
   });
   let tested: Promise<HsmGuesses> | undefined;
   async function* read(file: File, names: FileNames, maxKept?: number): AsyncIterable<Batch> {

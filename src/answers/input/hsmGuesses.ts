@@ -123,6 +123,10 @@ function* sampleEvents(table: EventTable): Iterable<SampledEvent> {
   }
 }
 
+export function mayBeOfOneHsm(table: EventTable): boolean {
+  return fitOneHsm([...sampleEvents(table)]);
+}
+
 /** An HSM's boots follow each other, and each has one partition and uses each number once. */
 function fitOneHsm(events: SampledEvent[]): boolean {
   events.sort((one, other) => one.boot - other.boot || one.sequence - other.sequence);

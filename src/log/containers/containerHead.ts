@@ -30,7 +30,7 @@ const quotedEvent =
     .source;
 /** Rules out a quoted cell followed by another: that is CSV. */
 const noCells = /(?!"[^"\n]{0,4096}"[,;\t][^\r\n])/.source;
-const json = new RegExp(`^\\s*${noCells}(?:[[{]\\s*(?:["[\\]{}]|$|1\\d{12},")|${quotedEvent})`);
+const json = new RegExp(`^\\s*${noCells}(?:[[{]\\s*(?:["[\\]{}]|$|1\\d{12},\\s*")|${quotedEvent})`);
 const jsonLine = new RegExp(`^[ \\t]*${noCells}(?:[[{]\\s*["[{]|${quotedEvent})`, 'm');
 
 /**

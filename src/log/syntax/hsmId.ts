@@ -19,9 +19,13 @@ export function hasHsmId(text: string): boolean {
 /** Syllables or a year, as in `hsm-maintenance` and `hsm-audit202603`. Few random ids have those. */
 const wordLike = /^hsm-(?:[^aeiouyjqz\d]{0,3}[aeiouy]{1,2}(?![aeiouy])){3,}[^jqz\d]{0,3}$|20\d\d/i;
 
+export function isWordLikeHsmId(id = ''): boolean {
+  return wordLike.test(id);
+}
+
 /** Whether an id looks like those that AWS assigns: 11 random characters. Any other may be a word. */
 export function isUsualHsmId(id = ''): boolean {
-  return id.length === 'hsm-'.length + 11 && !wordLike.test(id);
+  return id.length === 'hsm-'.length + 11 && !isWordLikeHsmId(id);
 }
 
 /** The name of an HSM that is only guessed from the first byte of its session handles. */

@@ -1,9 +1,12 @@
 import * as path from 'node:path';
 import { findClusterId, clusterInPath } from '../../log/syntax/streamNames';
-import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
+import { hasHsmId, hsmIdIn, isUsualHsmId, isWordLikeHsmId } from '../../log/syntax/hsmId';
 
 /** The subfolder that `--cache` creates, so that removing leftover files never touches the user's own. */
 export const cacheFolder = 'cloudhsm-logs-cache';
+
+/** An object of an export task, also with what a downloader adds to its name. */
+export const exportedObjectName = /(?:^|[\\/])\.?0\d{5}(?:\.gz[^\\/]*)?$/;
 
 export interface PathNames {
   readonly stream: string | undefined;
@@ -14,11 +17,15 @@ export interface PathNames {
 function namingPart(file: string): string {
   if (!/hsm|cluster/i.test(file)) return '';
   const [base = '', ...folders] = path.normalize(file).split(path.sep).reverse();
-  if (hasHsmId(base)) return base;
-  const folder = folders.find((one) => hasHsmId(one) || findClusterId(one) === one) ?? '';
+  const naming = folders.filter((one) => hasHsmId(one) || findClusterId(one) === one);
+  // A word such as `hsm-investigation` does not hide the id of a folder around it.
+  const outer = naming.find((one) => !isWordLikeHsmId(hsmIdIn(one))) ?? '';
+  const isInHsmFolder = isUsualHsmId(hsmIdIn(outer));
+  if (hasHsmId(base) && !(isInHsmFolder && isWordLikeHsmId(hsmIdIn(base)))) return base;
+  const folder = isInHsmFolder ? outer : (naming[0] ?? '');
   const cluster = findClusterId(base);
   // The certificate stream has exactly its cluster's name. An HSM's files may only mention it.
-  const isOfHsm = isUsualHsmId(hsmIdIn(folder)) && base.split('.')[0] !== cluster;
+  const isOfHsm = isInHsmFolder && base.split('.')[0] !== cluster;
   return cluster === undefined || isOfHsm ? folder : base;
 }
 

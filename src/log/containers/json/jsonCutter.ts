@@ -1,3 +1,4 @@
+import { hasHsmId } from '../../syntax/hsmId';
 import type { Damage } from '../notes/describeDamage';
 
 /** A range of the text passed to `JsonCutter.cut`. */
@@ -41,6 +42,7 @@ const lineOfValue = new RegExp(`(?<=\\n[ \\t]{0,64})(?:${valueStart.source})`, '
 const keyAlone = /"[^"\\\n]{1,64}"[ \t]{0,8}:/y;
 const keyCut = /"[^"\\\n]{0,64}(?:"[ \t]{0,8})?$/y;
 
+const maxRowLength = 2048;
 const minEventLength = 48;
 const ofEvent = /Time(?:\\t|[ \t])*:|"object_handle/;
 
@@ -171,8 +173,9 @@ export class JsonCutter {
     if (text[at] === '[') {
       rowStart.lastIndex = at;
       // `jq -c` writes rows without a list around them, and without spaces.
-      const isRow = (this.damaged || /["1]/.test(text.charAt(at + 1))) && rowStart.test(text);
-      if (!isRow && !ended && text.length - at < maxStartLength) return undefined;
+      const startsRow = (this.damaged || /["1]/.test(text.charAt(at + 1))) && rowStart.test(text);
+      const isRow = startsRow || isRowWithId(text.slice(at, at + maxRowLength));
+      if (isRow === undefined && !ended) return undefined;
       if (!isRow) {
         this.enclosing.push('list');
         return at + 1;
@@ -257,6 +260,14 @@ export class JsonCutter {
     this.resumePattern = recordStart;
     return Math.max(end, start + 1);
   }
+}
+
+/** Whether a text starts with a short list of cells that has an HSM id; undefined if more input is needed. */
+function isRowWithId(text: string): boolean | undefined {
+  if (!/^\[\s*["\d]/.test(text)) return text.length < maxStartLength ? undefined : false;
+  const end = findJsonValueEnd(text, 0, false, () => undefined);
+  if (end === undefined && text.length < maxRowLength) return undefined;
+  return typeof end === 'number' && hasHsmId(text.slice(0, end));
 }
 
 /** The earliest offset at which an incomplete record start could begin. */

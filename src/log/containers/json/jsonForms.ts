@@ -59,12 +59,14 @@ function subscriptionRecord(value: JsonValue): readonly Payload[] {
   const { members } = value;
   if (!members.has('messageType') && !members.has('logEvents')) return [];
   const type = members.get('messageType')?.string;
-  if (type !== undefined && type !== 'DATA_MESSAGE') return [{ kind: 'control', value, type }];
   const stream = members.get('logStream')?.string;
   const group = members.get('logGroup')?.string;
   const cluster = findClusterId(group) ?? findClusterId(stream);
   const events = members.get('logEvents')?.elements ?? [];
   const messages = events.flatMap((event) => event.members.get('message') ?? []);
+  // Damage to the type must not hide events.
+  if (type !== undefined && type !== 'DATA_MESSAGE' && !messages.some(holdsEvent))
+    return [{ kind: 'control', value, type }];
   // A centralised group has a prefix, and a forwarder may copy audit events to any group.
   const isOther = group !== undefined && !group.includes('/aws/cloudhsm/');
   if (isOther && !messages.some((one) => holdsEvent(one) || isEventLine(one)))

@@ -21,7 +21,8 @@ export function parsePageClaims(envelope: string, rows: number): PageClaims {
   if (unfinished.test(envelope)) return { stop: 'query', rows, total };
   const tokens = Array.from(envelope.matchAll(streamTokens), ([, value = '']) => value);
   const stop = token.test(envelope) ? 'token' : undefined;
-  return { stop, rows, total, ...(tokens.length > 0 && { tokens }) };
+  const hasOnlyEvents = /^\{\s*(?:"events":""\})?$/.test(envelope);
+  return { stop, rows, total, ...((tokens.length > 0 || hasOnlyEvents) && { tokens }) };
 }
 
 /** The claims of a response of Elasticsearch, OpenSearch, Solr, Graylog or Athena; undefined for other JSON. */

@@ -33,13 +33,14 @@ class TableSections extends RecordReader {
   private names: readonly string[] | undefined;
   private columnCount = 1;
   private isClosed = true;
+  private awaitsValues = false;
 
   override end(): void {
     super.end();
     // An empty response has only its title.
     if (this.output.count === 0) this.response.members.set('events', '');
     this.response.endPage();
-    if (!this.isClosed) this.reportDamage('cut', 0, 0);
+    if (!this.isClosed || this.awaitsValues) this.reportDamage('cut', 0, 0);
   }
 
   protected override read(ended: boolean): number {
@@ -54,7 +55,7 @@ class TableSections extends RecordReader {
       if (rule !== null) this.columnCount = Math.max(1, rule[0].split('+').length - 2);
       else if (isRow) this.readRow(at, end);
       else this.readOther(at, end);
-      if (rule !== null || isRow) this.isClosed = rule?.[0].includes('+') === true;
+      if (rule !== null || isRow) this.isClosed = rule?.[0].includes('-+') === true;
       at = end;
     }
     return lines.length;
@@ -66,6 +67,8 @@ class TableSections extends RecordReader {
     const [first = '', second = ''] = texts;
     const areNames = texts.every((text) => columnName.test(text));
     const isMember = memberName.test(first) && !memberName.test(second);
+    // A title is padded to the width of the rows below it.
+    this.awaitsValues = !this.window.text.startsWith(`|${first}|`, start);
     if (operation.test(`|${first}|`)) {
       this.response.endPage();
       this.startSection('');
@@ -84,6 +87,7 @@ class TableSections extends RecordReader {
   }
 
   private addValues(cells: readonly PrintedValue[]): void {
+    this.awaitsValues = false;
     const names = (this.names ??= []);
     const [first, second] = cells;
     const name = first?.text ?? '';

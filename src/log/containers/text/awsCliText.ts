@@ -59,11 +59,15 @@ const pageStart = /^(b\/\S+)\t(f\/\S+)/gm;
 /** The AWS CLI ends with this row if it has stopped before the last page. */
 const tokenRow = /^NEXTTOKEN\t(?!None\b)\S/m;
 
+/** With `--no-paginate`, `filter-log-events` prints its token first, without a label. A heading is no token. */
+const bareToken = /^(?!.*(?:hsm|cluster)-)(?=.*[a-z])\w[\w+/=.-]{15,}\r?\nEVENTS\t\d+\t\d+\t/;
+
 /** Streams events out of AWS CLI text output, one record at a time. */
 class CliTextRecords extends RecordReader {
   /** Number of columns after a message that starts its row, taken from the first such row. */
   private trailingColumns: number | undefined;
   private page: { readonly firstRecord: number; tokens?: readonly string[] } = { firstRecord: 0 };
+  private hasBareToken = false;
   private readonly templates = this.newTemplates((sink, options): RecordReader => {
     const records = new CliTextRecords(sink, options);
     records.trailingColumns = this.trailingColumns;
@@ -80,18 +84,18 @@ class CliTextRecords extends RecordReader {
       if (next === undefined && !ended) return start;
       const end = next ?? text.length;
       const isLast = next === undefined && !this.isFull;
-      if (record === undefined) this.emitOther(start, end);
+      if (record === undefined) this.emitHeading(start, end);
       else if (record.isFirst === true) this.emitMessageFirst(start, end, isLast);
       else this.emitRow(record, end, isLast);
-      const stop = isLast && tokenRow.test(text.slice(start)) ? 'token' : undefined;
       if (isLast && record?.isRow === false) this.page.tokens ??= [];
-      if (isLast) this.endPage(stop);
+      if (isLast) this.endPage(this.hasBareToken || tokenRow.test(text.slice(start)));
       if (next === undefined) return end;
       start = this.emitMatching(this.templates, next, start);
     }
   }
 
-  private endPage(stop?: 'token'): void {
+  private endPage(hasToken = false): void {
+    const stop = hasToken ? 'token' : undefined;
     const { firstRecord, tokens } = this.page;
     this.sink.page?.({ stop, rows: this.output.record - firstRecord, tokens });
   }
@@ -135,6 +139,11 @@ class CliTextRecords extends RecordReader {
   private emitMessage(start: number, message: string, origin: RecordOrigin): void {
     const end = start + message.trimEnd().length;
     this.output.message(this.window.decode(start, end), this.locate(start, end), origin);
+  }
+
+  private emitHeading(start: number, end: number): void {
+    if (bareToken.test(this.window.text.slice(start))) this.hasBareToken = true;
+    else this.emitOther(start, end);
   }
 
   /** Reports text outside any record. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 import { cliTable, cliYaml } from '../../../fixtures/containers/awsCliOutput';
-import { runCommand } from '../../cli/fakeIo';
+import { type Content, runCommand } from '../../cli/fakeIo';
 
 const hsm = 'hsm-aaaaaaaaaaa';
 
@@ -29,7 +30,7 @@ const response = (first: number, count: number) => ({
 type Page = readonly [first: number, count: number];
 const json = (...page: Page): string => JSON.stringify(response(...page));
 
-async function isReported(files: Record<string, string>): Promise<boolean> {
+async function isReported(files: Record<string, Content>): Promise<boolean> {
   const { output } = await runCommand(['audit', ...Object.keys(files), '--format', 'sarif'], files);
   assert.match(output, /"runs"/);
   return output.includes('"fault": "next-page"');
@@ -80,6 +81,27 @@ describe('pages of get-log-events @slow', () => {
       assert.equal(await isReported(files), !isComplete);
     });
   }
+
+  it('are not completed by a copy without tokens', async () => {
+    const copy = JSON.stringify({ events: eventsFrom(0, full) });
+    assert.ok(await isReported({ [hsm]: json(0, full), copy }));
+  });
+
+  it('are not seen in complete logs of other origins', async () => {
+    const messages = eventsFrom(0, 10_000).map(({ message }) => message);
+    const page = messages.slice(0, full);
+    const logGroup = '/aws/cloudhsm/cluster-abcdefghijk';
+    for (const [file, content] of Object.entries({
+      'counted.log': messages.join(''),
+      'rotated.log': messages.slice(0, (1 << 20) / messages[0]!.length).join(''),
+      'fetched.log': page.map((text, at) => text.replace('0x300', `0x${3 + (at % 2)}00`)).join(''),
+      [`${hsm}/000000.gz`]: gzipSync(
+        page.map((text) => `2026-03-02T00:00:00.000Z ${text}`).join(''),
+      ),
+      [`${hsm}.json`]: JSON.stringify({ logGroup, logStream: hsm, logEvents: eventsFrom(0, full) }),
+    }))
+      assert.equal(await isReported({ [file]: content }), false, file);
+  });
 
   it('are not continued by another HSM', async () => {
     assert.ok(await isReported({ [hsm]: json(0, full), 'hsm-bbbbbbbbbbb': json(full, 3) }));

@@ -96,9 +96,18 @@ describe('an HSM id that is known by its form', () => {
 
   it('is read from JSON rows that have no list around them', async () => {
     for (const time of [[], [1780390620000]]) {
-      const rows = oneFile('logs/all.json', ({ hsm, text }) => [...time, hsm, text]);
-      await assertStreams(rows(events), [first, second]);
+      for (const write of [
+        ({ hsm, text }: SavedEvent) => [...time, hsm, text],
+        ({ hsm, text }: SavedEvent) => [text, ...time, hsm],
+        ({ hsm, text }: SavedEvent) => JSON.stringify([...time, hsm, text], null, 2),
+      ])
+        await assertStreams(oneFile('logs/all.json', write)(events), [first, second]);
     }
+  });
+
+  it('is taken from a folder around a word', async () => {
+    for (const name of ['hsm-investigation.log', 'hsm-maintenance/day.log'])
+      await assertStreams(filePerHsm((hsm) => `logs/${hsm}/${name}`)(events), [first, second]);
   });
 
   it('gives way to --stream if it is only that of a folder', () =>
@@ -140,7 +149,8 @@ describe('an HSM id that is known by its form', () => {
             [`logs/${hsm}/${name}`]: '',
           })
         ).output;
-      assert.match(await audit(second), /failed download/);
+      for (const hsm of [second, 'hsm-c2pmvg5lsoa3x7qz'])
+        assert.match(await audit(hsm), /failed download/);
       if (!name.startsWith('0')) assert.doesNotMatch(await audit(first), /failed download/);
     });
   }

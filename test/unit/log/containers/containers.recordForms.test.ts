@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { cluster, sampleEvents, storedEvents } from '../../../fixtures/containers/storedEvents';
 import { readBytes, type ReadBytes } from '../../../fixtures/containers/readBytes';
-import { recordForms } from '../../../fixtures/containers/recordForms';
+import { recordForms, subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { caseCount } from '../../../host/caseCount';
 
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 5 });
@@ -14,6 +14,11 @@ function read(content: string | Uint8Array, sizes?: readonly number[]): ReadByte
 }
 
 describe('record containers', () => {
+  it('give the events of a subscription record whose type is damaged', () => {
+    const record = subscriptionRecord(sampleEvents(1, 1).slice(0, 1));
+    assert.equal(read(record.replace('DATA_', 'DAT_')).records.length, 1);
+  });
+
   for (const { title, container, says, write, reread } of recordForms) {
     it(`${title}: gives every event of the sample as it is stored`, () => {
       const events = sampleEvents();

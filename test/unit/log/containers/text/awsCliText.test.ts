@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { sampleEvents, type StoredEvent } from '../../../../fixtures/containers/storedEvents';
+import { runCommand } from '../../../cli/fakeIo';
 
 describe('output of the AWS command line', () => {
   const [{ message, timestamp }] = sampleEvents(1, 1) as [StoredEvent];
@@ -66,6 +67,18 @@ describe('output of the AWS command line', () => {
       reading.damaged.map(({ damage }) => damage),
       ['cut'],
     );
+  });
+
+  it('is incomplete after a token without a label, but not after a heading', async () => {
+    const filtered = row.replace(message, `${timestamp}\thsm-abcdefghij2\t${message}`);
+    const complain = async (line: string) =>
+      (await runCommand(['audit', 'page'], { page: `${line}\n${filtered}` })).complaints;
+    assert.match(
+      await complain('Bxkq6kVGFtq2y_Moig-eqscPOdhXVbhi'),
+      /^.*token for the next page.*\n$/,
+    );
+    for (const heading of ['Monday', 'cluster-abcdefghijk'])
+      assert.match(await complain(heading), /^.*is not an audit event.*\n$/);
   });
 
   it('is not detected because of tabs in a user name', () => {
