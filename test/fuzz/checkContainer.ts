@@ -76,9 +76,9 @@ function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: 
   const told = notes.flatMap((note) => {
     if (note.kind === 'blank') return [];
     const isCounted = note.kind !== 'damaged' || (note.lost ?? 0) > 0 || note.damage === 'long';
-    if (note.place === undefined || !isCounted) return [];
+    if (note.location === undefined || !isCounted) return [];
     // Lost text either precedes a fault or is the damaged part itself.
-    const { offset, length } = note.place;
+    const { offset, length } = note.location;
     const before = note.kind === 'damaged' && length === 0 ? (note.lost ?? 0) : 0;
     return [{ offset: offset - before, length: length + before }];
   });
@@ -121,5 +121,5 @@ function isNothing(line: string): boolean {
 }
 
 function hasNoPlace(note: ContainerNote): boolean {
-  return note.kind !== 'blank' && note.place === undefined;
+  return note.kind !== 'blank' && note.location === undefined;
 }

@@ -63,7 +63,7 @@ export function* buildEventHistory(
   const notes = buildKeyNotes(explored, search).map(({ time, line }) => ({ time, line: line() }));
   return {
     about: searchSubjectsOf(search).flatMap((one) =>
-      one ? [buildSubjectBanner(one, record, explored)?.words ?? describeUnknown(one)] : [],
+      one ? [buildSubjectBanner(one, record, explored)?.content ?? describeUnknown(one)] : [],
     ),
     lines: [...lines, ...notes].sort(byTime),
     incidents: verdict.incidents,

@@ -113,7 +113,7 @@ export function buildGapLine(
     kind: 'gap',
     fullTime: format.full(isEnd ? missing.to : from),
     id: gapId(missing, isEnd),
-    words: [{ text }],
+    content: [{ text }],
     actions: isEnd && canFetch ? [fetchGapsAction(missing)] : [],
   };
 }

@@ -11,7 +11,7 @@ export const ReadAction = {
 } as const;
 
 export function warningNote(text: string, action?: PageAction): PageNote {
-  return { words: [{ text }], isWarning: true, ...(action && { action }) };
+  return { content: [{ text }], isWarning: true, ...(action && { action }) };
 }
 
 export function plainNote(text: string, action?: PageAction): PageNote {

@@ -46,7 +46,7 @@ export interface Banner {
   };
   /** `and 2 more`, on the last one if the Findings view has others. */
   readonly more?: string;
-  readonly words: RichText;
+  readonly content: RichText;
   readonly level: 'critical' | 'high' | 'medium' | 'low';
   /** The search that shows its events. */
   readonly search: string;
@@ -56,7 +56,7 @@ export interface Banner {
 
 /** A remark in the coverage line. */
 export interface PageNote {
-  readonly words: RichText;
+  readonly content: RichText;
   readonly isWarning: boolean;
   /** Whether it is short enough to stand beside the tabs. */
   readonly isBrief?: boolean;
@@ -166,7 +166,9 @@ export interface Overview {
   readonly columns: readonly { readonly title: string; readonly width: number }[];
   readonly order: 'newest' | 'oldest';
   /** Shown instead of an empty table. */
-  readonly empty: { readonly words: RichText; readonly actions: readonly PageAction[] } | undefined;
+  readonly empty:
+    | { readonly content: RichText; readonly actions: readonly PageAction[] }
+    | undefined;
   readonly live: 'off' | 'on' | 'paused' | 'unavailable';
   /** The items of the time menu, with terms such as `since:24h`. */
   readonly times: readonly {
@@ -178,7 +180,7 @@ export interface Overview {
 
 export interface DayLine {
   readonly kind: 'day';
-  readonly words: RichText;
+  readonly content: RichText;
 }
 
 /** An event or a fold. */
@@ -194,7 +196,7 @@ export interface EventLineView {
   readonly who: RichText;
   readonly what: RichText;
   /** `79×` and `since 03:05:07, every 7 s` */
-  readonly repeated?: { readonly times: string; readonly words: string };
+  readonly repeated?: { readonly times: string; readonly content: string };
   readonly hsms: readonly { readonly name: string; readonly title: string }[];
   /** One for each of the overview's `columns`. */
   readonly cells?: readonly string[];
@@ -217,7 +219,7 @@ export interface GapLine {
   readonly kind: 'gap';
   readonly fullTime: string;
   readonly id: string;
-  readonly words: RichText;
+  readonly content: RichText;
   readonly actions: readonly PageAction[];
 }
 
@@ -226,7 +228,7 @@ export interface NoteLine {
   readonly kind: 'note';
   readonly time: string;
   readonly fullTime: string;
-  readonly words: RichText;
+  readonly content: RichText;
 }
 
 export type TableLine = DayLine | EventLineView | GapLine | NoteLine;

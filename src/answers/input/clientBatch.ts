@@ -69,7 +69,7 @@ export class ClientBatch {
    */
   constructor(
     readonly piece: ClientPiece,
-    readonly file: Pick<ClientSource, 'path' | 'hasPlaces'>,
+    readonly file: Pick<ClientSource, 'path' | 'hasLocations'>,
     private readonly before: number,
     readonly wanted?: Uint8Array,
   ) {
@@ -120,8 +120,8 @@ export class ClientBatch {
   };
 
   source(line: number, offset: number, length: number): EventSource {
-    const { path: file, hasPlaces } = this.file;
-    return hasPlaces ? { file, line, offset, length } : { file, line };
+    const { path: file, hasLocations } = this.file;
+    return hasLocations ? { file, line, offset, length } : { file, line };
   }
 
   time(row: number): number {

@@ -30,7 +30,8 @@ export class ClientFiles {
     isOnce: boolean,
   ): Promise<AsyncIterable<ClientBatch> | undefined> {
     if (!(await isClientLog(opened, isOnce ? undefined : this.disk))) return undefined;
-    const inPlace = opened.hasPlaces && !isOnce ? this.readInPlace(opened.path, true) : undefined;
+    const inPlace =
+      opened.hasLocations && !isOnce ? this.readInPlace(opened.path, true) : undefined;
     return inPlace ?? readClientBatches(streamClientLog(opened, this.matchers));
   }
 }

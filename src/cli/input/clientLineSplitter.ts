@@ -64,7 +64,7 @@ export class ClientLineSplitter {
 
   private read({ cluster, name }: StreamName, entries: readonly StreamEvent[]): ClientBatch[] {
     const stream: ClientStream = getOrAdd(this.streams, name, () => ({
-      file: { path: `${cluster.logGroup}:${name}`, hasPlaces: false },
+      file: { path: `${cluster.logGroup}:${name}`, hasLocations: false },
       reader: new ClientReader(
         '',
         0,

@@ -73,7 +73,7 @@ function sentenceOf(
   dateOf: (usecs: number) => string,
   io: Pick<Io, 'hasColours'>,
 ): string {
-  if (line.kind !== 'event') return styled(io, 'dim', toPlainText(line.words));
+  if (line.kind !== 'event') return styled(io, 'dim', toPlainText(line.content));
   const { what, repeated, isFailed } = line;
   const often = recurs
     ? l10n.t(
@@ -81,7 +81,7 @@ function sentenceOf(
         formatInteger(recurs.rounds),
         dateOf(recurs.until).replace(' ', noBreak),
       )
-    : repeated && `${repeated.times} ${repeated.words}`.trimEnd();
+    : repeated && `${repeated.times} ${repeated.content}`.trimEnd();
   const text = toPlainText(what) + (often === undefined ? '' : ` · ${often}`);
   return isFailed ? styled(io, 'red', text) : text;
 }

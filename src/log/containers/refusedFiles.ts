@@ -36,7 +36,7 @@ function createRefusal(damage: Damage, recognises: Container['recognises']): Con
       let length = 0;
       return {
         push: (bytes) => void (length += bytes.length),
-        end: () => sink.note({ kind: 'damaged', place: undefined, damage, lost: length }),
+        end: () => sink.note({ kind: 'damaged', location: undefined, damage, lost: length }),
       };
     },
   };

@@ -50,7 +50,7 @@ export function indexUnwrapped({ events, ...others }: Unwrapped, series?: LogSer
       size += source?.length ?? utf8Length(one.message);
       name(index++, one);
     } else {
-      places.set(one.places, 3 * index);
+      places.set(one.locations, 3 * index);
       size += one.bytes;
       one.origins.forEach((origin, at) => name(index + (one.firsts[at] ?? 0), origin));
       index += one.starts.length;
@@ -68,10 +68,10 @@ export function indexUnwrapped({ events, ...others }: Unwrapped, series?: LogSer
     : createLocator(texts, places, clusters, firstRecord);
   const rowAfter = (offset: number): number =>
     lastNotAbove(log.length, (row) => locationOf(row).offset ?? -1, offset) + 1;
-  const strayTexts = others.foreign.map(({ place, text, ...origin }) => ({
+  const strayTexts = others.foreign.map(({ location, text, ...origin }) => ({
     ...origin,
-    before: place === undefined ? log.length : rowAfter(place.offset),
-    line: place?.line,
+    before: location === undefined ? log.length : rowAfter(location.offset),
+    line: location?.line,
     text: text.trim(),
   }));
   const { bytes, places: strayPlaces, skipped, ofOtherGroups = 0, pages } = others;

@@ -12,7 +12,7 @@ export type ContainerNote =
    */
   | {
       readonly kind: 'foreign';
-      readonly place: NoteLocation | undefined;
+      readonly location: NoteLocation | undefined;
       readonly bytes: number;
       readonly text: string;
       readonly stream?: string;
@@ -20,14 +20,14 @@ export type ContainerNote =
   /** Total whitespace and brackets between events. */
   | { readonly kind: 'blank'; readonly bytes: number }
   /** A control record, such as CONTROL_MESSAGE. */
-  | { readonly kind: 'skipped'; readonly place: NoteLocation | undefined; readonly what: string }
+  | { readonly kind: 'skipped'; readonly location: NoteLocation | undefined; readonly what: string }
   /**
    * An unreadable part; reading resumes after it if possible. `lost` counts the bytes that yielded
    * neither an event nor foreign text.
    */
   | {
       readonly kind: 'damaged';
-      readonly place: NoteLocation | undefined;
+      readonly location: NoteLocation | undefined;
       readonly damage: Damage;
       readonly lost?: number;
     };
@@ -47,7 +47,7 @@ export interface UnwrapOptions {
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;
   /** False inside a compressed or re-encoded container, where offsets are meaningless. */
-  readonly places?: boolean;
+  readonly withLocations?: boolean;
   /** File offset of the first byte, after any byte order mark. */
   readonly offset?: number;
   /** Decompresses gzip inside a record. Throws a RangeError if the output exceeds the limit. */

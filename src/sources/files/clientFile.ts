@@ -39,7 +39,7 @@ export async function readClientLog(
     if (!isClient) return undefined;
     const file = openBytes(stored);
     const memory = getReadingMemory();
-    const verified = opened.hasPlaces ? new VerifiedFile(file, memory) : undefined;
+    const verified = opened.hasLocations ? new VerifiedFile(file, memory) : undefined;
     const index = new ClientIndex();
     const notes: string[] = [];
     try {

@@ -24,7 +24,7 @@ const partsAhead = 6;
 const auditLine = /Opcode\s*: CN_/;
 
 /** An open client log. */
-export interface ClientSource extends Pick<OpenedLog, 'path' | 'hasPlaces'> {
+export interface ClientSource extends Pick<OpenedLog, 'path' | 'hasLocations'> {
   /**
    * Its lines in order. Memory does not grow with the file. Can be iterated once.
    * @param notes receives a sentence for each thing that could not be read
@@ -42,7 +42,7 @@ export function streamClientLog(
   matchers?: LineMatchers,
   { takesEvents = false } = {},
 ): ClientSource {
-  const { path, hasPlaces, head, mark, reading } = opened;
+  const { path, hasLocations, head, mark, reading } = opened;
   const reader = new ClientReader(decodeLineBytes(head, 0, headLength), mark, matchers);
   async function* pieces(notes: string[]): AsyncGenerator<ClientPiece, void, undefined> {
     for await (const chunk of opened.text()) yield* splitIntoPieces(chunk, reader);
@@ -52,7 +52,7 @@ export function streamClientLog(
   }
   return {
     path,
-    hasPlaces,
+    hasLocations,
     pieces: (notes) => finishPieces(pieces(notes), reader, takesEvents ? [] : notes),
   };
 }
@@ -94,7 +94,7 @@ export function openClientFile(
       }
     }
     const { path } = file;
-    source = { path, hasPlaces: true, pieces: (notes) => finishPieces(pieces(), reader, notes) };
+    source = { path, hasLocations: true, pieces: (notes) => finishPieces(pieces(), reader, notes) };
     return source;
   } finally {
     if (source === undefined) file.close();

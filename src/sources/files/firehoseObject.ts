@@ -33,7 +33,7 @@ export function readFirehoseObject(stored: StoredFile, series: LogSeries): LogPa
   if (bytes === undefined) return undefined;
   const reading = new ReadResult();
   const { stream, cluster } = namesInPath(typeof stored === 'string' ? stored : stored.path);
-  const options = { stream, cluster, places: !isCompressed, gunzip: gunzipRecord };
+  const options = { stream, cluster, withLocations: !isCompressed, gunzip: gunzipRecord };
   const unwrapper = createUnwrapper(json, reading, options);
   unwrapper.push(bytes);
   unwrapper.end();

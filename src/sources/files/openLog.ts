@@ -41,7 +41,7 @@ export interface OpenedLog {
   /** Streams the whole text as UTF-8, for other kinds of log. Use instead of `parts`. */
   text(): AsyncIterable<Uint8Array>;
   /** Whether offsets in that text are file offsets: it was neither decompressed nor transcoded. */
-  readonly hasPlaces: boolean;
+  readonly hasLocations: boolean;
   /** The length of the byte order mark before that text. */
   readonly mark: number;
   /** Everything found besides events. Complete once `parts` ends. */
@@ -106,12 +106,12 @@ export async function openLog(
   const utf8 = await Utf8.of(queue, options.isMixed);
   const { chunks, isOriginal, mark } = utf8;
   const { head, container } = await recognise(chunks, reading, options);
-  const hasPlaces = isOriginal && !isCompressed;
+  const hasLocations = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
   const decoded = { head, utf8, signal };
   const unwrapper = createUnwrapper(container, reading, {
     ...namesInPath(path),
-    places: hasPlaces,
+    withLocations: hasLocations,
     offset: mark,
     gunzip: gunzipRecord,
     ...(await container.load?.()),
@@ -124,11 +124,11 @@ export async function openLog(
     head,
     text: () => readText(decoded),
     mark,
-    hasPlaces,
+    hasLocations,
     reading,
     parts: (least) =>
       isRaw
-        ? indexChunks(readText(decoded), !isFile, hasPlaces ? mark : undefined, series)
+        ? indexChunks(readText(decoded), !isFile, hasLocations ? mark : undefined, series)
         : indexRecords(records(least), series),
     records,
     close: async () => {
@@ -206,7 +206,7 @@ async function removeGzipLayers(
   for (let depth = 0; depth < maxGzipDepth; depth++) {
     if (!isGzip(await queue.peek(4))) return { queue, isCompressed: depth > 0 };
     const onDamage: OnDamage = (damage, offset) => {
-      reading.note({ kind: 'damaged', place: { offset, length: 0 }, damage });
+      reading.note({ kind: 'damaged', location: { offset, length: 0 }, damage });
     };
     const packed = { ...defaultGunzipLimits, ...limits };
     const chunks = gunzipChunks(queue, packed, onDamage, depth === 0 ? again : undefined);
@@ -234,7 +234,7 @@ async function recognise(
     if (container !== undefined) return { head, container };
     if (goesOn && !isOther) continue;
     const damage = detectUnsupportedFormat(head);
-    if (damage !== undefined) reading.note({ kind: 'damaged', place: undefined, damage });
+    if (damage !== undefined) reading.note({ kind: 'damaged', location: undefined, damage });
     return { head, container: fallbackContainer(text) };
   }
 }

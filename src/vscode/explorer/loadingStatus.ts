@@ -30,7 +30,7 @@ export function addLoadingStatus(
     return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
   }
   if (failure !== undefined)
-    return { ...overview, coverage, empty: { words: failure.words, actions: [remedy] } };
+    return { ...overview, coverage, empty: { content: failure.content, actions: [remedy] } };
   const actions = [
     ...(loader.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
     ...(uri.scheme === explorerScheme
@@ -39,7 +39,7 @@ export function addLoadingStatus(
   ];
   const text = loader.canFetch ? undefined : loneListText(loaded.listings ?? []);
   if (text !== undefined)
-    return { ...overview, coverage, empty: { words: [{ text }], actions: [add, ...actions] } };
+    return { ...overview, coverage, empty: { content: [{ text }], actions: [add, ...actions] } };
   return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };
 }
 

@@ -17,7 +17,7 @@ export async function renderTableText(
   await inSlices(model.finishTable(), hostSlicing);
   const { coverage, lines } = model.overview;
   const warnings = [...coverage.notes, ...loading.loader.notes(search, true)].flatMap(
-    ({ isWarning, words }) => (isWarning ? toPlainText(words) : []),
+    ({ isWarning, content }) => (isWarning ? toPlainText(content) : []),
   );
   if (loading.error !== undefined) warnings.push(printable(loading.error.message, 2048));
   if (lines > maxRows)

@@ -236,10 +236,14 @@ class Page {
     this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
     this.showBack();
     if (this.view !== 'events') return;
-    const counts = [coverage.count, ...coverage.notes.map(({ words }) => toPlainText(words))].join(
-      '. ',
+    const counts = [
+      coverage.count,
+      ...coverage.notes.map(({ content }) => toPlainText(content)),
+    ].join('. ');
+    this.announcer.announce(
+      empty === undefined ? counts : toPlainText(empty.content),
+      live === 'on',
     );
-    this.announcer.announce(empty === undefined ? counts : toPlainText(empty.words), live === 'on');
   }
 
   private showTimes({ times }: Overview): void {

@@ -62,9 +62,9 @@ export function actionButton({ id, label }: PageAction, host: LinkHost): HTMLBut
 
 /** Renders a note's sentence, followed by its action. */
 export function renderNote(
-  { words, action }: PageNote,
+  { content, action }: PageNote,
   host: LinkHost,
 ): readonly (Node | string)[] {
   const link = action === undefined ? [] : [' ', actionButton(action, host)];
-  return [...renderRichText(words, host), ...link];
+  return [...renderRichText(content, host), ...link];
 }

@@ -261,7 +261,7 @@ async function explored(folder: vscode.Uri): Promise<{ model: ExplorerModel; not
   const model = new ExplorerModel({ now: Date.now, locale: 'en' });
   atOnce(model.setLogs(read!.logs.map(toExploredLog)));
   atOnce(model.replay());
-  return { model, notes: source.notes(undefined, true).map(({ words }) => textOf(words)) };
+  return { model, notes: source.notes(undefined, true).map(({ content }) => textOf(content)) };
 }
 
 /** Each line of JSON, without the file that it was read from. */

@@ -214,7 +214,7 @@ describe("the explorer's page in a browser of its own", () => {
   it('keeps what failed, and gives the headline its own lines, beside a side bar at 800 pixels', async () => {
     await open({ size: { width: 440, height: 600 } });
     const what = [{ text: 'Login failed' }, { text: ' · wrong password', isReason: true }] as const;
-    const repeated = { times: '67×', words: 'since 03:05:07' };
+    const repeated = { times: '67×', content: 'since 03:05:07' };
     await show({}, [eventLine('03:14:13', 'payments_app', what, { repeated })]);
     const cut = await page.evaluate(`{
       const { scrollWidth, clientWidth } = document.querySelector('.event .what > span');
@@ -458,8 +458,8 @@ describe("the explorer's page in a browser of its own", () => {
   it('shows hostile texts as text, wherever they stand', async () => {
     await open();
     for (const { text, mark } of hostileTexts) {
-      const words = [{ text }, { text, look: 'strong' as const, term: text }];
-      const line = eventLine('03:00:00', text, words, {
+      const content = [{ text }, { text, look: 'strong' as const, term: text }];
+      const line = eventLine('03:00:00', text, content, {
         label: text,
         day: text,
         incident: { level: 'high', title: text },
@@ -475,7 +475,7 @@ describe("the explorer's page in a browser of its own", () => {
               incident: { badge: text, when: text },
               more: text,
               level: 'high',
-              words,
+              content,
               search: text,
               link: text,
             },
@@ -488,7 +488,7 @@ describe("the explorer's page in a browser of its own", () => {
       );
       await view.send({
         type: 'details',
-        details: { ...incidentDetails, title: text, paragraphs: [words], rawTitle: text },
+        details: { ...incidentDetails, title: text, paragraphs: [content], rawTitle: text },
       });
       await view.send({ type: 'failure', sentence: text });
       await view.send({ type: 'badge', view: 'findings', badge: { count: '1', label: text } });
@@ -508,28 +508,28 @@ describe("the explorer's page in a browser of its own", () => {
       message: { strings: findingsStrings(), findings },
     });
     const actions = [{ id: 'remedy', label: 'Sign In' }];
-    await show({ empty: { words: [{ text: 'The session has expired.' }], actions } }, []);
+    await show({ empty: { content: [{ text: 'The session has expired.' }], actions } }, []);
     await page.locator('.notice', { hasText: 'expired' }).getByRole('button').click();
     await sent('action', { id: 'remedy' });
   });
 
   it('expands every incident of a wide Findings view, and shows hostile text there as text', async () => {
     await open({ size: { width: 1400, height: 710 }, state: { search: '', view: 'findings' } });
-    const list = <Item>(make: (text: string, words: RichText) => Item) => ({
+    const list = <Item>(make: (text: string, content: RichText) => Item) => ({
       total: '',
       items: hostileTexts.map(({ text }) => make(text, [{ text }, { text, term: text }])),
       more: undefined,
     });
-    const incidents = list((text, words) => ({
+    const incidents = list((text, content) => ({
       ...{ id: text, levelName: 'High', headline: text, reason: undefined, when: '' },
       ...({ level: 'high', group: 'attention', isOfVerdict: true, remarks: [text] } as const),
       events: { search: text, label: '' },
-      steps: [{ time: '', day: '', fullTime: '', isInferred: false, words, why: words }],
+      steps: [{ time: '', day: '', fullTime: '', isInferred: false, content, why: content }],
       chart: { title: text, scale: '', text, bars: [1], marked: [], ends: ['', ''] as const },
-      explanations: [{ label: '', words }],
+      explanations: [{ label: '', content }],
     }));
-    const changes = list((search, words) => ({
-      ...{ day: '', fullTime: '', isInferred: true, search, words },
+    const changes = list((search, content) => ({
+      ...{ day: '', fullTime: '', isInferred: true, search, content },
     }));
     const verdict = {
       ...{ allClear: undefined, incidents, reviewed: incidents, changes, excepted: changes },
@@ -546,7 +546,7 @@ describe("the explorer's page in a browser of its own", () => {
       assumptions: '',
       assumed: [],
     };
-    const notes = list((_, words) => ({ words, isWarning: true })).items;
+    const notes = list((_, content) => ({ content, isWarning: true })).items;
     const groups = [
       { group: 'now', title: '', note: hostileTexts.map(({ text }) => text).join() },
       { group: 'attention', title: '' },
@@ -601,11 +601,11 @@ describe("the explorer's page in a browser of its own", () => {
     await open({ size: { width: 700, height: 710 }, state: { search: '', view: 'keys' } });
     const texts = hostileTexts.map(({ text }) => text);
     const notes = texts.map((text) => ({
-      words: [{ text }, { text, action: text }],
+      content: [{ text }, { text, action: text }],
       isWarning: true,
     }));
     const top = texts.map((text): InventoryLine => {
-      const cell = { words: [{ text }], below: [{ text }], title: text };
+      const cell = { content: [{ text }], below: [{ text }], title: text };
       return {
         kind: 'row',
         search: text,

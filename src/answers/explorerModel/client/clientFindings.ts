@@ -148,6 +148,6 @@ export function clientClockNotes({ rows, links }: ExploredClients): readonly Pag
       printable(name, 64),
       describeClockOffset(offset),
     );
-    return { words: [{ text }], isWarning: true };
+    return { content: [{ text }], isWarning: true };
   });
 }

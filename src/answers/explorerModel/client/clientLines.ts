@@ -43,7 +43,7 @@ export function buildClientLine(
   const samples = findErrorRows(log, row).flatMap((one) => log.samples[log.kinds[one] ?? 0] ?? []);
   const { length } = samples;
   const counted =
-    repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), words: '' } : undefined);
+    repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), content: '' } : undefined);
   const message = length > 1 ? line.message.replace(exceptionPrefix, '') : line.message;
   const what = formatMessage(line, isTool ? log.text(row) : message);
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
@@ -63,7 +63,7 @@ export function buildClientLine(
     isFailed: samples.some((one) => clientOutcome(one) === 'failure'),
     around: searchAround(time),
     fold,
-    label: [format.time(time), who, toPlainText(what), counted?.times, counted?.words]
+    label: [format.time(time), who, toPlainText(what), counted?.times, counted?.content]
       .filter(Boolean)
       .join(', '),
   };

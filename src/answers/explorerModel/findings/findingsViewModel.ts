@@ -28,7 +28,7 @@ export interface StepView {
   readonly time: string;
   readonly day: string;
   readonly fullTime: string;
-  readonly words: RichText;
+  readonly content: RichText;
   readonly isInferred: boolean;
   /** Why it stands out; may be empty. */
   readonly why: RichText;
@@ -64,7 +64,7 @@ export interface IncidentView {
   /** What the steps leave out, or what could change them. */
   readonly remarks: readonly string[];
   /** What to do, and what else could explain it. */
-  readonly explanations: readonly { readonly label: string; readonly words: RichText }[];
+  readonly explanations: readonly { readonly label: string; readonly content: RichText }[];
   /** The search that shows its events, and `Show 81 events`; undefined if it has none. */
   readonly events: { readonly search: string; readonly label: string } | undefined;
   /** False for a client failure, which can be neither reviewed nor linked to. */
@@ -77,7 +77,7 @@ export interface ChangeView {
   readonly fullTime: string;
   /** The search that shows its events; undefined if it has none. */
   readonly search: string | undefined;
-  readonly words: RichText;
+  readonly content: RichText;
   readonly isInferred: boolean;
 }
 

@@ -35,7 +35,7 @@ export function buildIncidentView(
     when: formatWhen(incident, format),
     steps: buildSteps(incident, addLinks, format),
     chart: buildChart(incident, verdict, format),
-    explanations: explanations.map(({ label, text }) => ({ label, words: addLinks(text) })),
+    explanations: explanations.map(({ label, text }) => ({ label, content: addLinks(text) })),
     events: events.length === 0 ? undefined : { search, label: showEventsLabel(located, format) },
   };
 }
@@ -55,12 +55,12 @@ export function buildFailureView(finding: ClientFinding, format: TimeFormatter):
     steps: [
       {
         ...{ time: format.time(since), day: '', fullTime: format.full(since), isInferred: false },
-        words: [{ text: sentence }],
+        content: [{ text: sentence }],
         why: meaning === '' ? [] : [{ text: meaning }],
       },
     ],
     explanations: explanations.flatMap(([label, text]) =>
-      text === '' ? [] : { label, words: [{ text }] },
+      text === '' ? [] : { label, content: [{ text }] },
     ),
     events: { search, label: link },
   };
@@ -88,7 +88,7 @@ function buildSteps(
     time: format.time(time),
     day: isOneDay || days[index] === days[index - 1] ? '' : (days[index] ?? ''),
     fullTime: format.full(time),
-    words: addLinks(sentence, sure === 'inferred'),
+    content: addLinks(sentence, sure === 'inferred'),
     isInferred: sure === 'inferred',
     why: addLinks(why),
   }));

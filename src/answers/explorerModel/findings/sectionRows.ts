@@ -35,7 +35,7 @@ export function buildChangeRow(
     day: format.date(time),
     fullTime: format.full(time),
     search: events.length === 0 ? undefined : timeTerms(time, last).join(' '),
-    words: [
+    content: [
       ...createLinker(finding)(sentence, sure === 'inferred'),
       ...(remark === false ? [] : [{ text: ` ${remark}`, look: 'quiet' } as const]),
     ],

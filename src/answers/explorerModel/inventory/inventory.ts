@@ -77,7 +77,7 @@ export interface InventoryContent<Own extends InventoryItem = InventoryItem> {
   readonly groups: readonly SummaryGroup[];
 }
 
-export const dashCell: CellView = { words: [quietText('–')] };
+export const dashCell: CellView = { content: [quietText('–')] };
 
 export function quietText(text: string): RichTextPart {
   return { text, look: 'quiet' };
@@ -88,9 +88,9 @@ function cellOf(
   time: (usecs: number) => CellView,
 ): CellView {
   if (text === undefined)
-    return value === null ? { words: [quietText(l10n.t('Unknown'))] } : time(Number(value));
+    return value === null ? { content: [quietText(l10n.t('Unknown'))] } : time(Number(value));
   return {
-    words: [{ text, ...(look !== undefined && look !== 'warning' && { look }) }],
+    content: [{ text, ...(look !== undefined && look !== 'warning' && { look }) }],
     ...(look === 'warning' && { tone: look }),
     ...(why !== undefined && { title: why }),
   };
@@ -151,7 +151,7 @@ export function createColumnFactory<Row, Own extends { readonly state: Row }>(
     if (layout.isOptional === true && items.every((item) => read(item).text === undefined))
       return false;
     const time = (usecs: number): CellView => ({
-      words: [{ text: key === 'made' ? format.shortDate(usecs) : format.shortMoment(usecs) }],
+      content: [{ text: key === 'made' ? format.shortDate(usecs) : format.shortMoment(usecs) }],
       title: format.full(usecs),
     });
     const cell = (item: Own): CellView => {

@@ -40,10 +40,10 @@ export function describeInventoryListings(
     )
     .flatMap(({ file, keyStoreCalls }) => {
       if (keyStoreCalls === undefined)
-        return { words: fillFileName(l10n.t('{0} is not used.'), file), isWarning: true };
+        return { content: fillFileName(l10n.t('{0} is not used.'), file), isWarning: true };
       // Files from CloudTrail are compared together, as one listing.
-      const words = fillFileName(l10n.t('Calls of AWS KMS from {0}.'), file);
-      return kind === 'keys' ? { words, isWarning: false } : [];
+      const content = fillFileName(l10n.t('Calls of AWS KMS from {0}.'), file);
+      return kind === 'keys' ? { content, isWarning: false } : [];
     });
   const named = own.flatMap((listing) => {
     const about = notes.filter(({ file }) => kind === 'keys' && file === listing.file);
@@ -104,7 +104,7 @@ function sourceNote(
     : l10n.t(' of {0}: {1}', when, fit);
   const action = { id: ListingAction.time + file, label: l10n.t('Set its time…') };
   return {
-    words: [...fillFileName(isWarning ? '{0}' : source, file), { text: rest }],
+    content: [...fillFileName(isWarning ? '{0}' : source, file), { text: rest }],
     isWarning,
     ...(isAssumed && isAbsolute(file) && { action }),
   };

@@ -5,7 +5,7 @@ export type InventoryKind = 'users' | 'keys';
 export type IncidentLevel = 'critical' | 'high' | 'medium';
 
 export interface CellView {
-  readonly words: RichText;
+  readonly content: RichText;
   /** A second line, in tables that have room for one. */
   readonly below?: RichText;
   /** Colours the last line. A warning also gets a sign. */

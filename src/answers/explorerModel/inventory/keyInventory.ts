@@ -110,15 +110,15 @@ function nameCell(key: InventoryKey, text: string | undefined, hasLabels: boolea
         ? l10n.t('CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.')
         : l10n.t('The listed key has this handle. Nothing else ties the two.');
     return {
-      words: [{ text, ...(!isSure && { look: 'inferred' }) }, quietText(` ${handle}`)],
+      content: [{ text, ...(!isSure && { look: 'inferred' }) }, quietText(` ${handle}`)],
       title: `${why} ${l10n.t('Its label: {0}', printable(label))}`,
     };
   }
   if (kind === null)
-    return { words: [{ text: handle }, quietText(` ${l10n.t('may be a session key')}`)] };
-  if (!hasLabels) return { words: [{ text: handle }] };
+    return { content: [{ text: handle }, quietText(` ${l10n.t('may be a session key')}`)] };
+  if (!hasLabels) return { content: [{ text: handle }] };
   const why = match === null ? l10n.t('not in the list') : l10n.t('no label');
-  return { words: [{ text: handle }, quietText(` ${why}`)] };
+  return { content: [{ text: handle }, quietText(` ${why}`)] };
 }
 
 function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): Steps<SummaryGroup> {

@@ -110,7 +110,7 @@ function buildColumns(
       more: ({ owned }, { text = '' }) => {
         const keys = format.plural(owned, '1 key', '{0} keys');
         return {
-          words: [{ text, look: 'strong' }],
+          content: [{ text, look: 'strong' }],
           ...(owned > 0 && { below: [quietText(keys)] }),
         };
       },
@@ -146,7 +146,7 @@ function creatorBelow({ state: { madeBy, sure } }: UserItem): Partial<CellView> 
 
 function mfaCell({ state: { mfa, role } }: UserItem): CellView {
   if (mfa === null || role === applianceUser) return dashCell;
-  return { words: [mfa ? { text: l10n.t('On') } : quietText(l10n.t('Off'))] };
+  return { content: [mfa ? { text: l10n.t('On') } : quietText(l10n.t('Off'))] };
 }
 
 function refusedText(count: string, lastLogin: number | null): string {
@@ -154,10 +154,10 @@ function refusedText(count: string, lastLogin: number | null): string {
 }
 
 function usualCell({ usual, involvement, state }: UserItem, { format }: InventoryFacts): CellView {
-  if (involvement === undefined) return { words: [{ text: usual }] };
+  if (involvement === undefined) return { content: [{ text: usual }] };
   const { finding, level } = involvement;
   const { who, action = finding.headline } = finding.wording;
   const headline = who === formatName(state.name) ? action : finding.headline;
   const below = [{ text: `${format.shortDate(finding.time)}: ${headline}` }];
-  return { words: [{ text: usual }], below, tone: level };
+  return { content: [{ text: usual }], below, tone: level };
 }

@@ -31,7 +31,7 @@ export function chooseBanners(
       : buildSubjectBanner(subject, record, explored);
   const note = search.notes?.join(' ');
   const about: Banner | undefined = note
-    ? { words: [{ text: note }], level: 'low', search: '', link: '' }
+    ? { content: [{ text: note }], level: 'low', search: '', link: '' }
     : history;
   const leading = about === undefined ? [] : [about];
   const id = searchedIncident(search);
@@ -63,7 +63,7 @@ function incidentBanner(located: LocatedIncident, format: TimeFormatter): Banner
       badge: formatLevel(level),
       when: isOngoing ? l10n.t('{0}, ongoing', format.dayAndTime(time)) : format.dayAndTime(time),
     },
-    words: [{ text: headline, look: 'strong' }],
+    content: [{ text: headline, look: 'strong' }],
     level: toneOf(incident),
     search,
     link: showEventsLabel(located, format),
@@ -73,5 +73,5 @@ function incidentBanner(located: LocatedIncident, format: TimeFormatter): Banner
 function clientBanner(finding: ClientFinding): Banner {
   const { headline, sentence, meaning, advice, level, search, link } = finding;
   const text = `${sentence} ${meaning || advice}`.trim();
-  return { words: [{ text: `${headline}: `, look: 'strong' }, { text }], level, search, link };
+  return { content: [{ text: `${headline}: `, look: 'strong' }, { text }], level, search, link };
 }

@@ -178,8 +178,8 @@ function missingNote(
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
     return plainNote(text);
   }
-  const words = [{ text: l10n.t('{0} missing', format.count(count)), action: showGapAction }];
-  const note = { words, isWarning: true, title: l10n.t('Go to the gap') };
+  const content = [{ text: l10n.t('{0} missing', format.count(count)), action: showGapAction }];
+  const note = { content, isWarning: true, title: l10n.t('Go to the gap') };
   return canFetch ? { ...note, action: fetchGapsAction(...missing.slice(-maxFetched)) } : note;
 }
 

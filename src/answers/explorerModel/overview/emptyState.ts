@@ -20,23 +20,23 @@ export function buildEmptyState(
   const { events, verdict, format, state } = explored;
   const { rows } = explored.clients;
   if (events.length + rows.length === 0) {
-    return { words: [{ text: l10n.t('No audit events found.') }], actions: [] };
+    return { content: [{ text: l10n.t('No audit events found.') }], actions: [] };
   }
   if (needsLabels(search))
-    return { words: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };
+    return { content: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };
   if (searchedIncident(search) !== undefined && verdict === undefined && events.length > 0)
-    return { words: [{ text: l10n.t('Checking the rules…') }], actions: [] };
+    return { content: [{ text: l10n.t('Checking the rules…') }], actions: [] };
   const withColons = suggestColonSyntax(search.text);
   if (withColons !== undefined) {
     const text = l10n.t('No event matches. To search a field, write a colon instead of “=”.');
-    return { words: [{ text }], actions: [searchAction(withColons, printable(withColons, 64))] };
+    return { content: [{ text }], actions: [searchAction(withColons, printable(withColons, 64))] };
   }
   const correction = findCorrection(search, values);
   if (correction !== undefined) {
     const { typed, search: meant } = correction;
     const name = formatCorrection(correction);
     return {
-      words: [
+      content: [
         { text: `${l10n.t('No event contains {0}.', printable(typed, 64))} ` },
         { text: l10n.t('Did you mean {0}?', name) },
       ],
@@ -46,14 +46,15 @@ export function buildEmptyState(
   const { from, to } = search.time;
   const before = events.positionAt(from) + rows.positionAt(from);
   const after = events.length - events.positionAt(to) + rows.length - rows.positionAt(to);
-  if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
+  if (before + after === 0)
+    return { content: [{ text: l10n.t('No event matches.') }], actions: [] };
   const [, end = Infinity] = findTimeEnds(explored) ?? [];
   const hasEnded = end < from && !state.isReading && !state.unread?.some((part) => part.to > end);
   const text = hasEnded
     ? l10n.t('No event matches in this time range. The log ends {0}.', format.at(end))
     : l10n.t('No event matches in this time range.');
   return {
-    words: [{ text }],
+    content: [{ text }],
     actions: [searchAction(withoutTime(search), l10n.t('Search all times'))],
   };
 }

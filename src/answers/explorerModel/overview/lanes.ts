@@ -175,7 +175,7 @@ export function buildKeyNotes(
       kind: 'note',
       time: format.time(at),
       fullTime: format.full(at),
-      words: [{ text }],
+      content: [{ text }],
     }),
   });
   const span = { from: search.time.from / 1000, to: search.time.to / 1000 };

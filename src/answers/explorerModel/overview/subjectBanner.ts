@@ -94,7 +94,7 @@ export function buildSubjectBanner(
     index === 0 ? words : [{ text: ', ' }, ...words],
   );
   return {
-    words: [...fillSentence(about, name), ...parts, ...on, { text: '.' }],
+    content: [...fillSentence(about, name), ...parts, ...on, { text: '.' }],
     level: 'low',
     search: '',
     link: '',

@@ -88,7 +88,7 @@ function buildEventLine(
     toPlainText(who),
     toPlainText(what),
     repeated?.times,
-    repeated?.words,
+    repeated?.content,
   ];
   const { log, row } = folds.events.eventAt(position);
   const event = columns.length === 0 ? undefined : logs[log]?.log.eventAlone(row);
@@ -148,10 +148,10 @@ export function formatRepetition(
 ): NonNullable<EventLineView['repeated']> {
   const times = l10n.t('{0}×', format.count(rounds));
   const end = format.time(order === 'newest' ? from : to);
-  if (end === '') return { times, words: '' };
+  if (end === '') return { times, content: '' };
   const other = order === 'newest' ? l10n.t('since {0}', end) : l10n.t('until {0}', end);
-  const words = pause ? l10n.t('{0}, every {1}', other, formatPause(pause)) : other;
-  return { times, words };
+  const content = pause ? l10n.t('{0}, every {1}', other, formatPause(pause)) : other;
+  return { times, content };
 }
 
 /** The mean pause between a line's repetitions, in seconds; undefined if the latest ones are irregular. */
@@ -184,13 +184,13 @@ function formatPause(seconds: number): string {
 
 /** A table line as tab-separated text that is clear without its heading and its styles. */
 export function formatTableLine(line: TableLine): string {
-  if (line.kind === 'day') return toPlainText(line.words.slice(0, 1));
-  if (line.kind !== 'event') return `${line.fullTime}\t\t${toPlainText(line.words)}`;
+  if (line.kind === 'day') return toPlainText(line.content.slice(0, 1));
+  if (line.kind !== 'event') return `${line.fullTime}\t\t${toPlainText(line.content)}`;
   const { fullTime, who, what, repeated, hsms } = line;
   const by =
     who[0]?.look === 'inferred' ? l10n.t('{0} (inferred)', toPlainText(who)) : toPlainText(who);
   const times =
-    repeated === undefined ? '' : ` (${`${repeated.times} ${repeated.words}`.trimEnd()})`;
+    repeated === undefined ? '' : ` (${`${repeated.times} ${repeated.content}`.trimEnd()})`;
   const cells = [fullTime, by, toPlainText(what) + times, hsms.map(({ title }) => title).join(' ')];
   return [...cells, ...(line.cells ?? [])].join('\t');
 }

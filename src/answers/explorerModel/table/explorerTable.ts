@@ -91,7 +91,7 @@ export class ExplorerTable {
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
       if (at === undefined) continue;
-      if (at.kind === 'day') lines.push({ kind: 'day', words: format.heading(at.time) });
+      if (at.kind === 'day') lines.push({ kind: 'day', content: format.heading(at.time) });
       else lines.push(at.kind === 'inserted' ? at.line() : this.buildLine(this.rowOf(at)));
     }
     return lines;

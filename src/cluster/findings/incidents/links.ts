@@ -75,7 +75,7 @@ class Linker {
     const isNear = this.closeness === 'near';
     const commands = isNear || activity?.verb === 'fail' ? [] : actionsIn(rows);
     const changes = commands.filter(({ verb }) => verb);
-    for (const { event } of involved.logins) this.share(`login ${event}`, Infinity);
+    for (const { event } of involved.logins) this.linkAndWait(`login ${event}`, Infinity);
     this.linkByCause(finding, changes);
     if (!isNear) this.linkChangeToUse(finding, involved, changes);
     if (this.closeness !== 'named') this.linkBySubject(finding, involved, changes);
@@ -83,9 +83,10 @@ class Linker {
 
   private linkByCause(finding: Finding, changes: ActionRow[]): void {
     const { cause, causedBy } = finding;
-    if (cause !== undefined) this.share(`cause ${cause.key}`, cause.until + this.pause);
+    if (cause !== undefined) this.linkAndWait(`cause ${cause.key}`, cause.until + this.pause);
     for (const event of [causedBy, ...[...actsOf(finding), ...changes].map((act) => act.event)])
-      if (event !== undefined && this.causes.has(event)) this.share(`command ${event}`, Infinity);
+      if (event !== undefined && this.causes.has(event))
+        this.linkAndWait(`command ${event}`, Infinity);
   }
 
   /** Links a change to an account or key with the findings that use it. */
@@ -101,13 +102,13 @@ class Linker {
     const changed = isNamed ? keyIdsOf(edits) : edits.flatMap(({ handles }) => handles);
     const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
     const opened = changes.flatMap((one) => (isNamed && one.isOnOwnNewUser ? [] : one.user));
-    for (const one of subjectsOf(accounts, changed)) this.join(`used ${one}`);
+    for (const one of subjectsOf(accounts, changed)) this.linkToWaiting(`used ${one}`);
     for (const one of subjectsOf(opened, changed))
       addTo(this.waiting, `changed ${one}`, { index, until: last + this.pause });
     // A change during refusals explains the login that ends them, but a change during successful commands does not.
     const until = actsOf(finding).length > 0 ? time : last;
     for (const one of subjectsOf(senders, isNamed ? keyIdsOf(actionsIn(finding.rows)) : keys))
-      this.share(`used ${one}`, until, `changed ${one}`);
+      this.linkAndWait(`used ${one}`, until, `changed ${one}`);
   }
 
   /** Links findings that involve the same user, key or HSM at about the same time. */
@@ -120,16 +121,16 @@ class Linker {
     if (isLong && !isMain) return;
     const accounts = isLong ? distinct(changes.map(({ user }) => user)) : [];
     const users = accounts.length > 0 ? accounts : involved.users;
-    for (const one of subjectsOf(users, involved.keys)) this.meet(one, isMain);
-    if (typeof activity?.subject === 'symbol') this.meet(activity.subject.toString(), isMain);
+    for (const one of subjectsOf(users, involved.keys)) this.linkIfMain(one, isMain);
+    if (typeof activity?.subject === 'symbol') this.linkIfMain(activity.subject.toString(), isMain);
     const isTrouble =
       activity?.verb === 'fail' || question === 'differing' || question === 'stopped';
     if (isNear || isTrouble || joins === 'hsm')
-      for (const hsm of involved.hsms) this.meet(`hsm ${hsm}`, joins === 'hsm');
+      for (const hsm of involved.hsms) this.linkIfMain(`hsm ${hsm}`, joins === 'hsm');
   }
 
   /** Joins the findings that are still waiting on a subject. */
-  private join(subject: string): void {
+  private linkToWaiting(subject: string): void {
     const { index, time } = this.current;
     const near = this.waiting.get(subject)?.filter(({ until }) => until >= time) ?? [];
     for (const other of near) this.parents[this.rootOf(other.index)] = this.rootOf(index);
@@ -142,16 +143,16 @@ class Linker {
   }
 
   /** Joins the findings that wait on `partner`, then waits on `subject` for later ones. */
-  private share(subject: string, until: number, partner = subject): void {
-    this.join(partner);
+  private linkAndWait(subject: string, until: number, partner = subject): void {
+    this.linkToWaiting(partner);
     addTo(this.waiting, subject, { index: this.current.index, until });
   }
 
-  /** Like `share`, but links two findings only if the subject is the main one of either. */
-  private meet(subject: string, isMain: boolean): void {
-    if (isMain) this.join(`on ${subject}`);
+  /** Like `linkAndWait`, but links two findings only if the subject is the main one of either. */
+  private linkIfMain(subject: string, isMain: boolean): void {
+    if (isMain) this.linkToWaiting(`on ${subject}`);
     const until = this.current.last + this.pause;
-    this.share(`${isMain ? 'about' : 'on'} ${subject}`, until, `about ${subject}`);
+    this.linkAndWait(`${isMain ? 'about' : 'on'} ${subject}`, until, `about ${subject}`);
   }
 }
 

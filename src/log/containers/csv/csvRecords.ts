@@ -123,9 +123,9 @@ export class CsvRecords extends RecordReader {
   /** Emits a record with one column per field. */
   private emitFields({ cells }: CsvRecord, values: readonly string[]): void {
     const event = rebuildFromCells(this.columns ?? [], values);
-    const place = this.locate(cells[0]?.start ?? 0, cells.at(-1)?.end ?? 0);
+    const location = this.locate(cells[0]?.start ?? 0, cells.at(-1)?.end ?? 0);
     if (event === undefined) this.deferReport(cells)();
-    else this.output.event(event.kind, event.text, place, event.origin);
+    else this.output.event(event.kind, event.text, location, event.origin);
   }
 
   private emitCells(record: CsvRecord, values: readonly string[]): void {
@@ -162,8 +162,8 @@ export class CsvRecords extends RecordReader {
     origin: RecordOrigin,
   ): void {
     const isClosed = quoted && this.window.text[end] === '"';
-    const place = this.locate(quoted ? start - 1 : start, isClosed ? end + 1 : end);
-    this.events.message(message, place, origin);
+    const location = this.locate(quoted ? start - 1 : start, isClosed ? end + 1 : end);
+    this.events.message(message, location, origin);
   }
 
   /**
@@ -174,8 +174,8 @@ export class CsvRecords extends RecordReader {
     const start = cells[0]?.start ?? 0;
     const end = cells.findLast((cell) => cell.end > cell.start)?.end ?? start;
     const text = this.window.decode(start, end);
-    const place = this.locate(start, end);
-    return () => this.output.foreign(text, end - start, place);
+    const location = this.locate(start, end);
+    return () => this.output.foreign(text, end - start, location);
   }
 }
 

@@ -129,20 +129,20 @@ class JsonRecords extends RecordReader {
     }
     if (piece.kind !== 'damage' && isWhole) return;
     // Everything after the last event of a damaged record counts as lost.
-    const place = this.locate(start, end);
+    const location = this.locate(start, end);
     const reported =
-      this.output.count === before ? 0 : this.output.end - (place?.offset ?? Infinity);
-    const lost = place === undefined && reported !== 0 ? 0 : end - start - Math.max(0, reported);
+      this.output.count === before ? 0 : this.output.end - (location?.offset ?? Infinity);
+    const lost = location === undefined && reported !== 0 ? 0 : end - start - Math.max(0, reported);
     if (piece.kind === 'damage') {
       const from = piece.damage === 'cut' ? start : end;
       this.sink.note({
         kind: 'damaged',
-        place: this.locate(from, end),
+        location: this.locate(from, end),
         damage: piece.damage,
         lost,
       });
     } else {
-      this.sink.note({ kind: 'damaged', place, damage: 'json', lost });
+      this.sink.note({ kind: 'damaged', location, damage: 'json', lost });
     }
   }
 
@@ -194,7 +194,7 @@ class JsonRecords extends RecordReader {
         this.output.event(payload.event.kind, payload.event.text, value.location, origin);
         break;
       case 'control':
-        this.sink.note({ kind: 'skipped', place: value.location, what: payload.type });
+        this.sink.note({ kind: 'skipped', location: value.location, what: payload.type });
         break;
       case 'foreign':
         this.output.foreign(value.sourceText, value.length, value.location);

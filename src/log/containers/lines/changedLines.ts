@@ -49,7 +49,7 @@ class ChangedLines extends RecordReader {
       return 0;
     const change = (this.change ??= detectLineChange(text));
     if (change?.isSorted === true) {
-      this.sink.note({ kind: 'damaged', place: undefined, damage: 'lines', lost: text.length });
+      this.sink.note({ kind: 'damaged', location: undefined, damage: 'lines', lost: text.length });
       return text.length;
     }
     const limit = this.completeLines(ended).length;

@@ -50,9 +50,14 @@ export function detectLineChange(head: string): LineChange | undefined {
   if (lines.length > minSuffixLines) lines.pop(); // it may be cut
   const labelled: LabelledLine[] = [];
   lines.forEach((text, index) => {
-    const place = findLabelInLine(text);
-    if (place === undefined) return;
-    labelled.push({ index, text, label: place.label, prefix: text.slice(0, place.at).trim() });
+    const location = findLabelInLine(text);
+    if (location === undefined) return;
+    labelled.push({
+      index,
+      text,
+      label: location.label,
+      prefix: text.slice(0, location.at).trim(),
+    });
   });
   const labels = labelled.map(({ label }) => label);
   const hasSeveral = new Set(labels).size > 2;
@@ -110,8 +115,8 @@ const headLabels: readonly (string | undefined)[] = [
  */
 function detectExcerptLabel(labels: readonly string[]): string | undefined {
   const [first] = labels;
-  const place = [...headLabels, 'Response'].indexOf(first);
-  if (place < 0 && first === 'Time') return undefined;
+  const location = [...headLabels, 'Response'].indexOf(first);
+  if (location < 0 && first === 'Time') return undefined;
   if (first === undefined || secondLabels.has(first) || !labels.includes('Time')) return undefined;
   const areCut = labels.every((label, at) => {
     if (label !== 'Time') return true;
@@ -119,7 +124,7 @@ function detectExcerptLabel(labels: readonly string[]): string | undefined {
     while (headLabels.includes(labels[next]) && labels[next] !== first) next++;
     // Lines must be missing between one excerpt and the next.
     const last = headLabels.indexOf(labels[next - 1]);
-    return [first, undefined].includes(labels[next]) && (place < 0 || last + 1 < place);
+    return [first, undefined].includes(labels[next]) && (location < 0 || last + 1 < location);
   });
   return areCut ? first : undefined;
 }

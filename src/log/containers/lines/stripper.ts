@@ -42,10 +42,10 @@ export abstract class Stripper extends RecordReader {
       page: (claims) => this.sink.page?.(claims),
       note: (note) =>
         this.sink.note(
-          note.kind === 'blank' ? note : { ...note, place: this.mapToOriginal(note.place) },
+          note.kind === 'blank' ? note : { ...note, location: this.mapToOriginal(note.location) },
         ),
     },
-    { ...this.options, stream: undefined, cluster: undefined, places: true, offset: 0 },
+    { ...this.options, stream: undefined, cluster: undefined, withLocations: true, offset: 0 },
   );
 
   /**
@@ -85,12 +85,15 @@ export abstract class Stripper extends RecordReader {
     return this.origins[0] ?? {};
   }
 
-  private mapToOriginal<Place extends NoteLocation>(place: Place | undefined): Place | undefined {
-    if (place === undefined || this.options.places === false) return undefined;
+  private mapToOriginal<Location extends NoteLocation>(
+    location: Location | undefined,
+  ): Location | undefined {
+    if (location === undefined || this.options.withLocations === false) return undefined;
     const inFile = (at: number): number =>
       at + (this.shifts[lastAtOrBefore(this.removals, at)] ?? 0);
-    const offset = inFile(place.offset);
-    const length = place.length === 0 ? 0 : inFile(place.offset + place.length - 1) + 1 - offset;
-    return { ...place, offset, length };
+    const offset = inFile(location.offset);
+    const length =
+      location.length === 0 ? 0 : inFile(location.offset + location.length - 1) + 1 - offset;
+    return { ...location, offset, length };
   }
 }

@@ -42,14 +42,14 @@ const messages = { ...partMessages, ...fileMessages };
 export type Damage = keyof typeof messages;
 
 export interface DamagedPart {
-  readonly place: NoteLocation | undefined;
+  readonly location: NoteLocation | undefined;
   readonly damage: Damage;
   /** Number of events read before it; set only if it has no place. */
   readonly event?: number;
 }
 
 /** Places listed for each kind of damage; the rest are only counted. */
-const maxPlaces = 3;
+const maxLocations = 3;
 
 /**
  * Says what is damaged, where, and what to do. The message is meant to follow a file name.
@@ -66,31 +66,31 @@ export function describeDamage(
   if (where === undefined) return sentences;
   return [
     `${where}: ${sentences}`,
-    ...listOtherLocations(others.slice(0, maxPlaces - 1).map(formatLocation), count - 1),
+    ...listOtherLocations(others.slice(0, maxLocations - 1).map(formatLocation), count - 1),
   ].join(' ');
 }
 
 /** Compressed data has no offsets, so the preceding event locates a part there. */
-function formatLocation({ place, damage, event }: DamagedPart): string | undefined {
+function formatLocation({ location, damage, event }: DamagedPart): string | undefined {
   if (damage in fileMessages) return undefined;
-  if (place === undefined) {
+  if (location === undefined) {
     return event === undefined || event === 0
       ? l10n.t('before the first event')
       : l10n.t('after event {0}', event);
   }
-  return place.line === undefined
-    ? l10n.t('byte {0}', place.offset)
-    : l10n.t('line {0}, byte {1}', place.line, place.offset);
+  return location.line === undefined
+    ? l10n.t('byte {0}', location.offset)
+    : l10n.t('line {0}, byte {1}', location.line, location.offset);
 }
 
 /** Lists further places with the same damage, if any. */
 function listOtherLocations(
-  places: readonly (string | undefined)[],
+  locations: readonly (string | undefined)[],
   count: number,
 ): readonly string[] {
   if (count <= 0) return [];
-  const named = places.join('; ');
-  const more = count - places.length;
+  const named = locations.join('; ');
+  const more = count - locations.length;
   if (more <= 0) return [l10n.t('Also: {0}.', named)];
   return [
     more === 1

@@ -10,7 +10,7 @@ const blank = /[\t-\r ]/;
 
 /** Accumulates foreign text into one trimmed note, regardless of chunk boundaries. */
 export class ForeignTextBuffer {
-  private place: SourceLocation | undefined;
+  private location: SourceLocation | undefined;
   private head: Uint8Array = new Uint8Array(0);
   /** Length including trailing whitespace. */
   private total = 0;
@@ -31,7 +31,7 @@ export class ForeignTextBuffer {
     if (this.trimmedLength === 0) {
       from = piece.search(this.significant);
       if (from < 0) return;
-      this.place = locate(start + from, end);
+      this.location = locate(start + from, end);
     }
     let last = piece.length;
     while (last > from && blank.test(piece.charAt(last - 1))) last--;
@@ -51,11 +51,11 @@ export class ForeignTextBuffer {
    * @param length how many bytes to report
    */
   take(length = this.trimmedLength): ContainerNote | undefined {
-    const { place, head } = this;
+    const { location, head } = this;
     this.head = new Uint8Array(0);
     this.total = this.trimmedLength = 0;
     if (length === 0) return undefined;
     const text = new ByteText(head.subarray(0, length)).decode().slice(0, strayLength);
-    return { kind: 'foreign', place: place && { ...place, length }, bytes: length, text };
+    return { kind: 'foreign', location: location && { ...location, length }, bytes: length, text };
   }
 }

@@ -14,7 +14,7 @@ export const otherGroup = 'another log group';
 
 /** Text that belongs to no event. */
 export interface ForeignText {
-  readonly place: NoteLocation | undefined;
+  readonly location: NoteLocation | undefined;
   /** The start of the text. Untrusted. */
   readonly text: string;
   readonly stream?: string;
@@ -53,10 +53,10 @@ export class ReadResult implements ContainerSink {
   private taken = { bytes: 0, places: 0, skipped: 0, ofOtherGroups: 0 };
 
   event(record: EventRecord): void {
-    const { stream, source: place } = record;
+    const { stream, source: location } = record;
     if (stream !== this.lostStream && stream?.includes('\ufffd') === true) {
       this.lostStream = stream;
-      this.note({ kind: 'damaged', place, damage: 'letters' });
+      this.note({ kind: 'damaged', location, damage: 'letters' });
     }
     this.events++;
     this.batch.push(record);
@@ -112,21 +112,25 @@ export class ReadResult implements ContainerSink {
     };
   }
 
-  private foreignText({ place, text, bytes, stream }: ForeignText & { bytes: number }): void {
+  private foreignText({ location, text, bytes, stream }: ForeignText & { bytes: number }): void {
     this.foreignBytes += bytes;
     // Ignore a blank table row, but do report a record with an empty message.
     if (bytes > 0 && withSpaces(text).trim() === '') return;
     this.foreignCount++;
     if (stream === undefined && awsCliError.test(text)) this.page({ stop: 'error' });
     if (this.foreign.length < maxPlaces)
-      this.foreign.push({ place, text, ...(stream && { stream }) });
+      this.foreign.push({ location, text, ...(stream && { stream }) });
   }
 
-  private damagedPart({ place, damage }: Pick<DamagedPart, 'place' | 'damage'>): void {
+  private damagedPart({ location, damage }: Pick<DamagedPart, 'location' | 'damage'>): void {
     const before = this.damages.get(damage) ?? 0;
     this.damages.set(damage, before + 1);
     if (before < maxPlaces) {
-      this.damaged.push({ place, damage, ...(place === undefined && { event: this.events }) });
+      this.damaged.push({
+        location,
+        damage,
+        ...(location === undefined && { event: this.events }),
+      });
     }
   }
 }
@@ -134,7 +138,7 @@ export class ReadResult implements ContainerSink {
 function isSame(one: Omit<DamagedPart, 'event'>, other: DamagedPart | undefined): boolean {
   return (
     one.damage === other?.damage &&
-    one.place !== undefined &&
-    one.place.offset === other.place?.offset
+    one.location !== undefined &&
+    one.location.offset === other.location?.offset
   );
 }

@@ -30,12 +30,12 @@ export function damageNotes({ damaged, damages }: ReadResult): readonly string[]
 /** Messages for everything that was not an event: foreign text, skipped records, damage. */
 export function readingNotes(reading: ReadResult): readonly string[] {
   const { foreign, foreignCount, skippedCount } = reading;
-  const texts = foreign.map(({ place, text }) =>
-    place?.line === undefined
+  const texts = foreign.map(({ location, text }) =>
+    location?.line === undefined
       ? l10n.t('this is not an audit event: {0}', printable(maskSecrets(text.trim()), 80))
       : l10n.t(
           'line {0} is not an audit event: {1}',
-          place.line,
+          location.line,
           printable(maskSecrets(text.trim()), 80),
         ),
   );

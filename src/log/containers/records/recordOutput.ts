@@ -37,35 +37,35 @@ export class RecordOutput {
   }
 
   /** Emits a log message, which is usually exactly one event. */
-  message(message: string, place: SourceLocation | undefined, origin: RecordOrigin): void {
+  message(message: string, location: SourceLocation | undefined, origin: RecordOrigin): void {
     const lines = unescapeEvent(message);
     // Some collectors turn LF into CR. If both occur, CR is just text.
     const text = lines.includes('\n') ? lines : lines.replaceAll('\r', '\n');
     const parts = Array.from(splitSegments(text));
     if (parts.every(({ kind }) => kind === 'between') && /^\s*[[{]/.test(text)) {
-      this.unwrapNested(new TextEncoder().encode(text), place, origin);
+      this.unwrapNested(new TextEncoder().encode(text), location, origin);
       return;
     }
     for (const { kind, start, end } of parts) {
       if (kind !== 'between') {
         const own = mergeOrigins(origin, readPrefix(text, skipBlanks(text, start, end)));
-        this.event(kind, text.slice(contentStart(text, start, end), end), place, own);
+        this.event(kind, text.slice(contentStart(text, start, end), end), location, own);
       } else if (/[^\s[\],-]/.test(text.slice(start, end))) {
-        this.foreign(text.slice(start, end).trim(), undefined, place, origin.stream);
+        this.foreign(text.slice(start, end).trim(), undefined, location, origin.stream);
       }
     }
-    if (text === '') this.foreign('', 0, place);
+    if (text === '') this.foreign('', 0, location);
   }
 
   event(
     kind: 'audit' | 'certificate',
     message: string,
-    place: SourceLocation | undefined,
+    location: SourceLocation | undefined,
     origin: RecordOrigin,
   ): void {
-    this.markEmitted(place);
+    this.markEmitted(location);
     const { stream = this.options.stream, cluster = this.options.cluster, isGuess } = origin;
-    const event = { kind, message, stream, cluster, source: place, record: this.record++ };
+    const event = { kind, message, stream, cluster, source: location, record: this.record++ };
     this.sink.event(isGuess ? { ...event, isGuess } : event);
   }
 
@@ -77,79 +77,84 @@ export class RecordOutput {
   }
 
   /** @param bytes size in the file; defaults to the text's UTF-8 length */
-  foreign(text: string, bytes: number | undefined, place?: SourceLocation, stream?: string): void {
-    this.markEmitted(place);
+  foreign(
+    text: string,
+    bytes: number | undefined,
+    location?: SourceLocation,
+    stream?: string,
+  ): void {
+    this.markEmitted(location);
     // An invalid byte re-encodes as three, so cap the size.
-    const most = place?.length ?? Infinity;
+    const most = location?.length ?? Infinity;
     this.sink.note({
       kind: 'foreign',
-      place,
+      location,
       bytes: bytes ?? Math.min(utf8Length(text), most),
       text: text.slice(0, strayLength),
       ...(stream !== undefined && { stream }),
     });
   }
 
-  private markEmitted(place: SourceLocation | undefined): void {
+  private markEmitted(location: SourceLocation | undefined): void {
     this.emitted++;
-    if (place !== undefined) this.last = place.offset + place.length;
+    if (location !== undefined) this.last = location.offset + location.length;
   }
 
   /** Unwraps a base64-encoded file, compressed or not. */
-  unwrapBase64(base64: string, place: SourceLocation | undefined): void {
+  unwrapBase64(base64: string, location: SourceLocation | undefined): void {
     try {
       const bytes = fromBase64(base64);
       const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
       if (!isGzip) {
-        this.unwrapNested(bytes, undefined, {}, place);
+        this.unwrapNested(bytes, undefined, {}, location);
       } else if (this.options.gunzip === undefined) {
-        this.reportDamage('packed', base64.length, place);
+        this.reportDamage('packed', base64.length, location);
       } else {
-        this.unwrapNested(this.options.gunzip(bytes), undefined, {}, place);
+        this.unwrapNested(this.options.gunzip(bytes), undefined, {}, location);
       }
     } catch (error) {
-      this.reportDamage(error instanceof RangeError ? 'bomb' : 'packed', base64.length, place);
+      this.reportDamage(error instanceof RangeError ? 'bomb' : 'packed', base64.length, location);
     }
   }
 
-  private reportDamage(damage: Damage, lost: number, place: SourceLocation | undefined): void {
-    this.markEmitted(place);
-    this.sink.note({ kind: 'damaged', place, damage, lost });
+  private reportDamage(damage: Damage, lost: number, location: SourceLocation | undefined): void {
+    this.markEmitted(location);
+    this.sink.note({ kind: 'damaged', location, damage, lost });
   }
 
   /**
    * Unwraps a nested container.
-   * @param place the place given to its events
-   * @param notePlace the place given to its notes
+   * @param location the place given to its events
+   * @param noteLocation the place given to its notes
    */
   private unwrapNested(
     bytes: Uint8Array,
-    place: SourceLocation | undefined,
+    location: SourceLocation | undefined,
     origin: RecordOrigin,
-    notePlace = place,
+    noteLocation = location,
   ): void {
     const { inside, depth } = this.options;
     if (depth >= maxDepth) {
-      this.reportDamage('deep', bytes.length, notePlace);
+      this.reportDamage('deep', bytes.length, noteLocation);
       return;
     }
     const sink: ContainerSink = {
       event: (event) => {
-        this.event(event.kind, event.message, place, mergeOrigins(event, origin));
-        this.markEmitted(notePlace);
+        this.event(event.kind, event.message, location, mergeOrigins(event, origin));
+        this.markEmitted(noteLocation);
       },
       note: (note) => {
         // Mark these bytes as reported, so the outer record does not count them as lost.
         if (note.kind === 'foreign' || (note.kind === 'damaged' && (note.lost ?? 0) > 0))
-          this.markEmitted(notePlace);
-        this.sink.note(note.kind === 'blank' ? note : { ...note, place: notePlace });
+          this.markEmitted(noteLocation);
+        this.sink.note(note.kind === 'blank' ? note : { ...note, location: noteLocation });
       },
     };
     const unwrapper = inside(sink, {
       ...this.options,
       stream: undefined,
       cluster: undefined,
-      places: false,
+      withLocations: false,
     });
     unwrapper.push(bytes);
     unwrapper.end();

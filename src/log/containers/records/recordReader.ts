@@ -112,12 +112,12 @@ export abstract class RecordReader implements Unwrapper {
 
   /** Maps a range to its location in the file, unless the input was unpacked or re-encoded. */
   protected readonly locate = (start: number, end: number): SourceLocation | undefined =>
-    this.options.places === false
+    this.options.withLocations === false
       ? undefined
       : { offset: this.offset + start, length: end - start, line: this.lineAt(start) };
 
   protected reportDamage(damage: Damage, start: number, end: number): void {
-    this.sink.note({ kind: 'damaged', place: this.locate(start, end), damage });
+    this.sink.note({ kind: 'damaged', location: this.locate(start, end), damage });
   }
 
   /** See `RecordTemplates` for the parameters. */

@@ -8,7 +8,7 @@ export interface EventRecord {
   readonly message: string;
   /** The log stream, if known: an HSM id, or the cluster id for certificate events. */
   readonly stream: string | undefined;
-  /** See `Origin`. */
+  /** See `RecordOrigin`. */
   readonly isGuess?: true | undefined;
   /** `cluster-…`, if known. */
   readonly cluster: string | undefined;
@@ -26,7 +26,7 @@ export interface RecordRun extends TextRun {
   /** The number of the first event in its file. */
   readonly record: number;
   /** Offset, length and line of each event. The length is 0 if it has no place. */
-  readonly places: Float64Array;
+  readonly locations: Float64Array;
   /** The total size of the events in the file, or of their text where they have no place. */
   readonly bytes: number;
   /** Run-length encoded: `origins[n]` applies from event `firsts[n]` on. */
@@ -35,17 +35,20 @@ export interface RecordRun extends TextRun {
 }
 
 export interface RunOrigin extends Pick<EventRecord, 'kind' | 'stream' | 'isGuess' | 'cluster'> {
-  readonly hasPlace: boolean;
+  readonly hasLocation: boolean;
 }
 
 /** Events in file order: single ones from a parser, and runs from its templates. */
 export type ReadEvents = readonly (EventRecord | RecordRun)[];
 
 /** Reads one event's place from the `places` column. */
-export function readRunLocation(places: Float64Array, index: number): SourceLocation | undefined {
-  const length = places[3 * index + 1] ?? 0;
+export function readRunLocation(
+  locations: Float64Array,
+  index: number,
+): SourceLocation | undefined {
+  const length = locations[3 * index + 1] ?? 0;
   if (length === 0) return undefined;
-  return { offset: places[3 * index] ?? 0, length, line: places[3 * index + 2] ?? 0 };
+  return { offset: locations[3 * index] ?? 0, length, line: locations[3 * index + 2] ?? 0 };
 }
 
 /** Expands runs into single events. */
@@ -56,12 +59,12 @@ export function expandRuns(events: ReadEvents): readonly EventRecord[] {
       records.push(one);
       continue;
     }
-    const { starts, places, firsts } = one;
+    const { starts, locations, firsts } = one;
     const text = one.text.toString() + blankLine;
     one.origins.forEach(({ kind, stream, isGuess, cluster }, number) => {
       for (let at = firsts[number] ?? 0; at < (firsts[number + 1] ?? starts.length); at++) {
         const message = text.slice(starts[at], (starts[at + 1] ?? text.length) - blankLine.length);
-        const source = readRunLocation(places, at);
+        const source = readRunLocation(locations, at);
         const event = { kind, message, stream, cluster, source, record: one.record + at };
         records.push(isGuess ? { ...event, isGuess } : event);
       }

@@ -124,7 +124,7 @@ export class RecordTemplates {
     const count = memory.exports.row.value;
     const columns = new Float64Array(4 * count);
     const starts = columns.subarray(0, count);
-    const places = columns.subarray(count);
+    const locations = columns.subarray(count);
     const origins: RunOrigin[] = [];
     const firsts: number[] = [];
     let origin: RunOrigin | undefined;
@@ -140,12 +140,12 @@ export class RecordTemplates {
         firsts.push(at);
       }
       const size = sizes[at] ?? 0;
-      if (origin.hasPlace) {
+      if (origin.hasLocation) {
         const start = (records[at] ?? 0) + layout.before;
         const length = (at + 1 < count ? (records[at + 1] ?? 0) : end) - layout.after - start;
-        places[3 * at] = this.loaded.from + start;
-        places[3 * at + 1] = length;
-        places[3 * at + 2] = line + lineEnds + layout.linesBefore;
+        locations[3 * at] = this.loaded.from + start;
+        locations[3 * at + 1] = length;
+        locations[3 * at + 2] = line + lineEnds + layout.linesBefore;
         bytes += length;
       } else bytes += size - written - blankLine.length;
       starts[at] = written - extraBytes;
@@ -156,7 +156,7 @@ export class RecordTemplates {
     }
     const output = memory.output.subarray(0, written - blankLine.length);
     const text = extraBytes === 0 ? new AsciiBytes(new Uint8Array(output)) : decoder.decode(output);
-    this.output.run({ text, starts, places, bytes, origins, firsts });
+    this.output.run({ text, starts, locations, bytes, origins, firsts });
     this.tries += (count * triesOfRecord) / 16;
     return lineEnds;
   }
@@ -231,7 +231,7 @@ function layoutOf(
   record: string,
 ): Layout {
   return {
-    origin: { kind, stream, isGuess, cluster, hasPlace: source !== undefined },
+    origin: { kind, stream, isGuess, cluster, hasLocation: source !== undefined },
     before: source?.offset ?? 0,
     after: source ? utf8Length(record) - source.offset - source.length : 0,
     linesBefore: source ? source.line - 1 : 0,

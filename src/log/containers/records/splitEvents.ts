@@ -7,7 +7,7 @@ import type { RecordOutput } from './recordOutput';
 interface OpenEvent {
   readonly lines: string[];
   readonly labels: Set<string>;
-  readonly place: SourceLocation | undefined;
+  readonly location: SourceLocation | undefined;
   readonly origin: RecordOrigin;
   end: number;
 }
@@ -36,10 +36,10 @@ export class SplitEvents {
     return this.open.size === 0;
   }
 
-  message(text: string, place: SourceLocation | undefined, origin: RecordOrigin): void {
+  message(text: string, location: SourceLocation | undefined, origin: RecordOrigin): void {
     const isFirst = isTimeAlone(text);
     if (this.open.size === 0 && !isFirst) {
-      this.pass(text, place, origin);
+      this.pass(text, location, origin);
       return;
     }
     const source = [origin.stream, origin.cluster, origin.places].join('\n');
@@ -47,23 +47,23 @@ export class SplitEvents {
     if (event !== undefined) {
       if (text.trim() !== '' && isNext(text, event)) {
         event.lines.push(text.trimEnd());
-        event.end = place === undefined ? 0 : place.offset + place.length;
+        event.end = location === undefined ? 0 : location.offset + location.length;
         return;
       }
       this.close(source, event);
     }
-    if (!isFirst) this.pass(text, place, origin);
+    if (!isFirst) this.pass(text, location, origin);
     else {
       if (this.open.size === maxOpen) this.end();
       const lines = [text.trimEnd()];
-      this.open.set(source, { lines, labels: new Set(), place, origin, end: 0 });
+      this.open.set(source, { lines, labels: new Set(), location, origin, end: 0 });
     }
   }
 
-  private pass(text: string, place: SourceLocation | undefined, origin: RecordOrigin): void {
+  private pass(text: string, location: SourceLocation | undefined, origin: RecordOrigin): void {
     // A field without a preceding time is not an event.
-    if (isFieldAlone(text)) this.output.foreign(text.trim(), undefined, place);
-    else this.output.message(text, place, origin);
+    if (isFieldAlone(text)) this.output.foreign(text.trim(), undefined, location);
+    else this.output.message(text, location, origin);
   }
 
   /** Flushes all open events. */
@@ -71,9 +71,12 @@ export class SplitEvents {
     for (const [source, event] of this.open) this.close(source, event);
   }
 
-  private close(source: string, { lines, place, origin, end }: OpenEvent): void {
+  private close(source: string, { lines, location, origin, end }: OpenEvent): void {
     this.open.delete(source);
-    const whole = place && { ...place, length: Math.max(place.length, end - place.offset) };
+    const whole = location && {
+      ...location,
+      length: Math.max(location.length, end - location.offset),
+    };
     this.output.message(lines.join('\n'), whole, origin);
   }
 }

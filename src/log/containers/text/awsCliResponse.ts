@@ -9,7 +9,7 @@ import type { ContainerSink } from '../unwrapper';
 export interface PrintedValue {
   readonly name: string;
   readonly text: string;
-  readonly place: SourceLocation | undefined;
+  readonly location: SourceLocation | undefined;
 }
 
 /** The start of an audit event or a certificate event, whose line ends and quotes may be escaped. */
@@ -66,12 +66,12 @@ export class AwsCliResponse {
     const texts = others.map(({ text }) => text);
     const origin = first.name === '' ? findOriginInCells(texts) : findRecordOrigin(entries);
     // Several messages are a list of them, or rows that damage has joined.
-    for (const { text, place } of messages.length > 1 ? values : messages)
-      this.output.message(text, place, origin);
+    for (const { text, location } of messages.length > 1 ? values : messages)
+      this.output.message(text, location, origin);
     if (messages.length > 0) return;
     const event = rebuildEvent(entries);
-    if (event === undefined) this.output.foreign(texts.join(' '), undefined, first.place);
-    else this.output.event(event.kind, event.text, first.place, event.origin);
+    if (event === undefined) this.output.foreign(texts.join(' '), undefined, first.location);
+    else this.output.event(event.kind, event.text, first.location, event.origin);
   }
 
   endPage(): void {

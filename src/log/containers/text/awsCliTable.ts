@@ -125,7 +125,7 @@ class TableSections extends RecordReader {
       const to = from + cell.trim().length;
       next += cell.length + 1;
       const name = this.names?.[column] ?? '';
-      return { name, text: this.window.decode(from, to), place: this.locate(from, to) };
+      return { name, text: this.window.decode(from, to), location: this.locate(from, to) };
     });
   }
 

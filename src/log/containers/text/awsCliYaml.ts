@@ -104,8 +104,13 @@ class YamlBlocks extends RecordReader {
       return [...this.collections(start, this.window.decode(start, end))];
     } catch {
       const isCut = end === this.window.text.length && !this.window.text.endsWith('\n');
-      const place = this.locate(start, end);
-      this.sink.note({ kind: 'damaged', place, damage: isCut ? 'cut' : 'yaml', lost: end - start });
+      const location = this.locate(start, end);
+      this.sink.note({
+        kind: 'damaged',
+        location,
+        damage: isCut ? 'cut' : 'yaml',
+        lost: end - start,
+      });
       this.mayEndHere = true;
       return [];
     }
@@ -133,9 +138,9 @@ class YamlBlocks extends RecordReader {
       parent.key = undefined;
       if (event.type === EVENT_ID.SCALAR) {
         const text = getScalarValue(block, event);
-        const place = this.locate(advanceTo(event.valueStart), advanceTo(event.valueEnd));
+        const location = this.locate(advanceTo(event.valueStart), advanceTo(event.valueEnd));
         if (parent.isMapping && name === undefined) parent.key = text;
-        else parent.values.push({ name: name ?? '', text, place });
+        else parent.values.push({ name: name ?? '', text, location });
       } else if (event.type === EVENT_ID.POP) {
         open.pop();
         // A row of Logs Insights is a list of such pairs.

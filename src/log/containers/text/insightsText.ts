@@ -60,7 +60,7 @@ class InsightsRows extends RecordReader {
     if (name !== undefined) {
       const start = at + before.length;
       const value = this.window.decode(start, end).trimEnd();
-      response.addField({ name, text: value, place: this.locate(start, end) });
+      response.addField({ name, text: value, location: this.locate(start, end) });
     } else if (line.startsWith('STATISTICS')) {
       response.members.set('recordsMatched', statisticsRow.exec(line)?.[1] ?? '0');
       response.endPage();

@@ -12,7 +12,7 @@ export const packedText: Container = {
   name: 'base64',
   isText: false,
   recognises: ({ text }) => gzip.test(text),
-  unwrap: (sink, options) => new PackedRecords(sink, { ...options, places: false }),
+  unwrap: (sink, options) => new PackedRecords(sink, { ...options, withLocations: false }),
 };
 
 class PackedRecords extends RecordReader {

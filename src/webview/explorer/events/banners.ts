@@ -23,7 +23,7 @@ export class Banners {
   }
 
   private renderBanner(finding: Banner, currentSearch: string): HTMLElement {
-    const { incident, words, level, more, search, link } = finding;
+    const { incident, content, level, more, search, link } = finding;
     const { host } = this;
     const banner = element(
       'p',
@@ -31,8 +31,8 @@ export class Banners {
       levelIcon(level),
       element(
         'span',
-        { class: 'sentence', title: toPlainText(words) },
-        ...renderRichText(words, host),
+        { class: 'sentence', title: toPlainText(content) },
+        ...renderRichText(content, host),
       ),
     );
     if (incident !== undefined) {

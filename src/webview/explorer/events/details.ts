@@ -64,7 +64,7 @@ export class DetailsView {
     ];
     this.meaning.replaceChildren(
       element('h2', {}, title),
-      ...paragraphs.map((words) => element('p', {}, ...renderParagraph(words, host))),
+      ...paragraphs.map((content) => element('p', {}, ...renderParagraph(content, host))),
       element('dl', {}, ...facts.filter(({ isWide }) => isWide !== true).flatMap(renderFact)),
     );
     this.wideFacts.replaceChildren(

@@ -145,7 +145,7 @@ export class EventsView implements PageView<EventsMessage> {
     this.empty.hidden = empty === undefined;
     if (empty === undefined) return;
     this.empty.replaceChildren(
-      element('p', {}, ...renderRichText(empty.words, this.host)),
+      element('p', {}, ...renderRichText(empty.content, this.host)),
       element('div', {}, ...empty.actions.map((action) => actionButton(action, this.host))),
     );
   }

@@ -50,7 +50,7 @@ export class FieldHover {
     const render = (paragraphs: readonly RichText[]): HTMLElement[] =>
       paragraphs
         .filter(({ length }) => length > 0)
-        .map((words) => element('p', {}, ...renderParagraph(words, this.host)));
+        .map((content) => element('p', {}, ...renderParagraph(content, this.host)));
     const { title, paragraphs, page } = hover;
     const reference: RichText[] = hover.reference.filter(({ length }) => length > 0);
     if (page !== undefined)

@@ -35,13 +35,13 @@ export function renderTableLine(
     case 'day':
       row.className = 'row day';
       row.append(
-        element('span', { role: 'rowheader' }, ...renderRichText(line.words, host, false)),
+        element('span', { role: 'rowheader' }, ...renderRichText(line.content, host, false)),
       );
       break;
     case 'note':
       row.className = 'row note';
       row.append(
-        ...['', line.time, '', toPlainText(line.words)].map((text) =>
+        ...['', line.time, '', toPlainText(line.content)].map((text) =>
           element('span', { role: 'gridcell', title: text }, text),
         ),
       );
@@ -49,7 +49,7 @@ export function renderTableLine(
     case 'gap':
       row.className = 'row gap';
       row.append(
-        element('span', { role: 'gridcell' }, ...renderRichText(line.words, host, false)),
+        element('span', { role: 'gridcell' }, ...renderRichText(line.content, host, false)),
         element(
           'span',
           { role: 'gridcell' },
@@ -60,7 +60,7 @@ export function renderTableLine(
           }),
         ),
       );
-      row.setAttribute('aria-label', toPlainText(line.words));
+      row.setAttribute('aria-label', toPlainText(line.content));
       break;
     case 'event':
       row.className = `row event${line.isFailed ? ' isFailed' : ''} ${line.fold}`;
@@ -122,7 +122,7 @@ function eventCells(
       ? []
       : [
           element('span', { class: 'times' }, repeated.times),
-          element('span', { class: 'quiet' }, repeated.words),
+          element('span', { class: 'quiet' }, repeated.content),
         ];
   return [
     cell('mark', '', ...mark),
@@ -140,8 +140,8 @@ function eventCells(
 
 /** A failure's reason has a span of its own, which keeps its width. */
 function sentenceSpans(what: RichText, host: LinkHost): readonly HTMLElement[] {
-  const span = (name: string, words: RichText): HTMLElement =>
-    element('span', { class: name }, ...renderRichText(words, host, false));
+  const span = (name: string, content: RichText): HTMLElement =>
+    element('span', { class: name }, ...renderRichText(content, host, false));
   const at = what.findIndex(({ isReason }) => isReason === true);
   if (at < 0) return [span('', what)];
   return [

@@ -195,7 +195,7 @@ export class EventGrid {
     const { offset } = this.scroller;
     const line = this.store.get(first);
     const day =
-      line?.kind === 'event' ? line.day : line?.kind === 'day' ? toPlainText(line.words) : '';
+      line?.kind === 'event' ? line.day : line?.kind === 'day' ? toPlainText(line.content) : '';
     this.day.hidden = offset === 0 || day === '';
     if (this.day.hidden) return;
     this.day.replaceChildren(element('span', {}, day));

@@ -76,7 +76,7 @@ class FindingsView implements PageView<ToFindings> {
 
   showOverview({ empty }: Overview): void {
     const action = empty?.actions.find(({ id }) => id === 'remedy');
-    const failure = empty && action && { words: empty.words, isWarning: true, action };
+    const failure = empty && action && { content: empty.content, isWarning: true, action };
     if (JSON.stringify(failure) === JSON.stringify(this.failure)) return;
     this.failure = failure;
     this.draw();
@@ -246,7 +246,7 @@ class FindingsView implements PageView<ToFindings> {
   private announce({ strings, findings: { notes, verdict, failures } }: ToFindings): void {
     const count =
       verdict && (verdict.allClear?.title ?? `${strings.incidents}: ${verdict.incidents.total}`);
-    const sentences = notes.map((note) => toPlainText(note.words));
+    const sentences = notes.map((note) => toPlainText(note.content));
     const counts = [count ?? [], failures.items.length === 0 ? [] : failures.total].flat();
     const text = [...counts.map((one) => `${one}.`), ...sentences].join(' ');
     if (text !== this.announced) this.host.announce(text);

@@ -34,9 +34,9 @@ export function renderIncidentCard(
 
 function renderBody(context: RenderContext, incident: IncidentView): readonly Node[] {
   const { steps, chart, remarks, explanations } = incident;
-  const explained = explanations.flatMap(({ label, words }) => [
+  const explained = explanations.flatMap(({ label, content }) => [
     element('dt', {}, label),
-    element('dd', {}, ...renderParagraph(words, context.links)),
+    element('dd', {}, ...renderParagraph(content, context.links)),
   ]);
   const attributes = { class: 'steps', 'aria-label': context.strings.steps };
   // The buttons are shown last, but the keyboard reaches them before the many links.
@@ -50,14 +50,14 @@ function renderBody(context: RenderContext, incident: IncidentView): readonly No
 }
 
 function renderStep(context: RenderContext, step: StepView): HTMLElement {
-  const { time, day, fullTime, words, isInferred, why } = step;
+  const { time, day, fullTime, content, isInferred, why } = step;
   const reason = element('span', { class: 'why' }, ' ', ...renderParagraph(why, context.links));
   return element(
     'li',
     {},
     ...(day === '' ? [] : [element('span', { class: 'stepDay' }, day)]),
     element('time', { title: fullTime }, time),
-    renderSentence(context, words, isInferred),
+    renderSentence(context, content, isInferred),
     ...(why.length === 0 ? [] : [reason]),
   );
 }
@@ -80,7 +80,7 @@ function renderActions(context: RenderContext, incident: IncidentView): HTMLElem
     button(label, run, { class: `action ${look}`, 'aria-description': headline });
   const review = (): void => context.send({ type: 'review', incidents: [id] });
   const ask = (type: 'normal' | 'copyLink') => (): void => context.send({ type, incident: id });
-  const isDotted = steps.some((step) => step.words.some(({ look }) => look === 'inferred'));
+  const isDotted = steps.some((step) => step.content.some(({ look }) => look === 'inferred'));
   return element(
     'div',
     { class: 'actions' },

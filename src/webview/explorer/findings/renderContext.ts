@@ -67,15 +67,15 @@ export function renderLengthLinks(
 /** Renders a finding's sentence. If it is inferred, “(inferred)” is visible unless a dotted name shows that. */
 export function renderSentence(
   context: RenderContext,
-  words: RichText,
+  content: RichText,
   isInferred: boolean,
 ): HTMLElement {
-  const isDotted = words.some(({ look }) => look === 'inferred');
+  const isDotted = content.some(({ look }) => look === 'inferred');
   const mark = element(
     'span',
     { class: isDotted ? 'said' : 'quiet' },
     ` ${context.strings.inferred}`,
   );
-  const parts = renderParagraph(words, context.links);
+  const parts = renderParagraph(content, context.links);
   return element('span', { class: 'sentence' }, ...parts, ...(isInferred ? [mark] : []));
 }

@@ -47,13 +47,13 @@ export function renderSections(
 }
 
 function changeList(context: RenderContext, { items }: TruncatedList<ChangeView>): HTMLElement {
-  const item = ({ day, fullTime, search, words, isInferred }: ChangeView): HTMLElement => {
+  const item = ({ day, fullTime, search, content, isInferred }: ChangeView): HTMLElement => {
     const title = `${context.strings.showEvents}: ${fullTime}`;
     const date =
       search === undefined
         ? element('span', { class: 'date' }, day)
         : button(day, () => context.links.follow(search), { class: 'date', title });
-    return element('li', {}, date, renderSentence(context, words, isInferred));
+    return element('li', {}, date, renderSentence(context, content, isInferred));
   };
   return element('ul', { class: 'changeList' }, ...items.map(item));
 }

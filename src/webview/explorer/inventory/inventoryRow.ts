@@ -48,8 +48,8 @@ export function renderInventoryRow(
   return row;
 }
 
-function cellText({ words, below }: CellView, separator: string): string {
-  return [words, ...(below === undefined ? [] : [below])].map(toPlainText).join(separator);
+function cellText({ content, below }: CellView, separator: string): string {
+  return [content, ...(below === undefined ? [] : [below])].map(toPlainText).join(separator);
 }
 
 function renderCell(
@@ -66,7 +66,7 @@ function renderCell(
     return element('span', { class: name }, ...nodes, ...spoken);
   };
   const lines = [
-    lineOf(cell.words, 'first'),
+    lineOf(cell.content, 'first'),
     ...(cell.below ? [lineOf(cell.below, 'second')] : []),
   ];
   const last = lines.at(-1);

@@ -69,7 +69,7 @@ describe('the explorer', () => {
       return [
         days,
         eventLinesOf(model).length,
-        coverage.notes.some(({ words }) => textOf(words).includes('are UTC')),
+        coverage.notes.some(({ content }) => textOf(content).includes('are UTC')),
       ];
     };
     assert.deepEqual(shown('is:failed since:08:00'), [1, 1, false]);
@@ -234,7 +234,7 @@ describe('the explorer', () => {
     const repeats = first.events.length + second.events.length;
     assert.equal(model.overview.coverage.count, whole.overview.coverage.count);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
-    const notes = model.overview.coverage.notes.map(({ words }) => textOf(words));
+    const notes = model.overview.coverage.notes.map(({ content }) => textOf(content));
     assert.ok(notes.includes(`Duplicates left out: ${repeats}`), notes.join());
   });
 

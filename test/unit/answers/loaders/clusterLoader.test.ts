@@ -67,7 +67,7 @@ describe('the logs of a cluster in the explorer', () => {
   const said = (logs: LogLoader, search = all): string =>
     logs
       .notes(search)
-      .map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`)
+      .map(({ content, action }) => `${textOf(content)} [${action?.label ?? ''}]`)
       .join(' ');
 
   const readerOf = (source: LogSource) =>
@@ -314,7 +314,7 @@ describe('the notes on a tail', () => {
     it(`say ${what}`, () => {
       assert.match(
         tailNotes({ audience, ...following })
-          .map((note) => textOf(note.words))
+          .map((note) => textOf(note.content))
           .join(' '),
         words,
       );

@@ -33,7 +33,7 @@ describe('files in the explorer', () => {
     let read: LoadedLogs = { logs: [], edition: 0, readTo: '' };
     const logs = new FileLoader(() => given);
     await logs.read(searched(''), (now) => (read = now), new AbortController().signal);
-    return { ...read, notes: logs.notes().map(({ words }) => textOf(words)) };
+    return { ...read, notes: logs.notes().map(({ content }) => textOf(content)) };
   }
 
   const countOf = ({ logs }: LoadedLogs): number =>

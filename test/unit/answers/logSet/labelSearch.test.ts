@@ -119,7 +119,7 @@ describe('a search for a label', () => {
     const model = labelledExplorer(labelledCluster);
     const early = atOnce(model.search('key:tls-rot'));
     assert.deepEqual(
-      [early.faults, toPlainText(early.empty?.words ?? [])],
+      [early.faults, toPlainText(early.empty?.content ?? [])],
       [[], 'Matching the key list with the log…'],
     );
     const { faults, empty } = atOnce(model.replay());
@@ -156,7 +156,7 @@ describe('labels beside handles', () => {
   it('are in the banner, and in the Key filter unless the handle was reused', () => {
     const model = explorer();
     const banner = (search: string) =>
-      toPlainText(atOnce(model.search(search)).findings[0]?.words ?? []);
+      toPlainText(atOnce(model.search(search)).findings[0]?.content ?? []);
     assert.match(
       banner('key:tls-root'),
       /^Key tls-root 7: AES-256 key of bob, created on .* by bob, exported on/,

@@ -48,7 +48,7 @@ describe('opening a compressed log', () => {
     assert.equal((await piped([padded])).log.reading.damaged.length, 0);
     const { damaged } = (await piped([padded, Buffer.from('rest')])).log.reading;
     assert.deepEqual(
-      damaged.map(({ damage, place }) => [damage, place?.offset]),
+      damaged.map(({ damage, location }) => [damage, location?.offset]),
       [['gzip', padded.length]],
     );
   });
@@ -104,7 +104,7 @@ describe('opening a compressed log', () => {
     assert.ok(messages(read).includes(stored[2] ?? ''));
     const [first] = read.log.reading.damaged;
     assert.equal(first?.damage, 'gzip');
-    const offset = first.place?.offset ?? 0;
+    const offset = first.location?.offset ?? 0;
     assert.ok(offset > one.length && offset <= one.length + middle.length);
     assert.match(
       describeDamage(first),

@@ -175,7 +175,7 @@ describe('opening a log', () => {
     const inEvents = (stored[0]?.length ?? 0) + (stored[1]?.length ?? 0);
     assert.equal(reading.foreignBytes, text.length - inEvents);
     assert.deepEqual(
-      reading.foreign.map(({ text: own, place }) => [own, place?.line]),
+      reading.foreign.map(({ text: own, location }) => [own, location?.line]),
       [
         ['a header', 1],
         ['end of page 1', text.slice(0, text.indexOf('end of')).split('\n').length],

@@ -109,7 +109,7 @@ describe('client lines in the explorer', () => {
       ['15', '15'],
     );
     assert.match(
-      textOf(findings[0]?.words),
+      textOf(findings[0]?.content),
       /10\.0\.1\.10 cannot be reached: 15 attempts to connect since/,
     );
     atOnce(model.search(findings[0]!.search));
@@ -148,7 +148,7 @@ describe('client lines in the explorer', () => {
       );
     const model = explored(cluster, [start(1), start(2), start(3, 4), start(4)].flat());
     const [finding] = atOnce(model.search('what:client')).findings;
-    assert.match(textOf(finding?.words), /could not be reached: 4 attempts .* It connected /);
+    assert.match(textOf(finding?.content), /could not be reached: 4 attempts .* It connected /);
     assert.equal(finding?.level, 'low');
     assert.equal(atOnce(model.search(finding.search)).coverage.shown, 4);
     assert.deepEqual(
@@ -175,7 +175,7 @@ describe('client lines in the explorer', () => {
     const { findings } = model.overview;
     const { length } = model.facts.incidents;
     assert.match(
-      textOf(findings[0]?.words),
+      textOf(findings[0]?.content),
       /^HSM 10\.0\.1\.10 cannot be reached: 12 .* Check the route/,
     );
     assert.ok(findings[1]?.incident);
@@ -199,7 +199,7 @@ describe('client lines in the explorer', () => {
   it('have their failures in Findings without an audit log', () => {
     const model = explored(new SimulatedCluster(1), [clientRecord({ message: refusal })]);
     const { notes, failures } = shownFindings(model);
-    assert.match(textOf(notes[0]?.words), /^These are the failures in the client logs/);
+    assert.match(textOf(notes[0]?.content), /^These are the failures in the client logs/);
     assert.deepEqual(
       failures.items.map(({ headline, explanations }) => [headline, explanations[0]?.label]),
       [[refusal, 'What to do']],
@@ -215,7 +215,7 @@ describe('client lines in the explorer', () => {
       ...call,
     ]).overview;
     assert.deepEqual(
-      findings.map(({ level, words }) => `${level} ${words[0]?.text}`),
+      findings.map(({ level, content }) => `${level} ${content[0]?.text}`),
       [`high ${refusal}: `, 'medium CKR_FUNCTION_FAILED: '],
     );
   });
@@ -233,7 +233,7 @@ describe('client lines in the explorer', () => {
       eventLinesOf(model).map(({ what }) => textOf(what)),
       lines.filter((line) => !line.startsWith('Node')),
     );
-    assert.match(textOf(model.overview.findings[0]?.words), /: 2 failures\. /);
+    assert.match(textOf(model.overview.findings[0]?.content), /: 2 failures\. /);
   });
 
   it('count a fault and its consequence once, apart from the same message elsewhere', () => {
@@ -414,7 +414,7 @@ describe('client lines in the explorer', () => {
     });
     const model = explored(cluster, lines);
     assert.match(
-      textOf(model.overview.coverage.notes.at(-1)?.words),
+      textOf(model.overview.coverage.notes.at(-1)?.content),
       /^app\.log: .* ahead of the HSMs/,
     );
     assert.match(follow(model, 'Show the events around it'), /A refused login of signing_app/);

@@ -28,7 +28,7 @@ import { shownFindings } from '../../../../fixtures/shownFindings';
 
 const lengths = { incidents: 1000, changes: 1000, excepted: 1000 };
 const notesOf = ({ notes }: FindingsViewModel) =>
-  notes.map(({ words, action }) => `${toPlainText(words)} [${action?.label ?? ''}]`).join('\n');
+  notes.map(({ content, action }) => `${toPlainText(content)} [${action?.label ?? ''}]`).join('\n');
 const badgeOf = (model: ExplorerModel) => buildFindingsBadge(model.facts, model.selection);
 
 describe('the Findings view', () => {
@@ -58,8 +58,8 @@ describe('the Findings view', () => {
     assert.deepEqual(
       shown.incidents.items.map(({ id, level, headline, steps, explanations }) => [
         [id, level, headline],
-        steps.map(({ words, why }) => [toPlainText(words), toPlainText(why)]),
-        explanations.map(({ label, words }) => ({ label, text: toPlainText(words) })),
+        steps.map(({ content, why }) => [toPlainText(content), toPlainText(why)]),
+        explanations.map(({ label, content }) => ({ label, text: toPlainText(content) })),
       ]),
       incidents.map((one) => [
         [one.id, one.level, one.headline],
@@ -68,7 +68,7 @@ describe('the Findings view', () => {
       ]),
     );
     assert.deepEqual(
-      shown.changes.items.map(({ words }) => toPlainText(words)),
+      shown.changes.items.map(({ content }) => toPlainText(content)),
       changes.map(({ sentence }) => sentence),
     );
     assert.deepEqual(
@@ -98,7 +98,7 @@ describe('the Findings view', () => {
       const { coverage, findings } = atOnce(model.search(events!.search));
       assert.match(events!.label, new RegExp(`^Show ${coverage.shown} events?$`), headline);
       assert.deepEqual(
-        findings.map(({ words }) => toPlainText(words)),
+        findings.map(({ content }) => toPlainText(content)),
         [headline],
       );
       const { verdict, chosen, notes } = shownFindings(model);
@@ -112,8 +112,8 @@ describe('the Findings view', () => {
       explore('{}', Date.UTC(2026, 3, 16, 23, 59)),
     ).verdict!;
     assert.ok(incidents.items.some(({ when }) => when === 'Today 23:41 – 23:44'));
-    const more = changes.items.map(({ words }) =>
-      /\((\d+) more like it\)$/.exec(toPlainText(words)),
+    const more = changes.items.map(({ content }) =>
+      /\((\d+) more like it\)$/.exec(toPlainText(content)),
     );
     assert.equal(
       more.reduce((sum, found) => sum + 1 + Number(found?.[1] ?? 0), 0),
@@ -135,7 +135,7 @@ describe('the Findings view', () => {
       );
       assert.equal(badgeOf(model)?.count, String(kept.length));
       assert.deepEqual(
-        shown.changes.items.map(({ words }) => toPlainText(words)).sort(),
+        shown.changes.items.map(({ content }) => toPlainText(content)).sort(),
         findings
           .flatMap(({ incident, sentence }) =>
             kept.some(({ id }) => id === incident) ? [] : sentence,
@@ -181,7 +181,7 @@ describe('the Findings view', () => {
       reviewed.items.map(({ id, reason }) => [id, reason]),
       [[first?.id, 'Ticket 4711']],
     );
-    assert.match(toPlainText(excepted.items[0]!.words), /imported .* Reason: A migration$/);
+    assert.match(toPlainText(excepted.items[0]!.content), /imported .* Reason: A migration$/);
     assert.equal(incidents.items.length, rest.length - 2);
     assert.equal(badgeOf(model)?.label, `${rest.length - 2} incidents to review`);
   });

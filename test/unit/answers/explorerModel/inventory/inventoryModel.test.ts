@@ -111,7 +111,7 @@ describe('the Users and Keys views of the sample @slow', () => {
   it('say what a user usually does, and when a key was last exported', () => {
     const [payments] = shownInventory(model, 'users', 'user:pay*').cells;
     assert.equal(
-      toPlainText(payments!.usual!.words),
+      toPlainText(payments!.usual!.content),
       'Exports session keys, about 2 each working day',
     );
     assert.equal(toPlainText(payments!.lastLogin!.below!), '68 refused since');
@@ -166,7 +166,7 @@ describe('the Users and Keys views', () => {
       shown.columns.map(({ id }) => id),
       ['key', 'owner', 'made', 'origin', 'exported', 'on'],
     );
-    assert.deepEqual(cells[0]!.owner!.words, [{ text: 'payments_app', look: 'inferred' }]);
+    assert.deepEqual(cells[0]!.owner!.content, [{ text: 'payments_app', look: 'inferred' }]);
     assert.match(said.join(), /^The log has no labels/);
     assert.equal(shown.command, 'cloudhsm-cli key list --verbose --max-items 16666');
     const users = shownInventory(model, 'users').shown;
@@ -181,9 +181,9 @@ describe('the Users and Keys views', () => {
     });
     const model = listedExplorer(logs, { 'keys.json': keys, 'users.json': users });
     const [old] = shownInventory(model, 'keys', 'old-*').cells;
-    assert.deepEqual(old!.key!.words[0], { text: 'old-root', look: 'inferred' });
-    assert.equal(toPlainText(old!.on!.words), 'All HSMs');
-    assert.deepEqual(shownInventory(model, 'keys', 'tls').cells[0]!.key!.words[0], {
+    assert.deepEqual(old!.key!.content[0], { text: 'old-root', look: 'inferred' });
+    assert.equal(toPlainText(old!.on!.content), 'All HSMs');
+    assert.deepEqual(shownInventory(model, 'keys', 'tls').cells[0]!.key!.content[0], {
       text: 'tls-root',
     });
     assert.equal(
@@ -219,7 +219,7 @@ describe('the Users and Keys views', () => {
     atOnce(view.build(namedListings(files)));
     const notes = view.buildView(undefined).listings.slice(0, 2);
     assert.deepEqual(
-      notes.map(({ words }) => [toPlainText(words), words[1]?.action]),
+      notes.map(({ content }) => [toPlainText(content), content[1]?.action]),
       [
         ['Calls of AWS KMS from CreateKey.json.', 'listing /lists/CreateKey.json'],
         ['Calls of AWS KMS from DeleteKey.json.', 'listing /lists/DeleteKey.json'],
@@ -244,10 +244,13 @@ describe('the Users and Keys views', () => {
       column: 'on',
       isDown: false,
     }).cells;
-    assert.deepEqual([toPlainText(first!.on!.words), first!.on!.tone], ['1 of 2 HSMs', 'warning']);
+    assert.deepEqual(
+      [toPlainText(first!.on!.content), first!.on!.tone],
+      ['1 of 2 HSMs', 'warning'],
+    );
     assert.equal(first!.on!.title, 'The log does not show it on hsm-bbbbbbbbbbb.');
     assert.deepEqual(
-      [toPlainText(second!.on!.words), second!.on!.tone],
+      [toPlainText(second!.on!.content), second!.on!.tone],
       ['2 of 2 HSMs', undefined],
     );
   });
@@ -261,14 +264,14 @@ describe('the Users and Keys views', () => {
       '60.1 b 2.1 LOGIN ann',
     );
     const [key] = shownInventory(listedExplorer(logs), 'keys', '').cells;
-    assert.deepEqual([toPlainText(key!.on!.words), key!.on!.tone], ['At least 1', undefined]);
+    assert.deepEqual([toPlainText(key!.on!.content), key!.on!.tone], ['At least 1', undefined]);
   });
 
   it('show a lockout that only the wrong passwords suggest', () => {
     const wrong = [1, 2, 3, 4, 5].map((one) => `${one * 10} a 2.1 LOGIN bob !163`);
     const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', ...wrong));
-    const { words, tone } = shownInventory(model, 'users').cells[0]!.locked!;
-    assert.deepEqual([words, tone], [[{ text: 'Yes', look: 'inferred' }], 'warning']);
+    const { content, tone } = shownInventory(model, 'users').cells[0]!.locked!;
+    assert.deepEqual([content, tone], [[{ text: 'Yes', look: 'inferred' }], 'warning']);
   });
 
   it('mark the key that a rule finds once its list is added', () => {
@@ -294,21 +297,21 @@ describe('the Users and Keys views', () => {
   it('name a user who is gone without a deletion', () => {
     const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob !206'));
     const { shown } = shownInventory(model, 'users');
-    assert.match(toPlainText(shown.notes[0]!.words), /^No HSM has bob any more/);
+    assert.match(toPlainText(shown.notes[0]!.content), /^No HSM has bob any more/);
   });
 
   it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
     const model = listedExplorer(logs);
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
     const { shown, rows } = shownInventory(model, 'keys');
-    assert.match(toPlainText(shown.notes[0]!.words), /^Only part of the log is loaded/);
+    assert.match(toPlainText(shown.notes[0]!.content), /^Only part of the log is loaded/);
     assert.equal(shown.notes[0]!.action!.id, ReadAction.rest);
     assert.equal(rows[0]!.exported, 'Not in log');
   });
 
   it('say why they are empty', () => {
     const why = (model: ExplorerModel, search = ''): string =>
-      toPlainText(shownInventory(model, 'users', search).shown.empty!.words);
+      toPlainText(shownInventory(model, 'users', search).shown.empty!.content);
     assert.match(why(listedExplorer([])), /^There are no audit events/);
     assert.match(why(listedExplorer(logs), 'until:2020-01-01'), /no user at this time/);
     const several = logs.map((log, at) => ({ ...log, cluster: `cluster-${at}` }));

@@ -27,7 +27,7 @@ describe('what matters in the explorer', () => {
     for (let attempt = 0; attempt < 12; attempt++) cluster.tryPassword('payments_app', first);
     const model = exploredCluster(cluster);
     const [finding] = model.overview.findings;
-    assert.match(textOf(finding?.words), /payments_app was refused 12 times/);
+    assert.match(textOf(finding?.content), /payments_app was refused 12 times/);
     assert.equal(finding?.incident?.when, 'today at 08:10, ongoing');
     assert.equal(finding.level, 'high');
     const { coverage } = atOnce(model.search(`${finding.search} is:failed`));
@@ -85,7 +85,7 @@ describe('what matters in the explorer', () => {
     const lost = [events.at(-3), events[20]];
     const model = exploredCluster(cluster, (event) => !lost.includes(event));
     const [, note] = model.overview.coverage.notes;
-    assert.deepEqual(note?.words, [{ text: '2 missing', action: showGapAction }]);
+    assert.deepEqual(note?.content, [{ text: '2 missing', action: showGapAction }]);
     let selected: string | undefined;
     for (const sequence of [...lost, lost[0]].map((event) => event!.sequence)) {
       const gap = nextGap(model.facts.missing, model.parse('nobody'), selected)!;
@@ -93,7 +93,7 @@ describe('what matters in the explorer', () => {
         atOnce(model.search(search));
         const [line] = model.lines(model.lineOf(gap.id) ?? -1, 1);
         assert.match(
-          line?.kind === 'gap' ? textOf(line.words) : '',
+          line?.kind === 'gap' ? textOf(line.content) : '',
           new RegExp(`number 0x${sequence.toString(16)}$`),
         );
       }
@@ -112,7 +112,7 @@ describe('what matters in the explorer', () => {
       details: { kind: 'keys', secret: key, public: 0 },
     });
     const { findings, chart } = atOnce(exploredCluster(cluster).search(`key:${key}`));
-    assert.match(textOf(findings[0]?.words), /by payments_app\. It is on 3 HSMs\.$/);
+    assert.match(textOf(findings[0]?.content), /by payments_app\. It is on 3 HSMs\.$/);
     assert.deepEqual(
       chart?.lanes.flatMap(({ marks }) => marks.flatMap(({ label }) => label ?? [])),
       ['created'],
@@ -180,7 +180,7 @@ describe('what matters in the explorer', () => {
     client.leave();
     const { findings, chart } = atOnce(exploredCluster(cluster).search(`key:${key}`));
     assert.equal(
-      textOf(findings[0]?.words),
+      textOf(findings[0]?.content),
       `Key ${key}: created on 2 March by payments_app, exported on 2 March, deleted on 2 March by payments_app.`,
     );
     assert.equal(chart?.lanes.length, 3);
@@ -205,22 +205,27 @@ describe('what matters in the explorer', () => {
     const model = exploredCluster(cluster, ({ hsm, usecs }) => !isLost(hsm, usecs));
     const { coverage, findings, chart } = model.overview;
     const [, missing] = coverage.notes;
-    assert.equal(textOf(missing?.words), `${lost} missing`);
+    assert.equal(textOf(missing?.content), `${lost} missing`);
     assert.equal(missing?.isWarning, true);
-    const gaps = linesOf(model).flatMap((line) => (line.kind === 'gap' ? textOf(line.words) : []));
+    const gaps = linesOf(model).flatMap((line) =>
+      line.kind === 'gap' ? textOf(line.content) : [],
+    );
     assert.equal(gaps.length, 2);
     const struck = eventLinesOf(model).map((line) => line.missing?.[0]?.name ?? '-');
     assert.match(struck.join(''), /^-+(aaaa)+-+$/);
     assert.match(gaps[0] ?? '', new RegExp(`^Gap ends: ${lost} events missing from aaaa`));
     assert.match(gaps[1] ?? '', /^Gap starts: events from aaaa are missing after \d\d:\d\d:\d\d$/);
-    const said = findings.map(({ words }) => textOf(words)).join('\n');
+    const said = findings.map(({ content }) => textOf(content)).join('\n');
     assert.match(said, new RegExp(`${lost} events are missing from the log of hsm-aaaa`));
     assert.equal(chart?.lanes.find(({ name }) => name === 'aaaa')?.spans.length, 2);
   });
 
   it('suggests a correction if nothing matches', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('paymets_app'));
-    assert.equal(textOf(empty?.words), 'No event contains paymets_app. Did you mean payments_app?');
+    assert.equal(
+      textOf(empty?.content),
+      'No event contains paymets_app. Did you mean payments_app?',
+    );
     assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'user:payments_app');
   });
 
@@ -231,13 +236,13 @@ describe('what matters in the explorer', () => {
 
   it('says when the log ends if the searched range is later', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('since:2026-06-01'));
-    assert.match(textOf(empty?.words), /The log ends .*at 08:/);
+    assert.match(textOf(empty?.content), /The log ends .*at 08:/);
   });
 
   it('offers all times if nothing matches in the searched range', () => {
     const model = exploredCluster(clusterStory());
     const { empty } = atOnce(model.search('is:failed since:2026-03-02T08:29:50Z'));
-    assert.equal(textOf(empty?.words), 'No event matches in this time range.');
+    assert.equal(textOf(empty?.content), 'No event matches in this time range.');
     assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'is:failed');
   });
 });

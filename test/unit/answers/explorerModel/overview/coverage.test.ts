@@ -15,7 +15,7 @@ function explored(isGuessed: boolean): ExplorerModel {
 }
 
 const notesOf = ({ overview }: ExplorerModel) =>
-  overview.coverage.notes.map(({ words, isWarning }) => [textOf(words), isWarning]);
+  overview.coverage.notes.map(({ content, isWarning }) => [textOf(content), isWarning]);
 const gapLines = (model: ExplorerModel) => linesOf(model).filter(({ kind }) => kind === 'gap');
 
 describe('the coverage of the explorer', () => {

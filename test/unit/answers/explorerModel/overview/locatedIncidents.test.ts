@@ -26,14 +26,14 @@ function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
 /** The top incident and the count of the others, as the banner says them. */
 function bannerOf({ findings }: Overview): string {
   return findings
-    .flatMap(({ words, incident, more = '' }) =>
-      incident ? `${textOf(words)} ${more}`.trim() : [],
+    .flatMap(({ content, incident, more = '' }) =>
+      incident ? `${textOf(content)} ${more}`.trim() : [],
     )
     .join('\n');
 }
 
 const notesOf = ({ coverage }: Overview) =>
-  coverage.notes.map(({ words }) => textOf(words)).join('\n');
+  coverage.notes.map(({ content }) => textOf(content)).join('\n');
 
 describe('the incidents in the explorer', () => {
   let logs: readonly NamedLog[];

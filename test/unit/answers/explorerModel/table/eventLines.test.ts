@@ -44,7 +44,7 @@ describe('an event without a time in the explorer', () => {
 describe('a folded row', () => {
   const rhythmOf = (...seconds: readonly number[]) =>
     eventLinesOf(loginsAt(seconds.map((second) => ['alice', second]))).map(
-      ({ repeated }) => repeated?.words,
+      ({ repeated }) => repeated?.content,
     );
 
   it('gives the interval only if that holds for its whole time', () => {

@@ -265,7 +265,7 @@ describe('client lines that are recognised by a pattern', () => {
     it(`are printed in ${name} as they are without patterns @slow`, async () => {
       const piece = new ClientReader(text, 9_999_700_000).read(Buffer.from(text));
       assert.notEqual(piece.pattern(piece.length - 5), undefined);
-      const batch = new ClientBatch(piece, { path: 'größe 1.log', hasPlaces: true }, NaN);
+      const batch = new ClientBatch(piece, { path: 'größe 1.log', hasLocations: true }, NaN);
       let written = '';
       const write = (part: string | Uint8Array) => {
         written += Buffer.from(part).toString();

@@ -60,7 +60,7 @@ describe('CSV that lost a closing quote', () => {
         rows.map((_, number) => line(number)),
       );
       assert.deepEqual(
-        reading.damaged.map(({ damage, place }) => [damage, place?.line]),
+        reading.damaged.map(({ damage, location }) => [damage, location?.line]),
         [['csv', 3]],
       );
     }
@@ -95,7 +95,7 @@ describe('CSV with text above its header', () => {
           whole.records.map(({ message, stream }) => [message, stream]),
         );
         assert.deepEqual(
-          reading.foreign.map(({ text, place }) => [text, place?.line]),
+          reading.foreign.map(({ text, location }) => [text, location?.line]),
           [['Logins in March', 1]],
         );
       }

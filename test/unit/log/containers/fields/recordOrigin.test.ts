@@ -185,7 +185,7 @@ describe('the origin of an event', () => {
       const { records: found, reading } = readBytes(Buffer.from(content + content, 'latin1'));
       assert.equal(found[0]?.stream, 'hsm-Z\ufffdrich');
       assert.deepEqual(
-        reading.damaged.map(({ damage, place }) => [damage, place?.line]),
+        reading.damaged.map(({ damage, location }) => [damage, location?.line]),
         [['letters', 1]],
       );
     }

@@ -106,7 +106,7 @@ describe('damaged JSON', () => {
         events.slice(0, 2).map(({ message }) => message),
       );
       assert.deepEqual(
-        reading.damaged.map(({ damage, place }) => [damage, place?.line]),
+        reading.damaged.map(({ damage, location }) => [damage, location?.line]),
         [['json', 2]],
         wrong,
       );
@@ -137,7 +137,7 @@ describe('damaged JSON', () => {
     const { records, reading } = readBytes(`${one!.slice(0, -1)}\n${two}`);
     assert.equal(records.length, 2);
     assert.deepEqual(
-      reading.damaged.map(({ damage, place }) => [damage, place?.line]),
+      reading.damaged.map(({ damage, location }) => [damage, location?.line]),
       [['json', 2]],
     );
   });
@@ -148,7 +148,7 @@ describe('damaged JSON', () => {
       const { records, reading } = readBytes(content);
       assert.equal(records.length, 1);
       assert.deepEqual(
-        reading.damaged.map(({ damage, place }) => [damage, place?.offset]),
+        reading.damaged.map(({ damage, location }) => [damage, location?.offset]),
         [['cut', content.length]],
       );
     }
@@ -178,7 +178,7 @@ describe('subscription records', () => {
       [one![0]!.message, three![0]!.message],
     );
     assert.equal(reading.damaged.length, 1);
-    assert.equal(reading.damaged[0]?.place?.line, 2);
+    assert.equal(reading.damaged[0]?.location?.line, 2);
   });
 });
 
@@ -189,7 +189,7 @@ describe('a message', () => {
     assert.equal(records.length, 0);
     assert.deepEqual(
       [reading.foreignBytes, reading.foreign],
-      [5, [{ place: { offset: 36, length: 7, line: 1 }, text: 'hello' }]].map((part) => part),
+      [5, [{ location: { offset: 36, length: 7, line: 1 }, text: 'hello' }]].map((part) => part),
     );
   });
 

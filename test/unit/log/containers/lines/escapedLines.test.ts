@@ -100,7 +100,7 @@ describe('events on one line each', () => {
       records.map(({ message, source }) => [message, source?.line]),
       [[event, 2]],
     );
-    const places = notes.map((note) => 'place' in note && note.place?.line);
+    const places = notes.map((note) => 'location' in note && note.location?.line);
     assert.deepEqual(places, [1, 3]);
   });
 });

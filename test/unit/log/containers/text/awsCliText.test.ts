@@ -16,7 +16,7 @@ describe('output of the AWS command line', () => {
       [name.replaceAll('\n', '\r\n')],
     );
     assert.deepEqual(
-      reading.foreign.map(({ text, place }) => [text, place?.line]),
+      reading.foreign.map(({ text, location }) => [text, location?.line]),
       [
         ['hello', rows.slice(0, rows.indexOf('hello')).split('\n').length],
         ['last', rows.slice(0, rows.indexOf('last')).split('\n').length],
