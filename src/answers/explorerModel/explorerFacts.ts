@@ -2,6 +2,7 @@ import { lastNotAbove } from '../../log/collections/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import type { UsecsRange } from '../../log/time/timeRange';
 import type { ExploredClients } from './client/exploredClients';
 import type { TimeFormatter } from './timeFormatter';
 import type { EventColumns } from './columns/eventColumns';
@@ -14,7 +15,6 @@ import type { KindCounts } from './columns/valueCounts';
 import { isDate } from './zoneDays';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { type Search, searchedStreams } from '../../log/search/search';
-import type { UsecsRange } from '../../log/search/searchTimes';
 
 /** Loading progress, supplied by the code that reads the logs. */
 export interface LoadProgress {

@@ -3,9 +3,9 @@ import type { RecordLog } from '../../cluster/record/recordLog';
 import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
 import type { NamedListing } from '../../log/listings/listing';
 import type { SearchedLog } from '../../log/search/termPredicates';
-import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventLocation, Page } from '../../log/table/logPart';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { dayMs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 

@@ -1,7 +1,7 @@
+import type { UsecsRange } from '../../log/time/timeRange';
 import type { NamedLog } from '../input/namedLog';
 import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';
-import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientInput } from '../explorerModel/client/exploredClients';

@@ -6,6 +6,7 @@ import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/compa
 import { EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
 import { findClusterId } from '../../log/syntax/streamNames';
 import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
@@ -17,7 +18,7 @@ import { assertOneCluster, fetchGroupExpiry, newHash, readGroupedLogs } from './
 import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './logGrouper';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
-import { allTimes, type UsecsRange } from '../../log/search/searchTimes';
+import { allTimes } from '../../log/search/searchTimes';
 
 export interface CheckpointRequest {
   /** Unix ms. */

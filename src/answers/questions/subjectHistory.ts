@@ -16,8 +16,8 @@ import type { LazyTable, RecordRow, RecordTable } from '../../cluster/report/rec
 import { gapColumns, gapsTitle } from '../../cluster/report/stateTables';
 import { OutcomeCode } from '../../log/event/outcome';
 import { mapLazily } from '../../log/collections/lazyList';
-import type { UsecsRange } from '../../log/search/searchTimes';
 import type { Steps } from '../../log/collections/slices';
+import type { UsecsRange } from '../../log/time/timeRange';
 import type { LogSet } from '../logSet/logSet';
 import { isLabelledEntry, lastSeen } from '../../cluster/record/names/listedKeys';
 import type { KeyEntry } from '../../cluster/record/tables/keys';

@@ -8,6 +8,7 @@ import { compareBoots } from '../../cluster/checkpoints/comparison';
 import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { atOnce, type StepRunner } from '../../log/collections/slices';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { dayMs } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
@@ -24,7 +25,7 @@ import {
 } from './groupedLogs';
 import type { GroupedLogs } from './logGrouper';
 import type { ReferenceCopy, SavedCheckpoint } from './references';
-import { allTimes, type UsecsRange } from '../../log/search/searchTimes';
+import { allTimes } from '../../log/search/searchTimes';
 
 export interface VerifyRequest {
   readonly against: SavedCheckpoint | ReferenceCopy;

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
 import { ClientBatch } from '../../answers/input/clientBatch';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
 import { formatOption } from '../options/inputOptions';
 import type { OutputFormat } from '../decode/format';
@@ -13,7 +14,6 @@ import { indexFetchedEvents, type PrintedEvent } from '../../answers/input/fetch
 import { ClientLineSplitter } from '../input/clientLineSplitter';
 import { statusRunner } from '../terminal/progress';
 import { parsePeriodArgs } from '../options/period';
-import type { UsecsRange } from '../../log/search/searchTimes';
 
 export const fetchedOptions: Readonly<Record<string, CliOption>> = {
   format: {

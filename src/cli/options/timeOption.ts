@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { minuteMs } from '../../log/time/units';
 import type { CommandArgs, CliOption } from '../command';
 import { printNote, type Io } from '../io';
@@ -7,7 +8,6 @@ import type { LogSource } from '../../sources/model/logSource';
 import { allTime, type MsRange, toMsRange, toUsecsRange } from '../../sources/model/timeRange';
 import { parsePeriodArgs } from './period';
 import { isoMicroseconds } from '../../log/time/moments';
-import type { UsecsRange } from '../../log/search/searchTimes';
 
 /** @param usual the default to show in the help, such as `1d` */
 export function sinceOption(usual?: () => string): CliOption {

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { ExpiringLog } from '../../answers/input/groupLog';
 import { resolveLogFiles } from '../../answers/input/logFile';
 import { startOfDay } from '../../answers/questions/verify';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { printHumanError, connectionOptions } from '../connection/connectionOptions';
 import { fetchMarginMs } from '../input/periodFetch';
@@ -12,7 +13,6 @@ import { fileStreamOption, sampleOption, validateFiles } from '../options/inputO
 import type { InputProblems } from '../input/inputProblems';
 import type { Io } from '../io';
 import { splitOperands } from '../input/operands';
-import type { UsecsRange } from '../../log/search/searchTimes';
 import { toMsRange } from '../../sources/model/timeRange';
 
 /** There is no `--cache`: it would vouch for events that are no longer in the log group. */

@@ -5,9 +5,10 @@ import { isoTime } from '../time/moments';
 import { OutcomeCode } from '../event/outcome';
 import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
+import type { UsecsRange } from '../time/timeRange';
 import type { Search, Term } from './search';
 import { findMatchingRows } from './matchingRows';
-import { allTimes, type UsecsRange } from './searchTimes';
+import { allTimes } from './searchTimes';
 import { findCorrection, type Correction, type KnownValue } from './suggestions';
 import type { SearchedLog } from './termPredicates';
 

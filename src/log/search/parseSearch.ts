@@ -2,16 +2,11 @@ import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
 import { parseHex } from '../syntax/values';
 import { ambiguousTimeMessage } from '../time/ambiguousTimes';
+import type { UsecsRange } from '../time/timeRange';
 import { parseTypedNumber, outcomeNamed } from './valueMatching';
 import type { Search, SearchFault, Term, TermCondition } from './search';
 import { likelyField, searchFieldOf, type SearchField } from './searchFields';
-import {
-  allTimes,
-  parseSearchEnd,
-  parseSearchTime,
-  type SearchClock,
-  type UsecsRange,
-} from './searchTimes';
+import { allTimes, parseSearchEnd, parseSearchTime, type SearchClock } from './searchTimes';
 import { tokenizeSearch, type SearchToken } from './searchTokens';
 
 /**

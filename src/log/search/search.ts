@@ -1,6 +1,7 @@
 import type { Outcome } from '../event/outcome';
+import type { UsecsRange } from '../time/timeRange';
 import type { SearchField } from './searchFields';
-import { allTimes, type UsecsRange } from './searchTimes';
+import { allTimes } from './searchTimes';
 import type { TypedValue } from './searchTokens';
 import type { EventTable } from '../table/eventTable';
 import type { LabelledKey } from '../event/keyLabel';

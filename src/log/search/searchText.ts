@@ -1,9 +1,9 @@
 import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
+import type { UsecsRange } from '../time/timeRange';
 import { joinSearches, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
 import { formatTerm } from './searchTerms';
-import type { UsecsRange } from './searchTimes';
 import { quoteSearchValue } from './searchTokens';
 
 /** The values of `is:`. */

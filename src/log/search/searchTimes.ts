@@ -5,20 +5,13 @@ import {
   type TimeContext,
   type LogTimes,
 } from '../time/timeInput';
+import type { UsecsRange } from '../time/timeRange';
 
 /** The reference for relative times, Unix µs. */
 export interface SearchClock extends TimeContext {
   readonly now: number;
   /** For a range without a start of its own: an end such as `17:00` is the first after this time. */
   readonly start?: number | undefined;
-}
-
-/** The range [from, to), Unix µs. */
-export interface UsecsRange {
-  readonly from: number;
-  readonly to: number;
-  /** Never set: see `MsRange`. */
-  readonly unit?: 'µs';
 }
 
 export const allTimes: UsecsRange = { from: -Infinity, to: Infinity };

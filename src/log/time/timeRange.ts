@@ -9,6 +9,14 @@ import {
   type TimeContext,
 } from './timeInput';
 
+/** The range [from, to), Unix µs. */
+export interface UsecsRange {
+  readonly from: number;
+  readonly to: number;
+  /** Never set: see `MsRange`. */
+  readonly unit?: 'µs';
+}
+
 /** Unix µs, inclusive. */
 export interface InclusiveUsecsRange {
   readonly from: number;

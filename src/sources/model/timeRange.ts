@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { UsecsRange } from '../../log/search/searchTimes';
+import type { UsecsRange } from '../../log/time/timeRange';
 import { hourMs, minuteMs } from '../../log/time/units';
 
 /** In Unix ms, `to` exclusive. */

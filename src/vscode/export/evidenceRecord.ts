@@ -3,11 +3,11 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
 import { logOf } from '../../cluster/record/recordLog';
 import { isoMicroseconds } from '../../log/time/moments';
+import type { UsecsRange } from '../../log/time/timeRange';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../log/text/exactNumber';
 import { type AuditOptions, auditLogs } from '../../answers/questions/audit';
 import { generateReportBytes, type ReportOptions } from '../../answers/questions/report';
-import type { UsecsRange } from '../../log/search/searchTimes';
 import type { StepRunner, Steps } from '../../log/collections/slices';
 import { type LogSet, listUnreadReasons } from '../../answers/logSet/logSet';
 

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
+import type { UsecsRange } from '../../../log/time/timeRange';
 import type { MsRange } from '../../../sources/model/timeRange';
 import { countClientRows } from '../client/clientSelection';
 import type { EventSet } from '../columns/eventSet';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
-import type { UsecsRange } from '../../../log/search/searchTimes';
 import type { SearchSelection } from '../selection';
 import type { EventChart } from '../viewModel';
 import { chooseTimeTicks } from '../timeTicks';

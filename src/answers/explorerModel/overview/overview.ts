@@ -1,6 +1,7 @@
 import { columnTitle, maxColumnWidths } from '../../../log/export/decodedColumns';
 import { timeTerms } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/collections/slices';
+import type { UsecsRange } from '../../../log/time/timeRange';
 import { buildBars, findChartRange } from './chart';
 import { countClientValues } from '../client/clientSelection';
 import { describeCoverage } from './coverage';
@@ -9,7 +10,7 @@ import { type ExplorerFacts, unreadTimesOfSearch } from '../explorerFacts';
 import { mergeValueCounts } from './facets';
 import { limitLanes } from './laneLimit';
 import { buildHsmLanes, buildHistoryLanes } from './lanes';
-import { allTimes, type UsecsRange } from '../../../log/search/searchTimes';
+import { allTimes } from '../../../log/search/searchTimes';
 import type { KnownValue } from '../../../log/search/suggestions';
 import { timePresets } from '../timePresets';
 import type { SearchSelection } from '../selection';

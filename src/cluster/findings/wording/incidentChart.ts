@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { median } from '../../../log/collections/median';
-import type { UsecsRange } from '../../../log/search/searchTimes';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import type { UsecsRange } from '../../../log/time/timeRange';
 import { dayUsecs, hourUsecs } from '../../../log/time/units';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWording';
