@@ -19,16 +19,18 @@ export const sampleConnection = 'local';
  */
 export function useSampleEndpoint(
   options?: Parameters<typeof startEndpoint>[0],
+  connection = sampleConnection,
 ): () => SampleEndpoint {
   let served: SampleEndpoint | undefined;
   before(async () => {
     await activated();
+    await closeEditors();
     const endpoint = await startEndpoint(options);
     const sample = new SampleSource();
     await fillWithSample(endpoint, sample);
     served = { endpoint, streams: await storedStreams(sample) };
     await set('cloudhsm.connections', [
-      { name: sampleConnection, region: 'us-east-1', endpoint: endpoint.url },
+      { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);
   });
   afterEach(async () => {

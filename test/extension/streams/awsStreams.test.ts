@@ -8,7 +8,7 @@ import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSour
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditText } from '../auditTexts';
 import { activeEditor, closeEditors, set, until } from '../openDocuments';
-import { sampleConnection as connection, useSampleEndpoint } from '../sampleEndpoint';
+import { useSampleEndpoint } from '../sampleEndpoint';
 import { messages, shownEvents, type StoredStream } from '../storedStreams';
 
 /** A store that keeps nothing. */
@@ -22,9 +22,11 @@ const unkept: StreamStore = {
 };
 
 const page = 60;
+/** No other suite uses this name, so none has left a stream that would be restored. */
+const connection = 'paged';
 
 describe('a stream of CloudWatch Logs', () => {
-  const sample = useSampleEndpoint({ pageLimits: { events: page } });
+  const sample = useSampleEndpoint({ pageLimits: { events: page } }, connection);
   let endpoint: Endpoint;
   let stored: StoredStream;
   let uri: vscode.Uri;
@@ -117,7 +119,7 @@ describe('a stream of CloudWatch Logs', () => {
   for (const [fault, sentence] of [
     ['accessDenied', /do not allow logs:GetLogEvents on \/aws\/cloudhsm\/cluster-\w+\. Ask for/],
     ['expiredToken', /The AWS credentials of the environment have expired\. Put new ones into/],
-    ['unrecognizedClient', /AWS does not accept the access key of connection "local"/],
+    ['unrecognizedClient', /AWS does not accept the access key of connection "paged"/],
     ['serviceUnavailable', /reported an internal error\. Try again in a minute/],
   ] as const) {
     it(`fails with a readable error if it cannot be read (${fault})`, async () => {

@@ -144,8 +144,8 @@ function storedEvents(seed: number): readonly StoredEvent[] {
     }));
 }
 
-/** Templates do not cover pages of events, unknown member names or dateless times. */
-const isUnknown = /back to back|forwarder|success alone|Toolkit's/;
+/** Templates do not cover pages of events, unknown member names, dateless times, YAML, tables or syslog. */
+const isUnknown = /back to back|forwarder|success alone|Toolkit's|--output (yaml|table)|^syslog/;
 
 describe('records that are alike @slow', () => {
   it('are indexed with the text, stream and place of each record, also once spilled', async () => {
