@@ -144,8 +144,9 @@ function storedEvents(seed: number): readonly StoredEvent[] {
     }));
 }
 
-/** Templates do not cover pages of events, unknown member names, dateless times, YAML, tables or syslog. */
-const isUnknown = /back to back|forwarder|success alone|Toolkit's|--output (yaml|table)|^syslog/;
+/** Templates do not cover pages of events, unknown member names, dateless times, YAML, tables or a leading line end. */
+const isUnknown =
+  /back to back|forwarder|success alone|Toolkit's|--output (yaml|table)|with a line end/;
 
 describe('records that are alike @slow', () => {
   it('are indexed with the text, stream and place of each record, also once spilled', async () => {
