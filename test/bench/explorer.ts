@@ -10,6 +10,7 @@ import { projectRoot } from '../host/projectPaths';
 import { servedInstall } from '../host/servedInstall';
 import { temporaryFolder } from '../host/temporaryFolder';
 import { waitMs } from '../host/timeouts';
+import { until } from '../host/until';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { ExplorerPage } from '../window/explorerPage';
 import { openWindow } from '../window/openWindow';
@@ -97,6 +98,17 @@ async function close({ page }: VSCodeWindow): Promise<void> {
   await page.locator('iframe.webview').waitFor({ state: 'detached' });
 }
 
+/** A file opens as text if it is clicked before the window has registered the extensions' editors. */
+async function awaitEmptyEditor(window: VSCodeWindow): Promise<void> {
+  const frame = window.page.locator('iframe.webview.ready');
+  await until('the empty editor opens', async () => {
+    await open(window, emptyName);
+    const [opening] = await Promise.allSettled([frame.waitFor({ timeout: waitMs / 8 })]);
+    await close(window);
+    return opening.status === 'fulfilled';
+  });
+}
+
 /** Opens the empty editor and then the log, which stays open. All in ms from the click. */
 async function openBoth(window: VSCodeWindow) {
   const empty = await open(window, emptyName);
@@ -180,6 +192,7 @@ async function measure(
   key: number,
   lnavMs: number | undefined,
 ): Promise<readonly Figure[]> {
+  await awaitEmptyEditor(window);
   const first = await openBoth(window);
   const runs = [first];
   while (runs.length < rounds) {
