@@ -9,8 +9,8 @@ import { isTypedCommand, isStackFrame } from './errorForms';
 import { matchHeaderTime } from './headerTime';
 import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
-/** Whether a program `printed` a line, or a person has `written` it. */
-type Origin = 'printed' | 'written' | 'unknown';
+/** Whether a logger or runtime has `logged` a line, a tool has `printed` it, or a person has `written` it. */
+type Origin = 'logged' | 'printed' | 'written' | 'unknown';
 
 /** A pasted error may come with a greeting and a question. */
 const maxWrittenPerPrinted = 2;
@@ -24,10 +24,13 @@ const changelogHeading = /^(?:Version|Release) v?\d|\d{4} {2}\S[^<]* <[^\s@]+@[^
 const leadingLevel =
   /^(?:\[[^\]]*\] +)*\[?(?:DEBUG|INFO|WARN|ERROR|FATAL)\]? +[\w[]|^(?:debug|dbug|info|warn|fail|crit): /;
 
+/** A string that follows a word, as a command's argument does, or a comment at the end of a line. */
+const quotation = /(?<=\w )(["']).*?\1| # .*/g;
+
 /** How loggers and runtimes begin a line, whatever follows. */
 const loggedForms = [
   /\] ThreadId\(\d+\) \[|^\[cloudhsm_\w+::|^(?!Date: ).{0,100}\d:\d\d:\d\d/,
-  /^(?:\S+ +){0,3}[[<]?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)\b|\blevel=\w/,
+  /^(?:\S+ +){0,3}[[<]?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|CRITICAL)\b|\blevel=\w/,
   /^\[?1\d{9}(?:\d{3}|\.\d+)?\b|^thread '.*' (?:\(\d+\) )?panicked at |^called `Result::/,
   /^\s*(?:\[?\{ ?"|"(?:error_code|data|@?message|\w+-coverage)" ?:)/,
   /^\s*(?:Exception in thread |Caused by: |Traceback \(|[\w.$]+(?:Exception|Error|\.exceptions\.\w+)(?::|$))/,
@@ -55,12 +58,18 @@ function* logFormSteps(text: string, isLogFile: boolean): Steps<boolean> {
   if (isTypedCommand(lines[0] ?? '')) return true;
   const origins = yield* classifyLines(lines);
   const count = (origin: Origin): number => origins.filter((one) => one === origin).length;
-  const [printed, written] = [count('printed'), count('written')];
+  const [printed, written] = [count('logged') + count('printed'), count('written')];
   // Commands between sentences are instructions.
   if (printed === 0) return written === 0 && lines.some(isTypedCommand);
   if (isLogFile) return true;
   if (written > maxWrittenPerPrinted * printed) return false;
-  return looksLikeClientLog(lines.filter((_, index) => origins[index] !== 'written').join('\n'));
+  const hasRecords = origins.includes('logged');
+  const output = lines.flatMap((line, index) => {
+    if (origins[index] === 'written') return [];
+    // A code in a line without a form is only a mention, unless that line may continue a record.
+    return origins[index] === 'unknown' && !hasRecords ? line.replaceAll('CKR_', '') : line;
+  });
+  return looksLikeClientLog(output.join('\n'));
 }
 
 function* classifyLines(lines: readonly string[]): Steps<readonly Origin[]> {
@@ -78,17 +87,18 @@ function* classifyLines(lines: readonly string[]): Steps<readonly Origin[]> {
 
 function classifyLine(line: string): Origin {
   if (changelogHeading.test(line)) return 'written';
-  if (matchHeaderTime(line) !== undefined || leadingLevel.test(line)) return 'printed';
+  if (matchHeaderTime(line) !== undefined || leadingLevel.test(line)) return 'logged';
   // Node.js prints an error's properties after its last frame.
-  if (/^\s+at .*:\d+\)? \{$/.test(line)) return 'printed';
+  if (/^\s+at .*:\d+\)? \{$/.test(line)) return 'logged';
   if (sourceCodeLine.test(line)) return 'written';
-  if (isStackFrame(line)) return 'printed';
+  if (isStackFrame(line)) return 'logged';
   const proseAt = line.search(proseWord);
+  const unquoted = line.replace(quotation, (quoted) => '"'.repeat(quoted.length));
+  const starts = [
+    ...loggedForms.map((form) => line.search(form)),
+    ...[...toolForms, hsmFailurePattern].map((form) => unquoted.search(form)),
+  ];
   // The form must precede any prose: an error may continue as a sentence, but a sentence before it is quoting it.
-  const isPrinted = [...loggedForms, ...toolForms, hsmFailurePattern].some((form) => {
-    const at = line.search(form);
-    return at >= 0 && (proseAt < 0 || at <= proseAt);
-  });
-  if (isPrinted) return 'printed';
+  if (starts.some((at) => at >= 0 && (proseAt < 0 || at <= proseAt))) return 'printed';
   return proseAt < 0 ? 'unknown' : 'written';
 }
