@@ -146,7 +146,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
     await this.redraw(root);
   }
 
-  /** Reloads the failed lists whose errors may have been resolved. */
+  /** Reloads the failed lists and health rows whose errors may have been resolved. */
   async retryFailed(
     mayBeResolved: (error: HumanError, connection: ConnectionNode) => boolean,
   ): Promise<void> {
@@ -160,7 +160,18 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       // Redrawing the same error would lose a click on its remedy.
       if (String(list.error) !== String(error)) this.changes.fire(node);
     };
-    await Promise.all(this.openedLists().map(retry));
+    const retryHealth = async ({ health, connection }: ClusterNode): Promise<void> => {
+      const { errors = [], readings = [] } = health?.list.last ?? {};
+      // Metrics cost money, so those that were read are kept.
+      if (health === undefined || readings.length > 0) return;
+      if (!errors.some((error) => mayBeResolved(error, connection))) return;
+      health.list.reset();
+      if (this.expandedIds.has(nodeId(health))) await health.list.read();
+      if (String(health.list.last?.errors) !== String(errors)) this.changes.fire(health);
+    };
+    const lists = this.openedLists();
+    const clusters = lists.filter((node) => node.kind === 'cluster');
+    await Promise.all([...lists.map(retry), ...clusters.map(retryHealth)]);
   }
 
   /** Tracks which nodes are expanded, so that stale health and failed lists are read again. */

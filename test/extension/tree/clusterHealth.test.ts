@@ -188,6 +188,24 @@ describe('the health of a cluster in the tree', () => {
     assert.equal((await children(node)).length, 10);
   });
 
+  it('is read again when its error may be over, unless it has metrics, which cost money', async () => {
+    const { endpoint, source } = await start();
+    const { tree, health, children, item } = treeOf(source);
+    const node = await health();
+    const firstLabel = async () => item((await children(node))[0]!).label;
+    endpoint.faults.add({ kind: 'expiredToken' });
+    assert.equal(await firstLabel(), 'Keys expired');
+    endpoint.faults.clear();
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
+    await tree.retryFailed(() => false);
+    assert.equal(await firstLabel(), 'Keys expired');
+    await tree.retryFailed(() => true);
+    assert.equal(await firstLabel(), 'No permission');
+    endpoint.faults.clear();
+    await tree.retryFailed(() => true);
+    assert.equal(await firstLabel(), 'No permission');
+  });
+
   it('asks for nothing before it is opened, and then once', async () => {
     const { endpoint, source } = await start();
     const { health, children } = treeOf(source);
