@@ -155,6 +155,13 @@ describe('the commands of the extension', () => {
   });
 });
 
+describe('the texts of the manifest', () => {
+  it('name no option of the command line', () => {
+    const naming = Object.values(words).filter((text) => /(?<![\w-])--[a-z]/.test(text));
+    assert.deepEqual(naming, []);
+  });
+});
+
 describe('the walkthrough', () => {
   const steps = walkthroughs.flatMap((walkthrough) => walkthrough.steps);
   const known = commands.map(({ command }) => command);
