@@ -25,14 +25,11 @@ export function findEventEnd(
   const [first] = fields;
   if (first === undefined) return undefined;
   const ids = fields.map(({ id }) => id);
-  // What `grep` picks from several events lacks the lines between them.
-  const isOneEvent =
-    first.id === 'time' || (ids.includes('opcode') && ids.includes('sessionHandle'));
   const firstLength = printedLength(first, prefix);
   if (firstLength === 0) return undefined;
   const repeated = ids.findIndex((id, index) => id !== 'unknown' && ids.indexOf(id) < index - 1);
   const own =
-    isOneEvent && firstLength === first.value.length
+    isOneEvent(fields) && firstLength === first.value.length
       ? fields.slice(0, repeated < 0 ? undefined : repeated)
       : [first];
   const last =
@@ -59,10 +56,17 @@ export function trimRawEvent(event: LogEvent, text: string): LogEvent | undefine
   const last = own.at(-1);
   const lines = own.map(({ labelSpan }) => labelSpan.line);
   const hasGap = lines.some((line, index) => line > (lines[index - 1] ?? line) + 1);
-  if (last === undefined || hasGap || own.slice(0, -1).some(hasTextAfterValue)) return undefined;
+  if (last === undefined || hasGap || !isOneEvent(own)) return undefined;
+  if (own.slice(0, -1).some(hasTextAfterValue)) return undefined;
   if (!hasTextAfterValue(last)) return { ...event, fields: own };
   const end = last.valueSpan.offset + printedLength(last, '') - span.offset;
   return decodeEvent(text, { kind: 'audit', start: 0, end }, span);
+}
+
+/** What `grep` picks from several events lacks the lines between them. */
+function isOneEvent(fields: readonly AuditField[]): boolean {
+  const ids = fields.map(({ id }) => id);
+  return ids[0] === 'time' || (ids.includes('opcode') && ids.includes('sessionHandle'));
 }
 
 /** Whether a column, a tag or a remark such as `<-- here` follows a value. A name may contain those. */

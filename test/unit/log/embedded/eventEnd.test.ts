@@ -39,7 +39,14 @@ describe('the event that a hover reads in a raw log', () => {
       assert.equal(trimmedFields(auditText().replace('Response', `${gap}\n$&`)), undefined, gap);
   });
 
+  it('is not joined from lines that grep has picked', () => {
+    const picked =
+      'Opcode : CN_DELETE_USER (0xa1)\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE';
+    assert.equal(trimmedFields(picked), undefined);
+  });
+
   it('is not prose that borrows a label', () => {
-    assert.equal(trimmedFields('Response: we called Carol'), undefined);
+    for (const text of ['Response: we called Carol', 'Response : pending\nReason : none'])
+      assert.equal(trimmedFields(text), undefined, text);
   });
 });
