@@ -69,11 +69,15 @@ function isOneEvent(fields: readonly AuditField[]): boolean {
   return ids[0] === 'time' || (ids.includes('opcode') && ids.includes('sessionHandle'));
 }
 
-/** Whether a column, a tag or a remark such as `<-- here` follows a value. A name may contain those. */
+/** Whether a column, a closing mark or a remark such as `<-- here` follows a value. A name may contain those. */
 function hasTextAfterValue(field: AuditField): boolean {
   if (field.id === 'userName' || field.id === 'targetUserName') return false;
   const length = printedLength(field, '');
-  return length > 0 && /^(?: *\t|<\/| +[<←#]| +\/\/)/.test(field.value.slice(length));
+  const [printed, rest] = [field.value.slice(0, length), field.value.slice(length)];
+  // Nothing belongs after a number or a code, but a response may go on in words.
+  const isComplete = field.form !== 'response' && field.form !== 'text' && /^\d|\)$/.test(printed);
+  if (isComplete && /^(?:\s+[^\s\d]|[`"'{])/.test(rest)) return true;
+  return length > 0 && /^(?: *\t|<\/| +[<←#]| +\/\/)/.test(rest);
 }
 
 /** The length of a value without what follows it; 0 if an HSM would not print it. */

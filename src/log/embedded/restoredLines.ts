@@ -74,10 +74,10 @@ export function restoreLines(rest: MappedText, prefix: string): MappedText {
   return joinLines(whole, lines);
 }
 
-/** What a tool may have put after each line: a frame, a comma, `<br>`, or the `^M$` of `cat -A`. */
+/** What a tool may have put after each line: a frame, a comma, a tag, or the `^M$` of `cat -A`. */
 function suffixOfLine(line: string): string {
   if (/^(?:Target )?User Name/.test(line)) return ''; // a name may end in anything
-  const [marks = ''] = /(?<=[\w)])(?:<br ?\/?>|\^M|[^\w)])*$/.exec(line) ?? [];
+  const [marks = ''] = /(?<=[\w)])(?:<br ?\/?>|<\/\w+>|\^M|[^\w)])*$/.exec(line) ?? [];
   return marks.trim().replace(/^"/, '');
 }
 

@@ -37,6 +37,7 @@ const forms: Readonly<Record<string, readonly [string, (text: string) => string,
   'a fence': ['See "this":\n```cloudhsm\n', String, '\n```\nResponse: none\n'],
   'a quotation': ['> > ', lineEnds('\n> > '), '\n\n'],
   'a list': ['- ', lineEnds('\n- '), '\n\n'],
+  'HTML paragraphs': ['<p>', lineEnds('</p>\n<p>'), '</p>\n\n'],
   'a table': ['| 1 | ', lineEnds(' '), ' | hsm-a |\n'],
   'a table with line breaks': ['|1|', lineEnds('<br>'), '|hsm-a|\n'],
   'inline code': ['We saw `', lineEnds(' '), '` twice.\n'],
@@ -187,7 +188,7 @@ describe('an event inside another document', () => {
   });
 
   it('does not take a remark for a part of a value', () => {
-    for (const remark of ['  <-- this one', ' # why?', ' // again']) {
+    for (const remark of ['  <-- this one', ' # why?', ' // again', ' - why?', ' (ours)']) {
       const text = refusal.replace('(0xd)', `$&${remark}`);
       assert.equal(valuesAt(text, 'Opcode')?.at(-1), 'opcode=CN_LOGIN (0xd)');
       assert.deepEqual(coloursIn(text), coloursIn(refusal));

@@ -30,6 +30,9 @@ describe('the event that a hover reads in a raw log', () => {
       '\n\nOperation: ask Carol',
       '\t1773285127140\thsm-abcdefghij2',
       '</pre>',
+      '```',
+      '{code}',
+      ' (our admin)',
     ])
       assert.deepEqual(trimmedFields(auditText() + after), indexedFields(auditText()), after);
   });
