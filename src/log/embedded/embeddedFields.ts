@@ -118,9 +118,18 @@ function readEvent(piece: string, { start, end }: TextExtent): EmbeddedEvent | u
   if (ownEnd === undefined) return undefined;
   const text = lines.slice(0, ownEnd);
   const event = ownEnd === segment.end ? all : decodeEvent(text, { ...segment, end: ownEnd });
-  return event.fields.length === 1 && mayBeProse(text, before)
-    ? undefined
-    : { text, locate, event };
+  const isDoubtful =
+    event.fields.length === 1 && (mayBeProse(text, before) || event.fields.some(mayBePattern));
+  return isDoubtful ? undefined : { text, locate, event };
+}
+
+/** Whether a value may be from a search or a format string, such as `CN_GEN` or `0x%x`. */
+function mayBePattern(field: AuditField | CertificateField): boolean {
+  if (!('form' in field)) return false;
+  if (field.form === 'number') return field.number === undefined;
+  return (
+    field.form === 'named' && field.code === undefined && labelOfName(field.name) === undefined
+  );
 }
 
 /** Whether a person may have written a lone label: it is in a sentence, or has no space before its colon. */
@@ -137,11 +146,12 @@ const loneValue =
 function* findLoneValues(piece: string, between: TextExtent): Generator<EmbeddedEvent> {
   if (between.start >= between.end) return;
   loneValue.lastIndex = between.start;
-  for (const { 0: value, 1: name, index: start } of piece.matchAll(loneValue)) {
+  for (const { 0: found, 1: name, index: start } of piece.matchAll(loneValue)) {
     if (start >= between.end) return;
     const label = name === undefined ? 'Response' : labelOfName(name);
     // A name without the HSM's prefix or a code may belong to another product.
-    if (label === undefined || !/^(?:CN|RET)_|[(:]/.test(value)) continue;
+    if (label === undefined || !/^(?:CN|RET)_|[(:]/.test(found)) continue;
+    const value = name !== undefined && hasCount(found, name) ? name : found;
     const text = `${label}:${label === 'Response' ? (name ?? value) : value}`;
     yield {
       text,
@@ -149,6 +159,12 @@ function* findLoneValues(piece: string, between: TextExtent): Generator<Embedded
       locate: () => ({ start, end: start + value.length }),
     };
   }
+}
+
+/** Whether the number after a name is not its code. Only user types and log types have decimal codes. */
+function hasCount(text: string, name: string): boolean {
+  const code = (userTypeByName(name) ?? logTypeByName(name))?.code;
+  return /\(\d+\)$/.test(text) && !text.endsWith(`(${code})`);
 }
 
 function labelOfName(name: string): FieldLabel['text'] | undefined {

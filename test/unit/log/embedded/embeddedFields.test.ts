@@ -242,6 +242,12 @@ describe('an event inside another document', () => {
       assert.equal(valuesAt(text, 'HSM Error'), undefined, text);
   });
 
+  it('is not a part of a name in a search, or a format string', () => {
+    for (const text of ['grep "Opcode : CN_GEN" a.log', 'printf("Session Handle : 0x%x", handle)'])
+      assert.deepEqual(allFields(text), [], text);
+    assert.deepEqual(valuesAt('5:Opcode : CN_NEW (0x777)', 'CN_'), ['opcode=CN_NEW (0x777)']);
+  });
+
   it('stays within a document that is cut or damaged anywhere', () => {
     const anyForm = fc.constantFrom(...Object.values(forms));
     const noise = fc.string({ unit: fc.constantFrom(...Array.from('\\"|`\n{u')), maxLength: 4 });
@@ -270,6 +276,12 @@ describe('a name on its own', () => {
     }
     assert.deepEqual(coloursIn(`After CN_WRAP_KEY (0x1a):\n${refusal}`), coloursIn(refusal));
     assert.deepEqual(coloursIn('  12 Opcode : CN_LOGIN (0xd)\n   3 Opcode : CN_LOGOUT (0xe)'), []);
+  });
+
+  it('does not take a count for its code', () => {
+    assert.deepEqual(valuesAt('CN_DELETE_USER (12)', 'CN_'), ['opcode=CN_DELETE_USER']);
+    assert.deepEqual(valuesAt('CN_CRYPTO_USER (12)', 'CN_'), ['userType=CN_CRYPTO_USER']);
+    assert.deepEqual(valuesAt('CN_CRYPTO_USER (1)', 'CN_'), ['userType=CN_CRYPTO_USER (1)']);
   });
 
   it('is nothing if it is unknown, or a part of another word', () => {
