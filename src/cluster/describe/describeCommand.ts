@@ -8,7 +8,7 @@ import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { keysPhrase } from './describeHandle';
 import { describeOpcode } from './describeName';
 import { responseOf } from './describeResponse';
-import { printedSender } from './describeUser';
+import { isUnconfirmedLogin, printedSender } from './describeUser';
 import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeSender';
 import { linkEvent, type HoverContext } from './eventContext';
 
@@ -26,7 +26,7 @@ export function describeCommand(
   const success = outcome === 'success' ? successSentence(command) : undefined;
   const original = context?.record?.originalOf(context.logNumber, context.row);
   const story = joinPhrases([
-    outcome === 'failure' ? failureSentence(command) : (success ?? sentBySentence(sender)),
+    outcome === 'failure' ? failureSentence(command) : (success ?? sentBySentence(command)),
     sender ? undefined : context && unknownSenderPhrase(context),
     context && original !== undefined
       ? prose(
@@ -59,12 +59,16 @@ function targetPhrase(
   return opcode.users === 'actor' ? undefined : name && inBold(name.value);
 }
 
-function sentBySentence(sender: Phrase | undefined): Phrase | undefined {
-  return sender && prose('{0} sent this command.', sender);
+function sentBySentence({ event, sender }: SentCommand): Phrase | undefined {
+  const sentence = isUnconfirmedLogin(event)
+    ? 'A client asked to log in as {0}.'
+    : '{0} sent this command.';
+  return sender && prose(sentence, sender);
 }
 
 /** @returns undefined if the event lacks what the sentence names */
-function successSentence({ opcode, event, sender, target }: SentCommand): Phrase | undefined {
+function successSentence(command: SentCommand): Phrase | undefined {
+  const { opcode, event, sender, target } = command;
   if (opcode === undefined) return undefined;
   const type = fieldOf(event, 'targetUserType') ?? fieldOf(event, 'userType');
   const sentence =
@@ -74,7 +78,7 @@ function successSentence({ opcode, event, sender, target }: SentCommand): Phrase
   if (target === undefined && sentence.includes('{0}')) return undefined;
   // The service's sentences may have a subject of their own: "Backup started."
   if (sender === undefined || isServiceOpcode(opcode.name))
-    return joinPhrases([prose(sentence, target ?? ''), sentBySentence(sender)]);
+    return joinPhrases([prose(sentence, target ?? ''), sentBySentence(command)]);
   const predicate = sentence.charAt(0).toLowerCase() + sentence.slice(1);
   return joinPhrases([sender, prose(predicate, target ?? '')]);
 }

@@ -28,7 +28,8 @@ export function printedSender(event: AuditEvent): string | undefined {
 
 /** Whether `User Name` is the sender or the target of the command. */
 export function userNamePhrase(event: AuditEvent): Phrase {
-  if (isFailedLogin(event)) return prose('The name that the client gave. Anyone can try any name.');
+  if (isUnconfirmedLogin(event))
+    return prose('The name that the client gave. Anyone can try any name.');
   const named = namedUserOf(event);
   if (named === 'actor') return prose('The user who sent this command.');
   return named === 'target'
@@ -38,7 +39,7 @@ export function userNamePhrase(event: AuditEvent): Phrase {
 
 /** Whose role a user type is. */
 export function userTypePhrase(event: AuditEvent, nameId: 'userName' | 'targetUserName'): Phrase {
-  if (isFailedLogin(event)) return prose('The role that the login asked for.');
+  if (isUnconfirmedLogin(event)) return prose('The role that the login asked for.');
   const name = fieldOf(event, nameId);
   return name === undefined ? [] : prose('The role of {0}.', inBold(name.value));
 }
@@ -69,6 +70,7 @@ export function describeUserType(field: NamedField): HoverDescription {
   };
 }
 
-function isFailedLogin(event: AuditEvent): boolean {
-  return fieldOf(event, 'opcode')?.name === 'CN_LOGIN' && outcomeOf(event) === 'failure';
+/** Whether a login failed, or lacks its response, so that its name proves nothing. */
+export function isUnconfirmedLogin(event: AuditEvent): boolean {
+  return fieldOf(event, 'opcode')?.name === 'CN_LOGIN' && outcomeOf(event) !== 'success';
 }

@@ -96,6 +96,12 @@ describe('the description of', () => {
     assert.doesNotMatch(said(''), /exported|failed/i);
   });
 
+  it('a login without its response does not say that the named user sent it', () => {
+    const event = `${time}\nOpcode : CN_LOGIN (0xd)\nUser Name : admin`;
+    assert.match(hoverOf(event, 'opcode'), /A client asked to log in as \*\*admin/);
+    assert.match(hoverOf(event, 'userName'), /Anyone can try any name/);
+  });
+
   it('a change of an admin’s password does not activate the cluster', () => {
     const user = 'User Name : admin\nUser Type : CN_CRYPTO_OFFICER (2)';
     const event = `${time}\nOpcode : CN_CHANGE_PSWD (0x9)\n${success}\n${user}`;
