@@ -31,7 +31,7 @@ export function isServiceOpcode(name: string): boolean {
 
 const whyUnknown: Readonly<Record<UnknownSenderReason, string>> = {
   service: 'AWS does this itself, without a login.',
-  'no-login': 'The sender is unknown: this log has no login for the session.',
+  'no-login': 'The sender is unknown: this log has no current login for the session.',
   gap: 'The sender is unknown: events are missing since the last login.',
   layout: 'The sender is unknown: in this log, session handles do not tie commands to logins.',
   'several-hsms':
