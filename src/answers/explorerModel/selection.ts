@@ -59,6 +59,36 @@ export function* buildSelection(
     };
   const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countFound(explored, found));
   const clientRows = yield* findClientRows(clients, search);
+  const facets = yield* buildFacets({ search, counts, clientRows }, explored, earlier);
+  return {
+    search,
+    fingerprint,
+    folds,
+    topLines,
+    found,
+    foundAnyTime,
+    counts,
+    hsms: yield* findSearchedHsms(search, explored),
+    facets,
+    clientRows,
+    clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options.order, format),
+    findingsFilter:
+      searchedIncident(search) === undefined
+        ? { search, found, clientRows }
+        : {
+            search: noSearch,
+            found: new EventSet(0, events.length),
+            clientRows: yield* findClientRows(clients, noSearch),
+          },
+  };
+}
+
+function* buildFacets(
+  { search, counts, clientRows }: Pick<SearchSelection, 'search' | 'counts' | 'clientRows'>,
+  explored: ExplorerFacts,
+  earlier: readonly SearchSelection[],
+): Steps<Facet[]> {
+  const { logs, events, clients, counts: all } = explored;
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
     yield;
@@ -83,27 +113,7 @@ export function* buildSelection(
     const values = mergeValueCounts(ofEvents, countClientValues(clients, ownRows, field, isWanted));
     facets.push(buildFacet(field, values, search, explored));
   }
-  return {
-    search,
-    fingerprint,
-    folds,
-    topLines,
-    found,
-    foundAnyTime,
-    counts,
-    hsms: yield* findSearchedHsms(search, explored),
-    facets: facets.filter((facet) => facet !== undefined),
-    clientRows,
-    clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options.order, format),
-    findingsFilter:
-      searchedIncident(search) === undefined
-        ? { search, found, clientRows }
-        : {
-            search: noSearch,
-            found: new EventSet(0, events.length),
-            clientRows: yield* findClientRows(clients, noSearch),
-          },
-  };
+  return facets.filter((facet) => facet !== undefined);
 }
 
 /** Folds all matches again. The order matters: it decides where a fold of scattered events is listed. */

@@ -1,5 +1,6 @@
 import type { Steps } from '../../../log/collections/slices';
 import { connectionOfSession } from '../../../log/event/sessionHandle';
+import type { ExactNumber } from '../../../log/text/exactNumber';
 import { Lockouts } from '../../../cluster/record/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { ReplayCommand } from '../../../log/reference/opcode';
@@ -111,6 +112,7 @@ export class EventActions {
       lockouts.add(position, command, kind);
       if (command === 'login' && this.connections.size > 0)
         this.joinConnections(position, (columns.times[position] ?? 0) - loginWindowUsecs);
+      this.joinToOriginal(record, position, logIndex, log, row);
       this.joinToAction(record, position, command, logIndex, log, row, hsm);
     }
   }
@@ -140,14 +142,13 @@ export class EventActions {
     }
   }
 
-  private joinToAction(
+  /** Joins a command to its copies on other HSMs, whichever of them comes first. */
+  private joinToOriginal(
     record: ClusterRecord,
     position: number,
-    command: ReplayCommand,
     logIndex: number,
     log: RecordLog,
     row: number,
-    hsm: string,
   ): void {
     const original = record.originalOf(logIndex, row);
     if (original !== undefined) {
@@ -160,24 +161,23 @@ export class EventActions {
       for (const copy of this.earlyCopies.get(own) ?? []) this.join(copy, position, position);
       this.earlyCopies.delete(own);
     }
+  }
+
+  private joinToAction(
+    record: ClusterRecord,
+    position: number,
+    command: ReplayCommand,
+    logIndex: number,
+    log: RecordLog,
+    row: number,
+    hsm: string,
+  ): void {
     switch (command) {
       case 'connect':
-      case 'login': {
-        if (command === 'login' && this.connections.size === 0) return;
-        const session = log.table.exactSession(row);
-        if (session === undefined) return;
-        const connection = `${hsm} ${connectionOfSession(session)}`;
-        if (command === 'connect') {
-          this.connections.delete(connection);
-          this.connections.set(connection, position);
-          return;
-        }
-        const connected = this.connections.get(connection);
-        if (connected === undefined) return;
-        this.connections.delete(connection);
-        this.join(connected, position, position);
+      case 'login':
+        if (command === 'connect' || this.connections.size > 0)
+          this.joinLoginToConnection(command, position, hsm, log.table.exactSession(row));
         return;
-      }
       case 'finalize': {
         const login = record.lastLoginOf(toEventRef(logIndex, row))?.event;
         if (login !== undefined) this.addDisconnection(login, position);
@@ -206,6 +206,21 @@ export class EventActions {
       default:
         return;
     }
+  }
+
+  private joinLoginToConnection(
+    command: 'connect' | 'login',
+    position: number,
+    hsm: string,
+    session: ExactNumber | undefined,
+  ): void {
+    if (session === undefined) return;
+    const connection = `${hsm} ${connectionOfSession(session)}`;
+    const connected = this.connections.get(connection);
+    // The map must stay in the order of time.
+    this.connections.delete(connection);
+    if (command === 'connect') this.connections.set(connection, position);
+    else if (connected !== undefined) this.join(connected, position, position);
   }
 
   /** Joins an event to an earlier row of its log. */

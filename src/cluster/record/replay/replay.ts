@@ -87,16 +87,7 @@ export class Replay implements EventVisitor {
   *readNew(given: readonly RecordLog[]): Steps<boolean> {
     if (this.isReading || !this.haveOnlyGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
-    const named: RecordLog[] = [];
-    const isAlone = given.filter(({ isCopy }) => !isCopy).length === 1;
-    for (const [number, log] of given.entries()) {
-      // An archive has 100,000 short logs, whose records mostly name their HSMs.
-      const isNamed = log.table.length < shortLogEvents && !streamsOf(log.table).has(undefined);
-      if (log.isCopy || isNamed || log.streamOf !== undefined) named.push(log);
-      else
-        named.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).assignNames(log, isAlone));
-    }
-    const logs = yield* nameCopiedLogs(named);
+    const logs = yield* this.nameHsms(given);
     // The HSMs of a log may get other names once it has grown, or once another log has been added.
     const firstHsm = (one: RecordLog | undefined): string | undefined => one?.streamOf?.(0);
     if (this.logs.some((log, index) => firstHsm(log) !== firstHsm(logs[index]))) return false;
@@ -112,6 +103,31 @@ export class Replay implements EventVisitor {
     if (areSeveral && !(yield* this.clocks.read(events, logs))) return false;
     this.tables.logins.areSlow = this.clocks.areLoginsSlow;
     this.tables.copies.clockErrorUsecs = this.clocks.maxError;
+    yield* this.replayBoots(events);
+    this.gaps = this.classifyGaps();
+    this.progress = logs.map((log) => {
+      const rows = log.table.length;
+      return { rows, last: rows === 0 ? '' : rowFingerprint(log, rows - 1) };
+    });
+    this.isReading = false;
+    return true;
+  }
+
+  /** Gives each log the names of its HSMs, guessing those that it lacks. */
+  private *nameHsms(given: readonly RecordLog[]): Steps<readonly RecordLog[]> {
+    const named: RecordLog[] = [];
+    const isAlone = given.filter(({ isCopy }) => !isCopy).length === 1;
+    for (const [number, log] of given.entries()) {
+      // An archive has 100,000 short logs, whose records mostly name their HSMs.
+      const isNamed = log.table.length < shortLogEvents && !streamsOf(log.table).has(undefined);
+      if (log.isCopy || isNamed || log.streamOf !== undefined) named.push(log);
+      else
+        named.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).assignNames(log, isAlone));
+    }
+    return yield* nameCopiedLogs(named);
+  }
+
+  private *replayBoots(events: readonly BootEvents[]): Steps<void> {
     const late = this.lateFacts;
     const boots = events.map((one) => ({ boot: this.getOrAddBoot(one), rows: one.rows }));
     for (const one of events) this.count(one);
@@ -121,13 +137,6 @@ export class Replay implements EventVisitor {
       this.reserve(events.reduce((sum, { rows }) => sum + rows.length, 0));
     this.time = Math.max(this.time, yield* visitInOrder(boots, this.logs, this.time, this));
     if (this.lateFacts > late) this.senderVersion = {};
-    this.gaps = this.classifyGaps();
-    this.progress = logs.map((log) => {
-      const rows = log.table.length;
-      return { rows, last: rows === 0 ? '' : rowFingerprint(log, rows - 1) };
-    });
-    this.isReading = false;
-    return true;
   }
 
   private partId(log: number, { hsm, rebootCounter }: HsmGap | BootEvents): string {
