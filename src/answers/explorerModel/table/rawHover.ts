@@ -1,5 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { describeField } from '../../../cluster/describe/describeField';
+import { findFieldAt } from '../../../log/embedded/embeddedFields';
+import { trimRawEvent } from '../../../log/embedded/eventEnd';
 import { decodeEvent, maskEventSecrets } from '../../../log/event/decodeEvent';
 import type { HoverDescription } from '../../../log/reference/hoverDescription';
 import type { PhrasePart } from '../../../log/text/phrase';
@@ -24,7 +26,7 @@ export function describeRawField(
   const log = logs[logNumber]?.log;
   if (log === undefined) return undefined;
   const text = maskEventSecrets(log.eventText(row));
-  const event = decodeEvent(text, { kind: log.event(row).kind, start: 0, end: text.length });
+  const indexed = decodeEvent(text, { kind: log.event(row).kind, start: 0, end: text.length });
   const locate = (number: number, other: number): PhrasePart => {
     const { table } = logs[number] ?? log;
     const time = table.time(other);
@@ -38,9 +40,13 @@ export function describeRawField(
       event: eventIdOfRow(table, other),
     };
   };
-  const field = event.fields[fieldNumber];
   const locale = new Locale(format.now, language, format.zone);
-  return (
-    field && describeField(field, event, locale, { log, row, logNumber, record, names, locate })
-  );
+  const event = trimRawEvent(indexed, text);
+  const field = event?.fields[fieldNumber];
+  if (event !== undefined && field !== undefined)
+    return describeField(field, event, locale, { log, row, logNumber, record, names, locate });
+  // The index may have joined pieces of several events, so only the field's own piece is read.
+  const offset = indexed.fields[fieldNumber]?.valueSpan.offset;
+  const found = offset === undefined ? undefined : findFieldAt(text, offset);
+  return found && describeField(found.field, found.event, locale);
 }

@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict';
-import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
-import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import { atOnce } from '../../../../../src/log/collections/slices';
-import { AuditLog } from '../../../../../src/log/table/auditLog';
+import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { loginOf } from '../../../../extension/auditTexts';
-import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
+import { eventLinesOf, exploredText, textOf } from '../../../../fixtures/exploredCluster';
 
 /** Logins a minute apart from 09:00. A name that ends in `?` has lost its time. */
 function logins(...names: readonly string[]): ExplorerModel {
@@ -17,10 +14,7 @@ function loginsAt(all: readonly (readonly [name: string, second: number])[]): Ex
     const text = loginOf(name.replace('?', ''), { sequence, usecs });
     return `${name.endsWith('?') ? text.replace(/^Time.*\n/, '') : text}\n\n`;
   });
-  const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' });
-  atOnce(model.setLogs([toExploredLog({ name: 'hsm-a', log: AuditLog.of(texts.join('')) }, 0)]));
-  atOnce(model.replay());
-  return model;
+  return exploredText(texts.join(''));
 }
 
 describe('an event without a time in the explorer', () => {
