@@ -36,7 +36,7 @@ export const layers = {
   cluster: { imports: ['log'], vscode: false, node: false },
   sources: { imports: ['log'], vscode: false, node: true },
   answers: { imports: [...pure, 'sources'], vscode: false, node: true },
-  // Of `answers`, it takes only the types of what it is sent. Its build has no Node.
+  // Of `answers`, it takes only modules that need no Node, because its build has none.
   webview: { imports: ['log', 'answers'], vscode: false, node: false },
   cli: { imports: withNode, vscode: false, node: true },
   ...Object.fromEntries(

@@ -95,7 +95,7 @@ export interface Opcode extends Fact {
   readonly stem?: string;
   /** By default `other`. */
   readonly command?: ReplayCommand;
-  /** Required for an opcode that creates, moves, changes or deletes a key or a user. */
+  /** Required for a client's command that creates, moves, changes or deletes a key or a user. */
   readonly verb?: Verb;
   /** For an opcode that creates a user: the type of that user. */
   readonly creates?: 'CN_CRYPTO_USER' | 'CN_CRYPTO_OFFICER' | 'CN_APPLIANCE_USER';

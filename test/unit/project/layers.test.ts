@@ -88,7 +88,7 @@ describe('the layer rule', () => {
 
   it('says that a layer needs Node or VS Code if one of its imports does', () => {
     for (const [name, layer] of Object.entries(config.layers)) {
-      // The pages import only from `answers/explorerModel/viewModel.ts`, and are compiled without Node.
+      // The pages are compiled without Node, which limits what they can import from `answers`.
       for (const other of name === 'webview' ? [] : layer.imports) {
         const { node, vscode } = config.layers[other]!;
         assert.ok((layer.node || !node) && (layer.vscode || !vscode), `${name} → ${other}`);
