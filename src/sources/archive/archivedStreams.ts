@@ -16,6 +16,7 @@ import { allTime, endOfTime } from '../model/timeRange';
 import { EventArchive, explainArchiveError } from './eventArchive';
 import { findLapses, findLastSeen, type Lapse, markExpired } from './lapses';
 import { checkLeftovers, findLoss } from './losses';
+import { listTallies, renewTally } from './tallies';
 import { cacheFolder } from '../files/pathNames';
 
 export interface ArchivedStreamsOptions extends Pick<
@@ -43,6 +44,11 @@ export interface ArchiveDamage {
   readonly hsm?: string;
   readonly sentence: string;
   readonly sha256?: string;
+}
+
+interface ArchivedTarget extends FetchTarget {
+  /** The tallies that its folder had when it was opened. */
+  readonly tallies: readonly string[];
 }
 
 /**
@@ -90,7 +96,7 @@ export class ArchivedStreams {
       );
     // First, so that a run which fails still names the folders that must be kept.
     this.deleted = await folders.findDeleted(listed, clock.now());
-    const targets: FetchTarget[] = [];
+    const targets: ArchivedTarget[] = [];
     for (const stream of streams) targets.push(await this.open(stream, folders));
     if (archive.hasNewDamage)
       tell(
@@ -102,6 +108,7 @@ export class ArchivedStreams {
     for (const target of targets) {
       await archive.consolidate(target.cache);
       if (this.unread.some(({ stream }) => stream === target.stream)) continue;
+      await renewTally(this.directory.files, target.cache, target.tallies);
       await this.reportLapses(target, folders);
       await this.reportLosses(target);
     }
@@ -115,19 +122,21 @@ export class ArchivedStreams {
     return targets;
   }
 
-  private async open(stream: KnownStream, folders: StreamFolders): Promise<FetchTarget> {
+  private async open(stream: KnownStream, folders: StreamFolders): Promise<ArchivedTarget> {
     const { refetchMs } = this.options;
+    const { files } = this.directory;
     const folder = await folders.findFolder(stream);
     // Write the label before any event. Without it, a later run could not report that the stream was deleted.
     await folders.writeLabel(folder, stream);
+    const tallies = await listTallies(files, path.join(this.directory.folder, folder));
     const cache = await this.archive.openVerified(folder);
     const late = await planRefetch(stream, cache, allTime, { refetchMs, isThorough: true });
     const lastSeen = await findLastSeen(cache);
     const onExpired = async (events: readonly StoredEvent[]): Promise<void> => {
       for (const { timestamp } of events)
-        if (lastSeen.has(timestamp)) await markExpired(this.directory.files, cache, timestamp);
+        if (lastSeen.has(timestamp)) await markExpired(files, cache, timestamp);
     };
-    return { stream, cache, ...late, onExpired };
+    return { stream, cache, ...late, onExpired, tallies };
   }
 
   /**

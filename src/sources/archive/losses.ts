@@ -1,4 +1,4 @@
-/** Checks whether the events in an archive's unusable files have been fetched again. */
+/** Checks whether the events in an archive's unusable or missing files have been fetched again. */
 import { createHash } from 'node:crypto';
 import * as path from 'node:path';
 import { createKnownEventFilter } from '../model/knownEvents';
@@ -18,11 +18,12 @@ import {
 import { ifMissing, readWholeText, type CacheFiles } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
 import { allTime, type MsRange } from '../model/timeRange';
+import { countShortfall } from './tallies';
 
-/** Events that only the damaged segments of a stream had. */
+/** Events that only the damaged or missing segments of a stream had. */
 export interface ArchiveLoss {
   readonly events: number;
-  /** A hash of the segments' IDs, so that a review of this loss does not cover the next. */
+  /** A hash of the segments' IDs and the tallies, so that a review of this loss does not cover the next. */
   readonly sha256: string;
 }
 
@@ -43,12 +44,16 @@ export async function findLoss(
     const lost = await countLost(files, cache, segment, { index, text });
     if (lost > 0) lostBySegment.set(segment.id, lost);
   }
-  if (lostBySegment.size === 0) return undefined;
-  const ids = [...lostBySegment.keys()].sort().join();
-  return {
-    events: [...lostBySegment.values()].reduce((sum, lost) => sum + lost),
-    sha256: createHash('sha256').update(ids).digest('hex'),
-  };
+  const ids = [...lostBySegment.keys()];
+  let events = [...lostBySegment.values()].reduce((sum, lost) => sum + lost, 0);
+  for (const name of names) {
+    const shortfall = await countShortfall(cache, name);
+    if (shortfall > 0) ids.push(name);
+    // A tally has counted the events of damaged segments too.
+    events = Math.max(events, shortfall);
+  }
+  if (events === 0) return undefined;
+  return { events, sha256: createHash('sha256').update(ids.sort().join()).digest('hex') };
 }
 
 /** Counts a damaged segment's events that the cache lacks. Usually its index or its text still identifies them. */

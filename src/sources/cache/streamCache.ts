@@ -137,23 +137,11 @@ export class StreamCache {
   /** The time of the last, or `nth` last, cached event before a time. Both are Unix ms. */
   async lastTime(before: number, nth = 1): Promise<number | undefined> {
     let left = nth;
-    for (const { segment, from, to } of this.pieces({ from: 0, to: before }).toReversed()) {
-      if (segment.events === 0) continue;
-      try {
-        const { timestamps } = await readIndex(this.files, this.folder, segment);
-        const own = timestamps.subarray(
-          firstAtLeast(timestamps, from),
-          firstAtLeast(timestamps, to),
-        );
-        if (own.length >= left) return own.at(-left);
-        left -= own.length;
-      } catch (error) {
-        if (!isFileGone(error)) throw error;
-        // Another process has replaced it.
-        this.removed.add(segment.id);
-        await this.refresh();
-        return this.lastTime(before, nth);
-      }
+    for (const piece of this.pieces({ from: 0, to: before }).toReversed()) {
+      const times = await this.readTimes(piece);
+      if (times === undefined) return this.lastTime(before, nth);
+      if (times.length >= left) return times.at(-left);
+      left -= times.length;
     }
     return undefined;
   }
@@ -204,7 +192,11 @@ export class StreamCache {
 
   async count(range: MsRange): Promise<number> {
     let sum = 0;
-    for await (const events of this.events(range)) sum += events.length;
+    for (const piece of this.pieces(range)) {
+      const times = await this.readTimes(piece);
+      if (times === undefined) return this.count(range);
+      sum += times.length;
+    }
     return sum;
   }
 
@@ -305,6 +297,20 @@ export class StreamCache {
 
   private readPiece({ segment, ...range }: Piece): Promise<StoredEvent[]> {
     return flatten(readSegmentEvents(this.files, this.folder, segment, range));
+  }
+
+  /** Returns undefined, after a rescan, if another process has replaced the segment. */
+  private async readTimes({ segment, from, to }: Piece): Promise<Float64Array | undefined> {
+    if (segment.events === 0) return new Float64Array();
+    try {
+      const { timestamps } = await readIndex(this.files, this.folder, segment);
+      return timestamps.subarray(firstAtLeast(timestamps, from), firstAtLeast(timestamps, to));
+    } catch (error) {
+      if (!isFileGone(error)) throw error;
+      this.removed.add(segment.id);
+      await this.refresh();
+      return undefined;
+    }
   }
 
   /** The segments' ranges, each cut off at a time (Unix ms). */

@@ -99,22 +99,39 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     ['a changed text', ['.text'], overwrite],
     ['a changed index', ['.index'], overwrite],
     ['a missing text', ['.text'], (file: string) => fs.rmSync(file)],
+    ['a missing index', ['.index'], (file: string) => fs.rmSync(file)],
+    ['missing files', ['.text', '.index'], (file: string) => fs.rmSync(file)],
     ['emptied files', ['.text', '.index'], (file: string) => fs.truncateSync(file)],
   ] as const) {
     it(`reports ${what} in every run, until a backup is copied over it`, async () => {
       for (const file of endings.flatMap(filesEnding)) spoil(file);
-      const segments = [...filesEnding('.text'), ...filesEnding('.index')];
+      const indexes = filesEnding('.index');
+      const segments = indexes.length === 0 ? [] : [...filesEnding('.text'), ...indexes];
       append(30, 40);
       for (const { damage, lapses } of [await read(), await read()]) {
         assert.match(damage[0]!.sentence, /up to 30 events of hsm-a could not be fetched again/);
         assert.deepEqual(lapses, []);
       }
-      assert.equal(filesEnding('.damaged').length, segments.length);
+      assert.equal(filesEnding('.damaged').length, segments.length + 1); // and the tally
       restore();
       for (const { count, damage } of [await read(), await read()])
         assert.deepEqual([count, damage], [70, []]);
     });
   }
+
+  it('reports each further loss as another, and none that was accepted', async () => {
+    const loseAll = async (): Promise<string | undefined> => {
+      for (const file of ['.text', '.index'].flatMap(filesEnding)) fs.rmSync(file);
+      return (await read()).damage[0]!.sha256;
+    };
+    append(30, 5);
+    const first = await loseAll();
+    assert.equal((await read()).damage[0]!.sha256, first);
+    endpoint.store.group(group).streams.get('hsm-a')!.events.expire(clock.time);
+    assert.notEqual(await loseAll(), first);
+    for (const file of filesEnding('.damaged')) fs.rmSync(file);
+    assert.deepEqual((await read()).damage, []);
+  });
 
   it('makes such a loss a finding, and an error of commands that stop early', async () => {
     filesEnding('.text').forEach(overwrite);

@@ -1,0 +1,42 @@
+/**
+ * Finds events whose files have vanished, which no checksum can show.
+ *
+ * A tally is an empty file whose name says how many events a stream's folder held before a time. An archive only
+ * grows, so a lower count in a later run is a loss.
+ */
+import * as path from 'node:path';
+import type { CacheFiles } from '../cache/cacheFiles';
+import { setAsideSuffix } from '../cache/segment';
+import type { StreamCache } from '../cache/streamCache';
+import { allTime, endOfTime } from '../model/timeRange';
+
+const tallyName = /^held-(\d+)-before-(\d+)/;
+
+/** Call before the segments are listed, or the tally of a concurrent run could count some that this one has not seen. */
+export async function listTallies(files: CacheFiles, folder: string): Promise<readonly string[]> {
+  const names = await files.list(folder);
+  return names.filter((name) => tallyName.test(name) && !name.endsWith(setAsideSuffix));
+}
+
+/** How many of the events that a tally counted are missing. 0 for any other file. */
+export async function countShortfall(cache: StreamCache, name: string): Promise<number> {
+  const [, events, before] = tallyName.exec(name) ?? [];
+  if (events === undefined) return 0;
+  return Math.max(0, Number(events) - (await cache.count({ from: 0, to: Number(before) })));
+}
+
+/** Replaces the earlier tallies of a stream that is up to date. Those that show a loss are set aside. */
+export async function renewTally(
+  files: CacheFiles,
+  cache: StreamCache,
+  earlier: readonly string[],
+): Promise<void> {
+  const create = (name: string) => files.append(path.join(cache.folder, name), new Uint8Array());
+  const last = await cache.lastTime(endOfTime);
+  const current = `held-${await cache.count(allTime)}-before-${(last ?? 0) + 1}`;
+  if (last !== undefined && !earlier.includes(current)) await create(current);
+  for (const name of earlier.filter((one) => one !== current)) {
+    if ((await countShortfall(cache, name)) > 0) await create(`${name}${setAsideSuffix}`);
+    await files.remove(path.join(cache.folder, name));
+  }
+}
