@@ -5,7 +5,7 @@ import type { Incident } from '../../cluster/findings/wording/incident';
 import { noSearch, type Search, type TermCondition, limitToPeriod } from '../../log/search/search';
 import type { Steps } from '../../log/collections/slices';
 import { printable } from '../../log/text/printable';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import type { LogSet } from '../logSet/logSet';
 import { auditLogs } from '../questions/audit';
 import type { HistorySubject } from '../questions/subjectHistory';

@@ -2,7 +2,7 @@ import { lastNotAbove } from '../../log/collections/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import type { ExploredClients } from './client/exploredClients';
 import type { TimeFormatter } from './timeFormatter';
 import type { EventColumns } from './columns/eventColumns';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../log/syntax/hsmId';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { InclusiveUsecsRange, UsecsRange } from '../../log/time/units';
 import type { TimeFormatter } from './timeFormatter';
 import type { Search } from '../../log/search/search';
 import { timeTerms } from '../../log/search/searchText';
@@ -10,12 +10,9 @@ import { mayMatchStream } from '../../log/search/termPredicates';
 import type { PageAction, GapLine } from './viewModel';
 import { formatHex } from '../../log/text/exactNumber';
 
-/** A gap in an HSM's sequence numbers. */
-export interface MissingEvents extends Pick<HsmGap, 'hsm' | 'first' | 'last'> {
+/** A gap in an HSM's sequence numbers, between the times of the events on either side. */
+export interface MissingEvents extends InclusiveUsecsRange, Pick<HsmGap, 'hsm' | 'first' | 'last'> {
   readonly count: number;
-  /** The times of the events on either side, Unix µs. */
-  readonly from: number;
-  readonly to: number;
 }
 
 /**

@@ -3,6 +3,7 @@
  * text. Everything survives structured cloning. The page imports this file, so it has no run-time
  * imports.
  */
+import type { MsRange } from '../../log/time/units';
 
 export type TextStyle = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
 
@@ -80,7 +81,7 @@ export interface Coverage {
 }
 
 /** A histogram of events over time. */
-export interface EventChart {
+export interface EventChart extends MsRange {
   /** The start of the first bar and the end of the last, Unix ms. */
   readonly from: number;
   readonly to: number;

@@ -1,16 +1,11 @@
 import { getOrAdd } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
-import { daySeconds, dayUsecs, hourSeconds } from '../../log/time/units';
+import { daySeconds, dayUsecs, hourSeconds, type UsecsRange } from '../../log/time/units';
 
 /** A calendar day in a time zone. */
-export interface ZoneDay {
+export interface ZoneDay extends UsecsRange {
   /** Days since 1970. */
   readonly number: number;
-  /** The range [from, to), Unix µs. */
-  readonly from: number;
-  readonly to: number;
-  /** Never set: see `MsRange`. */
-  readonly unit?: 'µs';
 }
 
 /** Longer than any day, in seconds. */

@@ -4,7 +4,7 @@ import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { dayInName } from '../../log/listings/listing';
 import { groupBy } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
-import type { InclusiveUsecsRange } from '../../log/time/timeRange';
+import type { InclusiveUsecsRange } from '../../log/time/units';
 import { exportedObjectName, hsmInPath, namesInPath } from '../../sources/files/pathNames';
 import type { EventlessContent } from './inputErrors';
 import { joinSequenceSpans, runsThrough, type SequenceSpan } from './sequenceSpans';

@@ -5,8 +5,7 @@ import type { NamedListing } from '../../log/listings/listing';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventLocation, Page } from '../../log/table/logPart';
-import type { UsecsRange } from '../../log/time/timeRange';
-import { dayMs } from '../../log/time/units';
+import { dayMs, type UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** A log and the name of its HSM, if known. */

@@ -1,6 +1,5 @@
 import { tallyOf } from '../../log/table/pieceTally';
-import type { InclusiveUsecsRange } from '../../log/time/timeRange';
-import { dayUsecs } from '../../log/time/units';
+import { dayUsecs, type InclusiveUsecsRange } from '../../log/time/units';
 import type { EventBatch } from './eventBatch';
 
 /** Events of one boot of an HSM, from the sequence number `first` to `last`. */

@@ -6,13 +6,8 @@ import type { CachingFetcher } from '../../sources/fetch/cachingFetcher';
 import { HumanError } from '../../sources/humanError';
 import type { LogStream } from '../../sources/model/logGroup';
 import type { SearchProgress } from '../../sources/search/logSearch';
-import {
-  allTime,
-  toUsecsRange,
-  toMsRange,
-  type MsRange,
-  subtractRanges,
-} from '../../sources/model/timeRange';
+import { allTime, toUsecsRange, toMsRange, subtractRanges } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { parseGapsAction } from '../explorerModel/missingEvents';
 import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';

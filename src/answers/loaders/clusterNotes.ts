@@ -6,7 +6,8 @@ import { formatUtc } from '../../log/time/moments';
 import { maxSearchResults } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
-import { type MsRange, endOfTime } from '../../sources/model/timeRange';
+import { endOfTime } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { ClusterStreams } from './clusterStreams';
 import type { TailViewer } from './logLoader';
 

@@ -14,9 +14,9 @@ import {
   endOfTime,
   mergeRanges,
   intersectRanges,
-  type MsRange,
   subtractRanges,
 } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { type StreamsRange, type StreamProgress, findUnreadRanges } from './readingPlan';
 import { StreamIndexes } from './streamIndexes';
 

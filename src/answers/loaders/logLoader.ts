@@ -1,4 +1,4 @@
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import type { NamedLog } from '../input/namedLog';
 import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';

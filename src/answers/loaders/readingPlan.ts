@@ -1,16 +1,10 @@
 /** Decides what a tab reads next: the chosen streams, then the rest of the cluster. Does no I/O. */
 import type { Search } from '../../log/search/search';
 import { mayMatchStream } from '../../log/search/termPredicates';
-import { minuteMs } from '../../log/time/units';
+import { minuteMs, type MsRange } from '../../log/time/units';
 import { maxLateMs } from '../../sources/fetch/refetchPlan';
 import type { LogStream } from '../../sources/model/logGroup';
-import {
-  allTime,
-  mergeRanges,
-  toMsRange,
-  type MsRange,
-  subtractRanges,
-} from '../../sources/model/timeRange';
+import { allTime, mergeRanges, toMsRange, subtractRanges } from '../../sources/model/timeRange';
 
 /** Characters of a searched time range that are read without asking: about 90,000 events. */
 export const defaultAllowance = 32_000_000;

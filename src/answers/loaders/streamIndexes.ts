@@ -6,7 +6,7 @@ import { inSlices, hostSlicing } from '../../log/collections/slices';
 import { AuditLog } from '../../log/table/auditLog';
 import { indexClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientLog } from '../../log/client/clientLog';
-import { dayUsecs } from '../../log/time/units';
+import { dayUsecs, type MsRange } from '../../log/time/units';
 import {
   countCharacters,
   joinMessages,
@@ -18,7 +18,6 @@ import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { HumanError } from '../../sources/humanError';
 import { createKnownEventFilter } from '../../sources/model/knownEvents';
 import type { StoredEvent } from '../../sources/model/logGroup';
-import type { MsRange } from '../../sources/model/timeRange';
 import { type LoadedLogs, type LoadedLog, isClientText } from './logLoader';
 
 /** A stream is one string, and V8's limit on string length is a little above this. */

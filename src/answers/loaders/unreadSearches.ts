@@ -3,7 +3,8 @@ import { usesField, type Search, searchedIncident, withoutTime } from '../../log
 import { allTimes } from '../../log/search/searchTimes';
 import { mayMatchStream } from '../../log/search/termPredicates';
 import { searchableRange, type SearchProgress, searchLogs } from '../../sources/search/logSearch';
-import { allTime, toMsRange, type MsRange, subtractRanges } from '../../sources/model/timeRange';
+import { allTime, toMsRange, subtractRanges } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { UnreadSearchState } from './clusterNotes';
 import type { ClusterAccess, ClusterStreams } from './clusterStreams';
 import { selectStreams } from './readingPlan';

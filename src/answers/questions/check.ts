@@ -5,7 +5,7 @@ import { noSearch, type Search, limitToPeriod } from '../../log/search/search';
 import { atOnce } from '../../log/collections/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogTimes } from '../../log/time/timeInput';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
 import { BatchTimes } from '../input/batchTimes';
 import type { Batch, EventBatch } from '../input/eventBatch';

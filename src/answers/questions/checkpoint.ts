@@ -6,7 +6,7 @@ import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/compa
 import { EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
 import { findClusterId } from '../../log/syntax/streamNames';
 import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';

@@ -10,7 +10,7 @@ import { inBatches } from '../../log/collections/batches';
 import type { StepRunner, Steps } from '../../log/collections/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import { parseLogGroupArn } from '../../sources/model/arn';
 import { type LogSet, listUnreadReasons } from '../logSet/logSet';
 import { type Checksum, clustersOf, logName } from '../input/namedLog';

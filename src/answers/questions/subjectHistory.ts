@@ -17,7 +17,7 @@ import { gapColumns, gapsTitle } from '../../cluster/report/stateTables';
 import { OutcomeCode } from '../../log/event/outcome';
 import { mapLazily } from '../../log/collections/lazyList';
 import type { Steps } from '../../log/collections/slices';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import type { LogSet } from '../logSet/logSet';
 import { isLabelledEntry, lastSeen } from '../../cluster/record/names/listedKeys';
 import type { KeyEntry } from '../../cluster/record/tables/keys';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
 import { ClientBatch } from '../../answers/input/clientBatch';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
 import { formatOption } from '../options/inputOptions';
 import type { OutputFormat } from '../decode/format';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/model/logSource';
 import type { Cluster } from '../../sources/model/logGroup';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { type CommandArgs, type CliOption, exitCodes } from '../command';
 import { matchExitCode } from '../options/inputOptions';
 import { type Io, printNote } from '../io';

@@ -1,12 +1,12 @@
 import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
-import { dayMs, minuteMs } from '../../log/time/units';
+import { dayMs, minuteMs, type MsRange } from '../../log/time/units';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { OrderedFetch, type RangeRequest } from '../../sources/fetch/orderedFetch';
 import type { UnreadRange } from '../../sources/fetch/rangeFetch';
 import { fewStreams } from '../../sources/fetch/fetchPlan';
 import type { KnownStream } from '../../sources/model/logGroup';
 import { readFirstPage } from '../../sources/model/logSource';
-import { endOfTime, type MsRange } from '../../sources/model/timeRange';
+import { endOfTime } from '../../sources/model/timeRange';
 
 /** CloudWatch's timestamp of an event is not the HSM's own, so this much more is fetched. */
 export const fetchMarginMs = dayMs;

@@ -6,7 +6,7 @@ import type { Verdict } from '../../cluster/findings/verdict';
 import { noSearch, limitToPeriod, type Search } from '../../log/search/search';
 import { allTimes, overlapsLog } from '../../log/search/searchTimes';
 import { atOnce } from '../../log/collections/slices';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { readRulesFile } from '../options/rulesOption';

@@ -12,8 +12,7 @@ import { quoted } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { parsePeriod } from '../../log/time/calendarPeriods';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
-import type { UsecsRange } from '../../log/time/timeRange';
-import { dayMs } from '../../log/time/units';
+import { dayMs, type UsecsRange } from '../../log/time/units';
 import { type CommandArgs, stringValue } from '../command';
 
 export interface ParsedPeriod {

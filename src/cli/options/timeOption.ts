@@ -1,11 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import type { UsecsRange } from '../../log/time/timeRange';
-import { minuteMs } from '../../log/time/units';
+import { minuteMs, type MsRange, type UsecsRange } from '../../log/time/units';
 import type { CommandArgs, CliOption } from '../command';
 import { printNote, type Io } from '../io';
 import { formatLocalIso } from '../terminal/localTime';
 import type { LogSource } from '../../sources/model/logSource';
-import { allTime, type MsRange, toMsRange, toUsecsRange } from '../../sources/model/timeRange';
+import { allTime, toMsRange, toUsecsRange } from '../../sources/model/timeRange';
 import { parsePeriodArgs } from './period';
 import { isoMicroseconds } from '../../log/time/moments';
 

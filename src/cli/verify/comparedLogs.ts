@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { ExpiringLog } from '../../answers/input/groupLog';
 import { resolveLogFiles } from '../../answers/input/logFile';
 import { startOfDay } from '../../answers/questions/verify';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { printHumanError, connectionOptions } from '../connection/connectionOptions';
 import { fetchMarginMs } from '../input/periodFetch';

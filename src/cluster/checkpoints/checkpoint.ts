@@ -1,6 +1,6 @@
 /** What a checkpoint holds. `checkpointFile.ts` reads and writes it. */
 import { partitionPoint } from '../../log/collections/binarySearch';
-import { dayUsecs } from '../../log/time/units';
+import { dayUsecs, type InclusiveUsecsRange } from '../../log/time/units';
 
 /**
  * - `numbered`: audit events, identified by their sequence numbers
@@ -21,15 +21,12 @@ export interface BootName {
 /** Consecutive sequence numbers, both ends included. */
 export type SequenceRun = readonly [first: number, last: number];
 
-/** Some events of one boot and day. */
-export interface DayExtent {
+/** Some events of one boot and day, and the range of their times. */
+export interface DayExtent extends InclusiveUsecsRange {
   /** UTC days since 1970. */
   readonly day: number;
   /** Their sequence numbers, ascending; empty unless the boot is `numbered`. */
   readonly runs: readonly SequenceRun[];
-  /** The earliest and the latest time, in Unix µs. */
-  readonly from: number;
-  readonly to: number;
   readonly events: number;
 }
 

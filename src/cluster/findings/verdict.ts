@@ -17,6 +17,7 @@ import { byRankKeys, buildRankKeys } from './incidents/rank';
 import { byLevel, isSerious, rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
 import type { DescribedFinding } from './wording/describedFinding';
 import { Incident } from './wording/incident';
+import type { UsecsRange } from '../../log/time/units';
 
 /** What a verdict covers. */
 export interface VerdictScope {
@@ -33,11 +34,11 @@ export interface VerdictScope {
   readonly observed?: readonly SourceCheck[] | undefined;
 }
 
-/** What the rules say about a cluster's record. Every front end presents this and nothing else. */
-export interface Verdict {
-  /** The audited period [from, to), Unix µs; infinite where it is unbounded. */
-  readonly from: number;
-  readonly to: number;
+/**
+ * What the rules say about a cluster's record. Every front end presents this and nothing else.
+ * Its range is the audited period, and is infinite where that is unbounded.
+ */
+export interface Verdict extends UsecsRange {
   readonly isPart: boolean;
   /** The kinds of faults that no review or exception has closed, also before the period. */
   readonly openFaults: ReadonlySet<FaultKind>;

@@ -1,14 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { ExactNumber } from '../text/exactNumber';
 import { printable, quoted } from '../text/printable';
+import type { UsecsRange } from '../time/units';
 
-/** A key that a listing names. It has its handle during [from, to), Unix µs; both may be infinite. */
-export interface LabelledKey {
+/** A key that a listing names. It has its handle during this range, whose ends may be infinite. */
+export interface LabelledKey extends UsecsRange {
   readonly handle: ExactNumber;
   /** Untrusted. */
   readonly label: string;
-  readonly from: number;
-  readonly to: number;
 }
 
 /** The raw label of the key that has a handle at a time, Unix µs. */

@@ -1,6 +1,6 @@
 import { lastPathPart } from '../syntax/streamNames';
 import type { ExactNumber } from '../text/exactNumber';
-import { dayUsecs } from '../time/units';
+import { dayUsecs, type InclusiveUsecsRange } from '../time/units';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';
 import { parseMoment } from '../time/timeInput';
@@ -64,7 +64,7 @@ export interface KeyPage {
 }
 
 /** The calls on HSMs, backups and log groups among some CloudTrail events. They may be of any cluster. */
-export interface CallListing {
+export interface CallListing extends InclusiveUsecsRange {
   readonly events: readonly TrailEvent[];
   /** The time that is known to be covered, Unix µs. `from` is after `to` if there is none. */
   readonly from: number;

@@ -5,7 +5,7 @@ import { isoTime } from '../time/moments';
 import { OutcomeCode } from '../event/outcome';
 import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
-import type { UsecsRange } from '../time/timeRange';
+import type { UsecsRange } from '../time/units';
 import type { Search, Term } from './search';
 import { findMatchingRows } from './matchingRows';
 import { allTimes } from './searchTimes';

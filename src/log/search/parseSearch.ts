@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
 import { parseHex } from '../syntax/values';
 import { ambiguousTimeMessage } from '../time/ambiguousTimes';
-import type { UsecsRange } from '../time/timeRange';
+import type { UsecsRange } from '../time/units';
 import { parseTypedNumber, outcomeNamed } from './valueMatching';
 import type { Search, SearchFault, Term, TermCondition } from './search';
 import { likelyField, searchFieldOf, type SearchField } from './searchFields';

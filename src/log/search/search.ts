@@ -1,5 +1,5 @@
 import type { Outcome } from '../event/outcome';
-import type { UsecsRange } from '../time/timeRange';
+import type { UsecsRange } from '../time/units';
 import type { SearchField } from './searchFields';
 import { allTimes } from './searchTimes';
 import type { TypedValue } from './searchTokens';

@@ -1,6 +1,6 @@
 import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
-import type { UsecsRange } from '../time/timeRange';
+import type { UsecsRange } from '../time/units';
 import { joinSearches, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
 import { formatTerm } from './searchTerms';

@@ -5,7 +5,7 @@ import {
   type TimeContext,
   type LogTimes,
 } from '../time/timeInput';
-import type { UsecsRange } from '../time/timeRange';
+import type { UsecsRange } from '../time/units';
 
 /** The reference for relative times, Unix µs. */
 export interface SearchClock extends TimeContext {

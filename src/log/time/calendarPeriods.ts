@@ -1,4 +1,4 @@
-import type { InclusiveUsecsRange } from './timeRange';
+import type { InclusiveUsecsRange } from './units';
 
 /** A month, quarter or year in UTC. */
 export interface CalendarPeriod extends InclusiveUsecsRange {

@@ -2,7 +2,7 @@ import { zoneAbbreviation } from './ambiguousTimes';
 import { addDuration, parseDuration } from './duration';
 import { isRealDay } from '../syntax/values';
 import { normaliseTimeText, type TypedDate, parseTypedDate } from './typedDate';
-import { dayMs, hourSeconds, minuteMs, secondUsecs } from './units';
+import { dayMs, hourSeconds, minuteMs, secondUsecs, type InclusiveUsecsRange } from './units';
 
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
@@ -22,12 +22,8 @@ export interface TimeContext {
 /** Returns a zone's offset at a time (Unix ms), in minutes ahead of UTC. */
 export type ZoneOffset = (ms: number) => number;
 
-/** The whole month, day, hour, minute or second that a text names. Unix µs, inclusive. */
-export interface NamedTime {
-  readonly from: number;
-  readonly to: number;
-  /** Never set: see `MsRange`. */
-  readonly unit?: 'µs, inclusive';
+/** The whole month, day, hour, minute or second that a text names. */
+export interface NamedTime extends InclusiveUsecsRange {
   /** Whether it is a month or a day, without a time of day. */
   readonly isDay: boolean;
 }

@@ -8,22 +8,7 @@ import {
   nextTimeOfDay,
   type TimeContext,
 } from './timeInput';
-
-/** The range [from, to), Unix µs. */
-export interface UsecsRange {
-  readonly from: number;
-  readonly to: number;
-  /** Never set: see `MsRange`. */
-  readonly unit?: 'µs';
-}
-
-/** Unix µs, inclusive. */
-export interface InclusiveUsecsRange {
-  readonly from: number;
-  readonly to: number;
-  /** Never set: see `MsRange`. */
-  readonly unit?: 'µs, inclusive';
-}
+import type { InclusiveUsecsRange } from './units';
 
 /**
  * Parses a typed time range:

@@ -9,7 +9,8 @@ import { rebootCounterOf, sequenceOf } from '../model/storedEvents';
 import type { StoredEvent } from '../model/logGroup';
 import type { CacheFiles } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
-import { allTime, endOfTime, type MsRange } from '../model/timeRange';
+import { allTime, endOfTime } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 
 /** A time in which a stream's events expired before the cache could fetch them. Unix ms. */
 export interface Lapse extends MsRange {

@@ -17,7 +17,8 @@ import {
 } from '../cache/cacheDirectory';
 import { ifMissing, readWholeText, type CacheFiles } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
-import { allTime, type MsRange } from '../model/timeRange';
+import { allTime } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { countShortfall } from './tallies';
 
 /** Events that only the damaged or missing segments of a stream had. */

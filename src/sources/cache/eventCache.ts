@@ -13,7 +13,8 @@ import {
   uncommittedFiles,
 } from './cacheDirectory';
 import { mapFiles } from './cacheFiles';
-import { allTime, intersectRanges, type MsRange } from '../model/timeRange';
+import { allTime, intersectRanges } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { type StreamCache, usedFile } from './streamCache';
 
 export interface EventCacheOptions extends DirectoryOptions {

@@ -2,7 +2,7 @@ import { createHash, type Hash } from 'node:crypto';
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { StoredEvent } from '../model/logGroup';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { FileTooShort, ifMissing, isFileGone, type CacheFiles } from './cacheFiles';
 
 /** Metadata encoded in a segment's file name. Segments are immutable. */

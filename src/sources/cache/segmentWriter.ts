@@ -1,6 +1,6 @@
 import * as path from 'node:path';
 import type { StoredEvent } from '../model/logGroup';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import {
   finishChecksum,
   indexFileName,

@@ -1,10 +1,10 @@
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/collections/binarySearch';
-import { hourMs } from '../../log/time/units';
+import { hourMs, type MsRange } from '../../log/time/units';
 import { sortStoredEvents } from '../model/storedEvents';
 import { findVanishedEvents } from '../model/knownEvents';
 import type { StoredEvent } from '../model/logGroup';
-import { allTime, intersectRanges, type MsRange, subtractRanges } from '../model/timeRange';
+import { allTime, intersectRanges, subtractRanges } from '../model/timeRange';
 import {
   indexFileName,
   parseIndexFileName,

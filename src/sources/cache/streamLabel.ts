@@ -1,6 +1,6 @@
 /** The file in a cache folder that identifies its log stream. */
 import * as path from 'node:path';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { ifMissing, readWholeText, type CacheFiles } from './cacheFiles';
 
 export const labelFileName = 'stream.json';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Metric } from '@aws-sdk/client-cloudwatch';
 import { metricNamespace, type PublishedMetric } from '../../log/reference/metrics';
 import { trailEventSource } from '../../log/reference/trailEvents';
-import { dayMs } from '../../log/time/units';
+import { dayMs, type MsRange } from '../../log/time/units';
 import { HumanError } from '../humanError';
 import type { AwsConnection } from '../model/connection';
 import {
@@ -31,7 +31,6 @@ import type { ApiRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { openTrailApi, type TrailApi } from './health/trailApi';
 import { Retries } from '../retries';
-import type { MsRange } from '../model/timeRange';
 
 /** CloudTrail allows two requests per second, per account and region. */
 const lookupSpacingMs = 500;

@@ -6,7 +6,7 @@
  * group is searched for the next event, and paging continues there or ends.
  */
 import * as l10n from '@vscode/l10n';
-import { dayMs } from '../../log/time/units';
+import { dayMs, type MsRange } from '../../log/time/units';
 import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import {
@@ -16,7 +16,7 @@ import {
   lookUpStream,
 } from '../model/logSource';
 import { EndlessPagesError } from '../pageGuard';
-import { allTime, type MsRange } from '../model/timeRange';
+import { allTime } from '../model/timeRange';
 
 const emptyPagesBeforeSearch = 3;
 /** A search that failed is repeated after this many more empty pages. */

@@ -19,6 +19,7 @@ import {
 } from '../model/healthSource';
 import type { Cluster } from '../model/logGroup';
 import { settleRequest } from './settled';
+import { hourMs, minuteMs } from '../../log/time/units';
 
 /**
  * - `alarm`: a CloudWatch alarm is firing
@@ -78,7 +79,7 @@ export interface ClusterHealth {
 }
 
 /** HSMs publish every minute. After this long without data, their health is unknown. */
-const freshMs = 20 * 60 * 1000;
+const freshMs = 20 * minuteMs;
 
 const otherKeys: ReadonlyMap<HsmMetricName, HsmMetricName> = new Map([
   ['HsmKeysSessionOccupied', 'HsmKeysTokenOccupied'],
@@ -86,7 +87,7 @@ const otherKeys: ReadonlyMap<HsmMetricName, HsmMetricName> = new Map([
 ]);
 
 /** How far back to look for the latest value. */
-const lookBackMs = 3 * 60 * 60 * 1000;
+const lookBackMs = 3 * hourMs;
 
 /** Requests all parts in parallel. Throws only on cancellation. */
 export async function readHealth(

@@ -3,7 +3,7 @@ import { changeNames } from '../../log/reference/trailEvents';
 import { isCloudHsmEvent, type TrailEvent } from '../../log/trail/trailEvent';
 import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { isoTime } from '../../log/time/moments';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { HealthSource, TrailOptions } from '../model/healthSource';
 
 /** CloudTrail events, newest first. */

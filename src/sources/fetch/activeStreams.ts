@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { LogStream } from '../model/logGroup';
 import { seemsActiveSince } from '../model/logSource';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { fewStreams } from './fetchPlan';
 import { readSmallStreams, type SmallStreamsOptions } from './smallStreams';
 

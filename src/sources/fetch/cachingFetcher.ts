@@ -5,7 +5,7 @@ import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
 import { isFileGone, mapFiles } from '../cache/cacheFiles';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { FetchTotals } from './fetchMessages';
 import type { CoveredRange } from './gap';
 import type { FetchTarget } from './lanePlan';

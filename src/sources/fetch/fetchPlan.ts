@@ -7,7 +7,8 @@
 import { groupBy } from '../../log/collections/maps';
 import type { KnownStream } from '../model/logGroup';
 import { maxStreamNames } from '../model/logSource';
-import { enclosingRange, type MsRange } from '../model/timeRange';
+import { enclosingRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 
 /** Up to this many streams are read one by one, at about two requests each. */
 export const fewStreams = 4;

@@ -1,6 +1,6 @@
 import type { EventPage } from '../model/logSource';
 import type { StoredEvent } from '../model/logGroup';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { eventsInRange } from '../model/storedEvents';
 
 /**

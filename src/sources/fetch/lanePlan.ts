@@ -5,7 +5,7 @@ import type { EventPage } from '../model/logSource';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import type { SegmentWriter } from '../cache/segmentWriter';
 import type { StreamCache } from '../cache/streamCache';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { fewStreams } from './fetchPlan';
 import {
   splitGap,

@@ -4,7 +4,7 @@ import type { FetchTarget } from './lanePlan';
 import { RangeFetch, type FetchProgress, type UnreadRange } from './rangeFetch';
 import type { LogSource } from '../model/logSource';
 import type { KnownStream } from '../model/logGroup';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { tmpdir } from 'node:os';
 import * as l10n from '@vscode/l10n';
 import { makeTemporaryFolder, type TemporaryPath } from '../files/temporaryPath';

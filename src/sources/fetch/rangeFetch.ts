@@ -9,13 +9,8 @@ import type { StoredEvent, StreamName } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
 import { ifMissing, isDiskFull, mapFiles } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
-import {
-  endOfTime,
-  intersectRanges,
-  enclosingRange,
-  type MsRange,
-  subtractRanges,
-} from '../model/timeRange';
+import { endOfTime, intersectRanges, enclosingRange, subtractRanges } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { fewStreams } from './fetchPlan';
 import { type CoveredRange, createGap, isGapClosed } from './gap';
 import { type FetchTarget, type Lane, LanePlan, laneRange, type StreamFetch } from './lanePlan';

@@ -1,15 +1,9 @@
 /** Decides which cached ranges to fetch again for late events, both in the window and with `--cache`. */
-import { dayMs } from '../../log/time/units';
+import { dayMs, type MsRange } from '../../log/time/units';
 import { sequenceOf } from '../model/storedEvents';
 import type { LogStream } from '../model/logGroup';
 import { settleMs, type StreamCache } from '../cache/streamCache';
-import {
-  endOfTime,
-  mergeRanges,
-  intersectRanges,
-  type MsRange,
-  subtractRanges,
-} from '../model/timeRange';
+import { endOfTime, mergeRanges, intersectRanges, subtractRanges } from '../model/timeRange';
 import type { TopUp } from './gap';
 import type { FetchTarget } from './lanePlan';
 

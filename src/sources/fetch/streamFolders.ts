@@ -1,14 +1,14 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../log/collections/maps';
 import { printable } from '../../log/text/printable';
-import { dayMs } from '../../log/time/units';
+import { dayMs, type MsRange } from '../../log/time/units';
 import { accountOf, logGroupNameOf } from '../model/arn';
 import { HumanError } from '../humanError';
 import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
 import type { LogSource } from '../model/logSource';
 import { folderName, type CacheDirectory } from '../cache/cacheDirectory';
 import { groupKey, type StreamLabel } from '../cache/streamLabel';
-import { allTime, endOfTime, type MsRange } from '../model/timeRange';
+import { allTime, endOfTime } from '../model/timeRange';
 
 export interface FolderOptions {
   readonly source: LogSource;

@@ -1,7 +1,7 @@
 import { MergeHeap } from '../../log/collections/mergeHeap';
 import { compareEvents } from '../model/storedEvents';
 import type { StoredEvent, StreamName } from '../model/logGroup';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { FetchTarget } from './lanePlan';
 import type { FetchProgress, RangeFetch, UnreadRange } from './rangeFetch';
 

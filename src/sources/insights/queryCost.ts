@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes } from '../../log/text/quantities';
-import { dayMs } from '../../log/time/units';
-import { intersectRanges, type MsRange } from '../model/timeRange';
+import { dayMs, type MsRange } from '../../log/time/units';
+import { intersectRanges } from '../model/timeRange';
 import type { StoredLogs } from '../model/insightsSource';
 import type { QueryStatistics } from '../model/insightsTable';
 

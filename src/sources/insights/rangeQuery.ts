@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { QuerySyntaxError } from '../model/insightsSource';
 import { type QueryCommand, splitQuery } from './queryCommands';
 

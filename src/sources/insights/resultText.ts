@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { formatIsoRange, type MsRange } from '../model/timeRange';
+import { formatIsoRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
 import { tableLines } from './tableText';

@@ -1,5 +1,6 @@
 import type { Metric } from '../../log/reference/metrics';
-import { mergeRanges, type MsRange } from './timeRange';
+import { mergeRanges } from './timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { ClusterAlarm, MetricSeries, AlarmTime } from './healthSource';
 
 export interface AlarmChange {

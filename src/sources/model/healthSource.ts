@@ -1,7 +1,7 @@
 import type { HsmMetricName, PublishedMetric } from '../../log/reference/metrics';
 import type { ListPage } from './listPage';
 import { type Cluster, clusterFromLogGroup } from './logGroup';
-import type { MsRange } from './timeRange';
+import { hourMs, type MsRange } from '../../log/time/units';
 
 /**
  * A cluster's metrics, alarms, state and CloudTrail events. Each call needs its own permission, and
@@ -82,7 +82,7 @@ export function isInService(state: string | undefined): boolean {
 }
 
 /** CloudWatch can take this long to update a stream's last event time. */
-const recentMs = 60 * 60 * 1000;
+const recentMs = hourMs;
 
 /**
  * A cluster or HSM that logged recently is alive even if CloudHSM does not list it: the list may be

@@ -1,6 +1,6 @@
 import { HumanError } from '../humanError';
 import type { Cluster, StoredEvent } from './logGroup';
-import type { MsRange } from './timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
 
 /** Source: CloudWatch Logs API Reference, StartQuery. */

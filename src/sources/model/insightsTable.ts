@@ -1,5 +1,5 @@
 import { getOrAdd } from '../../log/collections/maps';
-import type { MsRange } from './timeRange';
+import type { MsRange } from '../../log/time/units';
 
 export interface QueryStatistics {
   /** Events that passed the query's filters. */

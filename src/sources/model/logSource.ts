@@ -1,11 +1,11 @@
 /** The interface between log providers (CloudWatch, the sample, test fakes) and the layers above. */
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
-import { dayMs } from '../../log/time/units';
+import { dayMs, type MsRange } from '../../log/time/units';
 import type { HealthSource } from './healthSource';
 import type { AwsConnection, EndpointOverride } from './connection';
 import type { InsightsSource } from './insightsSource';
-import { allTime, type MsRange } from './timeRange';
+import { allTime } from './timeRange';
 import { HumanError } from '../humanError';
 import type { Cluster, GroupSettings, KnownStream, LogStream, StoredEvent } from './logGroup';
 import { type ListPage, collectPages, findInPages } from './listPage';

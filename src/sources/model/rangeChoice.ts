@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { parseTimeRange } from '../../log/time/timeRange';
-import { dayMs, hourMs, minuteMs } from '../../log/time/units';
-import { allTime, type MsRange } from './timeRange';
+import { dayMs, hourMs, minuteMs, type MsRange } from '../../log/time/units';
+import { allTime } from './timeRange';
 
 export interface RangePreset {
   readonly label: string;

@@ -1,14 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { UsecsRange } from '../../log/time/timeRange';
-import { hourMs, minuteMs } from '../../log/time/units';
-
-/** In Unix ms, `to` exclusive. */
-export interface MsRange {
-  readonly from: number;
-  readonly to: number;
-  /** Never set. It makes the compiler refuse a range in another unit, such as a `UsecsRange`. */
-  readonly unit?: 'ms';
-}
+import { hourMs, minuteMs, type MsRange, type UsecsRange } from '../../log/time/units';
 
 /** The end of an open-ended range. */
 export const endOfTime = 8_640_000_000_000_000;

@@ -1,6 +1,6 @@
 // oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
 import { metricNames, type HsmMetricName, type PublishedMetric } from '../../log/reference/metrics';
-import { minuteMs } from '../../log/time/units';
+import { dayMs, minuteMs, type MsRange } from '../../log/time/units';
 import { estimateAlarmTimes } from '../model/alarms';
 import {
   clusterId,
@@ -17,7 +17,6 @@ import {
 import { defaultLogGroupPrefix } from '../model/connection';
 import type { ListPage } from '../model/listPage';
 import type { Cluster } from '../model/logGroup';
-import type { MsRange } from '../model/timeRange';
 import {
   notInSample,
   sampleClusterName,
@@ -183,7 +182,7 @@ function endOf(
 
 function samplePeriod({ from, to }: MsRange): number {
   const periods = [1, 5, 15, 60, 120].map((minutes) => minutes * minuteMs);
-  return periods.find((period) => (to - from) / period <= 400) ?? 24 * 60 * minuteMs;
+  return periods.find((period) => (to - from) / period <= 400) ?? dayMs;
 }
 
 function assertSampleCluster({ logGroup }: Cluster): void {

@@ -23,8 +23,8 @@ import {
   mergeRanges,
   maxFutureMs,
   intersectRanges,
-  type MsRange,
 } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 
 /**
  * Slices read concurrently. Each costs a request, and some regions allow only five per second. The

@@ -1,6 +1,6 @@
 import type { StoredEvent } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
-import type { MsRange } from '../model/timeRange';
+import type { MsRange } from '../../log/time/units';
 
 /** Search results for one stream. */
 export interface StoredSearch {

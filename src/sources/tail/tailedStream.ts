@@ -1,11 +1,11 @@
-import { minuteMs } from '../../log/time/units';
+import { minuteMs, type MsRange } from '../../log/time/units';
 import type { Clock } from '../clock';
 import { eventsInRange, sortStoredEvents } from '../model/storedEvents';
 import { CatchUpDetector } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/streamMerge';
 import type { EventPage, LogSource, StreamReadOptions } from '../model/logSource';
 import type { StoredEvent, StreamName } from '../model/logGroup';
-import { endOfTime, type MsRange } from '../model/timeRange';
+import { endOfTime } from '../model/timeRange';
 import { maxDelayMs, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {

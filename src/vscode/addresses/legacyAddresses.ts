@@ -4,7 +4,7 @@ import { joinSearches } from '../../log/search/search';
 import { formatTerm } from '../../log/search/searchTerms';
 import { convertStoredFilter } from '../../log/search/storedFilter';
 import { type SearchQuery, toQueryFilter } from '../../log/cloudwatchSearch/searchQuery';
-import type { InclusiveUsecsRange } from '../../log/time/timeRange';
+import type { InclusiveUsecsRange } from '../../log/time/units';
 import { clusterUri, parseUris } from './explorerAddress';
 import { rangeScheme, searchScheme } from './schemes';
 import type { StreamAddress } from './streamAddress';

@@ -1,7 +1,8 @@
 import * as vscode from 'vscode';
 import { unprintable } from '../../log/text/printable';
 import { formatTimeForFileName } from '../../log/time/moments';
-import { endOfTime, type MsRange } from '../../sources/model/timeRange';
+import { endOfTime } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { LogSource } from '../../sources/model/logSource';
 import { findInPages } from '../../sources/model/listPage';
 import { streamScheme } from './schemes';

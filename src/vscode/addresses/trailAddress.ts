@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { tabName, baseName } from './tabName';
 import { formatTimeForFileName } from '../../log/time/moments';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { trailScheme } from './schemes';
 
 const extension = '.hsmtrail';

@@ -4,7 +4,7 @@ import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { isoTime } from '../../log/time/moments';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
-import { dayMs, hourMs } from '../../log/time/units';
+import { dayMs, hourMs, type MsRange } from '../../log/time/units';
 import { baseName } from '../addresses/tabName';
 import { insightsLanguage } from '../platform/languageIds';
 import { plainLabel } from '../ui/plainLabel';
@@ -28,7 +28,7 @@ import {
 } from '../../sources/insights/queryDocument';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { rangePresets, parseTypedRange } from '../../sources/model/rangeChoice';
-import { allTime, endOfTime, type MsRange } from '../../sources/model/timeRange';
+import { allTime, endOfTime } from '../../sources/model/timeRange';
 import { offerRemedy } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';

@@ -8,7 +8,7 @@ import { plainLabel } from '../ui/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import type { StreamNode } from '../tree/nodes';
 import { HumanError } from '../../sources/humanError';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from '../ui/progress';
 import { pickStreamRow } from './pickers/rowPick';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { getOrAdd } from '../../log/collections/maps';
-import type { InclusiveUsecsRange } from '../../log/time/timeRange';
+import type { InclusiveUsecsRange } from '../../log/time/units';
 import type { Clock } from '../../sources/clock';
 import type { AuditLog } from '../../log/table/auditLog';
 import { HumanError } from '../../sources/humanError';

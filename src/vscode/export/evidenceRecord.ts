@@ -3,7 +3,7 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
 import { logOf } from '../../cluster/record/recordLog';
 import { isoMicroseconds } from '../../log/time/moments';
-import type { UsecsRange } from '../../log/time/timeRange';
+import type { UsecsRange } from '../../log/time/units';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../log/text/exactNumber';
 import { type AuditOptions, auditLogs } from '../../answers/questions/audit';

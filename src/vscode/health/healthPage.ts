@@ -7,7 +7,7 @@ import {
   type Metric,
   computeRates,
 } from '../../log/reference/metrics';
-import { hourMs } from '../../log/time/units';
+import { hourMs, type MsRange } from '../../log/time/units';
 import { estimateAlarmTimes } from '../../sources/model/alarms';
 import type {
   ClusterMetrics,
@@ -15,7 +15,6 @@ import type {
   MetricSeries,
   AlarmTime,
 } from '../../sources/model/healthSource';
-import type { MsRange } from '../../sources/model/timeRange';
 import type {
   MetricChart,
   ChartSeries,

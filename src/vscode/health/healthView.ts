@@ -25,7 +25,7 @@ import {
 } from './timelineEvents';
 import { showPage, zoneKey } from '../ui/panelPage';
 import { type Cluster, clusterLabel } from '../../sources/model/logGroup';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 
 /** The cluster that a view shows. */
 export interface ViewedCluster {

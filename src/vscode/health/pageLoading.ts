@@ -8,7 +8,7 @@ import type {
 } from '../../sources/model/healthSource';
 import { asHumanError } from '../../sources/humanError';
 import type { Cluster } from '../../sources/model/logGroup';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { type HealthPageParts, spanLengthMs } from './healthPage';
 import { summariseHealth } from './healthSummary';
 import { type Settled, settleRequest } from '../../sources/clusterHealth/settled';

@@ -6,7 +6,7 @@ import { categoryOf } from '../../log/event/category';
 import { printable } from '../../log/text/printable';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import type { TrailEvent } from '../../log/trail/trailEvent';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { HealthTimeline } from '../../webview/health/messages';
 
 /** The lanes of the timeline, from top to bottom. */

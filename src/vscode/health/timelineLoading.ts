@@ -14,7 +14,7 @@ import { findActiveStreams } from '../../sources/fetch/activeStreams';
 import type { LogSource } from '../../sources/model/logSource';
 import { collectPages } from '../../sources/model/listPage';
 import type { Cluster } from '../../sources/model/logGroup';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { type StartTimeout, yieldWhenReady } from './pageLoading';
 import type { StreamLog } from './timelineEvents';
 import { settleRequest } from '../../sources/clusterHealth/settled';

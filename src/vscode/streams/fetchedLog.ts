@@ -1,6 +1,6 @@
 import type { LogSource } from '../../sources/model/logSource';
 import type { StreamName } from '../../sources/model/logGroup';
-import type { MsRange } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import type { StreamAddress } from '../addresses/streamAddress';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';

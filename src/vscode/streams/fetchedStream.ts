@@ -16,7 +16,8 @@ import {
   firstPageEvents,
   type StreamReadOptions,
 } from '../../sources/model/logSource';
-import { allTime, endOfTime, type MsRange } from '../../sources/model/timeRange';
+import { allTime, endOfTime } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { FetchedLog } from './fetchedLog';
 import { StreamText } from './streamText';
 

@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { RangeRead } from '../../sources/fetch/rangeReader';
 import { HumanError } from '../../sources/humanError';
-import { type MsRange, allTime } from '../../sources/model/timeRange';
+import { allTime } from '../../sources/model/timeRange';
+import type { MsRange } from '../../log/time/units';
 import { FetchedLog } from './fetchedLog';
 import { joinMessages } from '../../sources/model/storedEvents';
 

@@ -1,9 +1,10 @@
 import { readHealth, type ClusterHealth } from '../../sources/clusterHealth/healthReading';
 import type { HealthSource } from '../../sources/model/healthSource';
 import type { Cluster } from '../../sources/model/logGroup';
+import { minuteMs } from '../../log/time/units';
 
 /** Older health is reloaded when its node is expanded. */
-const freshMs = 5 * 60 * 1000;
+const freshMs = 5 * minuteMs;
 
 /** A cluster's health, read on first use and cached until reset. */
 export class HealthList {

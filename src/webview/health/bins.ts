@@ -1,6 +1,6 @@
 import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { HealthTimeline } from './messages';
-import type { PlotRange } from './timelineScale';
+import type { MsRange } from '../../log/time/units';
 
 /** Event counts per lane and pixel column. */
 export interface Bins {
@@ -63,12 +63,12 @@ export function findNearestRow(
 
 /** Zooms and pans a range, clamped to `whole`. */
 export function zoomRange(
-  range: PlotRange,
-  whole: PlotRange,
+  range: MsRange,
+  whole: MsRange,
   factor: number,
   at: number,
   shift = 0,
-): PlotRange {
+): MsRange {
   const shortest = Math.min(1000, whole.to - whole.from);
   const length = Math.min(
     whole.to - whole.from,

@@ -1,4 +1,5 @@
 import type { healthStrings } from './healthStrings';
+import type { MsRange } from '../../log/time/units';
 
 /** The messages between the health page and the extension. Everything must survive structured cloning. */
 
@@ -91,13 +92,10 @@ export interface HealthSummary {
 }
 
 /** Everything on the page except the events. */
-export interface HealthPage {
+export interface HealthPage extends MsRange {
   readonly title: string;
   readonly summary: HealthSummary;
   readonly span: HealthSpan;
-  /** Unix ms. */
-  readonly from: number;
-  readonly to: number;
   readonly hsms: readonly string[];
   readonly charts: readonly MetricChart[];
   /** Messages about what could not be loaded and what to do. */

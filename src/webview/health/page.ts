@@ -12,7 +12,8 @@ import { renderMetricTables } from './metricTables';
 import { drawPicture } from './picture';
 import type { PlotContext } from './plotContext';
 import { onThemeChange, readTheme, stripes, type Theme } from './theme';
-import { TimelineScale, type PlotRange } from './timelineScale';
+import { TimelineScale } from './timelineScale';
+import type { MsRange } from '../../log/time/units';
 import { TimelineView } from './timelineView';
 import { Toolbar } from './toolbar';
 import pageStyle from './page.css';
@@ -36,7 +37,7 @@ class Page {
   private events: HealthTimeline | undefined;
   private charts: readonly MetricChartView[] = [];
   private timeline: TimelineView | undefined;
-  private range: PlotRange | undefined;
+  private range: MsRange | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
   private readonly notes = element('div', { class: 'faults', role: 'status' });
   private readonly plots = element('div');
@@ -182,7 +183,7 @@ class Page {
   }
 
   /** The zoomed range to keep after a refresh, if the new page still covers it. */
-  private keptRange({ span, from, to }: HealthPage): PlotRange | undefined {
+  private keptRange({ span, from, to }: HealthPage): MsRange | undefined {
     const { page, range } = this;
     if (page === undefined || range === undefined || page.span !== span) return undefined;
     const isPart = range.from !== page.from || range.to !== page.to;
@@ -218,7 +219,7 @@ class Page {
     for (const chart of this.charts) if (chart !== except) chart.pointAt(time);
   }
 
-  private onRangeChange(range: PlotRange): void {
+  private onRangeChange(range: MsRange): void {
     this.range = range;
     if (this.rangeBar.hidden) this.showRange(undefined);
     clearTimeout(this.debounceTimer);
@@ -227,13 +228,13 @@ class Page {
     }, debounceMs);
   }
 
-  private showRange(range: PlotRange | undefined): void {
+  private showRange(range: MsRange | undefined): void {
     const { strings, page } = this;
     if (page === undefined) return;
     const whole = { from: page.from, to: page.to };
     const isPart = this.range?.from !== whole.from || this.range.to !== whole.to;
     this.rangeBar.hidden = range === undefined && !isPart;
-    const show = (visible: PlotRange): void => {
+    const show = (visible: MsRange): void => {
       this.timeline?.show(visible);
       this.timeline?.choose(undefined);
       this.timeline?.canvas.focus(); // the button that had the focus is gone
@@ -325,7 +326,7 @@ class Page {
     });
   }
 
-  private drawCharts({ from, to }: PlotRange): void {
+  private drawCharts({ from, to }: MsRange): void {
     this.measureCharts();
     for (const chart of this.charts) chart.draw(from, to);
   }

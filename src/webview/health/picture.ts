@@ -2,7 +2,7 @@ import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import type { MetricChartView } from './chart';
 import type { MetricChart, HealthPage } from './messages';
 import { alarmDash, type Theme } from './theme';
-import type { PlotRange } from './timelineScale';
+import type { MsRange } from '../../log/time/units';
 import { formatThresholds, formatChartRange } from './values';
 import { wrapAtSpaces } from '../../log/text/wrappedLines';
 
@@ -19,7 +19,7 @@ export interface PictureParts {
   /** Messages about what could not be loaded. */
   readonly notes: readonly string[];
   /** The visible time range. */
-  readonly visibleRange: PlotRange;
+  readonly visibleRange: MsRange;
   readonly charts: readonly MetricChartView[];
   readonly timeline: HTMLCanvasElement | undefined;
   /** The width of the chart grid in CSS pixels. */

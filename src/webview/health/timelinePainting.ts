@@ -8,11 +8,11 @@ import {
   leftMargin,
   rightMargin,
   type TimelineScale,
-  type PlotRange,
 } from './timelineScale';
+import type { MsRange } from '../../log/time/units';
 
 export interface TimelineMarks {
-  readonly selection: PlotRange | undefined;
+  readonly selection: MsRange | undefined;
   /** The event at the keyboard cursor. */
   readonly row: number | undefined;
 }
@@ -104,7 +104,7 @@ export class TimelinePainting {
     context.textAlign = 'start';
   }
 
-  private paintSelection({ from, to }: PlotRange): void {
+  private paintSelection({ from, to }: MsRange): void {
     const { context, theme, scale } = this;
     const start = Math.max(leftMargin, scale.xOf(from));
     const end = Math.min(scale.width - rightMargin, scale.xOf(to));

@@ -1,5 +1,6 @@
 import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { type TimeTick, chooseTimeTicks } from '../../answers/explorerModel/timeTicks';
+import type { MsRange } from '../../log/time/units';
 
 /** In CSS pixels. */
 export const laneHeight = 22;
@@ -10,19 +11,11 @@ export const rightMargin = 8;
 /** The average width of a character in a tick's label. */
 const characterWidth = 6;
 
-/** Unix ms. */
-export interface PlotRange {
-  readonly from: number;
-  readonly to: number;
-  /** Never set: see `MsRange`. */
-  readonly unit?: 'ms';
-}
-
 /** Maps between times and x positions. */
 export class TimelineScale {
   constructor(
     readonly width: number,
-    readonly range: PlotRange,
+    readonly range: MsRange,
   ) {}
 
   get plotWidth(): number {

@@ -11,7 +11,8 @@ import {
 import type { HealthTimeline } from './messages';
 import type { PlotContext } from './plotContext';
 import { timelineHeight, TimelinePainting, type TimelineMarks } from './timelinePainting';
-import { laneHeight, TimelineScale, type PlotRange } from './timelineScale';
+import { laneHeight, TimelineScale } from './timelineScale';
+import type { MsRange } from '../../log/time/units';
 import { formatChartRange, formatChartTime } from './values';
 
 /** The hit radius of an event. */
@@ -19,9 +20,9 @@ const reachPixels = 6;
 
 export interface TimelineHost extends PlotContext {
   /** Called after a pan or zoom. */
-  onRangeChange(range: PlotRange): void;
+  onRangeChange(range: MsRange): void;
   /** Called with the selected range, or undefined when it is cleared. */
-  onSelect(range: PlotRange | undefined): void;
+  onSelect(range: MsRange | undefined): void;
   open(row: number): void;
   /** Called with the hovered time in Unix ms, or undefined on leave. */
   point(time: number | undefined): void;
@@ -34,18 +35,18 @@ export class TimelineView implements TimelineMarks {
   private readonly tip = element('div', { class: 'tip', hidden: '' });
   /** The line at the hovered time. */
   private readonly pointer = element('div', { class: 'pointer', hidden: '' });
-  selection: PlotRange | undefined;
+  selection: MsRange | undefined;
   row: number | undefined;
   private drag:
-    | { readonly x: number; readonly moves: boolean; readonly range: PlotRange }
+    | { readonly x: number; readonly moves: boolean; readonly range: MsRange }
     | undefined;
   readonly draw = oncePerFrame(() => this.paint());
 
   constructor(
     private readonly timeline: HealthTimeline,
-    private readonly whole: PlotRange,
+    private readonly whole: MsRange,
     /** The visible part of `whole`. */
-    private range: PlotRange,
+    private range: MsRange,
     private readonly host: TimelineHost,
     /** Shown if there are no events. */
     private readonly emptyText: string,
@@ -66,13 +67,13 @@ export class TimelineView implements TimelineMarks {
     canvas.addEventListener('blur', () => this.leave());
   }
 
-  show(range: PlotRange): void {
+  show(range: MsRange): void {
     this.range = range;
     this.draw();
     this.host.onRangeChange(range);
   }
 
-  choose(range: PlotRange | undefined): void {
+  choose(range: MsRange | undefined): void {
     this.selection = range;
     this.draw();
     this.host.onSelect(range);

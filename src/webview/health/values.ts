@@ -2,7 +2,7 @@ import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { formatMetricValue } from '../../log/reference/metricValues';
 import { formatDecimal } from '../../log/text/quantities';
 import type { MetricChart, HealthStrings } from './messages';
-import type { PlotRange } from './timelineScale';
+import type { MsRange } from '../../log/time/units';
 
 /** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `healthy`, or `-` for none. */
 export function formatChartValue(
@@ -28,7 +28,7 @@ export function formatChartTime(format: TimeFormatter, ms: number): string {
   return format.full(ms * 1000, 'seconds');
 }
 
-export function formatChartRange(format: TimeFormatter, { from, to }: PlotRange): string {
+export function formatChartRange(format: TimeFormatter, { from, to }: MsRange): string {
   return `${formatChartTime(format, from)} – ${formatChartTime(format, to)}`;
 }
 

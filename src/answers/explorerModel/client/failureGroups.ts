@@ -7,18 +7,17 @@ import { clientOutcome, errorKey, failureKey, isBareAnswer } from '../../../log/
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
 import { printable } from '../../../log/text/printable';
+import type { UsecsRange } from '../../../log/time/units';
 
 /** The failures of all client logs that have one title. */
-export interface FailureGroup {
+export interface FailureGroup extends UsecsRange {
   /** For `incident:`. Stays the same as the logs grow. */
   readonly id: string;
   readonly title: string;
   readonly line: ClientLine;
   readonly failures: readonly ClientFailure[];
-  /** Its rows have one of these kinds and lie in [from, to), Unix µs. */
+  /** Its rows have one of these kinds and lie in its range. */
   readonly kinds: readonly number[];
-  readonly from: number;
-  readonly to: number;
   /** When it last occurred, Unix µs, if it was still repeating at the end of a log. */
   readonly repeatedUntil: number | undefined;
 }

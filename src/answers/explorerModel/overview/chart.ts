@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
-import type { UsecsRange } from '../../../log/time/timeRange';
-import type { MsRange } from '../../../sources/model/timeRange';
+import type { MsRange, UsecsRange } from '../../../log/time/units';
 import { countClientRows } from '../client/clientSelection';
 import type { EventSet } from '../columns/eventSet';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
-import type { UsecsRange } from '../../../log/time/timeRange';
+import type { UsecsRange } from '../../../log/time/units';
 import { clientClockNotes } from '../client/clientFindings';
 import { plainNote, warningNote } from '../pageNotes';
 import type { TimeFormatter } from '../timeFormatter';

@@ -5,7 +5,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/table/sender';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { printable } from '../../../log/text/printable';
-import type { MsRange } from '../../../sources/model/timeRange';
+import type { MsRange } from '../../../log/time/units';
 import type { HsmLane } from './laneLimit';
 import { toPlainText } from '../viewModel';
 import type { ReplayCommand } from '../../../log/reference/opcode';

@@ -1,7 +1,7 @@
 import { columnTitle, maxColumnWidths } from '../../../log/export/decodedColumns';
 import { timeTerms } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/collections/slices';
-import type { UsecsRange } from '../../../log/time/timeRange';
+import type { UsecsRange } from '../../../log/time/units';
 import { buildBars, findChartRange } from './chart';
 import { countClientValues } from '../client/clientSelection';
 import { describeCoverage } from './coverage';

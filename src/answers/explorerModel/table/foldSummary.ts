@@ -2,6 +2,7 @@ import type { ReplayCommand } from '../../../log/reference/opcode';
 import { isWrappingStep } from '../../../cluster/record/commands';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
+import type { InclusiveUsecsRange } from '../../../log/time/units';
 
 /** A line of mixed routine work counts its repetitions by the first of these groups that it contains. */
 const countedCommands: readonly (readonly ReplayCommand[])[] = [
@@ -12,8 +13,8 @@ const countedCommands: readonly (readonly ReplayCommand[])[] = [
   ['finalize'],
 ];
 
-/** A summary of a line's events. */
-export interface FoldSummary {
+/** A summary of a line's events. An end of its range is NaN if that event has no time. */
+export interface FoldSummary extends InclusiveUsecsRange {
   /** The position of the event that represents the line. */
   readonly representative: number;
   readonly kind: EventKind;
@@ -28,9 +29,6 @@ export interface FoldSummary {
   readonly hsms: readonly string[];
   /** All commands in the line, if its actions differ. */
   readonly mixed: ReadonlySet<ReplayCommand> | undefined;
-  /** The first and the last event, Unix µs; NaN if it has no time. */
-  readonly from: number;
-  readonly to: number;
 }
 
 /**

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Node } from 'jsonc-parser';
 import { quoted } from '../../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
-import { dayUsecs } from '../../../log/time/units';
+import { dayUsecs, type UsecsRange } from '../../../log/time/units';
 import {
   bundledRules,
   bundledThresholds,
@@ -182,10 +182,7 @@ const datePattern = /^\d{4}-\d\d-\d\d$/;
 const timePattern = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 
 /** Parses a UTC date, or a time with its zone, to a range in Unix µs. A date spans the whole day. */
-function readTimeRange(
-  reader: RuleReader,
-  node: Node,
-): { readonly from: number; readonly to: number } {
+function readTimeRange(reader: RuleReader, node: Node): UsecsRange {
   const text = reader.string(node);
   const from =
     datePattern.test(text) || timePattern.test(text)

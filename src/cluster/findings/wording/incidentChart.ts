@@ -2,8 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { median } from '../../../log/collections/median';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
-import type { UsecsRange } from '../../../log/time/timeRange';
-import { dayUsecs, hourUsecs } from '../../../log/time/units';
+import {
+  dayUsecs,
+  hourUsecs,
+  type InclusiveUsecsRange,
+  type UsecsRange,
+} from '../../../log/time/units';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWording';
 import type { AuditContext } from '../activity/auditContext';
@@ -15,7 +19,7 @@ import type { Incident } from './incident';
  * The usual activity that an incident departs from, as a bar chart. Its text contains names from the
  * log, made printable.
  */
-export interface IncidentChart {
+export interface IncidentChart extends InclusiveUsecsRange {
   /** `How often tenant_svc exported persistent keys` */
   readonly title: string;
   /** `per day, up to 141` */

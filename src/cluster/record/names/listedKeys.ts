@@ -2,15 +2,18 @@ import { isSameUser } from '../../../log/table/sender';
 import type { LabelledKey } from '../../../log/event/keyLabel';
 import type { KeyFacts, ListedKey, ListingTime } from '../../../log/listings/listing';
 import { lastNotAbove } from '../../../log/collections/binarySearch';
-import { dayUsecs } from '../../../log/time/units';
+import { dayUsecs, type UsecsRange } from '../../../log/time/units';
 import type { LoggedCluster } from './loggedCluster';
 import { describeCreation } from '../senders';
 import type { RowViews } from '../tables/columns';
 import type { KeyEntry } from '../tables/keys';
 import { existsAt } from '../tables/presence';
 
-/** A listed key, and what the log knows of its handle at the time of the listing. */
-export interface ComparedKey extends ListedKey {
+/**
+ * A listed key, and what the log knows of its handle at the time of the listing. The handle means
+ * this key during its range, whose ends may be infinite.
+ */
+export interface ComparedKey extends UsecsRange, ListedKey {
   /**
    * - `living`: the log has the key at that time, or at some time of the listing's day
    * - `deleted`: the log deleted it before
@@ -20,9 +23,6 @@ export interface ComparedKey extends ListedKey {
   readonly inLog: 'living' | 'deleted' | 'unseen' | 'other';
   /** Undefined if it is unseen or another key. */
   readonly entry: KeyEntry | undefined;
-  /** When the handle means this key: Unix µs, `to` exclusive. Both may be infinite. */
-  readonly from: number;
-  readonly to: number;
 }
 
 export function firstSeen({ marks }: KeyEntry): number {

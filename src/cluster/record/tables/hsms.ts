@@ -1,5 +1,6 @@
 import { noEvent, type EventRef, type TimedEvent } from '../recordLog';
 import { copyDelayUsecs } from './copies';
+import type { InclusiveUsecsRange } from '../../../log/time/units';
 
 /** An HSM, as seen in its own log. */
 export interface Hsm {
@@ -102,7 +103,7 @@ export class HsmEntry implements Hsm {
 }
 
 /** A range of sequence numbers missing from one boot of an HSM. */
-export interface HsmGap {
+export interface HsmGap extends InclusiveUsecsRange {
   readonly hsm: string;
   readonly rebootCounter: bigint | undefined;
   /** The first and the last missing number. */

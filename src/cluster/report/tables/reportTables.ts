@@ -24,12 +24,11 @@ import {
   type ReportTable,
   type TableFacts,
 } from './tableFacts';
+import type { InclusiveUsecsRange } from '../../../log/time/units';
 
-/** A report for programs: `schemas/audit-1.schema.json`. */
-export interface ReportTables extends Pick<ReportRequest, 'subject' | 'version' | 'rulesHash'> {
-  /** The period covered, in Unix µs, inclusive. */
-  readonly from: number;
-  readonly to: number;
+/** A report for programs, on the period of its range: `schemas/audit-1.schema.json`. */
+export interface ReportTables
+  extends InclusiveUsecsRange, Pick<ReportRequest, 'subject' | 'version' | 'rulesHash'> {
   /** Several may share a name. Their order decides that of the CSV columns. */
   readonly tables: readonly ReportTable[];
   /** The refs of all cited events, ascending. */

@@ -2,7 +2,7 @@ import type { AlarmType } from '@aws-sdk/client-cloudwatch';
 import { alarmTimesFromHistory, type AlarmChange } from '../../model/alarms';
 import { clusterId, type ClusterAlarm, type AlarmTime } from '../../model/healthSource';
 import type { Cluster } from '../../model/logGroup';
-import type { MsRange } from '../../model/timeRange';
+import type { MsRange } from '../../../log/time/units';
 import type { ServiceClient } from '../calls/serviceClient';
 import { awsCauseOf } from '../errors/awsErrorKind';
 import {

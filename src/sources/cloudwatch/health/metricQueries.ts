@@ -5,8 +5,7 @@ import {
   metrics,
   type HsmMetricName,
 } from '../../../log/reference/metrics';
-import { dayMs, minuteMs } from '../../../log/time/units';
-import type { MsRange } from '../../model/timeRange';
+import { dayMs, hourMs, minuteMs, type MsRange } from '../../../log/time/units';
 
 /**
  * Limit per request. Source: CloudWatch API Reference, GetMetricData. A full cluster of 28 HSMs has
@@ -20,7 +19,7 @@ const periods: readonly { readonly ms: number; readonly keptMs: number }[] = [
   { ms: minuteMs, keptMs: 15 * dayMs },
   { ms: 5 * minuteMs, keptMs: 63 * dayMs },
   { ms: 15 * minuteMs, keptMs: 63 * dayMs },
-  ...[1, 2, 3, 6, 12, 24].map((hours) => ({ ms: hours * 60 * minuteMs, keptMs: 455 * dayMs })),
+  ...[1, 2, 3, 6, 12, 24].map((hours) => ({ ms: hours * hourMs, keptMs: 455 * dayMs })),
 ];
 
 /** A chart is too narrow to show more. */

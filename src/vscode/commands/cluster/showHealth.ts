@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
-import { hourMs } from '../../../log/time/units';
+import { hourMs, type MsRange } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
 import { AuditLog } from '../../../log/table/auditLog';
 import { trailEventOffset, type TrailText } from '../../../log/trail/trailText';
@@ -13,7 +13,7 @@ import type { HealthExport, HealthActions, ViewedCluster } from '../../health/he
 import type { TimelineEventLocation, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../../sources/model/healthSource';
 import { HumanError } from '../../../sources/humanError';
-import { rangeAround, type MsRange, toUsecsRange } from '../../../sources/model/timeRange';
+import { rangeAround, toUsecsRange } from '../../../sources/model/timeRange';
 import { connectionNodeOf, type ClusterNode, type HealthNode } from '../../tree/nodes';
 import type { CommandFactory, CommandContext } from '../context';
 import { askForTarget, proposeFolder, offerToOpen } from '../export/exportTarget';

@@ -1,7 +1,7 @@
 /** Remembers the period of the last report, so that evidence can be exported for the same period. */
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
-import type { UsecsRange } from '../../../log/time/timeRange';
+import type { UsecsRange } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
 import { pickItem } from '../../ui/prompts';
 import type { ChosenEvents } from '../activeLog';

@@ -3,7 +3,8 @@ import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePeriod, periodAt, type PeriodUnit } from '../../../log/time/calendarPeriods';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
-import { parseTimeRange, type InclusiveUsecsRange } from '../../../log/time/timeRange';
+import { parseTimeRange } from '../../../log/time/timeRange';
+import type { InclusiveUsecsRange } from '../../../log/time/units';
 import { askText, pickItem } from '../../ui/prompts';
 
 export interface ReportPeriod extends InclusiveUsecsRange {

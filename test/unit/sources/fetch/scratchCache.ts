@@ -6,7 +6,8 @@ import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { EventCache, type EventCacheOptions } from '../../../../src/sources/cache/eventCache';
 import { nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
 import type { StreamCache } from '../../../../src/sources/cache/streamCache';
-import { allTime, type MsRange } from '../../../../src/sources/model/timeRange';
+import { allTime } from '../../../../src/sources/model/timeRange';
+import type { MsRange } from '../../../../src/log/time/units';
 
 export const stream = {
   cluster: { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined },

@@ -3,11 +3,10 @@ import fc from 'fast-check';
 import {
   intersectRanges,
   subtractRanges,
-  type MsRange,
   toUsecsRange,
   toMsRange,
 } from '../../../../src/sources/model/timeRange';
-import type { InclusiveUsecsRange } from '../../../../src/log/time/timeRange';
+import type { InclusiveUsecsRange, MsRange } from '../../../../src/log/time/units';
 
 const ranges = fc
   .tuple(fc.integer({ min: 0, max: 30 }), fc.integer({ min: 0, max: 30 }))

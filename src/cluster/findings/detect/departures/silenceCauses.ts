@@ -1,8 +1,7 @@
 /** The harmless explanations for a silence. */
 import { median } from '../../../../log/collections/median';
 import type { Steps } from '../../../../log/collections/slices';
-import type { UsecsRange } from '../../../../log/time/timeRange';
-import { dayUsecs, hourUsecs, weekUsecs } from '../../../../log/time/units';
+import { dayUsecs, hourUsecs, weekUsecs, type UsecsRange } from '../../../../log/time/units';
 import type { EventRef } from '../../../record/recordLog';
 import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, ActivitySubject } from '../../activity/activity';

@@ -1,8 +1,7 @@
 /** Finds a silence at a time at which other days always had work. */
 import * as l10n from '@vscode/l10n';
 import { atOnce } from '../../../../log/collections/slices';
-import type { UsecsRange } from '../../../../log/time/timeRange';
-import { dayUsecs, hourUsecs } from '../../../../log/time/units';
+import { dayUsecs, hourUsecs, type UsecsRange } from '../../../../log/time/units';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
 import { commandPhrase, nameDoer, formatActivity } from '../../activity/activityWording';

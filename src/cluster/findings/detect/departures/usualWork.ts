@@ -1,7 +1,6 @@
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import { median } from '../../../../log/collections/median';
-import type { UsecsRange } from '../../../../log/time/timeRange';
-import { dayUsecs } from '../../../../log/time/units';
+import { dayUsecs, type UsecsRange } from '../../../../log/time/units';
 import type { Activity } from '../../activity/activity';
 import type { Thresholds } from '../../rules/rule';
 
