@@ -109,9 +109,15 @@ export function findRecordOrigin(values: Iterable<RecordEntry>): RecordOrigin {
   };
 }
 
-/** The origin in a row of unnamed columns. Ids, timestamps and the log group are not streams. */
+/** `@ptr`, which Logs Insights adds to every row. */
+export const insightsPointer = '[A-Z][A-Za-z\\d+/]{31,}={0,2}';
+
+/** A number, a date, a pointer, or a time or log group: a stream's name has no colon. */
+const noStream = new RegExp(`^(?:[\\d.-]+|${insightsPointer})$|[/:]`);
+
+/** The origin in a row of unnamed columns. */
 export function findOriginInCells(words: readonly string[]): RecordOrigin {
-  const names = words.filter((word) => !/^\d+(?:$|-\d\d-\d\dT)/.test(word) && !word.includes('/'));
+  const names = words.filter((word) => !noStream.test(word));
   const row = words.join();
   const cluster = findClusterId(row);
   const isStream = !hasHsmId(row) || (names.length === 1 && names[0]?.startsWith('hsm-'));

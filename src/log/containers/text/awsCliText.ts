@@ -3,13 +3,19 @@ import type { Container } from '../container';
 import { decodeByteText } from '../../syntax/byteText';
 import { escapedEvent } from '../records/escapedEvents';
 import { RecordReader } from '../records/recordReader';
-import { findOriginInCells, type RecordOrigin, mergeOrigins } from '../fields/recordOrigin';
+import {
+  findOriginInCells,
+  insightsPointer,
+  type RecordOrigin,
+  mergeOrigins,
+} from '../fields/recordOrigin';
 import { findClusterId } from '../../syntax/streamNames';
 
 /**
  * `aws logs get-log-events` and `filter-log-events` with `--output text`. Members are tab-separated
  * and sorted by name, so the multi-line message is in the middle of its row. With `--query`, the
- * message can be in any column and the leading `EVENTS` may be absent.
+ * message can be in any column and the leading `EVENTS` may be absent. The values of a Logs Insights
+ * result are such rows too.
  * Source: aws-cli, awscli/text.py, awscli/formatter.py.
  */
 export const awsCliText: Container = {
@@ -20,8 +26,15 @@ export const awsCliText: Container = {
   unwrap: (sink, options) => new CliTextRecords(sink, options),
 };
 
-/** Every row has a time, an id or a stream beside a tab. */
-const anyColumn = /\t(?:(?<=\d{12}\t)|\d{13}|hsm-|cluster-)/;
+/** Every row has a time, an id, a stream or a pointer beside a tab. */
+const anyColumn = new RegExp(
+  String.raw`\t(?:(?<=\d{12}\t)|\d{13}|hsm-|cluster-|${insightsPointer})`,
+);
+
+const insightsTime = String.raw`\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}`;
+/** `@timestamp` and `@log` have colons. Without a pointer after them, the row is a spreadsheet's. */
+const insightsColumn = String.raw`(?:${insightsTime}|\d{12}:\S{1,512})(?=.{0,1024}\t${insightsPointer})`;
+const columnAfter = String.raw`\t(?:${insightsColumn}|[^\s:{]{1,512})`;
 
 /** Whether the first event is inside a row of CLI output, or the text is an empty page. */
 function beginsWithRecord(text: string): boolean {
@@ -163,7 +176,7 @@ class CliTextRecords extends RecordReader {
 }
 
 function wordsAtLineEnd(least: number, most = least): RegExp {
-  return new RegExp(`(?<![: \\t])(?:\\t[^\\s:{]{1,512}){${least},${most}}${lineEndAhead}`, 'g');
+  return new RegExp(`(?<![: \\t])(?:${columnAfter}){${least},${most}}${lineEndAhead}`, 'g');
 }
 
 /** Length of the message in a row that has no timestamp column. */
@@ -185,13 +198,15 @@ const messageStart = new RegExp(
   'y',
 );
 
-/** Columns after a message. At least one must be a time, an id or a stream. */
+/** Columns after a message. At least one must be a time, an id, a stream or a pointer. */
 const wordsAtEnd = wordsAtLineEnd(1, 4);
-const wordOfRecord = /\t(?:1\d{12}|\d{50,64}|(?:hsm|cluster)-[0-9a-zA-Z]{6,20})(?=\t|$)/;
+const wordOfRecord = new RegExp(
+  String.raw`\t(?:1\d{12}|\d{50,64}|(?:hsm|cluster)-[0-9a-zA-Z]{6,20}|${insightsTime}|${insightsPointer})(?=\t|$)`,
+);
 
 /** Columns that `--query` put before a message. */
 const queriedStart = new RegExp(
-  String.raw`((?:\S{1,512}\t){1,4})(?:\r?\n)?(?=Time[ \t]*:[ \t]*\d\d/|\{\s{0,16}"|${escapedEvent})`,
+  String.raw`((?:(?:${insightsTime}|\S{1,512})\t){1,4})(?:\r?\n)?(?=Time[ \t]*:[ \t]*\d\d/|\{\s{0,16}"|${escapedEvent})`,
   'y',
 );
 

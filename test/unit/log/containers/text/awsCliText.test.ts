@@ -1,11 +1,17 @@
 import assert from 'node:assert/strict';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
-import { sampleEvents, type StoredEvent } from '../../../../fixtures/containers/storedEvents';
+import {
+  logGroup,
+  sampleEvents,
+  type StoredEvent,
+} from '../../../../fixtures/containers/storedEvents';
 import { runCommand } from '../../../cli/fakeIo';
 
 describe('output of the AWS command line', () => {
   const [{ message, timestamp }] = sampleEvents(1, 1) as [StoredEvent];
   const row = `EVENTS\t${timestamp}\t${message}\t${timestamp}\n`;
+  const insightsTime = '2026-03-02 08:57:16.082';
+  const pointer = 'CmAKJwojMTExMTIyMjIzMzMzOmF3cy1jbG91ZGhzbRAAEjUaGAIG+Q==';
 
   it('keeps line ends and tabs in values, and reports text that is not an event', () => {
     const name = message.replace(/(?=\n|$)/, '\nUser Name : a\t1513717277540');
@@ -56,6 +62,45 @@ describe('output of the AWS command line', () => {
     const row = `/aws/cloudhsm/cluster-likphkxygsn\thsm-abcdefghij2\t${timestamp}\t${message}\n`;
     assert.equal(readBytes(row).records[0]?.stream, 'hsm-abcdefghij2');
   });
+
+  it('takes no time or pointer in an unnamed column for the stream', () => {
+    for (const other of [insightsTime, '08:57:16', '2026-03-02', '1772441836.082', pointer]) {
+      const [record] = readBytes(JSON.stringify(Array(2).fill([other, message]))).records;
+      assert.deepEqual([record?.message, record?.stream], [message, undefined], other);
+    }
+  });
+
+  for (const fields of [
+    'time message',
+    'message',
+    'time message stream log',
+    'message time stream',
+  ]) {
+    it(`is read as the bare values of a Logs Insights query for: ${fields}`, () => {
+      const events = sampleEvents(1, 3);
+      const log = `111122223333:${logGroup}`;
+      for (const end of ['', '\n']) {
+        const rows = events.map(({ message: own, stream }) => {
+          const values = new Map(
+            Object.entries({ time: insightsTime, message: own.trim() + end, stream, log }),
+          );
+          return `${fields
+            .split(' ')
+            .map((field) => values.get(field))
+            .join('\t')}\t${pointer}\n`;
+        });
+        const { records, reading } = readBytes(rows.join(''));
+        assert.deepEqual(
+          records.map((record) => [record.message, record.stream]),
+          events.map((one) => [
+            one.message.trim(),
+            fields.includes('stream') ? one.stream : undefined,
+          ]),
+        );
+        assert.equal(reading.foreignCount, 0);
+      }
+    });
+  }
 
   it('is reported as cut off if it ends just after a message', () => {
     const { records, reading } = readBytes(row + row.slice(0, -4));
