@@ -31,6 +31,8 @@ class InsightsRows extends RecordReader {
 
   override end(): void {
     super.end();
+    // A response that begins with its status ends with its statistics, which end the page.
+    if (this.response.members.has('status')) this.reportDamage('cut', 0, 0);
     this.response.endPage();
   }
 
