@@ -6,7 +6,8 @@ import { readPrefix } from '../../syntax/linePrefix';
 import { findLabelInLine, maxPrefixLength } from './repeatedPrefix';
 import { type Remove, Stripper, unwrapWithStripper } from './stripper';
 
-const eventStart = /Time ?: \d\d\/[\d/ :.]{21}, usecs:|\{\s*"(?:object_handle|op_code)"/;
+/** An indented certificate event has only its brace on its first line. */
+const eventStart = /Time ?: \d\d\/[\d/ :.]{21}, usecs:|\{\s*(?:"(?:object_handle|op_code)"|$)/;
 
 /** The text before an event on its first line, if it names a stream and is not a field or JSON. */
 function prefixOf(line: string): string {
