@@ -3,7 +3,7 @@ const quoting = /'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
 const posixWord = new RegExp(`(?:${quoting.source}|[^ \t\n])+`, 'gs');
 const windowsWord = /(?:\\[\\"]|"(?:\\[\\"]|[^"])*"?|[^ \t\n])+/g;
 /** An operator that stands alone. A redirection may include its target, as in `2>/dev/null`. */
-const operator = /^(\|\|?|&&?|;|\d?(<|>>?)(&\d|nul|[/~].*)?)$/i;
+const operator = /^(\|\|?|&&?|;|\d?(<|>>?)(&\d|nul|[/~].*)?|2>.+)$/i;
 
 /** Splits as Python's `shlex` does: `profile 'Payments Prod'` has two words. */
 export function splitPosixWords(line: string): readonly string[] {

@@ -19,7 +19,15 @@ describe('a credential process on Linux and macOS', () => {
     });
   }
 
-  for (const line of ['~/tool', 'cat ~/a', 'a | b', 'a 2>/dev/null', 'a -c "${HOME}"', 'A=1 a']) {
+  for (const line of [
+    '~/tool',
+    'cat ~/a',
+    'a | b',
+    'a 2>/dev/null',
+    'a 2>>errors.log',
+    'a -c "${HOME}"',
+    'A=1 a',
+  ]) {
     it(`needs a shell for ${line}`, () => {
       assert.ok(parsePosixCommand(line, environment).needsShell);
     });
