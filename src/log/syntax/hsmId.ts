@@ -1,7 +1,10 @@
 import { printable } from '../text/printable';
 
-/** The documented length, but a wider alphabet: AWS's own examples break the documented one. */
-const hsmIds = /(?<![0-9a-zA-Z])hsm-[0-9a-zA-Z]{11,17}(?![0-9a-zA-Z])/g;
+/**
+ * The documented length, but a wider alphabet: AWS's own examples break the documented one. A
+ * percent-encoded separator, such as `%2F`, may precede it.
+ */
+const hsmIds = /(?<!(?<!%2)[0-9a-zA-Z])hsm-[0-9a-zA-Z]{11,17}(?![0-9a-zA-Z])/g;
 
 /**
  * The HSM id in a file or folder name, if there is exactly one. Events never name their HSM. This

@@ -14,6 +14,10 @@ describe('the names in a path', () => {
     });
   });
 
+  it('come from a percent-encoded name', () => {
+    assert.equal(namesInPath(`/logs/%2Faws%2Fcloudhsm%2F${cluster}%2F${hsm}.log`).stream, hsm);
+  });
+
   it('include no HSM if the id has the wrong length, or several are named', () => {
     const names = [
       'hsm-production-1',
