@@ -61,6 +61,7 @@ export class ExpectedLogs {
   /** The HSMs that have events. */
   private readonly hsms: ReadonlySet<string | undefined>;
   private readonly idsInPaths: ReadonlySet<string | undefined>;
+  private readonly files: ReadonlySet<string>;
   private readonly lastYear: number;
 
   /** @param logs the audit logs that were read */
@@ -72,6 +73,7 @@ export class ExpectedLogs {
     this.runs = joinSequenceSpans(logs.flatMap(({ spans }) => spans));
     this.hsms = new Set(this.runs.map(({ hsm = '' }) => hsmIdIn(hsm)));
     this.idsInPaths = new Set(all.map(({ file }) => hsmInPath(file)));
+    this.files = new Set(all.map(({ file }) => file));
     all.sort((one, other) => this.order.compare(one.file, other.file));
     for (const [pattern, spans] of groupBy(all, ({ file }) => patternOf(file)))
       this.series.set(
@@ -85,6 +87,8 @@ export class ExpectedLogs {
    * @param name its path below the folder that was given
    */
   isMissingLog(file: string, name: string, content: EventlessContent): boolean {
+    // Exported objects never change, so a later download has finished what this one began.
+    if (this.files.has(file.replace(/(?<=0\d{5}\.gz)\.\w+$/, ''))) return false;
     const id = hsmInPath(file);
     // A word has no digit between its letters, and no objects of an export task.
     const isHsm =

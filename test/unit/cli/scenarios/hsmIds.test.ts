@@ -154,6 +154,18 @@ describe('an HSM id that is known by its form', () => {
       if (!name.startsWith('0')) assert.doesNotMatch(await audit(first), /failed download/);
     });
   }
+
+  it('makes no fault of an empty temporary file whose object was downloaded later', async () => {
+    const audit = async (leftover: string) =>
+      (
+        await runCommand(['audit', 'logs'], {
+          [`logs/${first}/000000.gz`]: ofFirst.map(({ text }) => text).join('\n\n'),
+          [`logs/${first}/${leftover}`]: '',
+        })
+      ).output;
+    assert.doesNotMatch(await audit('000000.gz.6eA3bF1c'), /failed download/);
+    assert.match(await audit('000001.gz.6eA3bF1c'), /failed download/);
+  });
 });
 
 describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
