@@ -91,7 +91,6 @@ export async function resolveLogFiles(
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
   const clients = hasClients ? new ClientFiles(disk) : undefined;
-  const seen = new Set<string>();
   const given = new Set(operands);
   const listings = new Map<LogFile, Listing>();
   /**
@@ -110,6 +109,30 @@ export async function resolveLogFiles(
     isStreamed && isOnlyInput
       ? undefined
       : (file: string, listing: Listing) => take(file, listing, isOnlyInput);
+  for (const { file, identity } of await findDistinctFiles(operands, disk, notes)) {
+    const isInFolder = !given.has(file);
+    const options = { otherwise: defaultStream, identity, clients, isInFolder, onPiped };
+    const log = createLogFile(file, disk, options);
+    logs.push(log);
+    const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
+    if (listing !== undefined) listings.set(log, listing);
+  }
+  const isAlone =
+    !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
+  const read = logs.filter((log) => {
+    const listing = listings.get(log);
+    return listing === undefined || take(log.name, listing, isAlone);
+  });
+  return withGuessedHsms(read, defaultStream);
+}
+
+/** Expands the operands, without files that were already found by another path or in an archive. */
+async function findDistinctFiles(
+  operands: readonly string[],
+  disk: Disk,
+  notes: OperandNotes,
+): Promise<readonly FoundFile[]> {
+  const seen = new Set<string>();
   const found: FoundFile[] = [];
   for (const operand of operands) {
     for (const file of await disk.filesOf(operand, operands)) {
@@ -127,22 +150,7 @@ export async function resolveLogFiles(
   const copies = await findArchiveCopies(found, disk, (file) => probeFile(file, disk));
   for (const [copy, file] of copies) notes.copies.set(copy, file);
   if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));
-  for (const { file, identity } of found) {
-    if (copies.has(file)) continue;
-    const isInFolder = !given.has(file);
-    const options = { otherwise: defaultStream, identity, clients, isInFolder, onPiped };
-    const log = createLogFile(file, disk, options);
-    logs.push(log);
-    const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
-    if (listing !== undefined) listings.set(log, listing);
-  }
-  const isAlone =
-    !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
-  const read = logs.filter((log) => {
-    const listing = listings.get(log);
-    return listing === undefined || take(log.name, listing, isAlone);
-  });
-  return withGuessedHsms(read, defaultStream);
+  return found.filter(({ file }) => !copies.has(file));
 }
 
 /** Reads as much of a regular file as shows what it is. */
