@@ -26,7 +26,7 @@ export class Retries {
   constructor(
     private readonly clock: Clock,
     private readonly random: () => number,
-    private readonly onTrouble?: RetryListener,
+    private readonly onRetry?: RetryListener,
   ) {}
 
   /** Repeats a request until it succeeds, or a retry cannot help. */
@@ -61,7 +61,7 @@ export class Retries {
     // Retry once: the next call reloads credentials, which may have been renewed.
     if (nature === 'signIn' && ++this.signIns > 1) throw error;
     if (nature === 'pageTokenLost' && ++this.restarts > maxRestarts) throw error;
-    if (this.failures === notifyAfter) this.onTrouble?.(error);
+    if (this.failures === notifyAfter) this.onRetry?.(error);
     if (nature === 'passing') await this.pause(signal);
     return nature === 'pageTokenLost' ? 'fromTime' : 'fromToken';
   }

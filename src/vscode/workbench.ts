@@ -223,7 +223,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     return (openExplorers = new ExplorerEditors({
       extensionUri,
       sourceOf,
-      readGroup: async (name, options) =>
+      createFetcher: async (name, options) =>
         (await cache()).ranges.openGroup({
           ...options,
           alias: (stream) => streamKeyFor(name, stream),

@@ -53,7 +53,7 @@ function manyEvents(count: number): HealthTimeline {
     failed: Uint8Array.from({ length: count }, () => (random.chance(0.05) ? 1 : 0)),
     kind: new Uint32Array(count),
     source: new Uint16Array(count),
-    again: new Uint8Array(count),
+    isDuplicate: new Uint8Array(count),
     kinds: ['CN_LOGIN'],
     sources: ['hsm-a'],
   };

@@ -48,22 +48,22 @@ export function* buildEventHistory(
     period,
   }: { rules: RuleSet; format: TimeFormatter; period: UsecsRange | undefined },
 ): Steps<EventHistory> {
-  const explored = yield* buildFacts(set, format);
-  const { logs, events, record } = explored;
+  const facts = yield* buildFacts(set, format);
+  const { logs, events, record } = facts;
   const verdict = yield* auditLogs(set, rules);
-  const { incidents } = yield* locateIncidents(verdict, explored);
+  const { incidents } = yield* locateIncidents(verdict, facts);
   const incidentMarks = yield* IncidentMarks.build(incidents, events.length);
   const terms = [{ wanted: conditionOf(subject), isNot: false, from: 0, to: 0 }];
   const search: Search = limitToPeriod(yield* set.withLabels({ ...noSearch, terms }), period);
   const lines = yield* buildLines(
-    explored,
+    facts,
     yield* findMatchingEvents(search, logs, events),
     incidentMarks,
   );
-  const notes = buildKeyNotes(explored, search).map(({ time, line }) => ({ time, line: line() }));
+  const notes = buildKeyNotes(facts, search).map(({ time, line }) => ({ time, line: line() }));
   return {
     about: searchSubjectsOf(search).flatMap((one) =>
-      one ? [buildSubjectBanner(one, record, explored)?.content ?? describeUnknown(one)] : [],
+      one ? [buildSubjectBanner(one, record, facts)?.content ?? describeUnknown(one)] : [],
     ),
     lines: [...lines, ...notes].sort(byTime),
     incidents: verdict.incidents,
@@ -76,12 +76,12 @@ export function* buildIncidentHistories(
   incidents: readonly Incident[],
   format: TimeFormatter,
 ): Steps<readonly EventHistory[]> {
-  const explored = yield* buildFacts(set, format);
+  const facts = yield* buildFacts(set, format);
   const histories: EventHistory[] = [];
   for (const incident of incidents) {
-    const found = new EventSet(0, explored.events.length);
-    found.keepPositions((yield* locateIncidentEvents(incident, explored)).events, false);
-    const lines = yield* buildLines(explored, found, new IncidentMarks());
+    const found = new EventSet(0, facts.events.length);
+    found.keepPositions((yield* locateIncidentEvents(incident, facts)).events, false);
+    const lines = yield* buildLines(facts, found, new IncidentMarks());
     histories.push({ about: [], lines: lines.toSorted(byTime), incidents });
   }
   return histories;
@@ -101,15 +101,15 @@ function* buildFacts(set: LogSet, format: TimeFormatter) {
 }
 
 function* buildLines(
-  explored: Pick<TableContext, 'logs' | 'record' | 'names' | 'format' | 'locked'> & {
+  facts: Pick<TableContext, 'logs' | 'record' | 'names' | 'format' | 'locked'> & {
     events: EventColumns;
   },
   found: EventSet,
   incidentMarks: IncidentMarks,
 ): Steps<readonly HistoryLine[]> {
   const order = 'oldest';
-  const folds = yield* EventFolds.build(explored, found, { order, alone: explored.locked });
-  return buildHistoryLines({ ...explored, folds, order, incidentMarks, columns: [], missing: [] });
+  const folds = yield* EventFolds.build(facts, found, { order, alone: facts.locked });
+  return buildHistoryLines({ ...facts, folds, order, incidentMarks, columns: [], missing: [] });
 }
 
 function describeUnknown({ key, user }: SearchSubject): RichText {

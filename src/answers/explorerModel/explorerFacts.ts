@@ -20,7 +20,7 @@ import { type Search, searchedStreams } from '../../log/search/search';
 export interface LoadProgress {
   readonly isReading: boolean;
   /** `Read up to 03:14:20`, or the progress so far. */
-  readonly readTo: string;
+  readonly progressText: string;
   /** Whether missing events can be fetched. */
   readonly canFetch: boolean;
   /** Times that were not read, oldest first. Their events do not count as missing. */
@@ -77,11 +77,8 @@ export function unreadTimesOfHsm(
 }
 
 /** The times that were not read of the streams that a search shows. */
-export function unreadTimesOfSearch(
-  explored: ExplorerFacts,
-  search: Search,
-): readonly UsecsRange[] {
+export function unreadTimesOfSearch(facts: ExplorerFacts, search: Search): readonly UsecsRange[] {
   const [only, other] = searchedStreams(search);
   const isOneStream = only !== undefined && other === undefined;
-  return isOneStream ? unreadTimesOfHsm(explored, only) : (explored.state.unread ?? []);
+  return isOneStream ? unreadTimesOfHsm(facts, only) : (facts.state.unread ?? []);
 }

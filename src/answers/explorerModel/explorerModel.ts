@@ -66,7 +66,7 @@ const nothingFound = {
 
 const initialState: ExplorerState = {
   isReading: false,
-  readTo: '',
+  progressText: '',
   canFetch: false,
   live: 'unavailable',
 };
@@ -79,7 +79,7 @@ const initialState: ExplorerState = {
  * `replay` or `checkRules`.
  */
 export class ExplorerModel {
-  private explored: ExplorerFacts;
+  private currentFacts: ExplorerFacts;
   private actions: EventActions;
   private table: ExplorerTable;
   /** The logs as of the last `replay`. */
@@ -95,7 +95,7 @@ export class ExplorerModel {
 
   constructor(private readonly options: TimeFormatOptions) {
     const events = new EventColumns();
-    this.explored = {
+    this.currentFacts = {
       logs: [],
       events,
       counts: atOnce(countKinds(events)),
@@ -107,10 +107,10 @@ export class ExplorerModel {
     };
     this.actions = new EventActions(events);
     const folding = this.foldOptions('newest');
-    const selection = atOnce(buildSelection(this.parse(''), this.explored, folding, []));
+    const selection = atOnce(buildSelection(this.parse(''), this.facts, folding, []));
     this.table = this.buildTable(selection, 'newest', new Set());
     this.current = this.withLayout(
-      atOnce(buildOverview(this.explored, selection, () => this.values)),
+      atOnce(buildOverview(this.facts, selection, () => this.values)),
       0,
     );
   }
@@ -122,7 +122,7 @@ export class ExplorerModel {
 
   /** What is known about the logs, regardless of the search. */
   get facts(): ExplorerFacts {
-    return this.explored;
+    return this.currentFacts;
   }
 
   /** The current search, and the events that it finds. */
@@ -132,7 +132,7 @@ export class ExplorerModel {
 
   /** The logs of `facts.record`; undefined while there is none. */
   get logSet(): LogSet | undefined {
-    return this.explored.record && this.set;
+    return this.facts.record && this.set;
   }
 
   private withLayout(content: OverviewContent, version = this.current.version + 1): Overview {
@@ -151,7 +151,7 @@ export class ExplorerModel {
     open: ReadonlySet<number>,
   ): ExplorerTable {
     const { locked } = this.actions.lockouts;
-    return new ExplorerTable(this.explored, selection, order, open, locked);
+    return new ExplorerTable(this.facts, selection, order, open, locked);
   }
 
   /**
@@ -163,52 +163,49 @@ export class ExplorerModel {
     isRewritten = false,
     { clients = [], hsms }: ClientInput = {},
   ): Steps<Overview> {
-    const before = this.explored.clients;
+    const before = this.facts.clients;
     const clientRows = before.rows.hasLogs(clients)
       ? before.rows
       : yield* ClientTimeline.build(clients);
-    const known = this.explored.events;
+    const known = this.facts.events;
     // Rereading a few events is faster than appending very many to them.
     const rows = logs.reduce((sum, { table }) => sum + table.length, 0);
-    const isWorthKeeping = this.explored.record !== undefined || known.length * 16 > rows;
+    const isWorthKeeping = this.facts.record !== undefined || known.length * 16 > rows;
     const isGrown = !isRewritten && isWorthKeeping && known.isPrefixOf(logs);
     const events = isGrown ? known : new EventColumns();
     const { moves } = events;
     yield* events.read(logs);
     if (!isGrown || events.moves !== moves) this.actions = new EventActions(events);
-    this.explored = {
-      ...this.explored,
+    this.currentFacts = {
+      ...this.facts,
       logs,
       events,
       clients: { rows: clientRows, hsms, links: undefined },
     };
-    if (!isGrown) this.explored = { ...this.explored, record: undefined, ...nothingFound };
-    const { verdict } = this.explored;
+    if (!isGrown) this.currentFacts = { ...this.facts, record: undefined, ...nothingFound };
+    const { verdict } = this.facts;
     if (events.moves === moves || verdict === undefined) return yield* this.refresh({});
     return yield* this.refresh(yield* this.locate(verdict));
   }
 
   private *locate(verdict: Verdict): Steps<Partial<ExplorerFacts>> {
-    const located = yield* locateIncidents(verdict, this.explored);
-    const incidentMarks = yield* IncidentMarks.build(
-      located.incidents,
-      this.explored.events.length,
-    );
+    const located = yield* locateIncidents(verdict, this.facts);
+    const incidentMarks = yield* IncidentMarks.build(located.incidents, this.facts.events.length);
     return { ...located, incidentMarks };
   }
 
   /** Whether these client logs are already loaded. */
   hasClients({ clients, hsms }: ClientInput): boolean {
-    return this.explored.clients.rows.hasLogs(clients) && this.explored.clients.hsms === hsms;
+    return this.facts.clients.rows.hasLogs(clients) && this.facts.clients.hsms === hsms;
   }
 
   setState(state: ExplorerState): Overview {
     // Every keystroke comes through here, and laying out a large table takes milliseconds.
-    const hasChanged = JSON.stringify(state) !== JSON.stringify(this.explored.state);
-    this.explored = { ...this.explored, state };
+    const hasChanged = JSON.stringify(state) !== JSON.stringify(this.facts.state);
+    this.currentFacts = { ...this.facts, state };
     const { selection, order, open } = this.table;
     if (hasChanged) this.table = this.buildTable(selection, order, open);
-    const reading = buildLoadStatus(this.explored, selection, () => this.values);
+    const reading = buildLoadStatus(this.facts, selection, () => this.values);
     return (this.current = this.withLayout({ ...this.current, ...reading }));
   }
 
@@ -217,26 +214,26 @@ export class ExplorerModel {
    * finishes, or if it is cancelled, lines show only what the events print.
    */
   *replay(): Steps<Overview> {
-    const { record: before, logs, events } = this.explored;
-    this.explored = { ...this.explored, record: undefined }; // the replay consumes it
+    const { record: before, logs, events } = this.facts;
+    this.currentFacts = { ...this.facts, record: undefined }; // the replay consumes it
     this.set = new LogSet(logs, before && this.set);
     const record = yield* this.set.replay();
     if (record.senderVersion !== before?.senderVersion) this.actions = new EventActions(events);
     yield* this.actions.annotate(record);
-    const { rows, hsms } = this.explored.clients;
+    const { rows, hsms } = this.facts.clients;
     const canLink = rows.length > 0 && events.length > 0 && !spanSeveralClusters(logs);
     const clients = { rows, hsms, links: canLink ? new AuditLinks(record, hsms) : undefined };
     return yield* this.refresh({
       record,
       names: this.set.listings.length > 0 ? record.names : undefined,
       clients,
-      missing: findMissingEvents(record, (hsm) => unreadTimesOfHsm(this.explored, hsm)),
+      missing: findMissingEvents(record, (hsm) => unreadTimesOfHsm(this.facts, hsm)),
     });
   }
 
   /** Whether the replayed logs have a `kmsuser`. */
   get hasKeyStore(): boolean {
-    const { record } = this.explored;
+    const { record } = this.facts;
     return record !== undefined && hasKmsUser(record);
   }
 
@@ -246,7 +243,7 @@ export class ExplorerModel {
     const verdict = yield* this.computeVerdict(rules);
     if (verdict === undefined) return this.current;
     const located = yield* this.locate(verdict);
-    this.explored = { ...this.explored, verdict, ...located };
+    this.currentFacts = { ...this.facts, verdict, ...located };
     this.cachedSelections = this.cachedSelections.filter(
       ({ search }) => !search.terms.some(({ wanted }) => wanted.kind === 'incident'),
     );
@@ -257,14 +254,14 @@ export class ExplorerModel {
   *computeVerdict(rules: RuleSet): Steps<Verdict | undefined> {
     const { logSet: set, safety } = this;
     if (set === undefined || set.refusal !== undefined) return undefined;
-    const isPart = (this.explored.state.unread ?? []).length > 0;
+    const isPart = (this.facts.state.unread ?? []).length > 0;
     return yield* auditLogs(set, rules, { isPart, safety });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */
   private *refresh(known: Partial<ExplorerFacts>): Steps<Overview> {
-    const counts = yield* countKinds(this.explored.events);
-    this.explored = { ...this.explored, ...known, counts };
+    const counts = yield* countKinds(this.facts.events);
+    this.currentFacts = { ...this.facts, ...known, counts };
     this.cachedValues = undefined;
     this.cachedSelections = [];
     return yield* this.search(this.current.search);
@@ -272,22 +269,22 @@ export class ExplorerModel {
 
   /** @param top lets a large result be shown before `finishTable` has folded all of it */
   *search(text: string, top?: TableTop): Steps<Overview> {
-    const { explored } = this;
+    const { facts } = this;
     const search = this.parse(text);
     const number = ++this.searchCount;
     const { order } = this.table;
     const selection = yield* buildSelection(
       search,
-      explored,
+      facts,
       this.foldOptions(order),
       this.cachedSelections,
       top,
     );
-    const content = yield* buildOverview(explored, selection, () => this.values);
+    const content = yield* buildOverview(facts, selection, () => this.values);
     if (number !== this.searchCount) return this.current; // superseded by a later search
-    if (order !== this.table.order || explored.format !== this.explored.format)
+    if (order !== this.table.order || facts.format !== this.facts.format)
       return yield* this.search(text, top);
-    const whole = fingerprintSearch(this.parse(''), explored.events, explored.counts.kinds);
+    const whole = fingerprintSearch(this.parse(''), facts.events, facts.counts.kinds);
     const others = this.cachedSelections.filter(
       ({ fingerprint }) => fingerprint !== selection.fingerprint,
     );
@@ -304,7 +301,7 @@ export class ExplorerModel {
   *finishTable(): Steps<void> {
     const { selection, order } = this.table;
     if (selection.topLines === undefined) return;
-    const whole = yield* foldAllMatches(selection, this.explored, this.foldOptions(order));
+    const whole = yield* foldAllMatches(selection, this.facts, this.foldOptions(order));
     if (selection !== this.table.selection) return;
     this.cachedSelections = this.cachedSelections.map((one) => (one === selection ? whole : one));
     this.table = this.buildTable(whole, order, this.table.open);
@@ -319,9 +316,9 @@ export class ExplorerModel {
 
   /** Typed times are relative to now if events can still arrive, otherwise to the last audit event. */
   private get searchClock(): SearchClock {
-    const { format, state, events } = this.explored;
+    const { format, state, events } = this.facts;
     const now = format.now() * 1000;
-    const [first, last] = findTimeEnds(this.explored) ?? [now, now];
+    const [first, last] = findTimeEnds(this.facts) ?? [now, now];
     if (state.live !== 'unavailable') return { ...clockOfNow(now), first };
     const lastEvent = events.timeAt(events.length - 1);
     return clockOfLogs({ first, last: isInDateRange(lastEvent) ? lastEvent : last }, now);
@@ -332,14 +329,14 @@ export class ExplorerModel {
    * @param zone an IANA name; undefined for UTC
    */
   setZone(zone: string | undefined): void {
-    this.explored = { ...this.explored, format: new TimeFormatter({ ...this.options, zone }) };
+    this.currentFacts = { ...this.facts, format: new TimeFormatter({ ...this.options, zone }) };
     this.cachedSelections = [];
   }
 
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
     this.cachedSelections = [];
-    const sorted = atOnce(foldAllMatches(selection, this.explored, this.foldOptions(order)));
+    const sorted = atOnce(foldAllMatches(selection, this.facts, this.foldOptions(order)));
     this.table = this.buildTable(sorted, order, open);
     return (this.current = this.withLayout(this.current));
   }
@@ -389,7 +386,7 @@ export class ExplorerModel {
 
   /** The client rows that a search finds, unfolded. */
   *findClients(search: string): Steps<VisibleClientRows> {
-    const { clients } = this.explored;
+    const { clients } = this.facts;
     const { found, counts } = yield* findClientRows(clients, this.parse(search));
     return { rows: clients.rows, found, count: counts.reduce((sum, count) => sum + count, 0) };
   }
@@ -417,8 +414,8 @@ export class ExplorerModel {
 
   /** Parses a search, resolving relative times, labels and incidents against these logs. */
   parse(text: string): Search {
-    const { logs, names } = this.explored;
-    const search = resolveIncidentTerms(parseSearch(text, this.searchClock), this.explored);
+    const { logs, names } = this.facts;
+    const search = resolveIncidentTerms(parseSearch(text, this.searchClock), this.facts);
     const awaitsReplay = names === undefined && logs.some(({ listings }) => listings?.length);
     return awaitsReplay ? search : withLabels(search, names);
   }
@@ -452,6 +449,6 @@ export class ExplorerModel {
 
   /** All values in the logs, regardless of the search. */
   private get values(): readonly KnownValue[] {
-    return (this.cachedValues ??= collectKnownValues(this.explored));
+    return (this.cachedValues ??= collectKnownValues(this.facts));
   }
 }

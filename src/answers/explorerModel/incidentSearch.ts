@@ -18,20 +18,20 @@ export function findIncidentById(
 }
 
 /** Looks up the `incident:` terms of a search. An unknown id is a fault and matches nothing. */
-export function resolveIncidentTerms(search: Search, explored: ExplorerFacts): Search {
-  const { verdict, clients, events, state } = explored;
+export function resolveIncidentTerms(search: Search, facts: ExplorerFacts): Search {
+  const { verdict, clients, events, state } = facts;
   let faults: readonly SearchFault[] = search.faults;
   const terms = search.terms.map((term): Term => {
     const { wanted, from, to } = term;
     if (wanted.kind !== 'incident') return term;
     // The parser knows no incidents, so it has marked this term as a fault.
     faults = faults.filter((fault) => fault.from !== from);
-    const located = findIncidentById(wanted.id, explored);
+    const located = findIncidentById(wanted.id, facts);
     const isKnown = located !== undefined || clients.rows.findFailure(wanted.id) !== undefined;
     const isSettled = !state.isReading && (verdict !== undefined || events.length === 0);
     if (!isKnown && isSettled)
-      faults = [...faults, { from, to, isLeftOut: false, sentence: unknownMessage(explored) }];
-    return { ...term, wanted: { ...wanted, events: eventsAt(located?.events ?? [], explored) } };
+      faults = [...faults, { from, to, isLeftOut: false, sentence: unknownMessage(facts) }];
+    return { ...term, wanted: { ...wanted, events: eventsAt(located?.events ?? [], facts) } };
   });
   return { ...search, terms, faults };
 }

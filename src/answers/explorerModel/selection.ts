@@ -38,12 +38,12 @@ export interface SearchSelection {
  */
 export function* buildSelection(
   search: Search,
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   options: FoldOptions,
   earlier: readonly SearchSelection[],
   top?: TableTop,
 ): Steps<SearchSelection> {
-  const { logs, events, clients, format, counts: all } = explored;
+  const { logs, events, clients, format, counts: all } = facts;
   const fingerprint = fingerprintSearch(search, events, all.kinds);
   const same = earlier.find((one) => one.fingerprint === fingerprint);
   const found = same?.found ?? (yield* findMatchingEvents(search, logs, events));
@@ -53,13 +53,13 @@ export function* buildSelection(
       (yield* findMatchingEvents({ ...search, time: allTimes }, logs, events)))
     : found;
   const { folds, topLines } = (same?.topLines === undefined ? same : undefined) ??
-    (top && (yield* foldTableTop(explored, found, options, top))) ?? {
-      folds: yield* EventFolds.build(explored, found, options),
+    (top && (yield* foldTableTop(facts, found, options, top))) ?? {
+      folds: yield* EventFolds.build(facts, found, options),
       topLines: undefined,
     };
-  const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countFound(explored, found));
+  const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countFound(facts, found));
   const clientRows = yield* findClientRows(clients, search);
-  const facets = yield* buildFacets({ search, counts, clientRows }, explored, earlier);
+  const facets = yield* buildFacets({ search, counts, clientRows }, facts, earlier);
   return {
     search,
     fingerprint,
@@ -68,7 +68,7 @@ export function* buildSelection(
     found,
     foundAnyTime,
     counts,
-    hsms: yield* findSearchedHsms(search, explored),
+    hsms: yield* findSearchedHsms(search, facts),
     facets,
     clientRows,
     clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options.order, format),
@@ -85,10 +85,10 @@ export function* buildSelection(
 
 function* buildFacets(
   { search, counts, clientRows }: Pick<SearchSelection, 'search' | 'counts' | 'clientRows'>,
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   earlier: readonly SearchSelection[],
 ): Steps<Facet[]> {
-  const { logs, events, clients, counts: all } = explored;
+  const { logs, events, clients, counts: all } = facts;
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
     yield;
@@ -101,7 +101,7 @@ function* buildFacets(
       const known = earlier.find((one) => one.fingerprint === wanted)?.counts;
       own = isEmptySearch(others)
         ? all
-        : (known ?? (yield* countFound(explored, yield* findMatchingEvents(others, logs, events))));
+        : (known ?? (yield* countFound(facts, yield* findMatchingEvents(others, logs, events))));
     }
     const ownRows =
       terms.length < search.terms.length
@@ -111,7 +111,7 @@ function* buildFacets(
     const listed = new Map(ofEvents.values);
     const isWanted = (key: string): boolean => listed.has(key) || search.text.includes(key);
     const values = mergeValueCounts(ofEvents, countClientValues(clients, ownRows, field, isWanted));
-    facets.push(buildFacet(field, values, search, explored));
+    facets.push(buildFacet(field, values, search, facts));
   }
   return facets.filter((facet) => facet !== undefined);
 }
@@ -119,14 +119,14 @@ function* buildFacets(
 /** Folds all matches again. The order matters: it decides where a fold of scattered events is listed. */
 export function* foldAllMatches(
   selection: SearchSelection,
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   options: FoldOptions,
 ): Steps<SearchSelection> {
-  const { clients, format } = explored;
+  const { clients, format } = facts;
   const { found, clientRows } = selection;
   return {
     ...selection,
-    folds: yield* EventFolds.build(explored, found, options),
+    folds: yield* EventFolds.build(facts, found, options),
     topLines: undefined,
     clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options.order, format),
   };

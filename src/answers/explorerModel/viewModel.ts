@@ -76,7 +76,7 @@ export interface Coverage {
   /** Separate sentences: `Both HSMs, since yesterday 03:14`, `None missing`. */
   readonly notes: readonly PageNote[];
   /** `Read up to 03:14:20`, or the progress so far. */
-  readonly readTo: string;
+  readonly progressText: string;
   readonly isReading: boolean;
 }
 

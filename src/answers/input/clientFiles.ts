@@ -9,29 +9,29 @@ import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 /** Reads the client logs of one command, which share their patterns. Other files give undefined. */
 export class ClientFiles {
   /** False after a file that could not be read in place: the next one is probably like it. */
-  private isLikely = true;
+  private expectsClientLog = true;
   private readonly matchers = new LineMatchers();
 
   constructor(private readonly disk: Pick<Disk, 'open' | 'openClient'>) {}
 
   /** Tries a file as a client log first, because ruling out audit events takes longer than reading a small file. */
   readIfLikely(file: string): AsyncIterable<ClientBatch> | undefined {
-    return this.isLikely ? this.readInPlace(file) : undefined;
+    return this.expectsClientLog ? this.readInPlace(file) : undefined;
   }
 
   private readInPlace(file: string, isClient = false): AsyncIterable<ClientBatch> | undefined {
     const source = this.disk.openClient?.(file, this.matchers, { isClient });
-    this.isLikely = source !== undefined;
+    this.expectsClientLog = source !== undefined;
     return source && readClientBatches(source);
   }
 
   async batches(
     opened: OpenedLog,
-    isOnce: boolean,
+    isSingleUse: boolean,
   ): Promise<AsyncIterable<ClientBatch> | undefined> {
-    if (!(await isClientLog(opened, isOnce ? undefined : this.disk))) return undefined;
+    if (!(await isClientLog(opened, isSingleUse ? undefined : this.disk))) return undefined;
     const inPlace =
-      opened.hasLocations && !isOnce ? this.readInPlace(opened.path, true) : undefined;
+      opened.hasLocations && !isSingleUse ? this.readInPlace(opened.path, true) : undefined;
     return inPlace ?? readClientBatches(streamClientLog(opened, this.matchers));
   }
 }

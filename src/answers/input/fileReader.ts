@@ -34,7 +34,7 @@ export interface FileReaderOptions {
 
 /** Reads one file or pipe as batches, in whichever form it has. An archive has 100,000 of these, so it keeps little. */
 export class FileReader {
-  readonly isOnce: boolean;
+  readonly isSingleUse: boolean;
   readonly version: FileVersion;
   private onBytes: ((bytes: Uint8Array) => void) | undefined;
   private checksum: (() => Checksum) | undefined;
@@ -48,13 +48,13 @@ export class FileReader {
     private readonly disk: Disk,
     private readonly options: FileReaderOptions,
   ) {
-    this.isOnce = file === '-' || options.identity?.isPipe === true;
+    this.isSingleUse = file === '-' || options.identity?.isPipe === true;
     this.version = new FileVersion(file, options.identity, disk, this);
   }
 
   /** See `LogFile.batches`. */
   batches(maxKept = 0): Batches {
-    if (this.isOnce) return this.readStream();
+    if (this.isSingleUse) return this.readStream();
     if (this.kept !== undefined) return yieldWhileOpen(this.kept.bytes, this.kept.batches);
     // What an earlier pass has learned must apply to this one.
     if (this.wasOpened) this.version.assertSameFile();
@@ -112,24 +112,24 @@ export class FileReader {
   }
 
   private async *readStream(): AsyncIterable<Batch> {
-    const { isOnce, options } = this;
+    const { isSingleUse, options } = this;
     const opened = await this.open();
     try {
       skipCheckpoint(opened.head);
       if (options.isInFolder) skipReport(opened.head);
-      const lines = await options.clients?.batches(opened, isOnce);
+      const lines = await options.clients?.batches(opened, isSingleUse);
       if (lines !== undefined) {
         yield* lines;
         return;
       }
-      for await (const part of opened.parts(isOnce ? 1 : minBatchEvents))
+      for await (const part of opened.parts(isSingleUse ? 1 : minBatchEvents))
         yield this.createBatch(part);
       this.version.markRead();
       const { reading, isCompressed } = opened;
       if (reading.damages.size > 0)
         throw new DamagedFile(damageNotes(reading), [...reading.damages.keys()], isCompressed);
     } finally {
-      if (!isOnce) await opened.close();
+      if (!isSingleUse) await opened.close();
     }
   }
 
@@ -137,7 +137,7 @@ export class FileReader {
   private async open(): Promise<OpenedLog> {
     const { onPiped } = this.options;
     const opened = await this.disk.open(this.file, { onBytes: this.onBytes });
-    if (!this.isOnce || onPiped === undefined) return opened;
+    if (!this.isSingleUse || onPiped === undefined) return opened;
     const { listing, again } = await readPipedListing(opened);
     if (listing && !onPiped(this.file, { ...listing, sha256: this.checksum?.().sha256 }))
       throw new ListingPipe();

@@ -22,7 +22,7 @@ export function uncachedGroup(
 ): ExpiringLog {
   return {
     name: cluster.name,
-    isOnce: true,
+    isSingleUse: true,
     retention: () => fetchGroupRetention(source, cluster, warn),
     async *batches() {
       const streams = await listAllStreams(source, cluster, signal);

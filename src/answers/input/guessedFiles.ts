@@ -5,7 +5,7 @@ import { type FileNames, HsmGuesses } from './hsmGuesses';
 
 interface BatchedFile {
   readonly name: string;
-  readonly isOnce: boolean;
+  readonly isSingleUse: boolean;
   batches(maxKept?: number): AsyncIterable<Batch> | Iterable<Batch>;
 }
 
@@ -35,7 +35,7 @@ export function withGuessedHsms<File extends BatchedFile>(
         continue;
       }
       const guesses = await (tested ??= testGuesses(named));
-      if (file.isOnce && piped++ < maxPipedBatches) {
+      if (file.isSingleUse && piped++ < maxPipedBatches) {
         guesses.add(names, batch.part);
         guesses.test();
       }
@@ -58,7 +58,7 @@ async function testGuesses(
 ): Promise<HsmGuesses> {
   const guesses = new HsmGuesses();
   for (const [file, names] of files) {
-    if (file.isOnce) continue;
+    if (file.isSingleUse) continue;
     try {
       for await (const batch of file.batches()) {
         if (batch.client !== undefined) break;

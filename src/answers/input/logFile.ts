@@ -17,12 +17,12 @@ import type { FileRole } from './folderFiles';
 export interface LogFile {
   readonly name: string;
   /**
-   * The events in file order. Each call starts from the beginning, unless `isOnce` is set.
+   * The events in file order. Each call starts from the beginning, unless `isSingleUse` is set.
    * @param maxKept the index of a raw file with at most this many events is kept for the next call
    */
   batches(maxKept?: number): Batches;
   /** Whether it can be read only once, like standard input or a pipe. */
-  readonly isOnce: boolean;
+  readonly isSingleUse: boolean;
   /** Undefined if it is not a file on a disk. */
   readonly version?: FileVersion;
   /** For a pipe: hashes it as it is read from now on. The function gives the checksum so far. */
@@ -179,9 +179,9 @@ export async function probeFile(file: string, disk: Disk): Promise<FileRole> {
 
 function createLogFile(name: string, disk: Disk, options: FileReaderOptions): LogFile {
   const reader = new FileReader(name, disk, options);
-  const { isOnce, version } = reader;
+  const { isSingleUse, version } = reader;
   const batches = reader.batches.bind(reader);
-  return isOnce
-    ? { name, isOnce, batches, beginChecksum: reader.beginChecksum.bind(reader) }
-    : { name, isOnce, batches, version };
+  return isSingleUse
+    ? { name, isSingleUse, batches, beginChecksum: reader.beginChecksum.bind(reader) }
+    : { name, isSingleUse, batches, version };
 }

@@ -92,7 +92,7 @@ class SortedFile {
       for await (const batch of file.batches(maxKept)) {
         watcher.onBatch(file, batch);
         this.length += batch.length;
-        if (file.isOnce) this.keep(batch);
+        if (file.isSingleUse) this.keep(batch);
         for (let row = 0; row < batch.length; row++) {
           const next = orderKey(batch, row, key);
           if (compareKeys(next, key) < 0) this.isOrdered = false;
@@ -123,14 +123,14 @@ class SortedFile {
   }
 
   private async *readAsWritten(): AsyncIterable<readonly BatchRun[]> {
-    for await (const batch of this.file.isOnce ? this.kept : this.file.batches()) {
+    for await (const batch of this.file.isSingleUse ? this.kept : this.file.batches()) {
       if (batch.length > 0) yield [{ batch, from: 0, to: batch.length }];
     }
   }
 
   private async *readAndSort(): AsyncIterable<readonly BatchRun[]> {
     try {
-      if (!this.file.isOnce) for await (const batch of this.file.batches()) this.keep(batch);
+      if (!this.file.isSingleUse) for await (const batch of this.file.batches()) this.keep(batch);
     } catch (error) {
       if (!this.isReported(error)) throw error;
     }

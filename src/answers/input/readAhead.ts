@@ -12,7 +12,7 @@ export interface ReadAheadFile extends LogFile {
 
 /** Lets a pipe be read ahead. What was read, an error included, is then repeated by `batches`. */
 export function withReadAhead(file: LogFile): ReadAheadFile {
-  if (!file.isOnce) return file;
+  if (!file.isSingleUse) return file;
   const kept: Batch[] = [];
   const rest = (async function* () {
     yield* file.batches();

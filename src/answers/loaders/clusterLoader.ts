@@ -50,7 +50,7 @@ export interface ClusterLoaderHost extends ClusterAccess {
   /** The lists of the cluster's keys and users. */
   readonly listings?: readonly NamedListing[] | undefined;
   /** Creates a fetcher that uses the disk cache. */
-  readonly reader: () => Promise<CachingFetcher>;
+  readonly createFetcher: () => Promise<CachingFetcher>;
   readonly memory: { get(): ClusterMemory; update(change: ClusterMemory): void };
   /** Whether someone is using the window. */
   readonly isActive: () => boolean;
@@ -152,16 +152,16 @@ export class ClusterLoader implements LogLoader {
     this.isReading = true;
     try {
       await Promise.all([this.preview(search, onRead, signal), this.list(search, signal)]);
-      const reader = await host.reader();
-      const fetching = { reader, signal, onProgress, isThorough: this.isThorough };
+      const fetcher = await host.createFetcher();
+      const context = { fetcher, signal, onProgress, isThorough: this.isThorough };
       if (this.isStale) this.markOutdated(this.toServiceTime(begun));
       for (const { hsm, ...range } of [...this.gaps]) {
-        if (!(await streams.readGap(hsm, range, fetching))) this.isGapEmpty = true;
+        if (!(await streams.readGap(hsm, range, context))) this.isGapEmpty = true;
         this.gaps.shift();
       }
-      await this.readParts(search, fetching, onRead);
+      await this.readParts(search, context, onRead);
       await this.searches.run(search, onFound, signal);
-      if (!this.isCompared) await streams.compareCache(fetching);
+      if (!this.isCompared) await streams.compareCache(context);
       this.isCompared = true;
       this.isThorough &&= this.isReloadWanted;
     } finally {
@@ -171,10 +171,10 @@ export class ClusterLoader implements LogLoader {
     }
   }
 
-  async follow(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+  async follow(viewer: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     // Reload too: a tail misses late events that arrived before it started.
     this.isReloadWanted = true;
-    const status = (this.tailStatus = { audience });
+    const status = (this.tailStatus = { viewer });
     try {
       await followCluster(this.streams.logs, status, {
         ...this.host,
@@ -232,20 +232,20 @@ export class ClusterLoader implements LogLoader {
 
   /** If listing fails, loads the disk cache before it throws. */
   private async list({ time }: Search, signal: AbortSignal): Promise<void> {
-    const { memory, reader } = this.host;
+    const { memory, createFetcher } = this.host;
     try {
       memory.update({ streams: (await this.streams.list(signal)).map(({ name }) => name) });
     } catch (error) {
       if (signal.aborted || this.streams.isListed) throw error;
       const { streams: names = [] } = memory.get();
-      await this.streams.readCached(names, toMsRange(time), await reader());
+      await this.streams.readCached(names, toMsRange(time), await createFetcher());
       throw error;
     }
   }
 
   private async readParts(
     search: Search,
-    fetching: FetchContext,
+    context: FetchContext,
     onRead: LoadListener,
   ): Promise<void> {
     const slices = new TimeSlicer(this.toServiceTime(this.host.clock.now()));
@@ -254,10 +254,10 @@ export class ClusterLoader implements LogLoader {
     for (let part = nextPart(this.state, search); part; part = nextPart(this.state, search)) {
       await this.publishIfDone(search, onRead);
       const streams = part.streams.filter((stream) => !prefetched.has(stream));
-      await fetching.reader.prefetch({ ...fetching, streams, range: allTime });
+      await context.fetcher.prefetch({ ...context, streams, range: allTime });
       for (const stream of streams) prefetched.add(stream);
       const slice = slices.next(part);
-      if (await this.streams.read(slice, fetching)) {
+      if (await this.streams.read(slice, context)) {
         slices.grow(this.state.charactersIn({ ...slice, streams: all }), this.allowance);
         if (this.streams.isUpToDate) this.readAt = this.askedAt;
         if (await this.streams.logs.index()) onRead(this.snapshot());
@@ -291,7 +291,7 @@ export class ClusterLoader implements LogLoader {
     onRead(this.snapshot());
   }
 
-  private snapshot(readTo = this.progressMessage): LoadedLogs {
+  private snapshot(progressText = this.progressMessage): LoadedLogs {
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAt =
@@ -304,7 +304,7 @@ export class ClusterLoader implements LogLoader {
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const { doneSearch } = this;
-    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(toUsecsRange) };
+    return { ...indexed, logs, progressText, doneSearch, unread: this.unread().map(toUsecsRange) };
   }
 
   private get progressMessage(): string {

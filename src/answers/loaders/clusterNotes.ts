@@ -13,7 +13,7 @@ import type { TailViewer } from './logLoader';
 
 /** The status of a running tail. */
 export interface TailStatus {
-  readonly audience: TailViewer;
+  readonly viewer: TailViewer;
   state?: TailState;
   /** When the tail was last reported to have caught up, by CloudWatch's clock. Unix ms. */
   readAt?: number;
@@ -22,7 +22,7 @@ export interface TailStatus {
 }
 
 /** Notes on a tail's cost, errors and late events. */
-export function tailNotes({ audience, state, late }: TailStatus): readonly PageNote[] {
+export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNote[] {
   const notes: PageNote[] = [];
   if (state?.trouble !== undefined) {
     const { message } = state.trouble;
@@ -30,7 +30,7 @@ export function tailNotes({ audience, state, late }: TailStatus): readonly PageN
       warningNote(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
     );
   } else if (state?.way === 'polling') {
-    const resume = audience.wantsLive()
+    const resume = viewer.wantsLive()
       ? undefined
       : { id: ReadAction.live, label: l10n.t('Resume') };
     notes.push(

@@ -30,7 +30,7 @@ export interface ClusterAccess {
 export interface FetchContext extends Required<
   Pick<GroupRequest, 'signal' | 'onProgress' | 'isThorough'>
 > {
-  readonly reader: CachingFetcher;
+  readonly fetcher: CachingFetcher;
 }
 
 /** The streams of a cluster: their events so far, and which times those cover. */
@@ -125,19 +125,19 @@ export class ClusterStreams {
   async readCached(
     names: readonly string[],
     range: MsRange,
-    reader: CachingFetcher,
+    fetcher: CachingFetcher,
   ): Promise<void> {
     for (const name of names) {
       const streams = [{ cluster: this.access.cluster, name }];
-      const cached = await reader.read({ streams, range, signal: AbortSignal.abort() });
+      const cached = await fetcher.read({ streams, range, signal: AbortSignal.abort() });
       if (this.addEvents(cached)) this.isFromCache = true;
     }
   }
 
   /** @returns false if the part is too large for one step */
-  async read(part: StreamsRange, fetching: FetchContext): Promise<boolean> {
-    const result = await fetching.reader.read({ ...fetching, ...part });
-    fetching.signal.throwIfAborted();
+  async read(part: StreamsRange, context: FetchContext): Promise<boolean> {
+    const result = await context.fetcher.read({ ...context, ...part });
+    context.signal.throwIfAborted();
     if (result.isTooLong) return false;
     this.addEvents(result);
     const { failure, unread } = result;
@@ -160,20 +160,20 @@ export class ClusterStreams {
   }
 
   /** @returns whether the gap has new events */
-  async readGap(name: string, range: MsRange, fetching: FetchContext): Promise<boolean> {
+  async readGap(name: string, range: MsRange, context: FetchContext): Promise<boolean> {
     const streams = this.all.flatMap(({ stream }) => (stream.name === name ? stream : []));
-    const result = await fetching.reader.read({ ...fetching, streams, range, again: range });
-    fetching.signal.throwIfAborted();
+    const result = await context.fetcher.read({ ...context, streams, range, again: range });
+    context.signal.throwIfAborted();
     const hasNew = this.addEvents(result);
     if (result.failure !== undefined) throw result.failure;
     return hasNew;
   }
 
   /** Finds out how the cache differs from the log group. */
-  async compareCache({ reader, signal }: FetchContext): Promise<void> {
+  async compareCache({ fetcher, signal }: FetchContext): Promise<void> {
     const { source, cluster, clock } = this.access;
     const streams = this.all.map(({ stream }) => stream);
-    const deleted = await reader.folders.findDeleted(streams, clock.now());
+    const deleted = await fetcher.folders.findDeleted(streams, clock.now());
     this.deleted = deleted.filter(({ hasExpired }) => !hasExpired);
     this.hasExpired = false;
     const { oldest } = this.logs;

@@ -27,15 +27,15 @@ export async function followCluster(
   status: TailStatus,
   { cluster, source, clock, isActive, readAt, onStatus, onEvents, signal }: FollowOptions,
 ): Promise<void> {
-  const { audience } = status;
-  const policy = new LivePolicy(clock, () => audience.isVisible() && isActive());
+  const { viewer } = status;
+  const policy = new LivePolicy(clock, () => viewer.isVisible() && isActive());
   const batches = tailEvents({
     source: source(),
     cluster,
     since: (now) => (readAt ?? now) - settleMs,
-    interval: () => (audience.isVisible() ? 0 : hiddenPollMs),
+    interval: () => (viewer.isVisible() ? 0 : hiddenPollMs),
     whyNotLive: () => {
-      policy.isAsked = audience.wantsLive();
+      policy.isAsked = viewer.wantsLive();
       return policy.whyNotLive;
     },
     onState: (state) => {

@@ -51,12 +51,12 @@ export class FileLoader implements LogLoader {
     const release = reading.hold();
     try {
       await reading.read(this.inputs());
-      const { logs, clients, listings, readTo, hold } = reading;
+      const { logs, clients, listings, progressText, hold } = reading;
       this.pageNotes = reading.pageNotes;
-      onRead({ logs, clients, listings, edition, readTo, hold });
+      onRead({ logs, clients, listings, edition, progressText, hold });
     } catch (error) {
       // The rows of the previous edition would read their text from a file that is gone.
-      if (edition > 0 && !signal.aborted) onRead({ logs: [], edition, readTo: '' });
+      if (edition > 0 && !signal.aborted) onRead({ logs: [], edition, progressText: '' });
       throw error;
     } finally {
       // Not earlier, because threads may read the files until the reading has stopped.

@@ -47,7 +47,7 @@ export async function readLogs(
 export class FileReading {
   logs: LoadedLog[] = [];
   readonly clients: NamedClientLog[] = [];
-  readTo = '';
+  progressText = '';
   private readonly disk;
   private readonly notes;
   private readonly spill = new TextSpill();
@@ -57,7 +57,9 @@ export class FileReading {
 
   constructor(
     private readonly signal: AbortSignal,
-    private readonly onProgress?: (read: Pick<FileReading, 'logs' | 'clients' | 'readTo'>) => void,
+    private readonly onProgress?: (
+      read: Pick<FileReading, 'logs' | 'clients' | 'progressText'>,
+    ) => void,
     private readonly isBesideCluster = false,
   ) {
     this.disk = createNodeDisk({ signal });
@@ -105,15 +107,15 @@ export class FileReading {
       await this.addFile(file, (bytes, growing) => {
         if (index % filesPerReport !== 0 && size < whole / maxReports) return;
         const done = formatBytes(before + Math.min(bytes, size));
-        const readTo = l10n.t('{0} of {1} read', done, formatBytes(whole));
+        const progressText = l10n.t('{0} of {1} read', done, formatBytes(whole));
         const logs = growing === undefined ? [...this.logs] : [...this.logs, growing];
-        this.onProgress?.({ logs, clients: [...this.clients], readTo });
+        this.onProgress?.({ logs, clients: [...this.clients], progressText });
       });
       before += size;
     }
     notes.reportIrregularities();
     notes.end(false, this.isBesideCluster);
-    this.readTo = files.length === 0 ? '' : formatBytes(whole);
+    this.progressText = files.length === 0 ? '' : formatBytes(whole);
     this.attachNotes();
   }
 

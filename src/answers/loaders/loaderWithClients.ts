@@ -11,7 +11,7 @@ import type { LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoade
 /** A cluster in CloudWatch together with client logs from files or documents. */
 export class LoaderWithClients implements LogLoader {
   readonly canFetch = true;
-  private ofCluster: LoadedLogs = { logs: [], edition: 0, readTo: '' };
+  private ofCluster: LoadedLogs = { logs: [], edition: 0, progressText: '' };
   private ofFiles = this.ofCluster;
   private hsms: readonly ListedHsm[] | undefined;
   private whyNoHsms: string | undefined;
@@ -76,8 +76,8 @@ export class LoaderWithClients implements LogLoader {
     onRead(this.snapshot);
   }
 
-  follow(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
-    return this.cluster.follow(audience, this.listenerFor('ofCluster', onRead), signal);
+  follow(viewer: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+    return this.cluster.follow(viewer, this.listenerFor('ofCluster', onRead), signal);
   }
 
   private listenerFor(side: 'ofCluster' | 'ofFiles', onRead: LoadListener): LoadListener {

@@ -29,8 +29,7 @@ export class LoaderWithListings implements LogLoader {
     this.canFetch = loader.canFetch;
     const follow = loader.follow?.bind(loader);
     if (follow !== undefined)
-      this.follow = (audience, onRead, signal) =>
-        follow(audience, this.wrapListener(onRead), signal);
+      this.follow = (viewer, onRead, signal) => follow(viewer, this.wrapListener(onRead), signal);
   }
 
   /** Publishes the same events with other listings. Nothing is read or fetched. */

@@ -20,7 +20,7 @@ export interface LoadedLogs extends ClientInput {
   /** Within one edition, logs and rows are only appended. */
   readonly edition: number;
   /** The progress as text: `1.0 GB`, `Read up to 03:14:20`. */
-  readonly readTo: string;
+  readonly progressText: string;
   /** Times that were not read, oldest first. */
   readonly unread?: readonly UsecsRange[];
   /** The search whose own streams are fully read, while other streams are still loading. */
@@ -50,7 +50,7 @@ export interface LogLoader {
   /** @throws if the read is incomplete; logs already published remain valid */
   read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void>;
   /** Publishes new events until aborted. Absent if the source cannot be tailed. */
-  follow?(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void>;
+  follow?(viewer: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void>;
   /**
    * Notes for a search: what was not read or not understood, and the state of the tail.
    *

@@ -114,13 +114,13 @@ function followsCheckpoint(first: number, checkpoint: Checkpoint): boolean {
 export function* checkpointLogSet({ logs }: LogSet, now: number): Steps<Checkpoint | undefined> {
   const clusters = clustersOf(logs).flatMap((name) => findClusterId(name) ?? []);
   const [cluster, other] = new Set(clusters.filter(({ length }) => length >= minClusterIdLength));
-  const filed = new EventsByBoot();
+  const grouped = new EventsByBoot();
   for (const { log, name } of logs) {
     const text = firstAuditText(log);
     if (other !== undefined || (text !== undefined && isRebuilt(text))) return undefined;
-    groupLogEvents(filed, log, name);
+    groupLogEvents(grouped, log, name);
     yield;
   }
-  const { boots } = yield* hashNewEvents([], filed.boots, { newHash });
+  const { boots } = yield* hashNewEvents([], grouped.boots, { newHash });
   return boots.length === 0 ? undefined : { cluster, made: now, previous: undefined, boots };
 }

@@ -82,14 +82,14 @@ export function* whyNoEvents(set: LogSet, search: Search): Steps<string | undefi
   const found = yield* set.findRows({ search, duplicates: 'keep' });
   if (found.some(({ length }) => length > 0)) return undefined;
   const senders = yield* set.senders();
-  const nothing = new NoMatchExplainer(search);
+  const noMatches = new NoMatchExplainer(search);
   for (const [number, named] of set.logs.entries()) {
-    nothing.add({
+    noMatches.add({
       ...toRecordLog(named, number),
       textOf: (row) => named.log.eventText(row),
       by: (row) => senders.senderAt(number, row, false).name,
     });
     yield;
   }
-  return withLogEnd(nothing.message, search.time, set.times.last);
+  return withLogEnd(noMatches.message, search.time, set.times.last);
 }

@@ -25,15 +25,15 @@ export async function readGroupedLogs(
   spill: TextSpill,
   onBatch?: (batch: Batch) => void,
 ): Promise<GroupedLogs> {
-  const filing = new LogGrouper();
+  const grouper = new LogGrouper();
   for (const file of files) {
     await notes.readAll(file, (batch) => {
       onBatch?.(batch);
-      filing.add(file, batch);
+      grouper.add(file, batch);
       if (batch.client === undefined) spill.add(batch.log.content);
     });
   }
-  return filing.result(notes);
+  return grouper.result(notes);
 }
 
 export interface GroupExpiry {

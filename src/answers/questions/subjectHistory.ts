@@ -63,10 +63,12 @@ export function* buildSubjectHistory(
     'label' in subject
       ? findByLabel(set, record, subject.label)
       : findBySubject(set, record, subject);
-  const { events, lives, note, isUnknownLabel = false } = yield* found;
+  const { events, lifetimes, note, isUnknownLabel = false } = yield* found;
   const isInLifetime = ({ from, to }: HsmGap): boolean =>
-    lives.length === 0 ||
-    lives.some(({ made, deleted }) => to >= (made ?? -Infinity) && from <= (deleted ?? Infinity));
+    lifetimes.length === 0 ||
+    lifetimes.some(
+      ({ made, deleted }) => to >= (made ?? -Infinity) && from <= (deleted ?? Infinity),
+    );
   const gaps = record.gaps.filter(isInLifetime).map(toGapState);
   const isUser = subject.user !== undefined;
   const label = { title: l10n.t('Label') };
@@ -102,7 +104,7 @@ export function* buildSubjectHistory(
             ),
             ...(hasListings && { ...pickColumns('handle'), label }),
           },
-      rows: lives as unknown as RecordTable['rows'],
+      rows: lifetimes as unknown as RecordTable['rows'],
     },
     events: {
       name: 'events',
@@ -130,7 +132,7 @@ export function* buildSubjectHistory(
 
 interface FoundHistory {
   readonly events: readonly HistoryEvent[];
-  readonly lives: readonly LifetimeSummary[];
+  readonly lifetimes: readonly LifetimeSummary[];
   readonly note?: string | undefined;
   readonly isUnknownLabel?: boolean;
 }
@@ -141,8 +143,8 @@ function* findBySubject(
   subject: KeyOrUser,
 ): Steps<FoundHistory> {
   const events = listHistoryEvents(record, subject, yield* set.findRows({ duplicates: 'drop' }));
-  if (subject.user !== undefined) return { events, lives: summariseLifetimes(record, subject) };
-  return { events, lives: listKeyLifetimes(record, record.keys.withHandle(subject.key)) };
+  if (subject.user !== undefined) return { events, lifetimes: summariseLifetimes(record, subject) };
+  return { events, lifetimes: listKeyLifetimes(record, record.keys.withHandle(subject.key)) };
 }
 
 function* findByLabel(set: LogSet, record: ClusterRecord, label: string): Steps<FoundHistory> {
@@ -158,7 +160,7 @@ function* findByLabel(set: LogSet, record: ClusterRecord, label: string): Steps<
       undefined,
       yield* set.findRows({ search, duplicates: 'drop' }),
     ),
-    lives: listKeyLifetimes(record, lives),
+    lifetimes: listKeyLifetimes(record, lives),
     note: sentence,
     isUnknownLabel: keys.length === 0,
   };
@@ -171,8 +173,8 @@ function listKeyLifetimes(
   return [...keys].flatMap((key) => {
     const { handle } = key;
     const label = record.names.label(handle, lastSeen(key)) ?? null;
-    const lives = summariseLifetimes(record, { key: handle }, [key]);
-    return lives.map((lifetime) => ({ ...lifetime, handle: String(handle), label }));
+    const lifetimes = summariseLifetimes(record, { key: handle }, [key]);
+    return lifetimes.map((lifetime) => ({ ...lifetime, handle: String(handle), label }));
   });
 }
 

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { readWhole } from '../../answers/input/wholeFile';
 import { noteText } from '../../answers/input/note';
 import type { BaselineEntry } from '../../cluster/findings/incidents/baselineEntries';
-import { coverNames, levels, type ReviewCounts } from '../../cluster/findings/rules/rule';
+import { reviewCountNames, levels, type ReviewCounts } from '../../cluster/findings/rules/rule';
 import { distinct } from '../../cluster/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { decodeFileText } from '../../sources/files/textEncoding';
@@ -114,7 +114,7 @@ function parseResult({
 
 function coversIn(value: unknown): ReviewCounts | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
-  const counts = coverNames.map((name) => [name, (value as ReviewCounts)[name]] as const);
+  const counts = reviewCountNames.map((name) => [name, (value as ReviewCounts)[name]] as const);
   return Object.fromEntries(counts.filter(([, count]) => typeof count === 'number'));
 }
 

@@ -47,7 +47,7 @@ export class ClientLineCollector {
     }
     const read = getOrAdd(this.deferred, file, () => ({ lines: 0, kept: [] }));
     read.lines += batch.length;
-    if (file.isOnce) read.kept.push(batch);
+    if (file.isSingleUse) read.kept.push(batch);
     this.span.add(batch);
   }
 
@@ -64,7 +64,7 @@ export class ClientLineCollector {
     const selection = { time: this.selection(log).time, terms: search?.terms ?? [] };
     for (const [file, read] of this.deferred) {
       try {
-        for await (const batch of file.isOnce ? read.kept : file.batches()) {
+        for await (const batch of file.isSingleUse ? read.kept : file.batches()) {
           this.count(batch, selection);
           read.lines -= batch.length;
         }

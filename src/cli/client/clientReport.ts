@@ -37,7 +37,7 @@ export class ClientReport {
   /** Per file, because process ids are only unique on one machine. */
   private readonly files = new Map<string, ClientLog>();
   private lines = 0;
-  private group: LogFile | undefined;
+  private logGroup: LogFile | undefined;
   private links: RecordTable | undefined;
 
   /** @param isLinked whether `link` will be called */
@@ -69,7 +69,7 @@ export class ClientReport {
   }
 
   addAuditLog(file: LogFile): void {
-    if (file.hsms !== undefined) this.group = file;
+    if (file.hsms !== undefined) this.logGroup = file;
   }
 
   /** Looks up what the client logs mention, once all files are read. */
@@ -97,12 +97,15 @@ export class ClientReport {
     problems: Pick<InputProblems, 'say'>,
   ): Promise<readonly ListedHsm[] | undefined> {
     const hasAddress = [...this.files.values()].some(({ mentions }) => mentions.addresses.size > 0);
-    if (this.group === undefined || !hasAddress) return undefined;
+    if (this.logGroup === undefined || !hasAddress) return undefined;
     try {
-      return await this.group.hsms?.();
+      return await this.logGroup.hsms?.();
     } catch (error) {
       if (!(error instanceof HumanError)) throw error;
-      problems.say(this.group.name, l10n.t('addresses are not linked to HSMs. {0}', error.message));
+      problems.say(
+        this.logGroup.name,
+        l10n.t('addresses are not linked to HSMs. {0}', error.message),
+      );
       return undefined;
     }
   }
@@ -111,8 +114,8 @@ export class ClientReport {
     return this.withLinks(this.table);
   }
 
-  private withLinks(failures: RecordTable): readonly RecordTable[] {
-    return this.links === undefined ? [failures] : [failures, this.links];
+  private withLinks(buildFailureTable: RecordTable): readonly RecordTable[] {
+    return this.links === undefined ? [buildFailureTable] : [buildFailureTable, this.links];
   }
 
   /** Messages and remedies are too long for columns, so each row is a paragraph. */
@@ -125,7 +128,7 @@ export class ClientReport {
       'No failure was found in 1 line of the client.',
       'No failure was found in {0} lines of the client.',
     );
-    return this.withLinks(this.failures(isLocal))
+    return this.withLinks(this.buildFailureTable(isLocal))
       .filter(({ name, rows }) => name === 'client' || rows.length > 0)
       .map(
         ({ name, title, rows }) =>
@@ -135,10 +138,10 @@ export class ClientReport {
   }
 
   get table(): RecordTable {
-    return this.failures(false);
+    return this.buildFailureTable(false);
   }
 
-  private failures(isLocal: boolean): RecordTable {
+  private buildFailureTable(isLocal: boolean): RecordTable {
     const rows = Array.from(this.files, ([file, { failures }]) =>
       failures.all.map((failure) => {
         const { first, last, count } = failure;

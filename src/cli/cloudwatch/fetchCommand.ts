@@ -83,7 +83,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     streams,
     range,
     signal,
-    onTrouble: retryReporter(io),
+    onRetry: retryReporter(io),
     onProgress: ({ events, pages, pagesLeft }) =>
       progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
   });

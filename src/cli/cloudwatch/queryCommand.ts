@@ -196,15 +196,15 @@ async function runQuery(
   insights: InsightsSource,
   request: InsightsQuery,
   signal: AbortSignal,
-  onTrouble: (trouble: HumanError) => void,
+  onRetry: (trouble: HumanError) => void,
 ): Promise<InsightsTable> {
-  const surroundings = { clock: systemClock, random: () => Math.random(), signal, onTrouble };
+  const surroundings = { clock: systemClock, random: () => Math.random(), signal, onRetry };
   const running = runInsights(insights, request, surroundings);
   try {
     for (;;) {
       const { done, value } = await running.next();
       if (done === true) return value;
-      if (value.trouble !== undefined) onTrouble(value.trouble);
+      if (value.trouble !== undefined) onRetry(value.trouble);
     }
   } catch (error) {
     throw error instanceof QuerySyntaxError ? withLineAndColumn(error, request.text) : error;

@@ -101,7 +101,7 @@ export async function searchAndPrint(
         random: () => Math.random(),
         signal,
         onProgress: ({ part, found }) => progress.update(found, part),
-        onTrouble: retryReporter(io),
+        onRetry: retryReporter(io),
       },
     ),
   );

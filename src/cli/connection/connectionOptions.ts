@@ -178,7 +178,7 @@ export async function connectToCloudWatch(
         'Reading {0} in account {1}. For another account’s log group of that name, use its ARN: {2}';
       printOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
-    onListTrouble: retriesLists ? retryReporter(io) : undefined,
+    onListRetry: retriesLists ? retryReporter(io) : undefined,
     ...(io.rates && { rates: io.rates }),
     ...options,
   });

@@ -111,7 +111,7 @@ async function print(
 ): Promise<void> {
   const [only] = files;
   const isMerged = files.length > 1;
-  if (only !== undefined && !isMerged && !only.isOnce && format.needsWho && !isReadBefore) {
+  if (only !== undefined && !isMerged && !only.isSingleUse && format.needsWho && !isReadBefore) {
     await runFirstPass(only, await trackReading(io, files));
   }
   const reading = await trackReading(io, files);
@@ -154,7 +154,7 @@ async function print(
       if (printed >= limit) return output.flush();
     }
     // Show the first events at once, and piped input as it arrives.
-    if (!hasFlushed || only?.isOnce === true) await output.flush();
+    if (!hasFlushed || only?.isSingleUse === true) await output.flush();
     hasFlushed = output.hasBegun;
   }
   await output.flush();

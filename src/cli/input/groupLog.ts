@@ -55,7 +55,7 @@ export function openGroupLog(
   const begun = io.now?.() ?? systemClock.now();
   return {
     name,
-    isOnce: true,
+    isSingleUse: true,
     isPartial: options.period !== undefined,
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
@@ -138,7 +138,7 @@ async function createGroupFetch(
   if (folder === undefined) {
     if (refetch !== undefined) printNote(io, l10n.t('--refetch has no effect without --cache.'));
     const streams = await listRequestedStreams(args, source, cluster, signal);
-    const request = { source, streams, signal, onTrouble: retryReporter(io) };
+    const request = { source, streams, signal, onRetry: retryReporter(io) };
     return period === undefined
       ? new OrderedFetch({ ...request, range: { ...allTime, from: since } })
       : new PeriodFetch({ ...request, range: period });
@@ -161,7 +161,7 @@ async function createGroupFetch(
     clock: systemClock,
     random: () => Math.random(),
     signal,
-    onTrouble: retryReporter(io),
+    onRetry: retryReporter(io),
     tell: (sentence) => printNote(io, sentence),
   });
 }

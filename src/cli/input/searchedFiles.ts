@@ -27,7 +27,7 @@ export class SearchedFiles {
   hasFound = false;
   private clientLines = 0;
   private readonly times = new BatchTimes();
-  private readonly nothing: NoMatchExplainer;
+  private readonly noMatches: NoMatchExplainer;
 
   private constructor(
     private readonly search: Search,
@@ -36,7 +36,7 @@ export class SearchedFiles {
     private readonly names: SearchedNames,
     private readonly showsWho: boolean,
   ) {
-    this.nothing = new NoMatchExplainer(search);
+    this.noMatches = new NoMatchExplainer(search);
     this.files = files.map((file) => ({ ...file, batches: () => this.read(file) }));
   }
 
@@ -92,20 +92,21 @@ export class SearchedFiles {
     const log = { ...searchedLog(batch, this.names.areIn(batch.table)), ...replayed };
     const rows = findMatchingRows(this.search, log);
     if (rows.length > 0) this.hasFound = true;
-    else if (!this.hasFound) this.nothing.add(log);
+    else if (!this.hasFound) this.noMatches.add(log);
     return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
   }
 
   /** Reports an empty result, with suggestions. */
   end(): void {
-    const { nothing, hasFound, io } = this;
+    const { noMatches, hasFound, io } = this;
     if (hasFound) return;
     // Matches at other times cannot be counted in a part of the log.
-    const isPartial = this.files.some((file) => file.isPartial) && nothing.correction === undefined;
+    const isPartial =
+      this.files.some((file) => file.isPartial) && noMatches.correction === undefined;
     const say = (sentence: string) =>
       printNote(io, withLogEnd(sentence, this.search.time, this.times.last));
-    if (nothing.events > 0)
-      say(isPartial ? l10n.t('No event in that time range matches.') : nothing.message);
+    if (noMatches.events > 0)
+      say(isPartial ? l10n.t('No event in that time range matches.') : noMatches.message);
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
     say(l10n.t('No client line matches. {0} were searched.', count));
@@ -140,7 +141,7 @@ async function runFirstPass(
 ): Promise<LogTimes | undefined> {
   const [events, lines] = [new BatchTimes(), new BatchTimes()];
   let isLive = false;
-  for (const file of files.filter(({ isOnce }) => needsTimes || !isOnce)) {
+  for (const file of files.filter(({ isSingleUse }) => needsTimes || !isSingleUse)) {
     try {
       let held = 1;
       await file.readAhead?.(held);
@@ -149,8 +150,8 @@ async function runFirstPass(
         else if (!needsTimes) break;
         const times = batch.client === undefined ? events : lines;
         times.add(batch);
-        isLive ||= file.isOnce && isRecent(times, now);
-        if (file.isOnce && isLive) break;
+        isLive ||= file.isSingleUse && isRecent(times, now);
+        if (file.isSingleUse && isLive) break;
         await file.readAhead?.(++held);
       }
     } catch {

@@ -70,7 +70,7 @@ const time = (about: string) => z.string().max(64).optional().describe(about);
 const only = <Name extends string>(names: readonly Name[]) =>
   z.array(z.enum(names)).min(1).optional().describe('The lists to return. Default: all.');
 
-function chosen(
+function pickLists(
   lists: ToolAnswer['lists'],
   names: readonly string[] | undefined,
 ): ToolAnswer['lists'] {
@@ -133,7 +133,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         assertTimed(set);
         const verdict = atOnce(filterVerdict(set, await whole(search), search));
         const lists = verdictLists(verdict, set, input.incident);
-        return { lists: chosen(lists, input.only), notes: verdictNotes(verdict) };
+        return { lists: pickLists(lists, input.only), notes: verdictNotes(verdict) };
       }),
   }),
   events: tool({
@@ -238,7 +238,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         const notes = formatStateHeader(state, undefined, formatMoment).trim().split('\n');
         if (at > record.last)
           notes.push(l10n.t('The log ends earlier. Later changes are unknown.'));
-        return { lists: chosen(listsOf(tables), input.only), notes };
+        return { lists: pickLists(listsOf(tables), input.only), notes };
       }),
   }),
   explain: tool({

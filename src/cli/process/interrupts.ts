@@ -28,7 +28,7 @@ export class Interrupts {
    * Handles the first interrupt, at once if it has already come. A second one ends the process.
    * @returns a function that removes the handler
    */
-  take(interrupted: () => void): () => void {
+  onInterrupt(interrupted: () => void): () => void {
     if (this.wasInterrupted) interrupted();
     else this.handlers.add(interrupted);
     if (this.waiting !== undefined) this.onSignal(this.waiting);

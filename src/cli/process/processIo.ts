@@ -12,7 +12,7 @@ const quietMs = 2000;
 
 export function processIo(
   streams: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>,
-  interrupts: Pick<Interrupts, 'take'>,
+  interrupts: Pick<Interrupts, 'onInterrupt'>,
 ): Io {
   const { stdout, stderr } = streams;
   const begun = Date.now();
@@ -89,7 +89,7 @@ export function processIo(
             return ask(streams.stdin, stderr, question, signal).finally(() => (isAsking = false));
           }
         : undefined,
-    onInterrupt: (interrupted) => interrupts.take(interrupted),
+    onInterrupt: (interrupted) => interrupts.onInterrupt(interrupted),
   };
   return io;
 }

@@ -24,11 +24,11 @@ export function storyClock(isLocal: boolean): TimeFormatter {
 
 /** The paragraphs of a story. Every line has its date, so that grep can pick any of them. */
 export function renderStory(
-  story: EventHistory,
+  history: EventHistory,
   io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
 ): readonly string[] {
-  const { about, lines } = story;
+  const { about, lines } = history;
   const names = lines.map(({ line }) => senderOf(line));
   const width = names.reduce(
     (most, name) => Math.max(most, Math.min(textWidth(name), widestName)),
@@ -39,7 +39,7 @@ export function renderStory(
     const { time, line, incident } = one;
     const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(time);
     const head = `${date.padEnd(19)}  ${padToWidth(names[at] ?? '', width)}  `;
-    const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, story)}]`;
+    const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, history)}]`;
     const text = sentenceOf(one, dateOf, io) + (level ? `  ${styled(io, 'magenta', level)}` : '');
     const indent = Math.min(23 + width, Math.max(2, (io.width ?? 0) - narrowestText));
     return `${wrapParagraph(io, text, head, indent)}\n`;

@@ -14,7 +14,7 @@ const redrawMs = 200;
  */
 export class Progress {
   private readonly begun: number;
-  private next: number;
+  private nextRedrawMs: number;
   private last = { amount: 0, part: NaN };
 
   /** @param formatAmount formats a number of bytes or events, for example */
@@ -24,7 +24,7 @@ export class Progress {
     private readonly formatAmount: (amount: number) => string,
   ) {
     this.begun = clock.now();
-    this.next = this.begun + redrawMs;
+    this.nextRedrawMs = this.begun + redrawMs;
   }
 
   /** Runs a task that waits for the network, and keeps the line up to date while no answer comes. */
@@ -44,8 +44,8 @@ export class Progress {
   update(amount: number, part = NaN): void {
     this.last = { amount, part };
     const now = this.clock.now();
-    if (this.io.status === undefined || now < this.next) return;
-    this.next = now + redrawMs;
+    if (this.io.status === undefined || now < this.nextRedrawMs) return;
+    this.nextRedrawMs = now + redrawMs;
     const seconds = (now - this.begun) / 1000;
     const [done, pace] = [
       this.formatAmount(amount),

@@ -54,21 +54,21 @@ export function listPublishingHsms(published: readonly PublishedMetric[]): reado
 
 function buildSingleAlarms(cluster: MetricsOfCluster, metric: Metric): readonly Alarm[] {
   const { hsmType } = cluster;
-  const { concern } = metric;
-  if (concern === undefined || (hsmType === newerHsmType && !metric.onNewerType)) return [];
+  const { threshold } = metric;
+  if (threshold === undefined || (hsmType === newerHsmType && !metric.onNewerType)) return [];
   return chooseScopes(cluster, metric.name).map((scope) => ({
     id: alarmId(metric.name, scope),
     watched: { metric: watchedMetric(metric.name, scope) },
     statistic: metric.statistic,
-    ...toCondition(concern),
+    ...toCondition(threshold),
     points: 1,
-    why: `${explainMetric(metric)} ${explainThreshold(concern)}`,
+    why: `${explainMetric(metric)} ${explainThreshold(threshold)}`,
   }));
 }
 
 function buildSumAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
-  const { concern } = metrics.HsmKeysTokenOccupied;
-  if (concern === undefined) return [];
+  const { threshold } = metrics.HsmKeysTokenOccupied;
+  if (threshold === undefined) return [];
   return chooseScopes(cluster, 'HsmKeysTokenOccupied').map((scope) => ({
     id: alarmId('HsmKeysOccupied', scope),
     watched: {
@@ -79,9 +79,9 @@ function buildSumAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
       expression: 'm1 + m2',
     },
     statistic: 'Maximum',
-    ...toCondition(concern),
+    ...toCondition(threshold),
     points: 1,
-    why: `${l10n.t('Session keys and persistent keys together fill the HSM: they share one limit. This alarm can replace those on each kind.')} ${explainThreshold(concern)}`,
+    why: `${l10n.t('Session keys and persistent keys together fill the HSM: they share one limit. This alarm can replace those on each kind.')} ${explainThreshold(threshold)}`,
   }));
 }
 

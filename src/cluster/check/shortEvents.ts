@@ -11,15 +11,15 @@ const enoughEvents = 50;
 const maxShortShare = 0.02;
 
 /** A command's events with the same number of lines up to the next event. */
-interface Distance {
+interface LineCount {
   readonly lines: number;
   readonly firstRow: number;
   events: number;
 }
 
 /** A histogram of line counts for one command. */
-class Distances {
-  private readonly all: Distance[] = [];
+class LineCounts {
+  private readonly all: LineCount[] = [];
 
   add({ lines, firstRow, count }: LineGroup): void {
     const known = this.all.find((one) => one.lines === lines);
@@ -28,8 +28,8 @@ class Distances {
   }
 
   /** The most common distance, but only if a few events fall short of it. */
-  get usual(): Distance | undefined {
-    const sum = (some: readonly Distance[]): number =>
+  get usual(): LineCount | undefined {
+    const sum = (some: readonly LineCount[]): number =>
       some.reduce((events, one) => events + one.events, 0);
     const events = sum(this.all);
     if (events < enoughEvents) return undefined;
@@ -50,13 +50,13 @@ export function* findShortEvents(
   groups: LineGroups,
 ): Generator<undefined, readonly number[], undefined> {
   const commands = commandNumbers(kinds);
-  const boots = new Map<string, Distances[]>();
+  const boots = new Map<string, LineCounts[]>();
   for (const group of groups.all) {
     const { boot, kind, lines } = group;
     const command = commands[kind];
     if (command === undefined || lines < 0) continue;
     const ofBoot = getOrAdd(boots, boot, () => []);
-    (ofBoot[command] ??= new Distances()).add(group);
+    (ofBoot[command] ??= new LineCounts()).add(group);
   }
   const found: number[] = [];
   const usual = new Map(

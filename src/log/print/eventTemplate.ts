@@ -78,7 +78,8 @@ export function deriveEventTemplate(
     source &&
     deriveTextTemplate(
       source,
-      (marked, marks) => formatEventCells(marked, markedOrigin(origin, marks), format),
+      (marked, placeholders) =>
+        formatEventCells(marked, markedOrigin(origin, placeholders), format),
       format,
     )
   );
@@ -87,16 +88,16 @@ export function deriveEventTemplate(
 /** Replaces each member that the origin has with its placeholder. */
 function markedOrigin(
   { cluster, stream, source, who }: EventOrigin,
-  marks: Placeholders,
+  placeholders: Placeholders,
 ): EventOrigin {
-  const { file, line, offset, length } = marks;
+  const { file, line, offset, length } = placeholders;
   return {
-    cluster: cluster === undefined ? undefined : marks.cluster,
-    stream: stream === undefined ? undefined : marks.stream,
+    cluster: cluster === undefined ? undefined : placeholders.cluster,
+    stream: stream === undefined ? undefined : placeholders.stream,
     source:
       source &&
       (source.record === undefined ? { file, line, offset, length } : { file, record: line }),
-    who: who && marks.who,
+    who: who && placeholders.who,
   };
 }
 

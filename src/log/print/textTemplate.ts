@@ -87,7 +87,7 @@ export interface Placeholders {
   readonly digit: string;
 }
 
-const someMarks: Placeholders = {
+const somePlaceholders: Placeholders = {
   date: '11/22/33 14:55:46.7788#',
   usecs: '20162841467788#',
   iso: '2033-11-22T14:55:46.7788#Z',
@@ -104,7 +104,7 @@ const someMarks: Placeholders = {
   digit: '7',
 };
 
-const otherMarks: Placeholders = {
+const otherPlaceholders: Placeholders = {
   date: '04/05/27 06:07:08.9900#',
   usecs: '18069052289900#',
   iso: '2027-04-05T06:07:08.9900#Z',
@@ -134,7 +134,10 @@ export interface RowFormat {
 }
 
 /** Formats a text whose holes are filled with marks. */
-export type WriteMarked = (text: string, marks: Placeholders) => readonly PrintedCell[] | undefined;
+export type WriteMarked = (
+  text: string,
+  placeholders: Placeholders,
+) => readonly PrintedCell[] | undefined;
 
 /**
  * Derives a template by formatting the text with marks in its holes and finding them in the output.
@@ -147,8 +150,8 @@ export function deriveTextTemplate(
   format: RowFormat = {},
 ): TextTemplate | undefined {
   if (source.length > maxHoles) return undefined;
-  const output = deriveOutput(source, write, format, someMarks);
-  const other = deriveOutput(source, write, format, otherMarks);
+  const output = deriveOutput(source, write, format, somePlaceholders);
+  const other = deriveOutput(source, write, format, otherPlaceholders);
   const isSame =
     output?.length === other?.length &&
     output?.every(({ text: fixed, next }, at) => {
@@ -175,26 +178,26 @@ function tieUsecsToDates(source: readonly TemplatePart[]): readonly TemplatePart
 const minDigits = 8;
 
 /** @param number two digits that make the mark unique to its hole */
-function fillHole(next: number, number: string, marks: Placeholders): string {
+function fillHole(next: number, number: string, placeholders: Placeholders): string {
   switch (next & 0xff) {
     case Hole.date:
-      return marks.date.replace('#', number);
+      return placeholders.date.replace('#', number);
     case Hole.iso:
-      return marks.iso.replace('#', number);
+      return placeholders.iso.replace('#', number);
     case Hole.usecs:
-      return marks.usecs.replace('#', number);
+      return placeholders.usecs.replace('#', number);
     case Hole.hex:
-      return marks.hex.replace('#', number);
+      return placeholders.hex.replace('#', number);
     case Hole.decimal:
-      return marks.decimal.replace('#', number);
+      return placeholders.decimal.replace('#', number);
     case Hole.digits: {
       const count = next >> 8;
       return count < minDigits
-        ? marks.digit.repeat(count)
-        : marks.digit.repeat(count - number.length) + number;
+        ? placeholders.digit.repeat(count)
+        : placeholders.digit.repeat(count - number.length) + number;
     }
     default:
-      return marks.word.replace('#', number);
+      return placeholders.word.replace('#', number);
   }
 }
 
@@ -202,18 +205,18 @@ function deriveOutput(
   source: readonly TemplatePart[],
   write: WriteMarked,
   { printWho, printName, printTime }: RowFormat,
-  marks: Placeholders,
+  placeholders: Placeholders,
 ): readonly TemplatePart[] | undefined {
   const instructions = new Map<string, number>([
-    [String(marks.line), Put.line],
-    [String(marks.offset), Put.offset],
-    [String(marks.length), Put.length],
+    [String(placeholders.line), Put.line],
+    [String(placeholders.offset), Put.offset],
+    [String(placeholders.length), Put.length],
   ]);
   if (printWho !== undefined)
-    instructions.set(printWho(marks.who), withOperand(Put.text, RowText.who));
+    instructions.set(printWho(placeholders.who), withOperand(Put.text, RowText.who));
   for (const name of ['cluster', 'stream', 'file'] as const) {
     if (printName !== undefined)
-      instructions.set(printName(marks[name]), withOperand(Put.text, RowText[name]));
+      instructions.set(printName(placeholders[name]), withOperand(Put.text, RowText[name]));
   }
   let marked = '';
   /** `usecs` must agree with the preceding date. */
@@ -223,20 +226,20 @@ function deriveOutput(
     if (next === Hole.end) return;
     const number = String(index + 10);
     if (next === Hole.date || next === Hole.iso) moment = number;
-    const its = fillHole(next, next === Hole.usecs ? moment : number, marks);
+    const its = fillHole(next, next === Hole.usecs ? moment : number, placeholders);
     marked += its;
     if (next === Hole.date) {
-      instructions.set(fillHole(Hole.iso, number, marks), withOperand(Put.time, index));
+      instructions.set(fillHole(Hole.iso, number, placeholders), withOperand(Put.time, index));
     } else if (next === Hole.iso) {
-      instructions.set(fillHole(Hole.date, number, marks), withOperand(Put.date, index));
-      instructions.set(fillHole(Hole.usecs, number, marks), withOperand(Put.usecs, index));
+      instructions.set(fillHole(Hole.date, number, placeholders), withOperand(Put.date, index));
+      instructions.set(fillHole(Hole.usecs, number, placeholders), withOperand(Put.usecs, index));
     } else if (next === Hole.usecs && printTime !== undefined) {
       instructions.set(printTime(Number(its)), withOperand(Put.text, RowText.time));
     }
     if ((next & 0xff) !== Hole.digits || its.length >= minDigits)
       instructions.set(its, withOperand(Put.hole, index));
   });
-  const written = write(marked, marks);
+  const written = write(marked, placeholders);
   if (written === undefined) return undefined;
   const parts: TemplatePart[] = [];
   let fixed = '';

@@ -54,7 +54,7 @@ export interface Metric extends Fact {
   readonly isCounter: boolean;
   readonly onNewerType: boolean;
   readonly limits: readonly MetricLimit[];
-  readonly concern: MetricThreshold | undefined;
+  readonly threshold: MetricThreshold | undefined;
 }
 
 const documented = {
@@ -65,7 +65,7 @@ const documented = {
   isCounter: false,
   onNewerType: true,
   limits: [],
-  concern: undefined,
+  threshold: undefined,
 } as const;
 
 const guidance = (at: number): MetricThreshold => ({ at, side: 'above', from: 'guidance' });
@@ -94,7 +94,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     title: 'HSM status',
     meaning: 'Whether the HSM performs as it should; AWS replaces an unhealthy one automatically.',
     unit: 'yes or no',
-    concern: guidance(1),
+    threshold: guidance(1),
   },
   HsmTemperature: {
     ...documented,
@@ -104,7 +104,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     unit: '°C',
     onNewerType: false,
     limits: [{ value: 110 }],
-    concern: guidance(90),
+    threshold: guidance(90),
   },
   HsmKeysSessionOccupied: {
     ...documented,
@@ -114,7 +114,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     note: 'The limit counts session keys and persistent keys together. On hsm2m.medium at most 3,333 of the keys may be asymmetric.',
     unit: 'keys',
     limits: keyLimits,
-    concern: guidance(2500),
+    threshold: guidance(2500),
   },
   HsmKeysTokenOccupied: {
     ...documented,
@@ -125,7 +125,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     note: 'Different values on two HSMs mean that their keys are not in step. The limit counts session keys and persistent keys together. On hsm2m.medium at most 3,333 of the keys may be asymmetric.',
     unit: 'keys',
     limits: keyLimits,
-    concern: guidance(2500),
+    threshold: guidance(2500),
   },
   HsmSslCtxsOccupied: {
     ...documented,
@@ -135,7 +135,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     unit: 'channels',
     onNewerType: false,
     limits: [{ value: 2048 }],
-    concern: { at: 1800, side: 'above', from: 'project' },
+    threshold: { at: 1800, side: 'above', from: 'project' },
   },
   HsmSessionCount: {
     ...documented,
@@ -145,7 +145,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     note: 'A client opens two to each HSM under one channel, and AWS itself up to two more to watch the health.',
     unit: 'connections',
     limits: [{ value: 2048 }],
-    concern: guidance(1800),
+    threshold: guidance(1800),
   },
   HsmUsersAvailable: {
     ...documented,
@@ -155,7 +155,7 @@ export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMe
     note: 'Different values on two HSMs mean that a user exists on one of them only.',
     unit: 'users',
     statistic: 'Minimum',
-    concern: { at: 10, side: 'below', from: 'project' },
+    threshold: { at: 10, side: 'below', from: 'project' },
   },
   HsmUsersMax: {
     ...documented,

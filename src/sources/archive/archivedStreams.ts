@@ -21,7 +21,7 @@ import { cacheFolder } from '../files/pathNames';
 
 export interface ArchivedStreamsOptions extends Pick<
   FetchOptions,
-  'source' | 'clock' | 'random' | 'signal' | 'onTrouble'
+  'source' | 'clock' | 'random' | 'signal' | 'onRetry'
 > {
   readonly folder: string;
   /** Defaults to the real disk. */

@@ -47,7 +47,7 @@ export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
   /** Turns on retries of list requests, and is called when they fail repeatedly. */
-  readonly onListTrouble?: RetryListener | undefined;
+  readonly onListRetry?: RetryListener | undefined;
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
@@ -84,9 +84,9 @@ export class CloudWatchSource implements LogSource {
       const account = accountOf(arn);
       if (account !== undefined) this.rates.learnAccount(account);
     };
-    const { onListTrouble } = options;
+    const { onListRetry } = options;
     const newRetries = () =>
-      onListTrouble && new Retries(rates.clock, () => Math.random(), onListTrouble);
+      onListRetry && new Retries(rates.clock, () => Math.random(), onListRetry);
     this.lists = new LogLists(connection, this.client, onArn, options, newRetries);
     this.insights = new CloudWatchInsights(this.client, this.lists, () => this.clockAhead);
   }

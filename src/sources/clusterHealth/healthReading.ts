@@ -60,7 +60,7 @@ export interface MetricReading {
   /** HSMs in service that have no recent data. */
   readonly silent: readonly string[];
   readonly limit: number | undefined;
-  readonly concern: MetricThreshold | undefined;
+  readonly threshold: MetricThreshold | undefined;
   readonly alarms: readonly ClusterAlarm[];
   /** Whether the service returned incomplete data. */
   readonly isUnread: boolean;
@@ -134,7 +134,7 @@ export function buildMetricReadings(
   const hsmStates = facts && new Map(facts.hsms.map(({ id, state }) => [id, state]));
   return metricNames.map((name): MetricReading => {
     const metric = metrics[name];
-    const { concern } = metric;
+    const { threshold } = metric;
     const own = alarms.filter((alarm) => alarm.metric === name);
     const missed = unread.filter((one) => one.metric === name);
     const alarmed = (hsm: string | undefined): boolean =>
@@ -144,7 +144,7 @@ export function buildMetricReadings(
       more: number,
       hsmState: string | undefined,
     ): HealthState => {
-      if (point !== undefined && isConcerning(concern, point.value + more)) return 'concern';
+      if (point !== undefined && isConcerning(threshold, point.value + more)) return 'concern';
       if (name === 'HsmUnhealthy' && hsmState === 'DEGRADED') return 'concern';
       return point === undefined || now - point.at > freshMs ? 'unknown' : 'fine';
     };
@@ -182,7 +182,7 @@ export function buildMetricReadings(
       hsms: [...here, ...all.filter(({ state }) => state === 'gone')],
       worst: worstOf(metric, here.filter(hasPoint)),
       silent: here.flatMap((one) => (isSilent(one, now) ? (one.hsm ?? []) : [])),
-      concern,
+      threshold,
       limit: metricLimitOf(metric, hsmType),
       alarms: own,
       isUnread,
@@ -243,9 +243,9 @@ function otherKeyCount({ metric, hsm }: MetricSeries, series: readonly MetricSer
   return series.find((one) => one.metric === other && one.hsm === hsm)?.values.at(-1) ?? 0;
 }
 
-function isConcerning(concern: MetricThreshold | undefined, value: number): boolean {
-  if (concern === undefined) return false;
-  return concern.side === 'above' ? value >= concern.at : value <= concern.at;
+function isConcerning(threshold: MetricThreshold | undefined, value: number): boolean {
+  if (threshold === undefined) return false;
+  return threshold.side === 'above' ? value >= threshold.at : value <= threshold.at;
 }
 
 function worstOf({ statistic }: Metric, hsms: readonly HsmPoint[]): HsmPoint | undefined {

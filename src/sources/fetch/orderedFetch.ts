@@ -17,7 +17,7 @@ export interface RangeRequest {
   readonly streams: readonly KnownStream[];
   readonly range: MsRange;
   readonly signal: AbortSignal;
-  readonly onTrouble?: RetryListener;
+  readonly onRetry?: RetryListener;
   readonly onProgress?: (progress: FetchProgress) => void;
 }
 

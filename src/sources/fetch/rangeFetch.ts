@@ -34,7 +34,7 @@ export interface FetchOptions {
   readonly signal?: AbortSignal | undefined;
   /** Concurrent requests. The default saturates a high quota on a slow network. */
   readonly lanes?: number;
-  readonly onTrouble?: RetryListener;
+  readonly onRetry?: RetryListener;
 }
 
 export interface FetchProgress {
@@ -222,9 +222,9 @@ export class RangeFetch {
   }
 
   private async readPages(lane: Lane): Promise<void> {
-    const { source, clock, random, onTrouble, newest } = this.options;
+    const { source, clock, random, onRetry, newest } = this.options;
     const { signal } = this;
-    const retries = new Retries(clock, random, onTrouble);
+    const retries = new Retries(clock, random, onRetry);
     let from: string | undefined;
     let range = laneRange(lane);
     while (!this.isOver() && !isGapClosed(lane.gap) && lane.fetch.failure === undefined) {

@@ -39,7 +39,7 @@ export class StreamFolders {
 
   /** @param labels has every folder of the cache */
   private constructor(
-    private readonly disk: CacheDirectory,
+    private readonly directory: CacheDirectory,
     private readonly options: FolderOptions,
     private readonly group: readonly [region: string, endpoint: string, logGroup: string],
     private readonly labels: Map<string, StreamLabel | undefined>,
@@ -50,11 +50,11 @@ export class StreamFolders {
     this.byStream = groupBy(labelled, ([, { name }]) => name);
   }
 
-  static async of(disk: CacheDirectory, options: FolderOptions): Promise<StreamFolders> {
+  static async of(directory: CacheDirectory, options: FolderOptions): Promise<StreamFolders> {
     const { source, cluster } = options;
     const { region = '', endpoint = '' } = (await source.service?.()) ?? {};
     const group = [region, endpoint, logGroupNameOf(cluster.logGroup)] as const;
-    return new StreamFolders(disk, options, group, await disk.readLabels());
+    return new StreamFolders(directory, options, group, await directory.readLabels());
   }
 
   /** The name of a stream's folder, which need not exist yet. */
@@ -72,7 +72,8 @@ export class StreamFolders {
     if (own.includes(alias)) return alias;
     // An unlabelled folder that is older than the stream belongs to a deleted stream of the same name.
     const isUnlabelled = this.labels.has(alias) && this.labels.get(alias) === undefined;
-    if (isUnlabelled && (await this.disk.peek(alias)).readAt(allTime) >= creationTime) return alias;
+    if (isUnlabelled && (await this.directory.peek(alias)).readAt(allTime) >= creationTime)
+      return alias;
     return own[0] ?? folderOfIdentity(this.group, stream);
   }
 
@@ -84,7 +85,7 @@ export class StreamFolders {
     if (creationTime === undefined || aliases.length === saved?.aliases.length) return;
     const lapses = this.labelledLapses(folder);
     const label = { group: JSON.stringify(this.group), name, arn, creationTime, aliases, lapses };
-    await this.disk.writeLabel(folder, label);
+    await this.directory.writeLabel(folder, label);
     this.labels.set(folder, label);
   }
 
@@ -117,7 +118,7 @@ export class StreamFolders {
       const alias = this.options.alias({ cluster: this.options.cluster, name: label.name });
       const isUnclear = this.group[1] === '' && key.length > this.group.length;
       if (isUnclear && key.some((part, at) => part !== alias[at])) continue;
-      const cache = await this.disk.peek(folder);
+      const cache = await this.directory.peek(folder);
       const sentence = l10n.t(
         'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
         printable(label.name, 64),

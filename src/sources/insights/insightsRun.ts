@@ -37,7 +37,7 @@ export interface RunContext {
    * minutes.
    */
   readonly loginTimeout?: number;
-  readonly onTrouble?: RetryListener;
+  readonly onRetry?: RetryListener;
 }
 
 export interface InsightsProgress {
@@ -105,8 +105,8 @@ class RunningQuery {
     private readonly query: InsightsQuery,
     private readonly context: RunContext,
   ) {
-    const { clock, random, onTrouble } = context;
-    this.retries = new Retries(clock, random, onTrouble);
+    const { clock, random, onRetry } = context;
+    this.retries = new Retries(clock, random, onRetry);
   }
 
   /** @throws HumanError if the query fails, or the abort reason */

@@ -80,7 +80,7 @@ export interface LogSearchContext {
   readonly random: () => number;
   readonly signal: AbortSignal;
   readonly onProgress?: (progress: SearchProgress) => void;
-  readonly onTrouble?: RetryListener;
+  readonly onRetry?: RetryListener;
 }
 
 /**
@@ -171,8 +171,8 @@ class SearchRun {
 
   /** Reads a slice to its end, or splits it among idle readers. */
   private async readSlice(slice: MsRange): Promise<void> {
-    const { clock, random, onTrouble } = this.context;
-    const retries = new Retries(clock, random, onTrouble);
+    const { clock, random, onRetry } = this.context;
+    const retries = new Retries(clock, random, onRetry);
     let from: string | undefined;
     let pages = 0;
     const guard = new PageGuard('FilterLogEvents', maxEmptyPages);

@@ -75,18 +75,18 @@ export class TailedStream {
   read(
     source: LogSource,
     signal: AbortSignal,
-    how: TailPassOptions,
+    options: TailPassOptions,
   ): AsyncGenerator<readonly TailedEvent[]> {
-    this.isBehind = how.isFirst === true;
-    return this.pages(source, signal, how);
+    this.isBehind = options.isFirst === true;
+    return this.pages(source, signal, options);
   }
 
   private async *pages(
     source: LogSource,
     signal: AbortSignal,
-    how: TailPassOptions,
+    options: TailPassOptions,
   ): AsyncGenerator<readonly TailedEvent[]> {
-    const { lookBack: looksBack = false, isBacklog = false, to = endOfTime } = how;
+    const { lookBack: looksBack = false, isBacklog = false, to = endOfTime } = options;
     const { clock, seen, preloaded, stream } = this;
     this.preloaded = undefined;
     const pagesOf: PagesOf = (direction, range) =>
@@ -134,7 +134,7 @@ export class TailedStream {
         if (isMinute) this.next = { ...this.next, minute: begun + lookBackEveryMs };
       } else this.isUnconfirmed = true;
     }
-    if (isTooLate) yield* this.pages(source, signal, how);
+    if (isTooLate) yield* this.pages(source, signal, options);
     else if (!this.hasLearned) await this.recordEarlierEvents(pagesOf);
   }
 

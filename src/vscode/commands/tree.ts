@@ -58,7 +58,7 @@ export const retry: CommandFactory = (context) => async (node?: TreeNode) => {
 
 /** Fetches the next page of a list. */
 export const loadMore: CommandFactory = (context) => async (chosen?: MoreNode) => {
-  const partialLists = context.tree.openedLists().filter((list) => listOf(list).canLoadMore);
+  const partialLists = context.tree.listOwners().filter((list) => listOf(list).canLoadMore);
   if (chosen === undefined && partialLists.length === 0) {
     throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
   }
@@ -90,7 +90,7 @@ export const filterNames: CommandFactory =
   };
 
 export const clearNameFilter: CommandFactory = (context) => async (chosen?: FilterNode) => {
-  const filtered = context.tree.openedLists().filter((list) => listOf(list).filter !== undefined);
+  const filtered = context.tree.listOwners().filter((list) => listOf(list).filter !== undefined);
   if (chosen === undefined && filtered.length === 0) {
     throw new HumanError(vscode.l10n.t('No list in the sidebar is filtered by name.'));
   }

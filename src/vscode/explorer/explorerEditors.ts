@@ -36,7 +36,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Open logs by address, reference-counted across tabs and text views. */
   private readonly sources = new Map<
     string,
-    { readonly explored: Promise<ExplorerSource>; users: number }
+    { readonly source: Promise<ExplorerSource>; users: number }
   >();
   /** Requests for tabs that are still opening, by URI. */
   private readonly requests = new Map<string, TabRequest>();
@@ -102,11 +102,11 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const document = await this.openCustomDocument(source);
     const { loading, now, sourceLog } = document.source;
     const search = parseSearch(text, clockOfNow(now() * 1000));
-    const audience: TailViewer = { wantsLive: () => false, isVisible: () => true };
+    const viewer: TailViewer = { wantsLive: () => false, isVisible: () => true };
     const closed = new AbortController();
     if (isWhole === true) loading.loader.request(ReadAction.rest, search);
     const covered = loading.loadFor(search, closed.signal);
-    if (isTail) loading.follow(audience);
+    if (isTail) loading.follow(viewer);
     const subscription = loading.onDidChange(changed);
     let release: (() => void) | undefined;
     return {
@@ -127,7 +127,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       dispose: () => {
         closed.abort();
         release?.();
-        loading.unfollow(audience);
+        loading.unfollow(viewer);
         vscode.Disposable.from(subscription, document).dispose();
       },
     };
@@ -142,11 +142,11 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     }
     const key = explorerUri(address).toString();
     const shared = getOrAdd(this.sources, key, () => ({
-      explored: openExplorerSource(address, this.host),
+      source: openExplorerSource(address, this.host),
       users: 0,
     }));
     shared.users++;
-    const source = await shared.explored;
+    const source = await shared.source;
     const dispose = (): void => {
       if (--shared.users > 0) return;
       this.sources.delete(key);

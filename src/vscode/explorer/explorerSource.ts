@@ -57,7 +57,7 @@ export interface ExplorerDocument extends vscode.CustomDocument {
 export interface ExplorerSourceHost {
   readonly sourceOf: FindSource;
   /** Creates a fetcher for a log group that uses the disk cache. */
-  readonly readGroup: (
+  readonly createFetcher: (
     connection: string,
     group: Omit<FolderOptions, 'alias'>,
   ) => Promise<CachingFetcher>;
@@ -82,7 +82,7 @@ async function openClusterSource(
   { connection, logGroup, clients = [] }: Extract<ExplorerAddress, { kind: 'cluster' }>,
   host: ExplorerSourceHost,
 ): Promise<ExplorerSource> {
-  const { sourceOf, readGroup, globalState, logError } = host;
+  const { sourceOf, createFetcher, globalState, logError } = host;
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
@@ -100,11 +100,11 @@ async function openClusterSource(
       vscode.l10n.t('The connection has changed. Close this tab and open the cluster again.'),
     );
   };
-  const logs = new ClusterLoader({
+  const loader = new ClusterLoader({
     cluster: listed,
     listings: sample && (await sourceOf(connection).listings?.()),
     source,
-    reader: () => readGroup(connection, { source: source(), cluster: listed }),
+    createFetcher: () => createFetcher(connection, { source: source(), cluster: listed }),
     memory: { get: remembered, update: (change) => remember({ ...remembered(), ...change }) },
     clock: { ...systemClock, now },
     isActive: () => vscode.window.state.active,
@@ -116,7 +116,7 @@ async function openClusterSource(
     return (await health?.facts(listed, signal))?.hsms;
   };
   const { loading, watch } = startLoading(
-    clients.length === 0 ? logs : new LoaderWithClients(logs, files, listHsms, lifetime.signal),
+    clients.length === 0 ? loader : new LoaderWithClients(loader, files, listHsms, lifetime.signal),
     { files: clients, listed: [clusterUri(connection, logGroup)] },
     host,
   );
@@ -128,22 +128,22 @@ async function openClusterSource(
     safety,
     now,
     sourceLog: (log, search) => {
-      const isPatchy = logs.unread().length > 0;
+      const isPatchy = loader.unread().length > 0;
       const range = isPatchy ? toMsRange(search.time) : allTime;
-      const unread = logs.unread(range, search);
+      const unread = loader.unread(range, search);
       const missing = unread.length === 0 ? undefined : unreadSentence(unread);
       const of = (part: MsRange): SourceLog => {
         const source = streamUri({ connection, logGroup, stream: log.origin, range: part });
         return { ...log, source, cluster, isExplored: true };
       };
       const contiguousPart = (): SourceLog => {
-        const part = logs.contiguousText(log.origin, range);
+        const part = loader.contiguousText(log.origin, range);
         if (part !== undefined)
           return { ...of(part.range), log: AuditLog.of(part.text), isPart: true };
         throw new HumanError(
           vscode.l10n.t(
             '{0} This needs every event in the time range. In the explorer, choose a shorter range or click Read more.',
-            unreadSentence(logs.unread(range)),
+            unreadSentence(loader.unread(range)),
           ),
         );
       };
@@ -158,8 +158,8 @@ async function openClusterSource(
 }
 
 function openFilesSource(sources: readonly vscode.Uri[], host: ExplorerSourceHost): ExplorerSource {
-  const logs = new FileLoader(() => sources.map((source) => fileInputOf(source, host)));
-  const { loading, watch } = startLoading(logs, { files: sources, listed: sources }, host);
+  const loader = new FileLoader(() => sources.map((source) => fileInputOf(source, host)));
+  const { loading, watch } = startLoading(loader, { files: sources, listed: sources }, host);
   return {
     loading,
     now: () => systemClock.now(),
@@ -170,12 +170,12 @@ function openFilesSource(sources: readonly vscode.Uri[], host: ExplorerSourceHos
 
 /** Reads logs, and follows their files and the listings that were added to them. */
 function startLoading(
-  logs: LogLoader,
+  loader: LogLoader,
   { files, listed }: Readonly<Record<'files' | 'listed', readonly vscode.Uri[]>>,
   { listings, logError, loadQueue }: ExplorerSourceHost,
 ): { readonly loading: TabLoading; readonly watch: vscode.Disposable } {
-  const withListings = new LoaderWithListings(logs, listings.of(...listed));
-  const loading = new TabLoading(withListings, logError, logs.canFetch ? loadQueue : undefined);
+  const withListings = new LoaderWithListings(loader, listings.of(...listed));
+  const loading = new TabLoading(withListings, logError, loader.canFetch ? loadQueue : undefined);
   const watch = vscode.Disposable.from(
     reloadOnChange(files, loading),
     listings.onDidChange(() => withListings.setListings(listings.of(...listed))),

@@ -45,7 +45,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly table: TabTable;
   private readonly views: TabViews;
   private readonly model: ExplorerModel;
-  private readonly work: ModelScheduler;
+  private readonly scheduler: ModelScheduler;
   private readonly loading: TabLoading;
   private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
@@ -79,7 +79,7 @@ export class ExplorerTab implements vscode.Disposable {
     const state = (): ExplorerState => ({
       isReading: loading.isReading,
       canFetch: loading.loader.canFetch,
-      readTo: live.logs.readTo,
+      progressText: live.logs.progressText,
       unread: live.logs.unread ?? [],
       live: live.state,
       currentHsms: this.currentHsms,
@@ -92,7 +92,7 @@ export class ExplorerTab implements vscode.Disposable {
       locale: vscode.env.language,
       zone: host.globalState.get(zoneKey),
     });
-    this.work = new ModelScheduler(this.model, {
+    this.scheduler = new ModelScheduler(this.model, {
       logs: () => live.logs,
       state,
       rules: () => host.rules.current(),
@@ -101,7 +101,7 @@ export class ExplorerTab implements vscode.Disposable {
       changed: () => this.show(),
       logError: (error) => this.fail(error),
     });
-    const link: TabContext = {
+    const context: TabContext = {
       model: this.model,
       send: (message) => this.outbox.send(message),
       showToast: (sentence) => this.outbox.send({ type: 'say', sentence }),
@@ -109,24 +109,24 @@ export class ExplorerTab implements vscode.Disposable {
       logError: (error) => this.handleError(error),
     };
     this.searches = new TabSearches(
-      link,
+      context,
       host,
       { get: () => this.searchText, set: (text) => this.setSearch(text) },
       this.outbox,
     );
-    this.table = new TabTable(link, () => this.show());
-    this.notes = new TabNotes(link, this.table);
+    this.table = new TabTable(context, () => this.show());
+    this.notes = new TabNotes(context, this.table);
     const { table, searches } = this;
-    this.actions = new TabActions(link, { document, host, table, searches, live });
-    this.views = new TabViews(link, {
+    this.actions = new TabActions(context, { document, host, table, searches, live });
+    this.views = new TabViews(context, {
       document,
       host,
       isReady: () => this.isReady,
-      ask: (question) => this.work.ask(question),
+      ask: (question) => this.scheduler.ask(question),
       copyLink: (search) => this.actions.copyLink(search, ''),
     });
     this.subscriptions = vscode.Disposable.from(
-      this.work,
+      this.scheduler,
       this.outbox,
       live,
       expectEchoes(panel),
@@ -143,10 +143,10 @@ export class ExplorerTab implements vscode.Disposable {
         this.live.showState();
         if (!panel.visible) this.views.update();
       }),
-      loading.onDidChange(() => this.work.update()),
-      host.columns.onDidChange(() => this.work.update()),
-      host.rules.onDidChange(() => this.work.recheckRules()),
-      ...(source.safety ? [source.safety.onDidChange(() => this.work.recheckRules())] : []),
+      loading.onDidChange(() => this.scheduler.update()),
+      host.columns.onDidChange(() => this.scheduler.update()),
+      host.rules.onDidChange(() => this.scheduler.recheckRules()),
+      ...(source.safety ? [source.safety.onDidChange(() => this.scheduler.recheckRules())] : []),
     );
   }
 
@@ -179,18 +179,18 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** The logs that the indexes in `events` refer to. */
   get logs(): readonly SourceLog[] {
-    const { search, document, work } = this;
-    return (work.appliedLogs?.logs ?? []).map((log) => document.source.sourceLog(log, search));
+    const { search, document, scheduler } = this;
+    return (scheduler.appliedLogs?.logs ?? []).map((log) => document.source.sourceLog(log, search));
   }
 
   /** Whether the streams that are still being read cannot change what the search finds. */
   get hasAllMatches(): boolean {
-    const { search, work } = this;
+    const { search, scheduler } = this;
     // Senders, labels and incidents come from the replay of the whole cluster.
     const inferred = ['word', 'user', 'by', 'incident'];
     const needsCluster =
       needsLabels(search) || search.terms.some(({ wanted }) => inferred.includes(wanted.kind));
-    return !needsCluster && work.appliedLogs?.doneSearch === search.text;
+    return !needsCluster && scheduler.appliedLogs?.doneSearch === search.text;
   }
 
   /** The events of the table, and which of them is selected. */
@@ -215,7 +215,7 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   get hasClientLogs(): boolean {
-    return (this.work.appliedLogs?.clients ?? []).length > 0;
+    return (this.scheduler.appliedLogs?.clients ?? []).length > 0;
   }
 
   findClientRows(): Promise<VisibleClientRows> {
@@ -229,7 +229,7 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** The id of a line of one of the tab's client logs, counted from 1. */
   clientLineId(log: vscode.Uri, line: number): string {
-    const clients = this.work.appliedLogs?.clients ?? [];
+    const clients = this.scheduler.appliedLogs?.clients ?? [];
     const isIt = (origin: string | undefined): boolean =>
       origin !== undefined && sameUri(vscode.Uri.parse(origin), log);
     return clientLineId(
@@ -241,7 +241,7 @@ export class ExplorerTab implements vscode.Disposable {
   /** Sets which HSMs still exist. The timeline ends the lanes of the others at their last events. */
   setCurrentHsms(ids: readonly string[]): void {
     this.currentHsms = ids;
-    this.work.search(this.searchText);
+    this.scheduler.search(this.searchText);
   }
 
   /** Runs the item that the user chose in a row's context menu. */
@@ -270,12 +270,13 @@ export class ExplorerTab implements vscode.Disposable {
     }
     // The latest request is served first. Rows that loaded after a linked event would push it out of view.
     this.loadForSearch();
-    this.work.update();
+    this.scheduler.update();
   }
 
   /** Logs an error, and reloads a file that has changed. Its watcher may miss a rotation, and rows read from disk. */
   private handleError(error: unknown): void {
-    if (error instanceof ChangedFile) this.loading.reloadStale(this.work.appliedLogs, this.search);
+    if (error instanceof ChangedFile)
+      this.loading.reloadStale(this.scheduler.appliedLogs, this.search);
     this.host.logError(error);
   }
 
@@ -310,7 +311,7 @@ export class ExplorerTab implements vscode.Disposable {
         break;
       case 'zone':
         model.setZone(message.zone);
-        this.work.search(this.searchText);
+        this.scheduler.search(this.searchText);
         this.host.globalState.update(zoneKey, message.zone).then(undefined, this.host.logError);
         break;
       case 'copyLink':
@@ -358,7 +359,7 @@ export class ExplorerTab implements vscode.Disposable {
       this.notes.clear();
     }
     this.searchText = text;
-    this.work.search(text);
+    this.scheduler.search(text);
     clearTimeout(this.debounce);
     this.debounce = setTimeout(() => this.loadForSearch(), debounceMs);
   }
@@ -378,7 +379,7 @@ export class ExplorerTab implements vscode.Disposable {
     const { document, live, model, loading } = this;
     if (model.overview.search !== this.searchText) return; // a newer search is running
     const isSettled =
-      !loading.isReading && loading.error === undefined && this.work.appliedLogs === live.logs;
+      !loading.isReading && loading.error === undefined && this.scheduler.appliedLogs === live.logs;
     const notes = [
       ...loading.loader.notes(this.search),
       ...live.notes,

@@ -23,7 +23,7 @@ export class LiveSwitch {
   private frozen: LoadedLogs | undefined;
   /** The state that the context key was set to since the tab became active. */
   private contextKeyState: Overview['live'] | undefined;
-  private readonly audience: TailViewer;
+  private readonly viewer: TailViewer;
   /** Reminds the user of a billed tail while its tab is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
@@ -32,7 +32,7 @@ export class LiveSwitch {
     private readonly panel: vscode.WebviewPanel,
     uri: vscode.Uri,
   ) {
-    this.audience = { wantsLive: () => this.isAsked, isVisible: () => panel.visible };
+    this.viewer = { wantsLive: () => this.isAsked, isVisible: () => panel.visible };
     this.status.name = l10n.t('CloudHSM: Live Events');
     this.status.text = `$(broadcast) ${l10n.t('Live: {0}', tabName(baseName(uri)))}`;
     this.status.tooltip = liveCost();
@@ -83,7 +83,7 @@ export class LiveSwitch {
   }
 
   dispose(): void {
-    this.loading.unfollow(this.audience);
+    this.loading.unfollow(this.viewer);
     this.status.dispose();
   }
 
@@ -93,7 +93,7 @@ export class LiveSwitch {
     this.frozen = mode === 'paused' ? this.logs : undefined;
     this.mode = mode;
     if (mode !== 'paused') this.isAsked = mode === 'on';
-    if (mode === 'off') this.loading.unfollow(this.audience);
-    else this.loading.follow(this.audience);
+    if (mode === 'off') this.loading.unfollow(this.viewer);
+    else this.loading.follow(this.viewer);
   }
 }

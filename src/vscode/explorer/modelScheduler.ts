@@ -51,7 +51,7 @@ export class ModelScheduler {
   private wantedSearch: string | undefined;
   /** A search that threw, such as on a rotated file. It is retried after the next update. */
   private failedSearch: string | undefined;
-  private readonly due = { update: false, explain: false, judge: false };
+  private readonly due = { update: false, replay: false, checkRules: false };
   private readonly questions: (() => Promise<void>)[] = [];
   private working: Promise<void> | undefined;
   /** Aborts a superseded search. */
@@ -64,7 +64,7 @@ export class ModelScheduler {
     private readonly model: ExplorerModel,
     private readonly input: ModelInput,
     private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
-    private readonly rest = hostPause,
+    private readonly pacing = hostPause,
   ) {}
 
   search(text: string): void {
@@ -81,7 +81,7 @@ export class ModelScheduler {
 
   /** The rules have changed. */
   recheckRules(): void {
-    this.due.judge = true;
+    this.due.checkRules = true;
     this.proceed();
   }
 
@@ -150,12 +150,12 @@ export class ModelScheduler {
     this.wantedSearch = this.failedSearch = undefined;
     try {
       model.setState(input.state());
-      const top = { lines: firstScreenLines, events: this.rest.events };
+      const top = { lines: firstScreenLines, events: this.pacing.events };
       const answer = await inSlices(model.search(text, top), this.slicing.foreground, signal);
       if (answer.hasMoreLines === true) {
         if (input.anchors?.().some((id) => model.isBelowTop(id)) !== true) {
           input.changed();
-          await this.rest.pause(signal);
+          await this.pacing.pause(signal);
         }
         await inSlices(model.finishTable(), this.slicing.foreground, signal);
       }
@@ -171,15 +171,15 @@ export class ModelScheduler {
   private async inBackground<Result>(steps: Steps<Result>): Promise<Result> {
     const { background } = this.slicing;
     const events = this.appliedLogs?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
-    const isLong = events >= this.rest.events;
+    const isLong = events >= this.pacing.events;
     const pause = async (): Promise<void> => {
       await background.pause();
       while (this.wantedSearch !== undefined) {
         await this.runSearch(this.wantedSearch);
-        if (isLong) await this.rest.pause(this.searching.signal);
+        if (isLong) await this.pacing.pause(this.searching.signal);
       }
     };
-    if (isLong) await this.rest.pause(this.searching.signal);
+    if (isLong) await this.pacing.pause(this.searching.signal);
     return inSlices(steps, { ...background, pause }, this.lifetime.signal);
   }
 
@@ -187,18 +187,18 @@ export class ModelScheduler {
     const { due, input, model } = this;
     const { isReading, canFetch } = input.state();
     // Wait for a file to be read, but not for a cluster: it may take minutes, or never end if live.
-    if (due.explain && (canFetch || !(isReading || due.update))) {
+    if (due.replay && (canFetch || !(isReading || due.update))) {
       return async () => {
-        due.explain = false;
+        due.replay = false;
         await this.inBackground(model.replay());
-        due.judge = true;
+        due.checkRules = true;
       };
     }
     // Update the model first, or the verdict would briefly warn about unread events that have since been loaded.
     const isOutdated = due.update && this.hasOtherUnread(input.logs());
-    if (due.judge && !due.explain && !isReading && !isOutdated) {
+    if (due.checkRules && !due.replay && !isReading && !isOutdated) {
       return async () => {
-        due.judge = false;
+        due.checkRules = false;
         await this.inBackground(
           model.checkRules(await input.rules(), input.safety?.(model.hasKeyStore)),
         );
@@ -227,10 +227,10 @@ export class ModelScheduler {
       );
       if (read.logs.length > 0 || read.clients?.length)
         this.appliedAt = this.slicing.foreground.now();
-      due.explain = true;
+      due.replay = true;
     }
     // What counts as missing depends on what was read.
-    if (this.hasOtherUnread(read)) due.explain = true;
+    if (this.hasOtherUnread(read)) due.replay = true;
     const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
     this.releaseApplied?.();
     [this.appliedLogs, this.releaseApplied] = [read, release];

@@ -15,7 +15,7 @@ export class TabLoading implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   /** Fires on new data, and when reading or following starts or stops. */
   readonly onDidChange = this.changes.event;
-  loaded: LoadedLogs = { logs: [], edition: 0, readTo: '' };
+  loaded: LoadedLogs = { logs: [], edition: 0, progressText: '' };
   /** Why the last read was incomplete. */
   error: HumanError | undefined;
   private readonly lifetime = new AbortController();
@@ -75,9 +75,9 @@ export class TabLoading implements vscode.Disposable {
   }
 
   /** Adds events as they arrive, until the last subscriber leaves. */
-  follow(audience: TailViewer): void {
+  follow(viewer: TailViewer): void {
     const { audiences, loader } = this;
-    audiences.add(audience);
+    audiences.add(viewer);
     if (loader.follow === undefined || this.following !== undefined) return;
     const controller = (this.following = new AbortController());
     const all: TailViewer = {
@@ -94,8 +94,8 @@ export class TabLoading implements vscode.Disposable {
     });
   }
 
-  unfollow(audience: TailViewer): void {
-    this.audiences.delete(audience);
+  unfollow(viewer: TailViewer): void {
+    this.audiences.delete(viewer);
     if (this.audiences.size > 0) return;
     this.following?.abort();
     this.following = undefined;

@@ -48,16 +48,16 @@ export function buildChartMarks(
 }
 
 function ownMarks(metric: Metric, hsmType: string | undefined): readonly ThresholdMark[] {
-  const { concern } = metric;
+  const { threshold } = metric;
   const limit = metricLimitOf(metric, hsmType);
   const marks: ThresholdMark[] = [];
-  if (concern !== undefined && metric.unit !== 'yes or no') {
-    const value = formatDecimal(concern.at);
+  if (threshold !== undefined && metric.unit !== 'yes or no') {
+    const value = formatDecimal(threshold.at);
     marks.push({
       kind: 'attention',
-      value: concern.at,
+      value: threshold.at,
       label:
-        concern.side === 'above'
+        threshold.side === 'above'
           ? l10n.t('warning at {0}', value)
           : l10n.t('warning at {0} or less', value),
     });

@@ -75,7 +75,7 @@ function buildChart(
   const times = [...new Set(own.flatMap((one) => one.times))].sort((one, other) => one - other);
   const withGaps = insertGaps(times, read?.periodMs ?? hourMs);
   const isUnread = read?.unread.some((one) => one.metric === metric.name) !== false;
-  const message = messageOf(metric, own.length === 0, isUnread, hsmType);
+  const message = emptyChartMessage(metric, own.length === 0, isUnread, hsmType);
   return {
     metric: metric.name,
     title: l10n.t(metric.title),
@@ -98,7 +98,7 @@ function formatOf({ unit }: Metric): MetricChart['format'] {
   return unit === 'yes or no' || unit === '°C' || unit === 'bytes/s' ? unit : 'count';
 }
 
-function messageOf(
+function emptyChartMessage(
   metric: Metric,
   isEmpty: boolean,
   isUnread: boolean,

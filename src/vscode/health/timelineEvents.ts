@@ -72,7 +72,7 @@ interface Entry {
   /** Row of the log, or index of the CloudTrail event. */
   readonly row: number;
   /** Whether this duplicates an entry on another lane. */
-  readonly again: boolean;
+  readonly isDuplicate: boolean;
 }
 
 /**
@@ -95,7 +95,7 @@ export function buildTimelineEvents(
       kind: event.name,
       source: streams.length,
       row,
-      again: false,
+      isDuplicate: false,
     });
   }
   entries.sort((one, other) => one.time - other.time);
@@ -146,9 +146,10 @@ function addLog(entries: Entry[], { table }: AuditLog, source: number): void {
     const failed = table.outcome(row) === OutcomeCode.failure;
     const entry = { time, failed, kind: opcode, source, row };
     if (failed) {
-      entries.push({ ...entry, lane: lanes.indexOf('failures'), again: lane !== undefined });
+      entries.push({ ...entry, lane: lanes.indexOf('failures'), isDuplicate: lane !== undefined });
     }
-    if (lane !== undefined) entries.push({ ...entry, lane: lanes.indexOf(lane), again: false });
+    if (lane !== undefined)
+      entries.push({ ...entry, lane: lanes.indexOf(lane), isDuplicate: false });
   }
 }
 
@@ -161,7 +162,7 @@ function toColumns(entries: readonly Entry[], sources: readonly string[]): Healt
     failed: new Uint8Array(entries.map(({ failed }) => Number(failed))),
     kind: new Uint32Array(entries.map(({ kind }) => getOrAdd(kinds, kind, () => kinds.size))),
     source: new Uint16Array(entries.map(({ source }) => source)),
-    again: new Uint8Array(entries.map(({ again }) => Number(again))),
+    isDuplicate: new Uint8Array(entries.map(({ isDuplicate }) => Number(isDuplicate))),
     sources: sources.map((source) => printable(source)),
     kinds: [...kinds.keys()].map((kind) => printable(kind)),
   };

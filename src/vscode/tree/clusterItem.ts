@@ -176,6 +176,6 @@ const noLogsMessages: Readonly<Record<NoLogsNode['reason'], [label: string, sent
     'Service role missing?',
     'Without the service-linked role AWSServiceRoleForCloudHSM CloudHSM cannot write logs.',
   ],
-  place: ['Wrong region?', 'This connection reads {0}. The log group may also have been deleted.'],
+  region: ['Wrong region?', 'This connection reads {0}. The log group may also have been deleted.'],
   check: ['Check why', 'there are no logs, step by step'],
 };

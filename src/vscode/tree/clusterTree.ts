@@ -93,7 +93,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
   }
 
   /** All connections and their loaded clusters. */
-  openedLists(): readonly (ConnectionNode | ClusterNode)[] {
+  listOwners(): readonly (ConnectionNode | ClusterNode)[] {
     return this.connectionNodes().flatMap((root) => [root, ...root.clusters.loaded]);
   }
 
@@ -169,7 +169,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       if (this.expandedIds.has(nodeId(health))) await health.list.read();
       if (String(health.list.last?.errors) !== String(errors)) this.changes.fire(health);
     };
-    const lists = this.openedLists();
+    const lists = this.listOwners();
     const clusters = lists.filter((node) => node.kind === 'cluster');
     await Promise.all([...lists.map(retry), ...clusters.map(retryHealth)]);
   }

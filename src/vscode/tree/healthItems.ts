@@ -172,18 +172,18 @@ function stateIcon(state: HealthState): vscode.ThemeIcon {
 }
 
 function tooltip(reading: MetricReading, health: ClusterHealth, time: TreeTimeFormat): string {
-  const { metric, worst, limit, concern, state, alarms, isUnread, silent } = reading;
+  const { metric, worst, limit, threshold, state, alarms, isUnread, silent } = reading;
   const lines = [`${metric.title} (${metric.name})`, vscode.l10n.t(metric.meaning)];
   if (metric.note !== undefined) lines.push(vscode.l10n.t(metric.note));
   if (limit !== undefined) lines.push(vscode.l10n.t('Limit: {0}', formatAxisValue(metric, limit)));
-  if (concern !== undefined) {
-    const at = formatAxisValue(metric, concern.at);
+  if (threshold !== undefined) {
+    const at = formatAxisValue(metric, threshold.at);
     const text =
-      concern.side === 'above'
+      threshold.side === 'above'
         ? vscode.l10n.t('Needs attention at {0} or more', at)
         : vscode.l10n.t('Needs attention at {0} or less', at);
     lines.push(
-      concern.from === 'guidance'
+      threshold.from === 'guidance'
         ? vscode.l10n.t('{0}, according to AWS guidance.', text)
         : vscode.l10n.t('{0}.', text),
     );

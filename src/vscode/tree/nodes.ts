@@ -83,7 +83,7 @@ export interface HsmNode {
 export interface NoLogsNode {
   readonly kind: 'noLogs';
   readonly parent: ClusterNode;
-  readonly reason: 'noHsm' | 'new' | 'role' | 'place' | 'check';
+  readonly reason: 'noHsm' | 'new' | 'role' | 'region' | 'check';
 }
 
 /** The first row of a list that is filtered by name. */

@@ -102,6 +102,6 @@ export function noLogsReasons(
   if (facts?.hsms.length === 0) return ['noHsm', 'check'];
   const created = facts?.created;
   if (created !== undefined && now - created < dayMs) return ['new', 'role', 'check'];
-  if (created !== undefined && created < automaticRoleSince) return ['role', 'place', 'check'];
-  return ['new', 'role', 'place', 'check'];
+  if (created !== undefined && created < automaticRoleSince) return ['role', 'region', 'check'];
+  return ['new', 'role', 'region', 'check'];
 }

@@ -8,11 +8,13 @@ export class CoverageLine {
 
   constructor(private readonly host: LinkHost) {}
 
-  show({ count, notes, readTo, isReading }: Coverage): void {
+  show({ count, notes, progressText, isReading }: Coverage): void {
     const brief = notes.filter(({ isBrief }) => isBrief).map((note) => this.renderItem(note));
     const remarks = notes.filter(({ isBrief }) => !isBrief).map((note) => this.renderItem(note));
     const progress =
-      readTo === '' && !isReading ? [] : [element('span', { class: 'readTo' }, readTo)];
+      progressText === '' && !isReading
+        ? []
+        : [element('span', { class: 'progressText' }, progressText)];
     this.root.classList.toggle('isReading', isReading);
     this.root.replaceChildren(
       element('div', { class: 'summary' }, element('strong', {}, count), ...brief, ...progress),

@@ -16,7 +16,7 @@ export function renderEventTable(
   format: TimeFormatter,
   open: (row: number) => void,
 ): HTMLElement {
-  const rows = [...events.times.keys()].filter((row) => events.again[row] !== 1).reverse();
+  const rows = [...events.times.keys()].filter((row) => events.isDuplicate[row] !== 1).reverse();
   const cellsOf = (row: number): readonly HtmlCell[] => {
     const { times, kind, kinds, source, sources, lane, lanes, failed } = events;
     const what = kinds[kind[row] ?? 0] ?? '';

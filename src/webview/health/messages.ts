@@ -75,7 +75,7 @@ export interface HealthTimeline {
   /** Index into `sources`. */
   readonly source: Uint16Array;
   /** 1 if the row duplicates one on the event's category lane. */
-  readonly again: Uint8Array;
+  readonly isDuplicate: Uint8Array;
   /** Opcodes and API call names. Untrusted. */
   readonly kinds: readonly string[];
   /** HSM names and "CloudTrail". Untrusted. */

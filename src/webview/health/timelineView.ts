@@ -268,11 +268,11 @@ export class TimelineView implements TimelineMarks {
   }
 
   private step(sign: number): void {
-    const { times, again } = this.timeline;
+    const { times, isDuplicate } = this.timeline;
     const start = firstAtLeast(times, this.range.from);
     let next = this.row === undefined ? (sign > 0 ? start : start - 1) : this.row + sign;
     // Stop only once at an event that is on two lanes.
-    while (again[next] === 1 && next + sign >= 0 && next + sign < times.length) next += sign;
+    while (isDuplicate[next] === 1 && next + sign >= 0 && next + sign < times.length) next += sign;
     this.goTo(next);
   }
 

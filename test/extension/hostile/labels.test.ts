@@ -65,7 +65,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         [new HumanError(text), undefined].flatMap((trouble) =>
           stringsIn(
             tailNotes({
-              audience: { wantsLive: () => true, isVisible: () => true },
+              viewer: { wantsLive: () => true, isVisible: () => true },
               state: { way: 'polling', reason: text, trouble, isSampled: false },
             }),
           ),

@@ -93,7 +93,7 @@ export function runOnDisk(
   around: Partial<Io> = {},
 ): Promise<Outcome> {
   return outcomeOf(words, {
-    ...processIo(process, { take: () => () => undefined }),
+    ...processIo(process, { onInterrupt: () => () => undefined }),
     now,
     ...around,
   });

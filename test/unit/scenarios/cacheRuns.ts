@@ -83,7 +83,7 @@ export class CacheRuns {
     const { cluster, clock } = this.options;
     const connection = { name: 'test', region: 'us-east-1', endpoint: this.endpoint.url };
     const ignore = (): void => undefined;
-    const source = new CloudWatchSource(connection, { rates: eagerRates(), onListTrouble: ignore });
+    const source = new CloudWatchSource(connection, { rates: eagerRates(), onListRetry: ignore });
     const listed = await listAllStreams(source, cluster);
     return new ArchivedStreams({
       ...{ source, cluster, clock, listed, streams: listed, folder: this.folder, tell: ignore },

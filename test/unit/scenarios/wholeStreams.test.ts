@@ -133,8 +133,8 @@ class User {
   private async live({ isPushed, meanwhile }: Extract<UserStep, { user: 'live' }>): Promise<void> {
     const { tab, group } = this;
     const off = new AbortController();
-    const audience = { wantsLive: () => isPushed, isVisible: () => true };
-    const following = tab.logs.follow(audience, tab.show, off.signal);
+    const viewer = { wantsLive: () => isPushed, isVisible: () => true };
+    const following = tab.logs.follow(viewer, tab.show, off.signal);
     try {
       await tab.read();
       group.apply(meanwhile);

@@ -36,7 +36,7 @@ const timeline: HealthTimeline = {
   failed: Uint8Array.of(1, 0),
   kind: Uint32Array.of(0, 1),
   source: Uint16Array.of(0, 0),
-  again: Uint8Array.of(0, 0),
+  isDuplicate: Uint8Array.of(0, 0),
   kinds: ['CN_LOGIN', 'CN_CREATE_USER'],
   sources: ['hsm-a', 'CloudTrail'],
 };
@@ -47,7 +47,7 @@ const noEvents: HealthTimeline = {
   failed: new Uint8Array(),
   kind: new Uint32Array(),
   source: new Uint16Array(),
-  again: new Uint8Array(),
+  isDuplicate: new Uint8Array(),
 };
 
 /** The browser globals used below. */
@@ -322,7 +322,7 @@ describe("the health view's page in a browser of its own", function () {
       failed: new Uint8Array(2 * count).fill(1),
       kind: new Uint32Array(2 * count),
       source: new Uint16Array(2 * count),
-      again: Uint8Array.from({ length: 2 * count }, (_, row) => 1 - (row % 2)),
+      isDuplicate: Uint8Array.from({ length: 2 * count }, (_, row) => 1 - (row % 2)),
     };
     await view.send({ type: 'page', page: quiet });
     await view.send({ type: 'timeline', timeline: many, notes: [] });

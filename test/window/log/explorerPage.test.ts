@@ -480,7 +480,7 @@ describe("the explorer's page in a browser of its own", () => {
               link: text,
             },
           ],
-          coverage: { shown: 0, count: text, notes: [], readTo: text, isReading: false },
+          coverage: { shown: 0, count: text, notes: [], progressText: text, isReading: false },
           facets: [{ title: text, values: [facet], more: 0 }],
           times: [{ label: text, term: text, isChosen: true }],
         },

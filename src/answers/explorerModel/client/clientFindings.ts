@@ -40,12 +40,12 @@ const maxAgeUsecs = hourUsecs;
 
 /** Lists the failures among the matching rows: the ongoing ones first, then the most frequent. */
 export function listClientFindings(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   found: FoundClientRows,
   search: string,
 ): readonly ClientFinding[] {
-  const { clients, format } = explored;
-  const [, end = NaN] = findTimeEnds(explored) ?? [];
+  const { clients, format } = facts;
+  const [, end = NaN] = findTimeEnds(facts) ?? [];
   return clients.rows.failures
     .flatMap((group) => {
       const { count, since } = countRows(group, clients.rows, found);

@@ -52,31 +52,31 @@ export class FindingsModel {
   private located: LocatedVerdict | undefined;
 
   *buildView(
-    explored: ExplorerFacts,
+    facts: ExplorerFacts,
     { search, findingsFilter: selection }: Pick<SearchSelection, 'search' | 'findingsFilter'>,
     { lengths = {}, rulesFault, refusal }: FindingsRequest = {},
   ): Steps<FindingsViewModel> {
-    const { verdict, format } = explored;
+    const { verdict, format } = facts;
     const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
-    const obstacle = whyNoVerdict(explored, refusal);
+    const obstacle = whyNoVerdict(facts, refusal);
     const count = createCounter(format);
     const listed = createLister(lengths, format);
-    const failed = listClientFindings(explored, selection.clientRows, selection.search.text);
+    const failed = listClientFindings(facts, selection.clientRows, selection.search.text);
     const groupsOf = (open: readonly LocatedIncident[], judged?: Verdict) =>
       groupIncidents([...open.map(({ incident }) => incident), ...failed], judged, (end) =>
         format.dayAndTime(end),
       ).map(({ members: _members, ...heading }) => heading);
     const failures = listed('failures', failed, (one) => buildFailureView(one, format));
     const id = searchedIncident(search);
-    const chosen = findIncidentById(id, explored);
+    const chosen = findIncidentById(id, facts);
     const common = { failures, chosen: chosen?.incident.id ?? id };
     if (verdict === undefined || obstacle !== undefined) {
-      const notes = [...faults, obstacle ?? waitingNote(explored)];
+      const notes = [...faults, obstacle ?? waitingNote(facts)];
       return { ...common, notes, groups: groupsOf([]), verdict: undefined };
     }
     // The incidents are looked up again whenever the verdict changes or events move.
-    if (this.located?.explored.incidents !== explored.incidents)
-      this.located = new LocatedVerdict(verdict, explored);
+    if (this.located?.facts.incidents !== facts.incidents)
+      this.located = new LocatedVerdict(verdict, facts);
     const { located } = this;
     const { open, reviewed, changes, excepted, routine } = yield* located.filter(selection);
     const stories = (name: FindingsListName, all: readonly LocatedIncident[]) =>
@@ -88,11 +88,11 @@ export class FindingsModel {
       notes: [
         ...faults,
         ...untestedNotes(verdict),
-        ...verdictLimitNotes(verdict, explored),
-        ...hiddenNotes(open, explored),
+        ...verdictLimitNotes(verdict, facts),
+        ...hiddenNotes(open, facts),
       ],
       verdict: {
-        allClear: open.length > 0 ? undefined : describeAllClear(verdict, explored, selection),
+        allClear: open.length > 0 ? undefined : describeAllClear(verdict, facts, selection),
         incidents: stories('incidents', open),
         reviewed: stories('reviewed', reviewed),
         changes:
@@ -121,12 +121,12 @@ export class FindingsModel {
  * such failures until the rules are checked.
  */
 export function buildFindingsBadge(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   { findingsFilter: { search, found, clientRows } }: Pick<SearchSelection, 'findingsFilter'>,
 ): { readonly count: string; readonly label: string; readonly isAlert: boolean } | undefined {
-  const { verdict, incidents, events, record, format } = explored;
+  const { verdict, incidents, events, record, format } = facts;
   const isJudged = verdict !== undefined && events.length > 0 && record?.first !== Infinity;
-  const failures = listClientFindings(explored, clientRows, search.text);
+  const failures = listClientFindings(facts, clientRows, search.text);
   if (!isJudged && failures.length === 0) return undefined;
   const { length } = incidents.filter((one) => matchesFinding(search, found, one));
   const count = createCounter(format);

@@ -29,14 +29,14 @@ export class LocatedVerdict {
 
   constructor(
     private readonly verdict: Verdict,
-    readonly explored: Pick<ExplorerFacts, 'logs' | 'events' | 'incidents' | 'reviewed'>,
+    readonly facts: Pick<ExplorerFacts, 'logs' | 'events' | 'incidents' | 'reviewed'>,
   ) {}
 
   *filter({ search, found }: Pick<SearchSelection, 'search' | 'found'>): Steps<SearchedVerdict> {
-    const { verdict, explored } = this;
+    const { verdict, facts } = this;
     const whole = {
-      open: explored.incidents,
-      reviewed: explored.reviewed,
+      open: facts.incidents,
+      reviewed: facts.reviewed,
       changes: verdict.changes,
       excepted: verdict.findings.filter(({ exception }) => exception !== undefined),
       routine: verdict.routine,
@@ -72,7 +72,7 @@ export class LocatedVerdict {
 
   /** Converts the record's event references to positions in the explorer's columns. */
   private findPositions(events: Iterable<EventRef>): readonly number[] {
-    const { logs, events: columns } = this.explored;
+    const { logs, events: columns } = this.facts;
     return [...events].flatMap(
       (event) => findRowPosition(logOf(event), rowOf(event), logs, columns) ?? [],
     );

@@ -151,10 +151,10 @@ export class InventoryModel {
   /** @param added the listings that the user has added, including any that could not be read */
   *build(added: readonly NamedListing[] = []): Steps<void> {
     const { set, kind, inputs } = this;
-    const { facts: explored, selection } = this.source;
+    const { facts: facts, selection } = this.source;
     if (set === undefined) return;
     const state = yield* this.computeState(set);
-    const isPart = set.isPart || (explored.state.unread ?? []).length > 0;
+    const isPart = set.isPart || (facts.state.unread ?? []).length > 0;
     const activity = yield* this.activity.get([state, isPart], function* () {
       const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
       return {
@@ -164,19 +164,19 @@ export class InventoryModel {
       };
     });
     yield* this.built.get(inputs, function* () {
-      const known = { ...activity, verdict: explored.verdict, format: explored.format };
+      const known = { ...activity, verdict: facts.verdict, format: facts.format };
       const inventory = yield* (kind === 'users' ? buildUserInventory : buildKeyInventory)(known);
       const listings = describeInventoryListings(kind, known, added);
       const hasListing = state.listings.some((listing) => listing[kind] > 0);
       return {
         inventory,
         ...listings,
-        notes: inventoryLimitNotes(kind, known, explored, hasListing),
+        notes: inventoryLimitNotes(kind, known, facts, hasListing),
       };
     });
-    if (hasEventTerms(selection.search, explored))
+    if (hasEventTerms(selection.search, facts))
       yield* this.eventFilter.get([selection.found], () =>
-        createEventTest(explored, selection.found, kind),
+        createEventTest(facts, selection.found, kind),
       );
   }
 

@@ -15,17 +15,17 @@ import type { Searchable } from './inventory';
 export type ItemTest = (item: Searchable) => boolean;
 
 /** Tests the terms that match an item's own names and text, so they also find an item that is in no event. */
-export function createNameTest({ terms }: Search, explored: ExplorerFacts): ItemTest {
+export function createNameTest({ terms }: Search, facts: ExplorerFacts): ItemTest {
   const tests = terms.flatMap(({ isNot, wanted }) => {
-    const test = conditionTest(wanted, explored);
+    const test = conditionTest(wanted, facts);
     return test === undefined ? [] : (item: Searchable) => test(item) !== isNot;
   });
   return (item) => tests.every((test) => test(item));
 }
 
 /** Whether a search has terms that only events can match, such as `is:failed`. */
-export function hasEventTerms({ terms }: Search, explored: ExplorerFacts): boolean {
-  return terms.some(({ wanted }) => conditionTest(wanted, explored) === undefined);
+export function hasEventTerms({ terms }: Search, facts: ExplorerFacts): boolean {
+  return terms.some(({ wanted }) => conditionTest(wanted, facts) === undefined);
 }
 
 function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTest | undefined {

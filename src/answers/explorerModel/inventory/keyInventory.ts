@@ -122,10 +122,10 @@ function nameCell(key: InventoryKey, text: string | undefined, hasLabels: boolea
 }
 
 function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): Steps<SummaryGroup> {
-  const { record, lastingKeys } = facts;
+  const { record, nonSessionKeys } = facts;
   const members: (SummaryMember & { readonly time: number })[] = [];
-  yield* eachInSteps(lastingKeys.length, (index) => {
-    const key = lastingKeys.at(index);
+  yield* eachInSteps(nonSessionKeys.length, (index) => {
+    const key = nonSessionKeys.at(index);
     const { ended } = key;
     if (ended === undefined || ended.time > at || key.endedUnlogged) return;
     if (existsAt(key, record.hsms, at)) return;

@@ -20,15 +20,15 @@ const maxBanners = 3;
  * now comes before what is over.
  */
 export function chooseBanners(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   { search, folds, found, clientRows }: SearchSelection,
 ): readonly Banner[] {
-  const { logs, record, incidents, format } = explored;
+  const { logs, record, incidents, format } = facts;
   const subject = searchSubjectOf(search);
   const history =
     subject === undefined || record === undefined || folds.length === 0 || spanSeveralClusters(logs)
       ? undefined
-      : buildSubjectBanner(subject, record, explored);
+      : buildSubjectBanner(subject, record, facts);
   const note = search.notes?.join(' ');
   const about: Banner | undefined = note
     ? { content: [{ text: note }], level: 'low', search: '', link: '' }
@@ -38,8 +38,8 @@ export function chooseBanners(
   const matching =
     id === undefined
       ? incidents.filter((one) => matchesFinding(search, found, one))
-      : [findIncidentById(id, explored) ?? []].flat();
-  const ofClients = listClientFindings(explored, clientRows, search.text);
+      : [findIncidentById(id, facts) ?? []].flat();
+  const ofClients = listClientFindings(facts, clientRows, search.text);
   const visible = [
     ...matching.slice(0, 1).map((one) => [incidentBanner(one, format), one.incident] as const),
     ...ofClients.map((one) => [clientBanner(one), one] as const),

@@ -16,11 +16,11 @@ const barsPerStep = 8;
 
 /** The chart's time range, Unix ms; undefined if no event has a time. */
 export function findChartRange(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   selection: SearchSelection,
   { from, to }: UsecsRange,
 ): MsRange | undefined {
-  const [first, last] = findChartEnds(explored, selection) ?? [];
+  const [first, last] = findChartEnds(facts, selection) ?? [];
   if (first === undefined || last === undefined) return undefined;
   const start = Math.floor(Math.max(first, from) / 1000);
   const end = Math.ceil(Math.min(last, to) / 1000) + 1;
@@ -29,11 +29,11 @@ export function findChartRange(
 
 /** The first and last time of the searched HSMs. Others may be years older, and would squeeze them into one bar. */
 function findChartEnds(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   { hsms, clientRows: { foundAnyTime } }: SearchSelection,
 ): readonly [number, number] | undefined {
-  if (hsms === undefined) return findTimeEnds(explored);
-  const { times } = explored.clients.rows;
+  if (hsms === undefined) return findTimeEnds(facts);
+  const { times } = facts.clients.rows;
   const isCharted = (time: number, row: number): boolean => foundAnyTime[row] === 1 && isDate(time);
   const [first, last] = hsms.ends;
   return [

@@ -18,10 +18,10 @@ const timeWithoutZone =
 
 /** Describes which events are shown and which are missing. */
 export function describeCoverage(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   { search, counts, clientRows, hsms }: SearchSelection,
 ): Coverage {
-  const { events, clients, logs, record, verdict, missing, state: reading, format } = explored;
+  const { events, clients, logs, record, verdict, missing, state: reading, format } = facts;
   const all = events.length;
   const eventCount = counts.kinds.reduce((sum, count) => sum + count, 0);
   const clientRowCount = clientRows.counts.reduce((sum, count) => sum + count, 0);
@@ -29,16 +29,16 @@ export function describeCoverage(
   const addBrief = (text: string): void => {
     notes.push({ ...plainNote(text), isBrief: true });
   };
-  if (all > 0) addBrief(formatSpan(explored, hsms, search.time));
+  if (all > 0) addBrief(formatSpan(facts, hsms, search.time));
   if (all > 0 && !reading.isReading) {
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)
       notes.push({
         ...missingNote(
           filterGaps(missing, search),
-          unreadTimesOfSearch(explored, search),
+          unreadTimesOfSearch(facts, search),
           hsms,
-          explored,
+          facts,
         ),
         isBrief: true,
       });
@@ -64,10 +64,10 @@ export function describeCoverage(
     notes.push(plainNote(l10n.t('The times in the search are UTC. The rows show local time.')));
   notes.push(...clientClockNotes(clients));
   return {
-    count: formatCount(explored, eventCount, clientRowCount),
+    count: formatCount(facts, eventCount, clientRowCount),
     shown: eventCount + clientRowCount,
     notes,
-    readTo: reading.readTo,
+    progressText: reading.progressText,
     isReading: reading.isReading,
   };
 }
@@ -119,15 +119,15 @@ function formatCount(
 
 /** `All 3 HSMs (1 deleted), 2 March – 17 April` */
 function formatSpan(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   searched: SearchSelection['hsms'],
   { from, to }: UsecsRange,
 ): string {
-  const { events, format } = explored;
+  const { events, format } = facts;
   const { times } = events.columns;
   const [start = NaN, end = NaN] = searched?.ends ?? [times[0], times[events.length - 1]];
   const [first, last] = [Math.max(start, from), Math.min(end, to - 1)];
-  const which = formatHsms(explored, searched);
+  const which = formatHsms(facts, searched);
   if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
   return first > last ? which : l10n.t('{0}, {1}', which, format.span(first, last));
 }

@@ -13,12 +13,12 @@ import { suggestColonSyntax } from '../../../log/search/colonSyntax';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
 export function buildEmptyState(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   search: Search,
   values: readonly KnownValue[],
 ): Overview['empty'] {
-  const { events, verdict, format, state } = explored;
-  const { rows } = explored.clients;
+  const { events, verdict, format, state } = facts;
+  const { rows } = facts.clients;
   if (events.length + rows.length === 0) {
     return { content: [{ text: l10n.t('No audit events found.') }], actions: [] };
   }
@@ -48,7 +48,7 @@ export function buildEmptyState(
   const after = events.length - events.positionAt(to) + rows.length - rows.positionAt(to);
   if (before + after === 0)
     return { content: [{ text: l10n.t('No event matches.') }], actions: [] };
-  const [, end = Infinity] = findTimeEnds(explored) ?? [];
+  const [, end = Infinity] = findTimeEnds(facts) ?? [];
   const hasEnded = end < from && !state.isReading && !state.unread?.some((part) => part.to > end);
   const text = hasEnded
     ? l10n.t('No event matches in this time range. The log ends {0}.', format.at(end))

@@ -30,7 +30,7 @@ export function buildFacet(
   field: FacetField,
   { values, all }: CountedValues,
   search: Search,
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
 ): Facet | undefined {
   if (all === 0) return undefined;
   const searched = labelTerms(search);
@@ -50,9 +50,9 @@ export function buildFacet(
   return {
     title: titles[field](),
     values: [...chosen, ...others].slice(0, maxValues).map(({ value, count, term, state }) => ({
-      label: field === 'key' ? keyText(value, explored) : labelOf(field, value),
-      count: explored.format.count(count),
-      term: field === 'hsm' ? explored.events.kinds.hsmTerm(value) : term,
+      label: field === 'key' ? keyText(value, facts) : labelOf(field, value),
+      count: facts.format.count(count),
+      term: field === 'hsm' ? facts.events.kinds.hsmTerm(value) : term,
       state,
       ...(field === 'is' && value === 'failed' && { isFailed: true }),
     })),
@@ -61,8 +61,8 @@ export function buildFacet(
 }
 
 /** Formats a key with its handle before its label, because the narrow column cuts off the end. */
-function keyText(handle: string, explored: ExplorerFacts): string {
-  const label = labelOfHandle(explored, toExactNumber(BigInt(handle)));
+function keyText(handle: string, facts: ExplorerFacts): string {
+  const label = labelOfHandle(facts, toExactNumber(BigInt(handle)));
   return label === undefined ? handle : `${handle} ${formatKeyLabel(label)}`;
 }
 

@@ -28,9 +28,9 @@ export function buildHsmLanes(
   record: ClusterRecord,
   { hsms: searched }: SearchSelection,
   span: MsRange,
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
 ): readonly HsmLane[] {
-  const { missing, state, format } = explored;
+  const { missing, state, format } = facts;
   const { currentHsms } = state;
   // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
   const endOf = ({ name, ended, last }: Hsm): number =>
@@ -46,7 +46,7 @@ export function buildHsmLanes(
       let from = hsm.first;
       const breaks = [
         ...missing.filter((gap) => gap.hsm === hsm.name),
-        ...unreadTimesOfHsm(explored, hsm.name),
+        ...unreadTimesOfHsm(facts, hsm.name),
       ];
       for (const gap of breaks.sort((one, other) => one.from - other.from)) {
         if (gap.from > endOf(hsm)) break;

@@ -27,11 +27,11 @@ export interface LocatedIncidents {
 /** Looks up the events of the incidents, once for all searches. Keeps the verdict's order. */
 export function* locateIncidents(
   { incidents }: Verdict,
-  explored: MergedLogs,
+  facts: MergedLogs,
 ): Steps<LocatedIncidents> {
   const all: LocatedIncident[] = [];
   for (const incident of incidents) {
-    const own = yield* locateIncidentEvents(incident, explored);
+    const own = yield* locateIncidentEvents(incident, facts);
     const { id, last: to } = incident;
     const search = own.events.length > 0 ? incidentTerm(id) : searchAround(own.from, to);
     all.push({ ...own, incident, to, search });

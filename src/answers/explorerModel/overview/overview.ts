@@ -34,19 +34,19 @@ export type OverviewContent = Omit<
 >;
 
 export function* buildOverview(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   selection: SearchSelection,
   values: () => readonly KnownValue[],
 ): Steps<OverviewContent> {
-  const { format } = explored;
+  const { format } = facts;
   const { search, facets } = selection;
   return {
-    ...buildLoadStatus(explored, selection, values),
+    ...buildLoadStatus(facts, selection, values),
     search: search.text,
     hint: searchHint(facets),
     faults: search.faults,
-    findings: chooseBanners(explored, selection),
-    chart: yield* buildChart(explored, selection),
+    findings: chooseBanners(facts, selection),
+    chart: yield* buildChart(facts, selection),
     facets,
     zone: format.zone,
     times: timeChoices(search, format),
@@ -55,16 +55,16 @@ export function* buildOverview(
 
 /** The part of the overview that changes during loading, even without new events. */
 export function buildLoadStatus(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   selection: SearchSelection,
   values: () => readonly KnownValue[],
 ): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
-  const { state } = explored;
-  const coverage = describeCoverage(explored, selection);
+  const { state } = facts;
+  const coverage = describeCoverage(facts, selection);
   const isEmpty = coverage.shown === 0 && !state.isReading;
   return {
     coverage,
-    empty: isEmpty ? buildEmptyState(explored, selection.search, values()) : undefined,
+    empty: isEmpty ? buildEmptyState(facts, selection.search, values()) : undefined,
     live: state.live,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),
@@ -74,15 +74,15 @@ export function buildLoadStatus(
 }
 
 function* buildChart(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   selection: SearchSelection,
 ): Steps<EventChart | undefined> {
-  const { record } = explored;
+  const { record } = facts;
   const { search, foundAnyTime, found, clientRows } = selection;
   const { time } = search;
   const subject = searchSubjectOf(search);
-  const whole = findChartRange(explored, selection, allTimes);
-  const own = findChartRange(explored, selection, time);
+  const whole = findChartRange(facts, selection, allTimes);
+  const own = findChartRange(facts, selection, time);
   if (whole === undefined || own === undefined) return undefined;
   // Highlight a closed range within the whole chart, unless it would be too narrow to see.
   const isChosen =
@@ -92,20 +92,20 @@ function* buildChart(
   const lanes =
     record &&
     (subject === undefined
-      ? buildHsmLanes(record, selection, span, explored)
-      : yield* buildHistoryLanes(record, subject, selection, span, explored));
+      ? buildHsmLanes(record, selection, span, facts)
+      : yield* buildHistoryLanes(record, subject, selection, span, facts));
   return {
-    ...(yield* buildBars(explored, isChosen ? foundAnyTime : found, rows, span)),
+    ...(yield* buildBars(facts, isChosen ? foundAnyTime : found, rows, span)),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
-    unread: unreadTimesOfSearch(explored, selection.search).map(({ from, to }) => [
+    unread: unreadTimesOfSearch(facts, selection.search).map(({ from, to }) => [
       Math.max(from / 1000, span.from),
       Math.min(to / 1000, span.to),
     ]),
     hidesBars:
       record !== undefined &&
       subject?.key !== undefined &&
-      keysWithHandle(explored, subject.key, subject.only).length === 1,
-    lanes: limitLanes(lanes ?? [], search, explored),
+      keysWithHandle(facts, subject.key, subject.only).length === 1,
+    lanes: limitLanes(lanes ?? [], search, facts),
   };
 }
 
@@ -138,8 +138,8 @@ function formatRange({ from, to }: UsecsRange, format: TimeFormatter): string {
 const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
 
 /** The values of all events and client rows, for suggestions and spelling corrections. */
-export function collectKnownValues(explored: ExplorerFacts): readonly KnownValue[] {
-  const { events, counts, clients } = explored;
+export function collectKnownValues(facts: ExplorerFacts): readonly KnownValue[] {
+  const { events, counts, clients } = facts;
   const ofClients = (field: CountedField): ReadonlyMap<string, number> => {
     if (field === 'user' || field === 'opcode') return new Map();
     // An HSM is suggested both by its id and by its address.
@@ -155,5 +155,5 @@ export function collectKnownValues(explored: ExplorerFacts): readonly KnownValue
     const { values } = mergeValueCounts(ofEvents, { values: more, all: more.length });
     return values.map(([value, count]) => ({ field, value, count }));
   });
-  return [...countLabels(explored), ...printed];
+  return [...countLabels(facts), ...printed];
 }

@@ -51,17 +51,17 @@ const maxNamed = 2;
 export function buildSubjectBanner(
   subject: SearchSubject,
   record: ClusterRecord,
-  explored: Pick<ExplorerFacts, 'events' | 'format' | 'names'>,
+  facts: Pick<ExplorerFacts, 'events' | 'format' | 'names'>,
 ): Banner | undefined {
-  const { events, format } = explored;
-  const keys = keysWithHandle(explored, subject.key ?? 0, subject.only).slice(-1);
+  const { events, format } = facts;
+  const keys = keysWithHandle(facts, subject.key ?? 0, subject.only).slice(-1);
   const history = summariseLifetimes(record, subject, keys).at(-1);
   if (history === undefined) return undefined;
   const exports =
     subject.key === undefined
       ? []
       : findExportTimes(subject.key, history, events, subject.only?.to);
-  const { type, owner } = (keys[0] && explored.names?.keyOf(keys[0])) ?? {};
+  const { type, owner } = (keys[0] && facts.names?.keyOf(keys[0])) ?? {};
   const sentences: RichText[] = [
     [...describeType(type, owner), ...describeCreation(history, format)],
   ];
@@ -84,7 +84,7 @@ export function buildSubjectBanner(
     text:
       subject.key === undefined
         ? printable(subject.user, 64)
-        : labelledHandle(subject.key, keys[0] && lastLabelOf(explored, keys[0])),
+        : labelledHandle(subject.key, keys[0] && lastLabelOf(facts, keys[0])),
     look: 'strong',
   };
   const where = format.plural(history.on.length, 'It is on 1 HSM', 'It is on {0} HSMs');

@@ -192,12 +192,12 @@ function listFacts(
 
 /** Links to the incident that an event is part of, and says which step it is. */
 function incidentFacts(
-  open: LocatedIncident | undefined,
+  located: LocatedIncident | undefined,
   log: number,
   row: number,
 ): EventDetails['facts'] {
-  if (open === undefined) return [];
-  const { steps, headline } = open.incident;
+  if (located === undefined) return [];
+  const { steps, headline } = located.incident;
   const step = steps.findIndex(({ event, events }) =>
     [event ?? [], events].flat().some((one) => logOf(one) === log && rowOf(one) === row),
   );
@@ -205,7 +205,7 @@ function incidentFacts(
     step < 0 || steps.length < 2
       ? l10n.t('Show its events')
       : l10n.t('Step {0} of {1}', step + 1, steps.length);
-  const value = [{ text, search: open.search }, { text: ` · ${headline}` }];
+  const value = [{ text, search: located.search }, { text: ` · ${headline}` }];
   return [{ label: l10n.t('Incident'), value, isWide: true }];
 }
 
@@ -229,13 +229,13 @@ function highlightRawText(kind: LogEvent['kind'], text: string): EventDetails['r
     const tabs = text.slice(labelEnd, valueSpan.offset).search(/[^\t]|$/);
     add(labelEnd + tabs, 'label', number);
     add(valueSpan.offset, 'plain', number);
-    add(valueSpan.offset + valueSpan.length, lookOf(field, event), number);
+    add(valueSpan.offset + valueSpan.length, styleOf(field, event), number);
   }
   add(text.length, 'plain');
   return lines;
 }
 
-function lookOf(field: AuditField | CertificateField, event: LogEvent): RawStyle {
+function styleOf(field: AuditField | CertificateField, event: LogEvent): RawStyle {
   if (field.id === 'response') return outcomeOf(event) === 'failure' ? 'failed' : 'number';
   if (!('form' in field)) return /^[\d-]/.test(field.value) ? 'number' : 'string';
   if (field.form === 'time' || field.form === 'number') return 'number';

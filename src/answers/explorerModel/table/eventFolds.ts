@@ -41,10 +41,10 @@ export class EventFolds {
     { order, alone }: FoldOptions,
   ): Steps<EventFolds> {
     const positions = yield* orderByAction(events, found);
-    const folding = new FoldBuilder(events, positions, (time) => format.nextDay(time), alone);
-    while (folding.next(eventsPerStep)) yield;
-    const firsts = folding.firsts.subarray(0, folding.length);
-    return new EventFolds(events, gatherLines(positions, firsts, folding.moved, order), order);
+    const builder = new FoldBuilder(events, positions, (time) => format.nextDay(time), alone);
+    while (builder.next(eventsPerStep)) yield;
+    const firsts = builder.firsts.subarray(0, builder.length);
+    return new EventFolds(events, gatherLines(positions, firsts, builder.moved, order), order);
   }
 
   get length(): number {

@@ -57,9 +57,9 @@ export function buildInnerLine(context: TableContext, event: number): EventLineV
   return markIncident({ ...view, fold: 'inner' }, context.incidentMarks.at(position));
 }
 
-function markIncident(line: EventLineView, open: LocatedIncident | undefined): EventLineView {
-  if (open === undefined) return line;
-  const { incident } = open;
+function markIncident(line: EventLineView, located: LocatedIncident | undefined): EventLineView {
+  if (located === undefined) return line;
+  const { incident } = located;
   return {
     ...line,
     incident: { level: toneOf(incident), title: l10n.t('Incident: {0}', incident.headline) },

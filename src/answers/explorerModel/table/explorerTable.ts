@@ -35,19 +35,19 @@ export class ExplorerTable {
    * @param locked the positions of the events that most likely locked a user
    */
   constructor(
-    private readonly explored: ExplorerFacts,
+    private readonly facts: ExplorerFacts,
     readonly selection: SearchSelection,
     readonly order: Overview['order'],
     readonly open: ReadonlySet<number>,
     locked: ReadonlySet<number>,
   ) {
-    const { format, state } = explored;
+    const { format, state } = facts;
     const { folds, clientFolds, search } = selection;
     const isByLast = order === 'newest' && clientFolds.length > 0;
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
-    const missing = filterGaps(explored.missing, search);
+    const missing = filterGaps(facts.missing, search);
     const { columns = [] } = state;
-    this.context = { ...explored, folds, order, locked, missing, columns };
+    this.context = { ...facts, folds, order, locked, missing, columns };
     const edges: InsertedLine[] =
       missing.length > maxGaps || this.merged.length === 0
         ? []
@@ -59,7 +59,7 @@ export class ExplorerTable {
               line: () => buildGapLine(one, true, format, state.canFetch),
             },
           ]);
-    if (folds.length > 0) edges.push(...buildKeyNotes(explored, search));
+    if (folds.length > 0) edges.push(...buildKeyNotes(facts, search));
     const sizes = new Map<number, number>();
     for (const key of open) {
       const fold = key < 0 ? clientFolds.foldOf(~key) : undefined;
@@ -76,7 +76,7 @@ export class ExplorerTable {
     this.marks =
       selection.topLines !== undefined
         ? []
-        : findFailureMarks(explored, selection, this.length, (line) => this.rowAt(line));
+        : findFailureMarks(facts, selection, this.length, (line) => this.rowAt(line));
   }
 
   get length(): number {
@@ -86,8 +86,8 @@ export class ExplorerTable {
   /** Up to `count` lines, starting at the zero-based `first`. */
   lines(first: number, count: number): readonly TableLine[] {
     const lines: TableLine[] = [];
-    const { explored, index } = this;
-    const { format } = explored;
+    const { facts, index } = this;
+    const { format } = facts;
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
       if (at === undefined) continue;
@@ -107,7 +107,7 @@ export class ExplorerTable {
   }
 
   private buildLine(row: Row): TableLine {
-    const { context, explored, order, selection } = this;
+    const { context, facts, order, selection } = this;
     const { side, fold, inner } = row;
     if (side === 'audit') {
       return inner === undefined
@@ -116,17 +116,17 @@ export class ExplorerTable {
     }
     const { count, end } = selection.clientFolds.at(fold);
     const position = this.clientPosition(row);
-    if (inner !== undefined) return buildClientLine(explored, position, 'inner');
-    if (count === 1) return buildClientLine(explored, position, 'none');
-    const time = explored.clients.rows.times[end] ?? NaN;
+    if (inner !== undefined) return buildClientLine(facts, position, 'inner');
+    if (count === 1) return buildClientLine(facts, position, 'none');
+    const time = facts.clients.rows.times[end] ?? NaN;
     const repeated = formatRepetition(
       { rounds: count, from: time, to: time },
       undefined,
       order,
-      explored.format,
+      facts.format,
     );
     const state = this.openClientFolds.has(fold) ? 'open' : 'closed';
-    return buildClientLine(explored, position, state, repeated);
+    return buildClientLine(facts, position, state, repeated);
   }
 
   private clientPosition({ fold, inner = -1 }: Row): number {
@@ -145,16 +145,16 @@ export class ExplorerTable {
 
   details(line: number): EventDetails | undefined {
     const row = this.rowAt(line);
-    if (row?.side === 'client') return buildClientDetails(this.explored, this.clientPosition(row));
+    if (row?.side === 'client') return buildClientDetails(this.facts, this.clientPosition(row));
     const event = this.eventOf(line);
-    return event === undefined ? undefined : buildEventDetails(this.context, this.explored, event);
+    return event === undefined ? undefined : buildEventDetails(this.context, this.facts, event);
   }
 
   /** Undefined for any line that is not from a client log. */
   clientRow(line: number): ClientRow | undefined {
     const row = this.rowAt(line);
     return row?.side === 'client'
-      ? this.explored.clients.rows.at(this.clientPosition(row))
+      ? this.facts.clients.rows.at(this.clientPosition(row))
       : undefined;
   }
 
@@ -170,7 +170,7 @@ export class ExplorerTable {
 
   /** The line of an event, a client row or a gap by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
-    const { logs, events, clients } = this.explored;
+    const { logs, events, clients } = this.facts;
     const clientPosition = clients.rows.findById(id);
     if (clientPosition !== undefined) return this.lineOfClientRow(clientPosition);
     const position = findEventById(id, logs, events);
@@ -181,10 +181,10 @@ export class ExplorerTable {
 
   /** Whether the search leaves out the event or client line with this `id`. */
   excludes(id: string): boolean {
-    const clientPosition = this.explored.clients.rows.findById(id);
+    const clientPosition = this.facts.clients.rows.findById(id);
     if (clientPosition !== undefined)
       return this.selection.clientFolds.foldOf(clientPosition) === undefined;
-    const position = findEventById(id, this.explored.logs, this.explored.events);
+    const position = findEventById(id, this.facts.logs, this.facts.events);
     return position !== undefined && !this.selection.found.has(position);
   }
 
@@ -200,14 +200,14 @@ export class ExplorerTable {
   private lineOfClientRow(position: number): number | undefined {
     const fold = this.selection.clientFolds.foldOf(position);
     if (fold === undefined) return undefined;
-    const lead = this.explored.clients.rows.leads[position] ?? 0;
+    const lead = this.facts.clients.rows.leads[position] ?? 0;
     const inner = this.openClientFolds.get(fold)?.indexOf(lead) ?? 0;
     return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
   }
 
   /** All shown events from top to bottom, and the index of the given line's event, or -1. */
   events(line: number | undefined): { readonly events: VisibleEvents; readonly at: number } {
-    const { logs, record } = this.explored;
+    const { logs, record } = this.facts;
     const { events, positions } = this.context.folds;
     const { length } = positions;
     const toIndex = (entry: number): number =>

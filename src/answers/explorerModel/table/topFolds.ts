@@ -20,12 +20,12 @@ export interface TableTop {
  * @returns the folds, and how many lines are final; undefined if all matches have to be folded
  */
 export function* foldTableTop(
-  explored: ExplorerFacts,
+  facts: ExplorerFacts,
   found: EventSet,
   options: FoldOptions,
   top: TableTop,
 ): Steps<{ folds: EventFolds; topLines: number } | undefined> {
-  const { events, format } = explored;
+  const { events, format } = facts;
   const { times, longestAction } = events.columns;
   const count = found.count();
   if (count < top.events) return undefined;
@@ -38,7 +38,7 @@ export function* foldTableTop(
     ];
     if (edge === undefined || !Number.isFinite(edge)) return undefined;
     const part = isNewest ? new EventSet(cut, events.length, found) : new EventSet(0, cut, found);
-    const folds = yield* EventFolds.build(explored, part, options);
+    const folds = yield* EventFolds.build(facts, part, options);
     const midnight = isNewest ? format.nextDay(edge) : format.dayStart(edge);
     const earlier = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < midnight);
     const [from, to] = isNewest ? [earlier, folds.length] : [0, earlier];

@@ -60,9 +60,9 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   const { record } = facts;
   // Most handles only ever name one kind of key, so their kind is looked up once, not for each command.
   const lasting = new Map<ExactNumber, number>();
-  const { lastingKeys } = facts;
-  yield* eachInSteps(lastingKeys.length, (at) => {
-    const { handle } = lastingKeys.at(at);
+  const { nonSessionKeys } = facts;
+  yield* eachInSteps(nonSessionKeys.length, (at) => {
+    const { handle } = nonSessionKeys.at(at);
     lasting.set(handle, (lasting.get(handle) ?? 0) + 1);
   });
   const areAllLasting = new Map<ExactNumber, boolean>([[0, false]]);

@@ -120,7 +120,7 @@ export class RecordFacts {
   }
 
   /** All keys other than session keys. */
-  get lastingKeys(): RowViews<KeyEntry> {
+  get nonSessionKeys(): RowViews<KeyEntry> {
     return new RowViews(this.lasting.length, (at) => this.record.keys.at(this.lasting.at(at)));
   }
 
@@ -212,7 +212,9 @@ export class RecordFacts {
    * or, in a log group, that `deliveryDelay` has passed.
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
-    const restart = hsm.transitions.find((turn) => turn.what === 'restart' && turn.time > time);
+    const restart = hsm.transitions.find(
+      (transition) => transition.what === 'restart' && transition.time > time,
+    );
     return (restart?.before?.time ?? this.delivery.get(hsm) ?? hsm.last) > time + copyDelayUsecs;
   }
 

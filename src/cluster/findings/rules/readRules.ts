@@ -6,7 +6,7 @@ import { dayUsecs, type UsecsRange } from '../../../log/time/units';
 import {
   bundledRules,
   bundledThresholds,
-  coverNames,
+  reviewCountNames,
   levels,
   type Exception,
   type Review,
@@ -105,7 +105,7 @@ function readReview(reader: RuleReader, node: Node): Review {
   }
   const time = through && readTimeRange(reader, through);
   const covers = members.get('covers');
-  const counts = covers && [...reader.members(covers, coverNames)];
+  const counts = covers && [...reader.members(covers, reviewCountNames)];
   return {
     incident: reader.string(members.get('incident')),
     reason,

@@ -106,7 +106,7 @@ export interface Exception {
   readonly since?: number | undefined;
 }
 
-export const coverNames = [
+export const reviewCountNames = [
   'keys',
   'users',
   'hsms',
@@ -116,7 +116,7 @@ export const coverNames = [
 ] as const;
 
 /** The size of an incident when it was reviewed. A missing member means 0. */
-export type ReviewCounts = Readonly<Partial<Record<(typeof coverNames)[number], number>>>;
+export type ReviewCounts = Readonly<Partial<Record<(typeof reviewCountNames)[number], number>>>;
 
 /** Closes one incident, for as long as it does not grow. At least one limit is given. */
 export interface Review {

@@ -211,7 +211,8 @@ export class HsmEvents {
         // A restore may initialise the HSM before it fills it.
         if (
           hsm.transitions.some(
-            (turn) => turn.what === 'restore' && time - turn.time < copyDelayUsecs,
+            (transition) =>
+              transition.what === 'restore' && time - transition.time < copyDelayUsecs,
           )
         )
           return;

@@ -134,10 +134,10 @@ function describeInventory(input: DocumentFacts): DocText {
   const { facts, state } = input;
   const users = (count: number): string => pluralise(count, '1 user', '{0} users');
   const isIn = (change: Change | undefined): boolean => facts.isInPeriod(change?.time ?? NaN);
-  const unseen = facts.lastingKeys.filter((key) => key.endedUnlogged && isIn(key.ended)).length;
+  const unseen = facts.nonSessionKeys.filter((key) => key.endedUnlogged && isIn(key.ended)).length;
   const changed = (end: 'created' | 'ended', without = 0): string => {
     const ofUsers = facts.record.users.filter((user) => isIn(user[end])).length;
-    const ofKeys = facts.lastingKeys.filter((key) => isIn(key[end])).length - without;
+    const ofKeys = facts.nonSessionKeys.filter((key) => isIn(key[end])).length - without;
     if (ofUsers + ofKeys === 0) return '';
     const keys = pluralise(ofKeys, '1 key', '{0} keys');
     const what = formatList([ofUsers > 0 ? users(ofUsers) : [], ofKeys > 0 ? keys : []].flat());

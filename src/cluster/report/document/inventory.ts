@@ -162,8 +162,8 @@ export function formatKeyCount(kinds: readonly (string | null | undefined)[]): s
 
 /** Repeats the number of page 1, and adds the session keys that it leaves out. */
 function describeCreatedKeys({ facts }: DocumentFacts): readonly string[] {
-  const { lastingKeys, sessionKeyCount, record } = facts;
-  const created = lastingKeys.filter((key) => facts.isInPeriod(key.created?.time ?? NaN));
+  const { nonSessionKeys, sessionKeyCount, record } = facts;
+  const created = nonSessionKeys.filter((key) => facts.isInPeriod(key.created?.time ?? NaN));
   const counts = [
     created.length > 0 && formatKeyCount(created.map((key) => record.names.kindOf(key))),
     sessionKeyCount > 0 && pluralise(sessionKeyCount, '1 session key', '{0} session keys'),

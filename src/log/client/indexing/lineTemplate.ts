@@ -5,7 +5,7 @@ import type { LinePattern } from './linePattern';
 import { decodeLineBytes } from './rowTexts';
 
 /** Special values of `Hole.from`, shared with assembly/client.ts. */
-const Put = { end: -1, line: -2, offset: -3 } as const;
+const HoleSource = { end: -1, line: -2, offset: -3 } as const;
 
 /** From this value on, `Hole.from` is an offset in the clock instead of the line. */
 const clockStart = 4096;
@@ -100,7 +100,7 @@ function findSentinelHoles(output: Uint8Array): readonly Hole[] {
   return (['line', 'offset'] as const).flatMap((name) => {
     const mark = String(sentinels[name]);
     const at = text.lastIndexOf(mark);
-    return at < 0 ? [] : { at, from: Put[name], length: mark.length };
+    return at < 0 ? [] : { at, from: HoleSource[name], length: mark.length };
   });
 }
 
@@ -109,7 +109,7 @@ function encodeTemplate(
   holes: readonly Hole[],
 ): readonly (Uint8Array | Int32Array)[] {
   let done = 0;
-  return [...holes, { at: output.length, from: Put.end, length: 0 }].flatMap(
+  return [...holes, { at: output.length, from: HoleSource.end, length: 0 }].flatMap(
     ({ at, from, length }) => {
       const text = output.subarray(done, at);
       done = at + length;

@@ -1,7 +1,7 @@
 import { rebuildEvent, type RebuiltEvent } from '../fields/eventFields';
 import { mayNameOrigin } from '../fields/recordOrigin';
 import { fieldForName, type RecordEntry } from '../fields/fieldNames';
-import { isOwnName } from '../fields/ownNames';
+import { isOwnExtraColumn } from '../fields/ownNames';
 
 /** Names of the message column in Logs Insights, the console and Splunk. */
 const messageColumns: readonly string[] = ['@message', 'message', '_raw'];
@@ -42,7 +42,7 @@ export function rebuildFromCells(
 
 /** Whether a column is neither an event field nor known metadata. */
 function isAddedColumn(name: string): boolean {
-  return fieldForName(name) === undefined && !isOwnName(name) && !mayNameOrigin(name);
+  return fieldForName(name) === undefined && !isOwnExtraColumn(name) && !mayNameOrigin(name);
 }
 
 /** Removes the apostrophe that stops a spreadsheet from running a cell as a formula. */

@@ -4,7 +4,7 @@ import { tryParseJson } from '../json/parsedJson';
 import { dropNullPlaceholders } from './nullPlaceholders';
 import { renderEventLines, type LabelledValue } from './eventLines';
 import { fieldForName, type FieldPart, type ValueParts, type RecordEntry } from './fieldNames';
-import { isOwnExport, isOwnMetadata, isOwnTable } from './ownNames';
+import { isOwnExport, isOwnMetadata, isOwnCsv } from './ownNames';
 import { findRecordOrigin, repeatsOrigin, type RecordOrigin } from './recordOrigin';
 import { parseBoolean, parseCellInteger } from './spreadsheetValues';
 import { renderFieldValue, restoreOmitted, parseIsoTime, appendUtcZone } from './valueText';
@@ -112,7 +112,7 @@ function rebuildAuditEvent(
   others: readonly RecordEntry[],
   isOwn: boolean,
 ): RebuiltEvent {
-  const isTable = isOwnTable(values);
+  const isTable = isOwnCsv(values);
   const extraLines: LabelledValue[] = [];
   const printed: LabelledValue[] = [];
   const unparsed: string[] = [];

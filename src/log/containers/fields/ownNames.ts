@@ -13,7 +13,7 @@ const jsonLineNames: ReadonlySet<string> = new Set([
   'logtypename',
 ]);
 /** Names that identify our export only when joined with dots. */
-const members: ReadonlySet<string> = new Set([
+const dottedNames: ReadonlySet<string> = new Set([
   'user.name',
   'user.type.name',
   'user.id',
@@ -30,12 +30,12 @@ const metadataName =
 export function isOwnExport(values: readonly RecordEntry[]): boolean {
   return values.some(([name]) => {
     const plain = plainName(name);
-    return csvNames.has(plain) || jsonLineNames.has(plain) || members.has(name);
+    return csvNames.has(plain) || jsonLineNames.has(plain) || dottedNames.has(name);
   });
 }
 
 /** Whether a record comes from our CSV, which omits parts of some values. */
-export function isOwnTable(values: readonly RecordEntry[]): boolean {
+export function isOwnCsv(values: readonly RecordEntry[]): boolean {
   return values.some(([name]) => !name.includes('.') && csvNames.has(plainName(name)));
 }
 
@@ -45,6 +45,6 @@ export function isOwnMetadata(name: string): boolean {
 }
 
 /** Whether a name is one of our CSV columns that maps to no single field. */
-export function isOwnName(name: string): boolean {
+export function isOwnExtraColumn(name: string): boolean {
   return isOwnMetadata(name) || /^(?:attributes|other|unparsed|warnings)$/i.test(name);
 }

@@ -98,7 +98,7 @@ class CliTextRecords extends RecordReader {
       const end = next ?? text.length;
       const isLast = next === undefined && !this.isFull;
       if (record === undefined) this.emitHeading(start, end);
-      else if (record.isFirst === true) this.emitMessageFirst(start, end, isLast);
+      else if (record.isMessageFirst === true) this.emitMessageFirst(start, end, isLast);
       else this.emitRow(record, end, isLast);
       if (isLast && record?.isRow === false) this.page.tokens ??= [];
       if (isLast) this.endPage(this.hasBareToken || tokenRow.test(text.slice(start)));
@@ -117,7 +117,7 @@ class CliTextRecords extends RecordReader {
   private recordAt(text: string, at: number, open?: RecordStart): RecordStart | undefined {
     const row = recordAt(text, at);
     if (row !== undefined || open?.isRow === true || !beginsMessage(text, at)) return row;
-    return { message: at, stream: undefined, isRow: false, isFirst: true };
+    return { message: at, stream: undefined, isRow: false, isMessageFirst: true };
   }
 
   /** Emits a row with columns before its message. */
@@ -132,7 +132,7 @@ class CliTextRecords extends RecordReader {
     );
     const isCut = isLast && found === undefined && record.isRow;
     const name = stream && decodeByteText(stream);
-    const message = row.slice(0, found?.index ?? lengthOf(row, isCut));
+    const message = row.slice(0, found?.index ?? messageLength(row, isCut));
     this.emitMessage(start, message, { stream: name, isGuess, cluster: findClusterId(name) });
     if (found !== undefined) this.emitOther(start + found.index + found[0].length, end);
     else if (isCut) this.reportDamage('cut', end, end);
@@ -180,7 +180,7 @@ function wordsAtLineEnd(least: number, most = least): RegExp {
 }
 
 /** Length of the message in a row that has no timestamp column. */
-function lengthOf(row: string, isCut: boolean): number {
+function messageLength(row: string, isCut: boolean): number {
   if (isCut) return row.replace(rowEndCut, '').length;
   const metadataAt = row.search(metadataRows);
   return metadataAt < 0 ? row.length : metadataAt;
@@ -219,7 +219,7 @@ interface RecordStart extends RecordOrigin {
   /** True for an `EVENTS` row, which always ends with a timestamp. */
   readonly isRow: boolean;
   /** Whether the message is the first column. */
-  readonly isFirst?: boolean;
+  readonly isMessageFirst?: boolean;
 }
 
 /** Parses the start of a record on the line at `start`, if there is one. */

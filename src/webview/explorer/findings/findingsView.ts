@@ -31,7 +31,7 @@ class FindingsView implements PageView<ToFindings> {
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
   private displayed: ToFindings | undefined;
-  private readonly ticks = new ReviewCheckboxes();
+  private readonly checkboxes = new ReviewCheckboxes();
   private announced = '';
   private revealed: string | undefined;
   /** The key of the last focused part, to restore the focus on coming back from the Events view. */
@@ -145,7 +145,7 @@ class FindingsView implements PageView<ToFindings> {
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
     const idsOf = (group: string): readonly string[] =>
       all.filter((one) => one.group === group && one.isOfVerdict).map(({ id }) => id);
-    this.ticks.reset(
+    this.checkboxes.reset(
       context,
       groups.flatMap(({ group }) => idsOf(group)),
     );
@@ -153,7 +153,7 @@ class FindingsView implements PageView<ToFindings> {
       const header = element('header', { 'data-key': group }, element('h2', {}, title));
       if (idsOf(group).length > 0)
         header.prepend(
-          this.ticks.createBox(fillPlaceholders(context.strings.tickAll, title), idsOf(group)),
+          this.checkboxes.createBox(fillPlaceholders(context.strings.tickAll, title), idsOf(group)),
         );
       if (group === 'confirm') header.append(context.strings.confirmHelp);
       const own = all.filter((one) => one.group === group);
@@ -161,7 +161,7 @@ class FindingsView implements PageView<ToFindings> {
         const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
         const card = renderIncidentCard(context, one, isExpanded);
         card.classList.toggle('isChosen', one.id === chosen);
-        if (one.isOfVerdict) card.prepend(this.ticks.createBox(one.headline, [one.id]));
+        if (one.isOfVerdict) card.prepend(this.checkboxes.createBox(one.headline, [one.id]));
         return card;
       });
       const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : '';
@@ -171,7 +171,7 @@ class FindingsView implements PageView<ToFindings> {
       ...sections,
       ...(verdict === undefined ? [] : renderLengthLinks(context, 'incidents', verdict.incidents)),
       ...renderLengthLinks(context, 'failures', failures),
-      this.ticks.bar,
+      this.checkboxes.bar,
     ];
   }
 

@@ -81,7 +81,7 @@ describe('the logs of a cluster in the explorer', () => {
     return new ClusterLoader({
       cluster: stream.cluster,
       source: () => source,
-      reader: () => readerOf(source),
+      createFetcher: () => readerOf(source),
       memory: { get: () => memory, update: (change) => (memory = { ...memory, ...change }) },
       clock: systemClock,
       isActive: () => true,
@@ -210,8 +210,8 @@ describe('the logs of a cluster in the explorer', () => {
 
   it('are read in shorter steps if one step has too many events', async () => {
     const source = new OneHsm(stored);
-    const reader = await readerOf(source);
-    reader.read = ({ range: { from, to } }) => {
+    const fetcher = await readerOf(source);
+    fetcher.read = ({ range: { from, to } }) => {
       const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
       return Promise.resolve({
         events: new Map([[stream.name, events.slice(0, 40)]]),
@@ -220,7 +220,7 @@ describe('the logs of a cluster in the explorer', () => {
         failure: undefined,
       });
     };
-    const logs = logsOf(source, { reader: () => Promise.resolve(reader) });
+    const logs = logsOf(source, { createFetcher: () => Promise.resolve(fetcher) });
     assert.equal(storedText(await read(logs)), joinMessages(stored));
   });
 
@@ -248,7 +248,7 @@ describe('the logs of a cluster in the explorer', () => {
     const told: LoadedLogs[] = [];
     await assert.rejects(read(logsOf(source), all, told), /No network/);
     assert.equal(storedText(told.at(-1)!), joinMessages(stored));
-    assert.deepEqual([told.at(-1)!.readTo, source.asked], ['As fetched earlier', asked]);
+    assert.deepEqual([told.at(-1)!.progressText, source.asked], ['As fetched earlier', asked]);
   });
 
   it('add each new event once, and say that they are polling', async () => {
@@ -296,7 +296,7 @@ describe('the logs of a cluster in the explorer', () => {
 
 describe('the notes on a tail', () => {
   const live: TailState = { way: 'live', reason: undefined, trouble: undefined, isSampled: false };
-  const audience = { wantsLive: () => true, isVisible: () => true };
+  const viewer = { wantsLive: () => true, isVisible: () => true };
   for (const [what, following, words] of [
     ['its cost', { state: live }, /AWS charges for each minute/],
     [
@@ -313,7 +313,7 @@ describe('the notes on a tail', () => {
   ] as const) {
     it(`say ${what}`, () => {
       assert.match(
-        tailNotes({ audience, ...following })
+        tailNotes({ viewer, ...following })
           .map((note) => textOf(note.content))
           .join(' '),
         words,

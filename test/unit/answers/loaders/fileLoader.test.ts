@@ -30,7 +30,7 @@ describe('files in the explorer', () => {
   }
 
   async function read(...given: string[]): Promise<LoadedLogs & { notes: readonly string[] }> {
-    let read: LoadedLogs = { logs: [], edition: 0, readTo: '' };
+    let read: LoadedLogs = { logs: [], edition: 0, progressText: '' };
     const logs = new FileLoader(() => given);
     await logs.read(searched(''), (now) => (read = now), new AbortController().signal);
     return { ...read, notes: logs.notes().map(({ content }) => textOf(content)) };

@@ -12,7 +12,7 @@ describe('a terminal', () => {
     const complaintsOf = async (isTTY: boolean, silentMs: number): Promise<string> => {
       const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY })];
       const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
-      const waiting = processIo(streams, { take: () => () => undefined }).hasPipedInput?.();
+      const waiting = processIo(streams, { onInterrupt: () => () => undefined }).hasPipedInput?.();
       mock.timers.tick(silentMs);
       stdin.write('Time');
       await waiting;
@@ -33,7 +33,7 @@ describe('a terminal', () => {
     const streams = { stdin: process.stdin, stdout, stderr: process.stderr };
     const colours = ['', '1'].map((NO_COLOR) => {
       process.env = { TERM: 'xterm-256color', NO_COLOR };
-      return processIo(streams, { take: () => () => undefined }).hasColours;
+      return processIo(streams, { onInterrupt: () => () => undefined }).hasColours;
     });
     assert.deepEqual(colours, [true, false]);
   });

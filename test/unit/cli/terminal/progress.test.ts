@@ -45,7 +45,7 @@ describe('the progress of long work', () => {
     const streams = { stdin: {}, stdout, stderr } as unknown as NodeJS.Process;
     mock.timers.enable({ apis: ['Date', 'setInterval'] });
     try {
-      const io = processIo(streams, { take: () => () => undefined });
+      const io = processIo(streams, { onInterrupt: () => () => undefined });
       await new Progress(io, Date, formatEventProgress).during(() => {
         mock.timers.tick(1900);
         assert.equal(stderr.read(), null);

@@ -24,14 +24,14 @@ describe("the work on an explorer's model", () => {
     const given = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
     const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
     const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
-    const work = new ModelScheduler(
+    const scheduler = new ModelScheduler(
       model,
       {
-        logs: () => ({ logs: given.logs, clients: given.clients, edition: 0, readTo: '' }),
+        logs: () => ({ logs: given.logs, clients: given.clients, edition: 0, progressText: '' }),
         state: () => ({
           isReading: given.isReading,
           canFetch: false,
-          readTo: '',
+          progressText: '',
           live: 'unavailable',
         }),
         rules: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
@@ -43,21 +43,21 @@ describe("the work on an explorer's model", () => {
     );
     const update = async (change: Partial<typeof given>): Promise<number> => {
       Object.assign(given, change);
-      work.update();
+      scheduler.update();
       await setImmediate();
       return model.overview.coverage.shown;
     };
-    return { model, work, update };
+    return { model, scheduler, update };
   }
 
   it('answers a search between any two steps of explaining, which still comes to its end @slow', async () => {
     const typed = [''];
     const answered: string[] = [];
-    const { model, work, update } = stepwise(() => {
+    const { model, scheduler, update } = stepwise(() => {
       answered.push(model.overview.search);
       const text = typed.length % 2 === 0 ? 'by:admin' : 'by:payments_app';
-      if (typed.push(text) > 2000) work.dispose();
-      else work.search(text);
+      if (typed.push(text) > 2000) scheduler.dispose();
+      else scheduler.search(text);
     });
     await update({});
     assert.deepEqual([...answered, model.overview.search], typed);
@@ -69,14 +69,14 @@ describe("the work on an explorer's model", () => {
 
   it('shows the top of a large table, and then finishes it unasked @slow', async () => {
     const duringRests: unknown[] = [];
-    const { model, work, update } = stepwise(undefined, () => {
+    const { model, scheduler, update } = stepwise(undefined, () => {
       duringRests.push(model.overview.hasMoreLines);
       return Promise.resolve();
     });
     await update({
       logs: recordLogs(busyDays().events).map(({ log, name }) => ({ log, name, origin: name })),
     });
-    work.search('-logout');
+    scheduler.search('-logout');
     await setImmediate();
     assert.deepEqual([duringRests.at(-1), model.overview.hasMoreLines], [true, false]);
   });
@@ -97,10 +97,12 @@ describe("the work on an explorer's model", () => {
 
   it('retries a search that failed once the file is reloaded', async () => {
     const errors: unknown[] = [];
-    const { model, work, update } = stepwise(undefined, undefined, (error) => errors.push(error));
+    const { model, scheduler, update } = stepwise(undefined, undefined, (error) =>
+      errors.push(error),
+    );
     const log = { ...client.log, text: () => assert.fail('rotated') };
     await update({ logs: [], clients: [{ ...client, log }] });
-    work.search('4711');
+    scheduler.search('4711');
     await update({ clients: [client] });
     assert.deepEqual([errors.length, model.overview.search], [1, '4711']);
   });

@@ -54,7 +54,7 @@ describe('the timeline of a health view', () => {
       .filter(({ message, timestamp }) => timestamp >= month.from && message.includes('HSM Error'));
     assert.equal(counts[0], failures.length);
     const users = timeline.lanes.indexOf('Users');
-    const again = timeline.again.filter((one) => one === 1).length;
+    const again = timeline.isDuplicate.filter((one) => one === 1).length;
     const failedUsers = timeline.failed.filter(
       (one, row) => one === 1 && timeline.lane[row] === users,
     ).length;

@@ -16,7 +16,7 @@ type Columns = ColumnOf<'keys'>;
 
 export function* readKeyRows(facts: RecordFacts, where: Where): TableRows {
   const wantsSessionKeys = compileCondition(where.kind ?? '*')('session');
-  const keys = wantsSessionKeys ? facts.record.keys : facts.lastingKeys;
+  const keys = wantsSessionKeys ? facts.record.keys : facts.nonSessionKeys;
   const rows: KeyRow[] = [];
   // Newer clients copy a key to one other HSM, and the service does the rest without an event.
   const copying = { everywhere: 0, all: 0 };
@@ -44,12 +44,12 @@ function findHsmsWithoutKey(
   key: KeyEntry,
   created: Change,
 ): readonly Hsm[] | undefined {
-  const done = created.time + copyDelayUsecs;
+  const copyDeadline = created.time + copyDelayUsecs;
   const members = facts.hsmsAt(created.time);
   const canDecide =
     facts.canCompareHsms &&
     members.length > 1 &&
-    !(key.ended !== undefined && key.ended.time < done);
+    !(key.ended !== undefined && key.ended.time < copyDeadline);
   if (!canDecide) return undefined;
   // Only a listing shows that this key is persistent, and it also shows whether every HSM has it.
   const listed = key.kind === 'token' ? undefined : facts.record.names.keyOf(key);
@@ -70,7 +70,7 @@ function findHsmsWithoutKey(
   const missing = unseen.filter(
     (hsm) =>
       facts.wroteAfter(hsm, created.time) &&
-      facts.gapsBetween(created.time, done, hsm.name).length === 0,
+      facts.gapsBetween(created.time, copyDeadline, hsm.name).length === 0,
   );
   return missing.length === 0 && unseen.length > 0 ? undefined : missing;
 }

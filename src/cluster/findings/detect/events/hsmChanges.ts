@@ -17,15 +17,19 @@ const replacementUsecs = hourUsecs;
 /** Removing an HSM that was in the cluster for less than this is not a shortage. */
 const temporaryHsmUsecs = weekUsecs;
 
-export type TransitionRow = FactRow & { readonly turn: HsmTransition };
+export type TransitionRow = FactRow & { readonly transition: HsmTransition };
 
-function toTransitionRow(turn: HsmTransition, { name: hsm }: Hsm, last = turn.time): TransitionRow {
-  const { time, ref, before } = turn;
+function toTransitionRow(
+  transition: HsmTransition,
+  { name: hsm }: Hsm,
+  last = transition.time,
+): TransitionRow {
+  const { time, ref, before } = transition;
   return {
     ...buildAbsenceRow({ time, last, hsm }, [before?.ref, ref]),
     event: ref,
     sure: 'recorded',
-    turn,
+    transition,
   };
 }
 
@@ -35,8 +39,10 @@ export function listTransitions(
   what: HsmTransition['what'],
   { to }: RecordFacts,
 ): TransitionRow[] {
-  const turns = hsm.transitions.filter((turn) => turn.what === what && turn.time < to);
-  return turns.sort(byTime).map((turn) => toTransitionRow(turn, hsm));
+  const turns = hsm.transitions.filter(
+    (transition) => transition.what === what && transition.time < to,
+  );
+  return turns.sort(byTime).map((transition) => toTransitionRow(transition, hsm));
 }
 
 export const hsmTransitions: Detector<TransitionRow> = {
@@ -108,22 +114,22 @@ export const fewHsms: Detector<TransitionRow> = {
     let left = 0;
     let most = 0;
     let longest = 0;
-    for (const [at, { hsm, turn }] of changes.entries()) {
-      left += turn === undefined ? 1 : -1;
+    for (const [at, { hsm, transition }] of changes.entries()) {
+      left += transition === undefined ? 1 : -1;
       most = Math.max(most, left);
-      if (turn === undefined) continue;
+      if (transition === undefined) continue;
       const next = changes[at + 1];
       const until = next?.time ?? horizon;
-      const size = until - turn.time;
+      const size = until - transition.time;
       if (left === 1 && size < replacementUsecs) continue;
-      const earlier = Math.max(facts.first + dayUsecs, turn.time - temporaryHsmUsecs);
+      const earlier = Math.max(facts.first + dayUsecs, transition.time - temporaryHsmUsecs);
       if (left > 1 && (size < dayUsecs || facts.hsmsAt(earlier).length <= left)) continue;
-      const members = facts.hsmsAt(turn.time - replacementUsecs);
+      const members = facts.hsmsAt(transition.time - replacementUsecs);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;
       yield {
         rule: 'few-hsms',
-        rows: [{ ...toTransitionRow(turn, hsm, until), involved, sure: 'inferred' }],
+        rows: [{ ...toTransitionRow(transition, hsm, until), involved, sure: 'inferred' }],
         joins: 'hsm',
         repeatKey: '',
         size,
@@ -182,14 +188,16 @@ function formatRisk(left: number, most: number): string {
 /** When each HSM joined, and when it ended. One whose first events have expired was always there. */
 function listMembershipChanges(
   facts: RecordFacts,
-): readonly { hsm: Hsm; time: number; turn?: HsmTransition }[] {
+): readonly { hsm: Hsm; time: number; transition?: HsmTransition }[] {
   return facts.record.hsms
     .flatMap((hsm) => {
-      const turn =
+      const transition =
         hsm.transitions.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
         findUnmarkedEnd(facts, hsm);
       const joined = { hsm, time: facts.lacksBeginning(hsm) ? -1 : hsm.first };
-      return turn === undefined ? [joined] : [joined, { hsm, time: turn.time, turn }];
+      return transition === undefined
+        ? [joined]
+        : [joined, { hsm, time: transition.time, transition }];
     })
     .filter(({ time }) => time < facts.to)
     .sort(byTime);

@@ -40,7 +40,7 @@ export const jumpingClocks: Detector<TransitionRow> = {
 function describeSetbacks(hsm: string, rows: readonly TransitionRow[]): Wording {
   const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
   const size = formatLength(largestSetback(rows));
-  if (rows.every(({ turn }) => turn.ref === turn.before?.ref)) {
+  if (rows.every(({ transition }) => transition.ref === transition.before?.ref)) {
     const wording = describeClause(clock, l10n.t('was {0} ahead', size));
     const handling = l10n.t(
       'Events with such a date are audited at the time of the event before them.',
@@ -54,5 +54,8 @@ function describeSetbacks(hsm: string, rows: readonly TransitionRow[]): Wording 
 
 /** How far the time went back at most, in µs. */
 function largestSetback(rows: readonly TransitionRow[]): number {
-  return rows.reduce((most, { turn }) => Math.max(most, (turn.before?.time ?? 0) - turn.time), 0);
+  return rows.reduce(
+    (most, { transition }) => Math.max(most, (transition.before?.time ?? 0) - transition.time),
+    0,
+  );
 }

@@ -97,7 +97,7 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
     yield* visitInSteps(pauses, ({ before, after }) => {
       // If the clock went back by most of a pause within a day, it may only have jumped ahead.
       const isUndone = ({
-        turn: { time, before: { time: from } = after },
+        transition: { time, before: { time: from } = after },
       }: TransitionRow): boolean =>
         from >= after.time &&
         from < after.time + dayUsecs &&

@@ -223,7 +223,7 @@ describe('the Findings view', () => {
   it('says what a part of a cluster cannot show, and offers the rest', () => {
     const model = explore();
     const unread = [{ from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 }];
-    model.setState({ isReading: false, readTo: '', canFetch: true, live: 'off', unread });
+    model.setState({ isReading: false, progressText: '', canFetch: true, live: 'off', unread });
     atOnce(model.checkRules());
     const shown = shownFindings(model);
     assert.match(notesOf(shown), /^Only a part .* left out\. .* \[Read the rest\]$/);

@@ -78,7 +78,7 @@ describe('the facts of a record', () => {
       to: second(200),
     });
     assert.deepEqual(
-      [facts.sessionKeyCount, Array.from(facts.lastingKeys, ({ handle }) => handle)],
+      [facts.sessionKeyCount, Array.from(facts.nonSessionKeys, ({ handle }) => handle)],
       [1, [7]],
     );
   });
