@@ -11,7 +11,7 @@ import { BatchTimes } from '../input/batchTimes';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
-import type { RunAtOnce } from '../logSet/whoLogs';
+import type { RunAtOnce } from '../logSet/senderAttribution';
 import { LogSet } from '../logSet/logSet';
 import { CheckedStream, type LocatedCheckFinding, type CheckFindingFilter } from './checkedStream';
 import type { CheckCode } from '../../cluster/check/checks';

@@ -9,7 +9,7 @@ import { assertMemory } from '../input/memory';
 import { JoinedTexts, joinLogs } from '../../log/table/joinedLog';
 import type { LogSeries } from '../../log/table/indexLog';
 import { TextSpill } from '../../sources/files/textSpill';
-import type { RunAtOnce } from '../logSet/whoLogs';
+import type { RunAtOnce } from '../logSet/senderAttribution';
 
 /** A finding with the file location of its event. */
 export interface LocatedCheckFinding {

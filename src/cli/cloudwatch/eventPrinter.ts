@@ -9,7 +9,7 @@ import { FormattedOutput } from '../decode/formattedOutput';
 import { chooseOutputFormat, eventLimit, printOptions } from '../decode/printOptions';
 import type { EventBatch } from '../../answers/input/eventBatch';
 import { printNote, type Io } from '../io';
-import { SenderAttribution } from '../../answers/logSet/whoLogs';
+import { SenderAttribution } from '../../answers/logSet/senderAttribution';
 import { indexFetchedEvents, type PrintedEvent } from '../../answers/input/fetchedBatch';
 import { ClientLineSplitter } from '../input/clientLineSplitter';
 import { statusRunner } from '../terminal/progress';

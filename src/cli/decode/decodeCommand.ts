@@ -9,7 +9,7 @@ import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { mergeFileEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
-import { withSenders } from '../../answers/logSet/whoLogs';
+import { withSenders } from '../../answers/logSet/senderAttribution';
 import { asksForNames } from '../../answers/input/searchedNames';
 import { needsLabels, noSearch } from '../../log/search/search';
 import { SearchedFiles } from '../input/searchedFiles';

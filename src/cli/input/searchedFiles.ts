@@ -9,7 +9,7 @@ import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
 import { printNote, type Io } from '../io';
-import { type ReplayedFile, withSenders } from '../../answers/logSet/whoLogs';
+import { type ReplayedFile, withSenders } from '../../answers/logSet/senderAttribution';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
 import { resolveSearch, parseWhere } from '../options/whereOption';
 import { statusRunner } from '../terminal/progress';

@@ -4,7 +4,7 @@ import { formatBytes } from '../../log/text/quantities';
 import { type Clock, systemClock } from '../../sources/clock';
 import type { Io } from '../io';
 import { assertMemory } from '../../answers/input/memory';
-import type { RunAtOnce } from '../../answers/logSet/whoLogs';
+import type { RunAtOnce } from '../../answers/logSet/senderAttribution';
 
 const redrawMs = 200;
 

@@ -18,7 +18,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { parseDecimal } from '../../log/syntax/values';
 import type { Locale } from '../../log/time/moments';
 import { momentPhrase } from './describeTime';
-import type { HoverContext } from './eventContext';
+import type { HoverContext } from './hoverContext';
 import { describeHandleHistory } from './handleHistory';
 
 /** Explains what the value of a field means in its certificate storage event. */

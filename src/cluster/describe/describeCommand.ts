@@ -10,7 +10,7 @@ import { describeOpcode } from './describeName';
 import { responseOf } from './describeResponse';
 import { isUnconfirmedLogin, printedSender } from './describeUser';
 import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeSender';
-import { linkEvent, type HoverContext } from './eventContext';
+import { linkEvent, type HoverContext } from './hoverContext';
 
 /** An opcode in its event: who did what, or what failed. The remedy is left to the response. */
 export function describeCommand(

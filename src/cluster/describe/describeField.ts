@@ -28,7 +28,7 @@ import { rebootPhrase, sequencePhrase } from './describeSequence';
 import { momentPhrase, timeWarning } from './describeTime';
 import { describeUserType, userNamePhrase, userTypePhrase } from './describeUser';
 import { sessionPhrase } from './describeSender';
-import type { HoverContext } from './eventContext';
+import type { HoverContext } from './hoverContext';
 
 /**
  * Explains what the value of a field means in its event, and what to do about a failure.

@@ -15,7 +15,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { capitalised } from '../../log/text/printable';
 import { describeLabel } from './describeLabel';
-import type { HoverContext } from './eventContext';
+import type { HoverContext } from './hoverContext';
 import { describeHandleHistory } from './handleHistory';
 
 /** Explains why the events of a session cannot be identified. */

@@ -5,7 +5,7 @@ import { inferredLabel, kmsKeyId, formatKeyLabel } from '../../log/event/keyLabe
 import { inCode, prose } from '../../log/reference/hoverDescription';
 import { toExactNumber, type ExactNumber } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
-import type { HoverContext } from './eventContext';
+import type { HoverContext } from './hoverContext';
 
 /** The key handle in a field; undefined for any other field. */
 export function keyHandleOfField(field: AuditField | CertificateField): ExactNumber | undefined {

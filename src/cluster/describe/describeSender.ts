@@ -12,7 +12,7 @@ import { opcodeByName } from '../../log/reference/opcodes';
 import type { Phrase } from '../../log/text/phrase';
 import type { CommandSender, UnknownSenderReason } from '../record/senders';
 import { toEventRef } from '../record/recordLog';
-import { linkEvent, type HoverContext } from './eventContext';
+import { linkEvent, type HoverContext } from './hoverContext';
 
 const serviceCategories: ReadonlySet<OpcodeCategory | undefined> = new Set([
   'clone',

@@ -5,7 +5,7 @@ import type { EventTable } from '../../log/table/eventTable';
 import { formatHex } from '../../log/text/exactNumber';
 import type { Phrase } from '../../log/text/phrase';
 import { findSequenceGap } from '../subjects/relations';
-import { linkRow, type HoverContext } from './eventContext';
+import { linkRow, type HoverContext } from './hoverContext';
 
 /** Describes the events that are missing before a sequence number. */
 export function sequencePhrase(sequence: bigint, context: HoverContext | undefined): Phrase {

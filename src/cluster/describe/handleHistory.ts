@@ -6,7 +6,7 @@ import type { EventTable } from '../../log/table/eventTable';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { capitalised } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { linkRow, type HoverContext } from './eventContext';
+import { linkRow, type HoverContext } from './hoverContext';
 
 /** What can happen to a key or certificate, most notable first, by verb, command or operation. */
 const actions = new Map([

@@ -3,7 +3,7 @@ import { trimRawEvent } from '../../log/embedded/eventEnd';
 import type { TextSpan } from '../../log/syntax/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { describeField } from '../../cluster/describe/describeField';
-import { createRawLogContext } from '../../cluster/describe/eventContext';
+import { createRawLogContext } from '../../cluster/describe/hoverContext';
 import type { Locale } from '../../log/time/moments';
 import { rangeOfSpan } from '../editor/eventRange';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';

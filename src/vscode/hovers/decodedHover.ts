@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { LogEvent } from '../../log/syntax/auditEvent';
 import type { DecodedColumn } from '../../log/export/decodedColumns';
 import { describeSenderColumn } from '../../cluster/describe/describeSender';
-import { lineLink, type HoverContext } from '../../cluster/describe/eventContext';
+import { lineLink, type HoverContext } from '../../cluster/describe/hoverContext';
 import { hoverTitle, prose, type HoverDescription } from '../../log/reference/hoverDescription';
 import { emptyCell } from '../../log/export/decodedCell';
 import { describeField } from '../../cluster/describe/describeField';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describeSenderColumn } from '../../../../src/cluster/describe/describeSender';
-import { createRawLogContext } from '../../../../src/cluster/describe/eventContext';
+import { createRawLogContext } from '../../../../src/cluster/describe/hoverContext';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { hoverText } from '../../../fixtures/hoverText';
