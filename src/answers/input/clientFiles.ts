@@ -6,7 +6,7 @@ import type { Disk } from './disk';
 import { readClientBatches, type ClientBatch } from './clientBatch';
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 
-/** Reads the client logs of one command, which share their patterns. Other files give undefined. */
+/** Reads a command's client logs with one set of line patterns. Its methods return undefined for other files. */
 export class ClientFiles {
   /** False after a file that could not be read in place: the next one is probably like it. */
   private expectsClientLog = true;

@@ -17,7 +17,7 @@ import type { AwsConnection } from '../../sources/model/connection';
  * @param isRegionGiven by `--region` or an ARN
  */
 export async function compareWithAwsCli(connection: AwsConnection, isRegionGiven: boolean) {
-  // Whether an exported session is used shows only when signing in.
+  // Skip exported sessions: only signing in reveals whether one is used.
   if (hasExportedSession(connection) || (await usesEnvironmentKeys(connection.profile)))
     return undefined;
   const { name, found } = await findProfileInUse(connection.profile);

@@ -73,7 +73,6 @@ export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
   return item;
 }
 
-/** Tooltip lines for an HSM's state, zone and addresses. */
 export function hsmTooltipLines({
   state,
   stateMessage,
@@ -174,7 +173,7 @@ const noLogsMessages: Readonly<Record<NoLogsNode['reason'], [label: string, sent
   ],
   role: [
     'Service role missing?',
-    'Without the service-linked role AWSServiceRoleForCloudHSM CloudHSM cannot write logs.',
+    'CloudHSM cannot write logs without the service-linked role AWSServiceRoleForCloudHSM.',
   ],
   region: ['Wrong region?', 'This connection reads {0}. The log group may also have been deleted.'],
   check: ['Check why', 'there are no logs, step by step'],

@@ -171,7 +171,7 @@ function explainSender(
   return fillSentence(sentence, who, link);
 }
 
-/** @param sender stands in for the name if that is inferred or unknown */
+/** @param sender the explanation to show instead of the user's name, if that is inferred or unknown */
 function listFacts(
   kind: EventKind,
   time: string,

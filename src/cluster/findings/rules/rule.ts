@@ -39,7 +39,7 @@ export function byLevel(one: { readonly level: Level }, other: { readonly level:
   return rankOf(other.level) - rankOf(one.level);
 }
 
-/** What an incident asks of its reader, the most urgent first. A group changes no level. */
+/** How urgently an incident needs action, the most urgent first. This is independent of its level. */
 export const urgencyGroups = ['now', 'attention', 'confirm'] as const;
 export type UrgencyGroup = (typeof urgencyGroups)[number];
 
@@ -84,7 +84,7 @@ export interface Rule {
   readonly isNormalInSetUp?: boolean;
   /** Whether an event that another HSM has yet to deliver can explain its findings. */
   readonly waitsForHsms?: boolean;
-  /** What its commands amount to, if that is not the verb of their opcode. */
+  /** Overrides the opcode's verb for this rule's commands. */
   readonly amountsTo?: Verb;
 }
 
@@ -157,7 +157,7 @@ export interface RuleThreshold {
   readonly status?: string;
 }
 
-/** The numbers and durations that a team can change. Use one only in the sense that it describes. */
+/** The numbers and durations that a team can change. Use each only for what its description says. */
 export const bundledThresholds: Readonly<Record<keyof typeof thresholds, RuleThreshold>> =
   thresholds;
 

@@ -10,7 +10,7 @@ import { creatorOf } from './listedKeys';
 
 export interface ListingNote {
   /**
-   * - `matched`: how many of the log's living keys it has
+   * - `matched`: how many of the log's current keys it has
    * - `unmatched`: why its labels are not used
    * - `contradicted`: which of its keys are not those of the log
    * - `partial`: what it lacks, and how to get that
@@ -145,7 +145,7 @@ function otherOwnersMessages(
   const listed = new Set(others.flatMap(({ keys }) => [...keys.keys()]));
   const creators = unlisted
     .flatMap((key) => (listed.has(key.handle) ? [] : (creatorOf(record, key) ?? [])))
-    // To log in as that user, the key store would have to be taken out of service.
+    // Never suggest kmsuser: to log in as it, the KMS key store must be taken out of service.
     .filter((name) => !owners.has(name) && !isKmsUser(name));
   if (creators.length === 0) return [];
   return [

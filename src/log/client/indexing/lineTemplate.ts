@@ -10,7 +10,7 @@ const HoleSource = { end: -1, line: -2, offset: -3 } as const;
 /** From this value on, `Hole.from` is an offset in the clock instead of the line. */
 const clockStart = 4096;
 
-/** A time whose digits after the century vary. Tens stay 0 or 1, so that every trial is a date. */
+/** A sample time that stays a valid date when a trial changes any digit after the century. */
 const clock = '2011-01-01T01:01:01.111';
 const clockDigits = Array.from(clock.matchAll(/(?<=..)\d/g), ({ index }) => index);
 
@@ -34,7 +34,7 @@ const encoder = new TextEncoder();
  * changes those whose number has bit n set. The trials in which a byte of the output changes then spell the number of
  * the byte that it is a copy of.
  *
- * The time is a second input behind the line, because it may come from another line or zone.
+ * A sample time is appended to the line's bytes, because a row's time may come from another line or zone.
  *
  * @param zoneMs how far the printed times are ahead of UTC; undefined for rows without a time
  * @returns the template for assembly/client.ts; undefined if the output is not made of copied bytes

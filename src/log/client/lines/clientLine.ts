@@ -59,13 +59,13 @@ export interface ClientLine {
   readonly hint?: string | undefined;
   /** For JSON and CSV: replaces the remedy of its explanation, because an earlier line gives the cause. */
   readonly remedy?: string | undefined;
-  /** Whether it repeats a failure of its own JSON record, as a stack repeats the message. */
+  /** Whether it repeats a failure from the same JSON record, such as the message in a stack trace. */
   readonly isEcho?: boolean;
   /** The level that its JSON record has beside the message. */
   readonly recordLevel?: string;
   /** Whether it is a failure of the client although its own text does not show it. */
   readonly isAboutHsm?: boolean;
-  /** Whether it represents all lines of a pattern or kind. */
+  /** Whether it is the one decoded line that stands in for all lines of its pattern or kind. */
   readonly isSample?: boolean;
   /** The number of lines it spans: the daemon may print its message on the next line. */
   readonly lines: number;
@@ -88,12 +88,12 @@ export function threadKey(process = 0, thread = -1): number {
   return (thread + 1) * processIds + process;
 }
 
-/** Extracts the process id from a `threadKey`. It keeps the fraction that identifies the source. */
+/** The process id in a `threadKey`, plus the fraction by which `lineSource.ts` identifies the container or host. */
 export function processOf(threadKey: number): number {
   return threadKey - Math.floor(threadKey / processIds) * processIds;
 }
 
-/** Memoises a function for sample lines and for the most recent line. */
+/** Caches a function's result for each sample line, because many rows share one, and for the latest line. */
 export function memoizeByLine<Value>(
   compute: (line: ClientLine) => Value,
 ): (line: ClientLine) => Value {

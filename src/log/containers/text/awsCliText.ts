@@ -43,7 +43,7 @@ function beginsWithRecord(text: string): boolean {
   const isRecord = (at: number): boolean => recordAt(text, at) !== undefined;
   const first = findLine(text, (_, at, end) => isRecord(at) || isEventStart(text, at, end));
   if (first === undefined) return false;
-  // A stream alone before an event is a prefix, and such text is read in place.
+  // A stream name with no other column is a line prefix, which the reader of raw logs handles.
   const message = recordAt(text, first)?.message ?? first;
   return /\d{12}\t/.test(text.slice(first, message)) || countColumnsAfter(text, message) > 0;
 }

@@ -82,7 +82,7 @@ export async function searchAndPickRegions(
   return pickFromResults(context, connection, search);
 }
 
-/** Lists regions with clusters as they answer. Cancel keeps the list, and closing it cancels. */
+/** Lists regions with clusters as they answer. Cancelling the search keeps the list open; closing the list cancels the search. */
 async function pickFromResults(
   { connections, log }: RegionContext,
   connection: AwsConnection,

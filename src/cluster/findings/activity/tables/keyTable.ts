@@ -51,7 +51,7 @@ function findHsmsWithoutKey(
     members.length > 1 &&
     !(key.ended !== undefined && key.ended.time < copyDeadline);
   if (!canDecide) return undefined;
-  // Only a listing shows that this key is persistent, and it also shows whether every HSM has it.
+  // If only a key list says that the key is persistent, trust that list's cluster coverage too.
   const listed = key.kind === 'token' ? undefined : facts.record.names.keyOf(key);
   if (listed?.isToken === true && listed.inconsistent?.includes('cluster-coverage') !== true)
     return [];
