@@ -151,7 +151,7 @@ export class InventoryModel {
   /** @param added the listings that the user has added, including any that could not be read */
   *build(added: readonly NamedListing[] = []): Steps<void> {
     const { set, kind, inputs } = this;
-    const { facts: facts, selection } = this.source;
+    const { facts, selection } = this.source;
     if (set === undefined) return;
     const state = yield* this.computeState(set);
     const isPart = set.isPart || (facts.state.unread ?? []).length > 0;
