@@ -33,7 +33,11 @@ describe('Interrupts', () => {
   for (const [when, script, end] of [
     ['on Ctrl-C', `send('SIGINT')`, 'SIGINT'],
     ['when the terminal closes', `send('SIGHUP')`, 'SIGHUP'],
-    ['on a second signal', `interrupts.take(() => send('SIGTERM')); send('SIGINT')`, 'SIGTERM'],
+    [
+      'on a second signal',
+      `interrupts.onInterrupt(() => send('SIGTERM')); send('SIGINT')`,
+      'SIGTERM',
+    ],
     ['on a signal just before their removal', `send('SIGTERM'); folder.remove()`, 'SIGTERM'],
     ['on an early exit', 'process.exit(3)', 3],
   ] as const) {
@@ -44,8 +48,8 @@ describe('Interrupts', () => {
 
   it('stops every reading with one Ctrl-C, even a later one, and lets them use their files', async () => {
     const result = await runWithTemporaryLog(`
-      interrupts.take(() => fs.writeSync(1, fs.readFileSync(folder.path + '/log')));
-      interrupts.take(() => interrupts.take(() => process.exit(2)));
+      interrupts.onInterrupt(() => fs.writeSync(1, fs.readFileSync(folder.path + '/log')));
+      interrupts.onInterrupt(() => interrupts.onInterrupt(() => process.exit(2)));
       send('SIGINT')`);
     assert.deepEqual(result, { end: 2, stdout: 'events', left: [] });
   });
