@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { insightsTime } from '../../log/containers/fields/recordOrigin';
 import { formatAlignedTable } from '../../cluster/report/alignedTable';
 import { quoted } from '../../log/text/printable';
 import { textWidth } from '../../log/text/textWidth';
@@ -248,8 +249,7 @@ function* notes(
       );
 }
 
-/** The timestamp format of Logs Insights, in UTC. */
-const insightsTime = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}$/;
+const timeCell = new RegExp(`^${insightsTime}$`);
 
 /**
  * Renders a query result.
@@ -286,7 +286,7 @@ function fitTable(table: Pick<InsightsTable, 'columns' | 'rows'>, io: Io): strin
 
 function localTable({ columns, rows }: InsightsTable): Pick<InsightsTable, 'columns' | 'rows'> {
   const local = (cell: string | undefined): string | undefined =>
-    cell !== undefined && insightsTime.test(cell)
+    cell !== undefined && timeCell.test(cell)
       ? formatLocalIso(Date.parse(`${cell.replace(' ', 'T')}Z`) * 1000, 3)
       : cell;
   return { columns, rows: rows.map((cells) => cells.map(local)) };

@@ -5,6 +5,7 @@
  */
 import { isHeader } from '../../containers/csv/columns';
 import { parseCsvRows } from '../../containers/csv/csvRecord';
+import { insightsTime } from '../../containers/fields/recordOrigin';
 import { leafText, tryParseJson } from '../../containers/json/parsedJson';
 import { parseAwsCliRow } from '../../containers/text/awsCliText';
 import { isAnswerJson } from './cliAnswers';
@@ -36,7 +37,7 @@ const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/g
 /** Between two records of a JSON document on one line. */
 const nextElement = /[}\]]\s*,?\s*[{[]/;
 /** A row of a CSV file from the CloudWatch console begins with its time. */
-const csvStart = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),/;
+const csvStart = new RegExp(String.raw`^(?:\d{13}|${insightsTime}),`);
 /** The rest of a row whose message ends with a newline. */
 const csvRowEnd = /^"(?:,|\r?$)/;
 /** A row that is copied from a table of the ECS console: a local time, a record of the SDK and the container. */

@@ -109,6 +109,9 @@ export function findRecordOrigin(values: Iterable<RecordEntry>): RecordOrigin {
   };
 }
 
+/** `@timestamp` as Logs Insights prints it, in UTC. */
+export const insightsTime = String.raw`\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}`;
+
 /** `@ptr`, which Logs Insights adds to every row. */
 export const insightsPointer = '[A-Z][A-Za-z\\d+/]{31,}={0,2}';
 

@@ -6,6 +6,7 @@ import { RecordReader } from '../records/recordReader';
 import {
   findOriginInCells,
   insightsPointer,
+  insightsTime,
   type RecordOrigin,
   mergeOrigins,
 } from '../fields/recordOrigin';
@@ -31,7 +32,6 @@ const anyColumn = new RegExp(
   String.raw`\t(?:(?<=\d{12}\t)|\d{13}|hsm-|cluster-|${insightsPointer})`,
 );
 
-const insightsTime = String.raw`\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}`;
 /** `@timestamp` and `@log` have colons. Without a pointer after them, the row is a spreadsheet's. */
 const insightsColumn = String.raw`(?:${insightsTime}|\d{12}:\S{1,512})(?=.{0,1024}\t${insightsPointer})`;
 const columnAfter = String.raw`\t(?:${insightsColumn}|[^\s:{]{1,512})`;

@@ -1,8 +1,8 @@
 import type { Container } from '../container';
+import { insightsTime } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
 
-/** Logs Insights prints `@timestamp` in UTC. */
-const timestamps = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}(?!\d)/g;
+const timestamps = new RegExp(String.raw`${insightsTime}(?!\d)`, 'g');
 const timeColumn = /["']@timestamp["']|(?:^|[,;\t]|\| *)@timestamp *(?:[,;\t|]|$)/m;
 /** The rows name an HSM's stream or group, or have nothing but their time. */
 const ofHsms =
