@@ -4,10 +4,9 @@
  * If the last event that an earlier run saw has expired, its successors may have expired too. That is
  * recorded at once, as an empty file named after its time, so no failure or second run can lose it.
  */
-import * as path from 'node:path';
 import { rebootCounterOf, sequenceOf } from '../model/storedEvents';
 import type { StoredEvent } from '../model/logGroup';
-import type { CacheFiles } from '../cache/cacheFiles';
+import { type CacheFiles, createMarker } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
 import { allTime, endOfTime } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
@@ -38,7 +37,7 @@ export async function findLastSeen(cache: StreamCache): Promise<Set<number>> {
 
 /** @param time of an expired event that `findLastSeen` returned, in Unix ms */
 export function markExpired(files: CacheFiles, cache: StreamCache, time: number): Promise<void> {
-  return files.append(path.join(cache.folder, `expired-${time}`), new Uint8Array());
+  return createMarker(files, cache.folder, `expired-${time}`);
 }
 
 /** @param labelled the lapses in the stream's label, where releases up to 0.5.0 recorded them */

@@ -5,7 +5,7 @@
  * grows, so a lower count in a later run is a loss.
  */
 import * as path from 'node:path';
-import type { CacheFiles } from '../cache/cacheFiles';
+import { type CacheFiles, createMarker } from '../cache/cacheFiles';
 import { setAsideSuffix } from '../cache/segment';
 import type { StreamCache } from '../cache/streamCache';
 import { allTime, endOfTime } from '../model/timeRange';
@@ -31,7 +31,7 @@ export async function renewTally(
   cache: StreamCache,
   earlier: readonly string[],
 ): Promise<void> {
-  const create = (name: string) => files.append(path.join(cache.folder, name), new Uint8Array());
+  const create = (name: string) => createMarker(files, cache.folder, name);
   const last = await cache.lastTime(endOfTime);
   const current = `held-${await cache.count(allTime)}-before-${(last ?? 0) + 1}`;
   if (last !== undefined && !earlier.includes(current)) await create(current);

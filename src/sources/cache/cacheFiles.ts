@@ -98,6 +98,11 @@ export async function readWholeText(files: CacheFiles, file: string): Promise<st
   return String(await files.read(file, 0, await files.size(file)));
 }
 
+/** Creates an empty file whose name is the record, so that it cannot be half written. */
+export function createMarker(files: CacheFiles, folder: string, name: string): Promise<void> {
+  return files.append(path.join(folder, name), new Uint8Array());
+}
+
 const maxOpenFiles = 32;
 
 /** Maps items concurrently, in batches that are small enough not to run out of file handles. */
