@@ -152,7 +152,15 @@ export const lineShape = memoizeByLine((line): LineShape => {
 
 /** Whether a line begins an error, instead of continuing one. */
 export function beginsError(line: ClientLine): boolean {
-  const form = errorFormOf(line);
+  return isErrorStart(errorFormOf(line));
+}
+
+/** Like `beginsError`, for a line that is not decoded. */
+export function isErrorText(text: string): boolean {
+  return isErrorStart(classifyText(text));
+}
+
+function isErrorStart(form: ErrorForm | undefined): boolean {
   return form === 'logged' || form === 'exception' || form === 'printed';
 }
 

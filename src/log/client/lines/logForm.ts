@@ -5,6 +5,7 @@
 import { hostSlicing, inSlices, type Steps } from '../../collections/slices';
 import { lineFormLength, markedLine, proseWord, sourceCodeLine } from '../../text/writtenLines';
 import { hsmFailurePattern } from '../reference/messages';
+import { findClientEvidence } from './clientEvidence';
 import { isTypedCommand, isStackFrame } from './errorForms';
 import { matchHeaderTime } from './headerTime';
 import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
@@ -55,21 +56,21 @@ export function hasClientLogForm(text: string, isLogFile = false): Promise<boole
 function* logFormSteps(text: string, isLogFile: boolean): Steps<boolean> {
   if (!looksLikeClientLog(text)) return false;
   const lines = withoutDecoration(text).trim().split(/\r?\n/);
-  if (isTypedCommand(lines[0] ?? '')) return true;
   const origins = yield* classifyLines(lines);
   const count = (origin: Origin): number => origins.filter((one) => one === origin).length;
   const [printed, written] = [count('logged') + count('printed'), count('written')];
+  const isSession = isTypedCommand(lines[0] ?? '');
   // Commands between sentences are instructions.
-  if (printed === 0) return written === 0 && lines.some(isTypedCommand);
-  if (isLogFile) return true;
-  if (written > maxWrittenPerPrinted * printed) return false;
+  const hasOutput = printed > 0 || isSession || (written === 0 && lines.some(isTypedCommand));
+  const isAllOutput = isLogFile || isSession || printed === 0;
+  if (!hasOutput || (!isAllOutput && written > maxWrittenPerPrinted * printed)) return false;
   const hasRecords = origins.includes('logged');
   const output = lines.flatMap((line, index) => {
-    if (origins[index] === 'written') return [];
-    // A code in a line without a form is only a mention, unless that line may continue a record.
-    return origins[index] === 'unknown' && !hasRecords ? line.replaceAll('CKR_', '') : line;
+    if (!isAllOutput && origins[index] === 'written') return [];
+    // A line without a form only mentions its code, unless it may continue a record.
+    return { text: line, isMention: !isAllOutput && origins[index] === 'unknown' && !hasRecords };
   });
-  return looksLikeClientLog(output.join('\n'));
+  return yield* findClientEvidence(output);
 }
 
 function* classifyLines(lines: readonly string[]): Steps<readonly Origin[]> {

@@ -3,29 +3,37 @@ import { hsmFailurePattern, sharedFailurePattern } from '../reference/messages';
 import { failedAnswer } from './cliAnswers';
 import { hasHsmError } from './errorForms';
 
-/** Text that only CloudHSM's clients and the users of PKCS #11 print. */
-const marks = new RegExp(
-  [
-    // Client SDK 5, with or without the start of its header
-    /\[\d{1,10}\] ThreadId\(\d{1,10}\) \[|\[cloudhsm_\w+::/,
-    // The daemon and tools of Client SDK 3
-    /\bliquidSecurity [A-Z]{3}: |\bLIQUIDSECURITY: |\bCfm[23]\w{1,64}(?:\(\))? returned/,
-    /\bCommand: +loginHSM|\bNode id \d+ (?:and err state|status:)|\bfailed: HSM Error: /,
-    /\b(?:key|cloudhsm)_mgmt_util: error /,
-    // The CloudHSM CLI
-    /\baws-cloudhsm ?>|\bcloudhsm-cli(?:\.exe"?)? [a-z]/,
-    /"error_code\\?": ?[1-9]\d*,(?:\s{0,16}|\\n {2}|\r?\n[^\n"]{1,200})\\?"data\\?": ?\\?"/,
-    /\\"error_code\\": [1-9]\d*,(?:\\n)?"/,
-    failedAnswer,
-    /"(?:cluster|key)-coverage\\?":/,
-    // Applications
-    /\bCKR_(?!OK\b)[A-Z]{3}|\bpkcs11: 0x[\dA-F]+: |\bPKCS11Exception: 0x|\bpkcs11\.exceptions\.[A-Z]/,
-    /:PKCS#11 module:|:pkcs11:p11prov_|\bC_\w{1,32} failed, returning 0x/,
-    /from Server\. Response Code: \d/,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-);
+function anyOf(patterns: readonly RegExp[]): RegExp {
+  return new RegExp(patterns.map(({ source }) => source).join('|'));
+}
+
+/** Line formats that only CloudHSM's clients and the users of PKCS #11 print. */
+export const ownFormat = anyOf([
+  // Client SDK 5, with or without the start of its header
+  /\[\d{1,10}\] ThreadId\(\d{1,10}\) \[|\[cloudhsm_\w+::/,
+  // The daemon and tools of Client SDK 3
+  /\bliquidSecurity [A-Z]{3}: |\bLIQUIDSECURITY: |\bCfm[23]\w{1,64}(?:\(\))? returned/,
+  /\bCommand: +loginHSM|\bfailed: HSM Error: |\b(?:key|cloudhsm)_mgmt_util: error /,
+  // The CloudHSM CLI
+  /\baws-cloudhsm ?>|"(?:cluster|key)-coverage\\?":/,
+  // Applications
+  /\bpkcs11: 0x[\dA-F]+: |\bPKCS11Exception: 0x|\bpkcs11\.exceptions\.[A-Z]/,
+  /:PKCS#11 module:|:pkcs11:p11prov_|\bC_\w{1,32} failed, returning 0x/,
+]);
+
+/** How the clients report a response, in words that other software might use too. */
+export const responseFormat = anyOf([
+  /"error_code\\?": ?[1-9]\d*,(?:\s{0,16}|\\n {2}|\r?\n[^\n"]{1,200})\\?"data\\?": ?\\?"/,
+  /\\"error_code\\": [1-9]\d*,(?:\\n)?"/,
+  failedAnswer,
+  /from Server\. Response Code: \d|\bNode id \d+ (?:and err state|status:)/,
+]);
+
+const marks = anyOf([
+  ownFormat,
+  responseFormat,
+  /\bcloudhsm-cli(?:\.exe"?)? [a-z]|\bCKR_(?!OK\b)[A-Z]{3}/,
+]);
 
 /** No-break and typographic spaces. Characters without width stay: they can be part of a word. */
 const webSpaces = /[\u00a0\u2000-\u200a\u202f\u205f]/g;

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { hasClientLogForm } from '../../../../../src/log/client/lines/logForm';
 import { looksLikeClientLog } from '../../../../../src/log/client/lines/looksLikeClientLog';
 import { clientRecord } from '../../../../fixtures/clientLines';
@@ -56,6 +57,73 @@ const logs = {
   'a terminal session': '$ cloudhsm-cli user list\nThe cluster is not active',
   'an exception after much output': `${'request done\n'.repeat(3000)}${exception}`,
 };
+
+const time = '2026-06-02 09:00:02';
+
+/** Logs of other software that have our names or codes somewhere. */
+const foreignLogs = {
+  'HSM inside a request id': `${time} ERROR Access Denied (Request ID: zwK8SqGHSM82vNWr=)`,
+  'HSM between the signs of Base64': `${time} ERROR login failed, id=Oz/HSM+x9/hsm/Q=`,
+  'HSM between the dashes of a token': `${time} ERROR Disconnected with server, trace a7-HSM-q2`,
+  'CKR_ inside a token': `${time} ERROR GET /cart 500 trace=aG-CKR_ABCdx9`,
+  'a state machine': `${time} ERROR [DoorHsm] unhandled event KEY in state Locked`,
+  'hierarchical storage': `${time} LustreError: HSM session failed: rc = -2`,
+  'a frame in a package named hsm':
+    'java.lang.IllegalStateException: no state\n\tat com.shop.hsm.Door.open(Door.java:3)',
+  'an API’s answer beside a request id': `${time} ERROR {"error_code": 4, "data": "x"} id=qHSMz`,
+  'the nodes of another cluster': `${time} ERROR Node id 3 status: unreachable`,
+  'a build that fails elsewhere': 'Building pkcs11_lib.c.o\ncollect2: error: ld returned 1',
+  'a build that fails in PKCS #11':
+    "src/pkcs11.c:12:5: error: 'CKR_KEY_NEEDED' undeclared\n   12 |   return CKR_KEY_NEEDED;\nmake: *** [pkcs11.o] Error 1",
+  'a build that lacks PKCS #11': 'configure: error: PKCS11 library not found',
+  'a build of Java':
+    '[ERROR] /src/Signer.java:[3,35] package com.amazonaws.cloudhsm.jce does not exist',
+  'a build of Rust': 'error: failed to run custom build command for `cryptoki-sys v0.1.8` (pkcs11)',
+  'a failed installation': 'ERROR: Failed building wheel for python-pkcs11',
+  'a package that is installed': `${time} Installing cloudhsm-cli x86_64\n${time} ERROR disk full`,
+  'a VPN’s banner': `OpenVPN 2.6.3 [LZ4] [PKCS11]\n${time} VERIFY ERROR: depth=1, error=CA certificate key too weak`,
+  'a web server’s page about CloudHSM': `${time} [error] open() "/docs/CloudHSM/key.html" failed`,
+  'a branch’s name': '$ git push origin pkcs11-login\nerror: failed to push some refs',
+};
+
+/** Errors whose wording no table has. */
+const unknownErrors = {
+  'an error that names CloudHSM': `${time} ERROR CloudHSM is unavailable, giving up`,
+  'an error in using PKCS #11': `${time} ERROR PKCS#11 login did not work`,
+  'an exception of a library': 'Net.Pkcs11Interop.Common.Pkcs11Exception: Method failed',
+  'a frame of the JCE provider':
+    'java.lang.NullPointerException\n\tat com.amazonaws.cloudhsm.jce.provider.Aes.init(Aes.java:3)',
+  'a frame of a Python package':
+    'Traceback (most recent call last):\n  File "/lib/pkcs11/types.py", line 3, in open\nKeyError: 4',
+  'an error about the client’s files': `${time} ERROR cannot read /opt/cloudhsm/etc/customerCA.crt`,
+};
+
+describe('the evidence of a client log', () => {
+  for (const [what, text] of Object.entries(foreignLogs)) {
+    it(`is missing in a log with ${what}, which the command line still reads`, async () => {
+      const found = [await hasClientLogForm(text, true), await hasClientLogForm(text)];
+      assert.deepEqual([found, looksLikeClientLog(text)], [[false, false], true]);
+    });
+  }
+
+  for (const [what, text] of Object.entries(unknownErrors)) {
+    it(`is found in ${what}`, async () => {
+      assert.ok(await hasClientLogForm(text));
+    });
+  }
+
+  it('is missing in 8,000 errors with random request ids, and found once one has a PKCS #11 code', async () => {
+    const lines = Array.from({ length: 8000 }, (_, index) => {
+      const id = createHash('sha512')
+        .update(String(index))
+        .digest(index % 2 ? 'base64' : 'base64url');
+      return `${time} ERROR login failed: Access Denied (Request ID: ${id})\n`;
+    }).join('');
+    assert.ok(looksLikeClientLog(lines));
+    assert.ok(!(await hasClientLogForm(lines, true)));
+    assert.ok(await hasClientLogForm(`${lines}${exception}`, true));
+  });
+});
 
 describe('the form of a client log', () => {
   for (const [what, text] of Object.entries(mentions)) {
