@@ -1,5 +1,11 @@
 import { systemClock } from '../clock';
 import { type StreamEvent, fetchInOrder } from './streamMerge';
+import {
+  type LastEvents,
+  readNewestEvents,
+  sampleStreams,
+  type WindowReader,
+} from './newestEvents';
 import type { FetchTarget } from './lanePlan';
 import { RangeFetch, type FetchProgress, type UnreadRange } from './rangeFetch';
 import type { LogSource } from '../model/logSource';
@@ -19,6 +25,8 @@ export interface RangeRequest {
   readonly signal: AbortSignal;
   readonly onRetry?: RetryListener;
   readonly onProgress?: (progress: FetchProgress) => void;
+  /** Reads the range from its end, and leaves out most of what precedes these events. */
+  readonly last?: LastEvents | undefined;
 }
 
 /** Fetches a time range of several streams, oldest first. Pages that arrive early wait on disk. */
@@ -29,8 +37,20 @@ export class OrderedFetch {
   constructor(private readonly request: RangeRequest) {}
 
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { streams, range, onProgress } = this.request;
+    const { streams, range, last } = this.request;
     if (streams.length === 0) return;
+    const reader: WindowReader = {
+      sample: (window, count) => sampleStreams(this.request, window, count),
+      read: (window) => this.read(window),
+      hasFailed: () => this.unread.length > 0,
+    };
+    yield* last === undefined
+      ? this.read(range)
+      : await readNewestEvents(range, last, reader, systemClock.now());
+  }
+
+  private async *read(range: MsRange): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const { streams, onProgress } = this.request;
     const folder = createScratchFolder();
     const directory = new CacheDirectory(diskDirectory(folder.path));
     try {
@@ -39,6 +59,7 @@ export class OrderedFetch {
         targets.push({ stream, cache: await directory.peek(folderName([stream.name])) });
       const fetching = new RangeFetch({
         ...this.request,
+        range,
         streams: targets,
         clock: systemClock,
         random: () => Math.random(),

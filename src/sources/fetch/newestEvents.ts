@@ -1,0 +1,118 @@
+/**
+ * Reads a log from its end, in windows of time. A sample of the newest events tells how long a window should be. It is
+ * only a hint: each window is read in full, in all streams, and another follows if it had too few events.
+ */
+import { filterByQuery, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
+import { LastChunks } from '../../log/collections/lastChunks';
+import { dayMs, type MsRange } from '../../log/time/units';
+import type { KnownStream } from '../model/logGroup';
+import { type LogSource, readFirstPage } from '../model/logSource';
+import { fewStreams } from './fetchPlan';
+import type { StreamEvent } from './streamMerge';
+
+type Entries = readonly StreamEvent[];
+
+/** The last events that a caller wants. */
+export interface LastEvents {
+  /** At least 1. */
+  readonly count: number;
+  /** Drops the entries that do not match. */
+  readonly select?: (entries: Entries) => Entries;
+  /** How much some selected entries add to the count; by default, one each. */
+  readonly countOf?: (entries: Entries) => number;
+}
+
+export interface WindowReader {
+  /** The timestamps of up to `count` of the newest events in a range: none if it seems empty, undefined if unknown. */
+  sample(range: MsRange, count: number): Promise<readonly number[] | undefined>;
+  /** All entries of a range, oldest first. */
+  read(range: MsRange): AsyncIterable<Entries>;
+  /** Whether a part of the last window is missing. */
+  hasFailed(): boolean;
+}
+
+/** Each window is this many times as large as the one before. */
+const growth = 8;
+/** Half of what one search may return. */
+const maxWindowEvents = 50_000;
+/** Source: CloudWatch Logs API Reference, the `limit` of GetLogEvents and FilterLogEvents. */
+const maxPageEvents = 10_000;
+
+/**
+ * Returns at least the wanted events of a range, oldest first, in batches. If none matches, it returns some that do not,
+ * so that the log is not taken for an empty one.
+ * @param nowMs Unix ms
+ */
+export async function readNewestEvents(
+  range: MsRange,
+  { count, select = (entries) => entries, countOf = ({ length }) => length }: LastEvents,
+  reader: WindowReader,
+  nowMs: number,
+): Promise<readonly Entries[]> {
+  let found: readonly Entries[] = [];
+  let unmatched: readonly Entries[] = [];
+  let missing = count;
+  let { to } = range;
+  for (let size = count; missing > 0 && to > range.from && !reader.hasFailed(); size *= growth) {
+    const events = Math.min(size, maxWindowEvents);
+    const times = await reader.sample({ ...range, to }, Math.min(events, maxPageEvents));
+    const searchedMs = Math.min(range.to, nowMs) - to;
+    const start =
+      times === undefined
+        ? Math.min(to, nowMs) - Math.max(dayMs, growth * searchedMs)
+        : estimateStart(times, events);
+    const from = Math.max(range.from, Math.min(start, to - 1));
+    const last = new LastChunks<Entries>(missing);
+    for await (const entries of reader.read({ from, to })) {
+      const selected = select(entries);
+      if (selected.length > 0) last.add(selected, countOf(selected));
+      else if (unmatched.length === 0) unmatched = [entries];
+    }
+    found = [...last.chunks, ...found];
+    missing -= last.items;
+    to = from;
+  }
+  return found.length > 0 ? found : unmatched;
+}
+
+export function filterEntries(query: SearchQuery, entries: Entries): Entries {
+  return filterByQuery(
+    query,
+    entries,
+    ({ event }) => event.message,
+    ({ stream }) => stream.name,
+  );
+}
+
+/** From when on there are `count` events, if earlier ones are as dense as the sample. Unix ms. */
+function estimateStart(times: readonly number[], count: number): number {
+  const sorted = times.toSorted((one, other) => other - one);
+  const [newest] = sorted;
+  if (newest === undefined) return 0;
+  const spanMs = newest + 1 - (sorted.at(-1) ?? newest);
+  return sorted[count - 1] ?? Math.floor(newest - (spanMs * count) / sorted.length);
+}
+
+/** `WindowReader.sample`, from the streams that were last active in the range. */
+export async function sampleStreams(
+  { source, streams, signal }: SampledStreams,
+  range: MsRange,
+  pageEvents: number,
+): Promise<readonly number[] | undefined> {
+  const lastOf = ({ creationTime = 0, lastEventTime = creationTime }: KnownStream): number =>
+    creationTime < range.to ? lastEventTime : 0;
+  const latest = streams.toSorted((one, other) => lastOf(other) - lastOf(one)).slice(0, fewStreams);
+  // If a problem persists, the reading of the window reports it.
+  const pages = await Promise.allSettled(
+    latest.map((stream) => readFirstPage(source, stream, signal, { range, pageEvents })),
+  );
+  const events = pages.flatMap((page) => (page.status === 'fulfilled' ? page.value : []));
+  const isUnknown = events.length === 0 && pages.some(({ status }) => status === 'rejected');
+  return isUnknown ? undefined : events.map(({ timestamp }) => timestamp);
+}
+
+interface SampledStreams {
+  readonly source: LogSource;
+  readonly streams: readonly KnownStream[];
+  readonly signal: AbortSignal;
+}
