@@ -2,7 +2,13 @@ import * as l10n from '@vscode/l10n';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { byTime } from '../../cluster/series';
 import type { Incident } from '../../cluster/findings/wording/incident';
-import { noSearch, type Search, type TermCondition, limitToPeriod } from '../../log/search/search';
+import {
+  noSearch,
+  type Search,
+  type TermCondition,
+  limitToPeriod,
+  termOf,
+} from '../../log/search/search';
 import type { Steps } from '../../log/collections/slices';
 import { printable } from '../../log/text/printable';
 import type { UsecsRange } from '../../log/time/units';
@@ -53,7 +59,7 @@ export function* buildEventHistory(
   const verdict = yield* auditLogs(set, rules);
   const { incidents } = yield* locateIncidents(verdict, facts);
   const incidentMarks = yield* IncidentMarks.build(incidents, events.length);
-  const terms = [{ wanted: conditionOf(subject), isNot: false, from: 0, to: 0 }];
+  const terms = [termOf(conditionOf(subject))];
   const search: Search = limitToPeriod(yield* set.withLabels({ ...noSearch, terms }), period);
   const lines = yield* buildLines(
     facts,

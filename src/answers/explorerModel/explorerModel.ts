@@ -30,8 +30,7 @@ import {
   collectKnownValues,
 } from './overview/overview';
 import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, joinSearches, withoutTime } from '../../log/search/search';
-import { findTermState, withTerm } from '../../log/search/searchTerms';
+import { type Search, usesField } from '../../log/search/search';
 import { type SearchClock, clockOfLogs, clockOfNow } from '../../log/search/searchTimes';
 import {
   suggestCompletions,
@@ -51,6 +50,7 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { auditLogs } from '../questions/audit';
 import { withLabels } from '../logSet/labelSearch';
 import { isInDateRange } from '../../log/time/timeInput';
+import { findTermState, withTerm, withTime } from '../../log/search/searchEdits';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -245,7 +245,7 @@ export class ExplorerModel {
     const located = yield* this.locate(verdict);
     this.currentFacts = { ...this.facts, verdict, ...located };
     this.cachedSelections = this.cachedSelections.filter(
-      ({ search }) => !search.terms.some(({ wanted }) => wanted.kind === 'incident'),
+      ({ search }) => !usesField(search, 'incident'),
     );
     return yield* this.search(this.current.search);
   }
@@ -432,7 +432,7 @@ export class ExplorerModel {
 
   /** The current search with its time range replaced by one from the menu. */
   withTime(term: string): string {
-    return joinSearches(withoutTime(this.parse(this.current.search)), term);
+    return withTime(this.current.search, term);
   }
 
   /** The current search with a range selected in the chart, Unix ms. */

@@ -1,5 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import type { IncidentCondition, Search, SearchFault, Term } from '../../log/search/search';
+import {
+  type IncidentCondition,
+  type Search,
+  type SearchFault,
+  type Term,
+  mapLeaves,
+} from '../../log/search/search';
 import { eventIdAt, eventIdOfRow } from './columns/eventIds';
 import type { ExplorerFacts } from './explorerFacts';
 import type { LocatedIncident, LocatedIncidents } from './overview/locatedIncidents';
@@ -21,7 +27,7 @@ export function findIncidentById(
 export function resolveIncidentTerms(search: Search, facts: ExplorerFacts): Search {
   const { verdict, clients, events, state } = facts;
   let faults: readonly SearchFault[] = search.faults;
-  const terms = search.terms.map((term): Term => {
+  const terms = mapLeaves(search.terms, (term): Term => {
     const { wanted, from, to } = term;
     if (wanted.kind !== 'incident') return term;
     // The parser knows no incidents, so it has marked this term as a fault.

@@ -1,4 +1,4 @@
-import type { Search } from '../../log/search/search';
+import { type Search, hasKind, leavesOf } from '../../log/search/search';
 import type { Steps } from '../../log/collections/slices';
 import { EventSet } from './columns/eventSet';
 import { matchKinds } from './columns/foundEvents';
@@ -17,7 +17,9 @@ export function* findSearchedHsms(
   search: Search,
   { events, counts }: ExplorerFacts,
 ): Steps<SearchedHsms | undefined> {
-  const terms = search.terms.filter(({ wanted }) => wanted.kind === 'hsm');
+  const terms = search.terms.filter(
+    (term) => hasKind(term, 'hsm') && leavesOf([term]).every((leaf) => hasKind(leaf, 'hsm')),
+  );
   if (terms.length === 0) return undefined;
   const { kinds, columns } = events;
   const wanted = matchKinds(terms, events);

@@ -93,7 +93,7 @@ function* buildFacets(
   for (const field of facetFields) {
     yield;
     // A facet ignores its own field's terms, so that it still offers the other values.
-    const terms = search.terms.filter(({ wanted }) => wanted.kind !== field);
+    const terms = search.terms.filter(({ wanted, isScope }) => isScope ?? wanted.kind !== field);
     let own = counts;
     if (terms.length < search.terms.length) {
       const others = { ...search, terms };

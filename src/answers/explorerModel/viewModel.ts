@@ -234,7 +234,16 @@ export interface NoteLine {
 
 export type TableLine = DayLine | EventLineView | GapLine | NoteLine;
 
-export type RawStyle = 'label' | 'number' | 'constant' | 'string' | 'failed' | 'plain';
+export type RawStyle =
+  | 'label'
+  | 'number'
+  | 'constant'
+  | 'string'
+  | 'opcode'
+  | 'commandType'
+  | 'success'
+  | 'failed'
+  | 'plain';
 
 export interface RawPart {
   readonly text: string;

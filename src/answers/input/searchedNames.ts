@@ -1,16 +1,16 @@
-import type { Search } from '../../log/search/search';
+import { type Search, leavesOf, usesField } from '../../log/search/search';
 import type { Vocabulary } from '../../log/scan/vocabulary';
 import type { EventTable } from '../../log/table/eventTable';
 import { fragmentTest, userTest, wordValue } from '../../log/search/valueMatching';
 import type { TextTest } from '../../log/text/wildcard';
 
 /** Whether a search might match a user name, as any plain word can. */
-export function asksForNames({ terms }: Search): boolean {
-  return terms.some(({ wanted: { kind } }) => kind === 'user' || kind === 'by' || kind === 'word');
+export function asksForNames(search: Search): boolean {
+  return usesField(search, 'user', 'by', 'word');
 }
 
 function buildNameTests({ terms }: Search): readonly TextTest[] {
-  return terms.flatMap(({ wanted }) => {
+  return leavesOf(terms).flatMap(({ wanted }) => {
     if (wanted.kind === 'user' || wanted.kind === 'by') return userTest(wanted.values);
     return wanted.kind === 'word' ? fragmentTest(wordValue(wanted.word)) : [];
   });

@@ -1,5 +1,5 @@
 import { buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
-import { usesField, type Search, searchedIncident, withoutTime } from '../../log/search/search';
+import { usesField, type Search } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import { mayMatchStream } from '../../log/search/termPredicates';
 import { searchableRange, type SearchProgress, searchLogs } from '../../sources/search/logSearch';
@@ -8,6 +8,7 @@ import type { MsRange } from '../../log/time/units';
 import type { UnreadSearchState } from './clusterNotes';
 import type { ClusterAccess, ClusterStreams } from './clusterStreams';
 import { selectStreams } from './readingPlan';
+import { formatTerms } from '../../log/search/searchText';
 
 /** Runs searches in CloudWatch over the times that a tab has not loaded. */
 export class UnreadSearches {
@@ -30,7 +31,7 @@ export class UnreadSearches {
   }
 
   ask(search: Search): void {
-    this.searched.set(withoutTime(search), this.searchedRanges(search));
+    this.searched.set(formatTerms(search), this.searchedRanges(search));
   }
 
   /** Forgets the searched ranges, so that each search runs again when it is next shown. */
@@ -41,7 +42,7 @@ export class UnreadSearches {
   stateOf(search: Search): UnreadSearchState {
     // CloudWatch is only asked for audit events.
     if (search.terms.length === 0 || this.streams.logs.indexed.clients?.length) return 'no terms';
-    if (searchedIncident(search) !== undefined) return 'no terms';
+    if (usesField(search, 'incident')) return 'no terms';
     if (this.capped.has(search.text)) return 'capped';
     return this.unsearchedRanges(search).length === 0 ? 'all' : 'not yet';
   }
@@ -49,7 +50,7 @@ export class UnreadSearches {
   /** Whether a search is due. Without a filter pattern CloudWatch returns every event, so the user must ask. */
   needs(search: Search): boolean {
     const isWanted =
-      this.searched.has(withoutTime(search)) || buildFilterPattern({ where: search }) !== '';
+      this.searched.has(formatTerms(search)) || buildFilterPattern({ where: search }) !== '';
     return isWanted && this.stateOf(search) === 'not yet';
   }
 
@@ -77,13 +78,13 @@ export class UnreadSearches {
     signal.throwIfAborted();
     this.streams.logs.addMixed(events.map((event) => [event.stream, event]));
     const done = parts.flatMap((part) => subtractRanges(part, unread));
-    this.searched.set(withoutTime(search), [...this.searchedRanges(search), ...done]);
+    this.searched.set(formatTerms(search), [...this.searchedRanges(search), ...done]);
     if (isCapped) this.capped.add(search.text);
     if (failure !== undefined) throw failure;
   }
 
   private searchedRanges(search: Search): readonly MsRange[] {
-    return this.searched.get(withoutTime(search)) ?? [];
+    return this.searched.get(formatTerms(search)) ?? [];
   }
 
   private unsearchedRanges(search: Search): readonly MsRange[] {

@@ -2,7 +2,14 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { kmsKeyId, type LabelledKey } from '../../log/event/keyLabel';
 import { groupBy } from '../../log/collections/maps';
-import { needsLabels, type Search, type SearchFault, type Term } from '../../log/search/search';
+import {
+  needsLabels,
+  type Search,
+  type SearchFault,
+  type Term,
+  mapLeaves,
+  termOf,
+} from '../../log/search/search';
 import { hasWildcard, type TypedValue } from '../../log/search/searchTokens';
 import { allTimes } from '../../log/search/searchTimes';
 import { findCorrection, type KnownValue } from '../../log/search/suggestions';
@@ -29,14 +36,16 @@ export function withLabels(search: Search, names: ClusterNames | undefined): Sea
   if (!needsLabels(search)) return search;
   const faults: SearchFault[] = [...search.faults];
   const notes: string[] = [];
-  const terms = search.terms.map((term): Term => {
+  const terms = mapLeaves(search.terms, (term): Term => {
     const { wanted, from, to } = term;
     if (wanted.kind !== 'key' || wanted.labels === undefined) return term;
     const labelled = wanted.labels.flatMap((label) => {
       const { keys, sentence } = findLabel(label, names);
       if (sentence === undefined) return keys;
       if (keys.length > 0) notes.push(sentence);
-      else faults.push({ from, to, sentence, isLeftOut: false, isUnknownLabel: true });
+      // `key: not found` may be a client's words.
+      else if (term.clientWords === undefined)
+        faults.push({ from, to, sentence, isLeftOut: false, isUnknownLabel: true });
       return keys;
     });
     return { ...term, wanted: { ...wanted, labelled } };
@@ -74,7 +83,7 @@ export function labelSearch(label: TypedValue, labelled: readonly LabelledKey[])
   const wanted = { kind: 'key', numbers: [], labels: [label], labelled } as const;
   return {
     text: '',
-    terms: [{ wanted, isNot: false, from: 0, to: 0 }],
+    terms: [termOf(wanted)],
     time: allTimes,
     faults: [],
   };

@@ -3,13 +3,14 @@ import { logOf, toEventRef, rowOf, type EventRef } from '../../cluster/record/re
 import { OutcomeCode } from '../../log/event/outcome';
 import type { LazyList } from '../../log/collections/lazyList';
 import { NoMatchExplainer, withLogEnd } from '../../log/search/noMatchExplainer';
-import { joinSearches, type Search } from '../../log/search/search';
+import type { Search } from '../../log/search/search';
 import { formatTerm } from '../../log/search/searchTerms';
 import type { Steps } from '../../log/collections/slices';
 import { formatHex } from '../../log/text/exactNumber';
 import { isoMicroseconds } from '../../log/time/moments';
 import type { LogSet } from '../logSet/logSet';
 import { toRecordLog, streamOfRow } from '../input/namedLog';
+import { appendTerms } from '../../log/search/searchEdits';
 
 /** The facts of one event. Null means unknown; names are untrusted. */
 export interface BriefEvent {
@@ -72,7 +73,7 @@ export function searchTextForEvent({ logs }: LogSet, event: EventRef): string {
     ['start', formatHex(table?.rebootCounter(row))],
     ['seq', formatHex(table?.sequence(row))],
   ] as const;
-  return joinSearches(
+  return appendTerms(
     ...values.flatMap(([field, value]) => (value ? formatTerm(field, value) : [])),
   );
 }

@@ -1,6 +1,6 @@
 import { userKey } from '../../log/table/sender';
 import { findMatchingRows } from '../../log/search/matchingRows';
-import { needsLabels, type Search } from '../../log/search/search';
+import { needsLabels, type Search, leavesOf } from '../../log/search/search';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { logOf, rowOf, type EventRef } from '../../cluster/record/recordLog';
 import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
@@ -25,7 +25,7 @@ export class RecordMatches {
     asked: Search,
   ) {
     const search = needsLabels(asked) ? withLabels(asked, record.names) : asked;
-    this.labelled = search.terms.flatMap(({ wanted, isNot }) =>
+    this.labelled = leavesOf(search.terms).flatMap(({ wanted, isNot }) =>
       wanted.kind === 'key' && !isNot && wanted.numbers.length === 0 ? (wanted.labelled ?? []) : [],
     );
     const asksWho = asksForNames(search);

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { suggestColonSyntax } from '../../log/search/colonSyntax';
-import { joinSearches } from '../../log/search/search';
 import { quoteSearchValue } from '../../log/search/searchTokens';
 import { quoted } from '../../log/text/printable';
 import { type CommandArgs, stringValue, stringValues } from '../command';
@@ -11,9 +10,10 @@ import { logGroupPattern } from '../input/operands';
 import { withSuggestion } from '../terminal/suggestion';
 import { validateGroups } from '../connection/groupOperands';
 import { buildSearchQuery } from './searchOptions';
+import { appendTerms } from '../../log/search/searchEdits';
 
 /** The options that mean the same to `decode`. */
-const decodeOptions = ['sample', 'since', 'until', 'format', 'exit-code', 'output'];
+const decodeOptions = ['sample', 'since', 'until', 'tail', 'format', 'exit-code', 'output'];
 
 const asTerm = (word: string): string => suggestColonSyntax(word) ?? word;
 
@@ -23,7 +23,7 @@ export function suggestDecode(args: CommandArgs): string | undefined {
   const isSample = args.values.sample === true;
   if (!isSample && (operands.length === 0 || operands[0] !== args.operands[0])) return undefined;
   const { filter, text } = buildSearchQuery(args);
-  const where = joinSearches(
+  const where = appendTerms(
     filter?.text ?? '',
     text === undefined ? '' : quoteSearchValue(text),
     stringValue(args, 'where') ?? '',
@@ -67,7 +67,7 @@ function suggestOptions(
   const values = {
     ...args.values,
     stream: [...stringValues(args, 'stream'), ...streams],
-    ...(terms.length > 0 && { where: joinSearches(stringValue(args, 'where') ?? '', ...terms) }),
+    ...(terms.length > 0 && { where: appendTerms(stringValue(args, 'where') ?? '', ...terms) }),
   };
   const sentence = l10n.t('it takes one log group, and everything else as an option. Run:');
   return withSuggestion(sentence, command, { operands: args.operands.slice(0, 1), values });

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { allTimes } from '../../log/search/searchTimes';
-import { joinSearches, usesField } from '../../log/search/search';
+import { usesField } from '../../log/search/search';
 import {
   maxFilterPatternLength,
   buildFilterPattern,
@@ -20,6 +20,7 @@ import {
   normaliseOpcode,
   opcodeNames,
 } from '../../log/search/opcodeInput';
+import { appendTerms } from '../../log/search/searchEdits';
 
 /** The event filters that `search` and `tail` share. */
 export const filterOptions: Readonly<Record<string, CliOption>> = {
@@ -98,7 +99,7 @@ export function buildSearchQuery(args: CommandArgs): SearchQuery {
   const where = parseWhere(args, Date.now());
   return {
     ...toQueryFilter(
-      joinSearches(
+      appendTerms(
         args.values.failed === true ? 'is:failed' : '',
         formatAnyOfTerm('what', stringValues(args, 'category')),
         formatAnyOfTerm('opcode', stringValues(args, 'opcode').map(normaliseOpcode)),

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { findMatchingRows } from '../../log/search/matchingRows';
 import { NoMatchExplainer, withLogEnd } from '../../log/search/noMatchExplainer';
-import { type Search, limitToPeriod, noSearch } from '../../log/search/search';
+import { type Search, limitToPeriod, noSearch, leavesOf } from '../../log/search/search';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import { mayBeGuessedName } from '../../log/search/valueMatching';
 import type { CommandArgs } from '../command';
@@ -96,6 +96,17 @@ export class SearchedFiles {
     return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
   }
 
+  /** Filters events that may still change, without counting them. */
+  preview(batch: EventBatch): EventBatch {
+    return batch.select(findMatchingRows(this.search, searchedLog(batch, true)));
+  }
+
+  /** Says what is doubtful about the search. Call it once the files have been read. */
+  finish(): Promise<void> {
+    this.end();
+    return Promise.resolve();
+  }
+
   /** Reports an empty result, with suggestions. */
   end(): void {
     const { noMatches, hasFound, io } = this;
@@ -115,7 +126,9 @@ export class SearchedFiles {
 
 /** Whether the search may name a guessed HSM, whose events are known only after a replay. */
 function asksForGuess({ terms }: Search): boolean {
-  return terms.some(({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(mayBeGuessedName));
+  return leavesOf(terms).some(
+    ({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(mayBeGuessedName),
+  );
 }
 
 /** @param asksWho whether the sender can affect the result */

@@ -42,8 +42,8 @@ import type { ClientReport } from '../client/clientReport';
 import { wrapEachLine } from '../terminal/terminalText';
 import { resolvePeriod } from '../input/periodOptions';
 import { printPeriod } from '../options/timeOption';
-import { joinSearches } from '../../log/search/search';
 import { formatAnyOfTerm } from '../../log/search/searchText';
+import { appendTerms } from '../../log/search/searchEdits';
 
 export const stateCommand: CliCommand = {
   name: 'state',
@@ -229,7 +229,7 @@ function withSubjects(args: CommandArgs): CommandArgs {
   const terms = (['key', 'user'] as const).map((field) =>
     formatAnyOfTerm(field, stringValues(args, field)),
   );
-  const where = joinSearches(...terms, stringValue(args, 'where') ?? '');
+  const where = appendTerms(...terms, stringValue(args, 'where') ?? '');
   return where === '' ? args : { ...args, values: { ...args.values, where } };
 }
 

@@ -9,11 +9,12 @@ import {
 import { auditMetricNamespace } from '../../log/reference/metrics';
 import { parseSearch } from '../../log/search/parseSearch';
 import {
-  joinSearches,
   usesField,
   type Search,
   type Term,
-  withoutTime,
+  decideTerms,
+  mapLeaves,
+  noSearch,
 } from '../../log/search/search';
 import { formatTerm } from '../../log/search/searchTerms';
 import { clockOfNow } from '../../log/search/searchTimes';
@@ -51,7 +52,7 @@ export function planSearchAlarm(watched: WatchedSearch): AlarmPlan | string {
           'An alarm cannot combine this filter pattern with the rest of the search. Search the cluster in the explorer, then try again.',
         );
   }
-  if (terms.length === 0) {
+  if (decideTerms(terms, () => undefined) === true) {
     return l10n.t(
       'This search finds every event. Search by failure, opcode, user, key, session or text, then try again.',
     );
@@ -64,19 +65,28 @@ export function planSearchAlarm(watched: WatchedSearch): AlarmPlan | string {
 
 /** All conditions but the time, as one search. The word `failed` becomes `is:failed`. */
 function combineSearch({ stream, query: { filter, text, where } }: WatchedSearch): Search {
-  const typed = where?.terms.map(({ from, to, isNot, wanted }) =>
-    wanted.kind === 'word' && wanted.word.toLowerCase() === 'failed'
-      ? `${isNot ? '-' : ''}is:failed`
-      : where.text.slice(from, to),
+  const toSearch = (typed: string): Search => parseSearch(typed, clockOfNow(0));
+  const typed = mapLeaves(where?.terms ?? [], (term) =>
+    term.wanted.kind === 'word' && term.wanted.word.toLowerCase() === 'failed'
+      ? (toSearch(`${term.isNot ? '-' : ''}is:failed`).terms[0] ?? term)
+      : term,
   );
-  const whole = joinSearches(
-    filter === undefined ? '' : withoutTime(filter),
-    text === undefined ? '' : formatTerm('text', text),
-    stream === undefined ? '' : formatTerm('hsm', stream),
-    // Last, because it may end in an open quote.
-    typed?.join(' ') ?? '',
+  const parts = [
+    filter?.terms ?? [],
+    text === undefined ? [] : toSearch(formatTerm('text', text)).terms,
+    stream === undefined ? [] : toSearch(formatTerm('hsm', stream)).terms,
+    typed,
+  ];
+  // The text gives the alarm its id, so it must never change for the same search.
+  const distinct = new Map(
+    parts.map((terms) => [terms.map((term) => term.typed).join(' '), terms]),
   );
-  return parseSearch(whole, clockOfNow(0));
+  distinct.delete('');
+  return {
+    ...noSearch,
+    text: [...distinct.keys()].join(' '),
+    terms: [...distinct.values()].flat(),
+  };
 }
 
 /** Undefined unless a filter pattern matches exactly what the terms find. */
@@ -105,7 +115,7 @@ function planMetricAlarm(watched: WatchedSearch, search: Search, pattern: string
 function planLogAlarm(watched: WatchedSearch, search: Search): AlarmPlan | string {
   const translated = translateToInsights(search.terms);
   if ('untranslated' in translated) {
-    const typed = translated.untranslated.map(({ from, to }) => search.text.slice(from, to));
+    const typed = translated.untranslated.map((term) => term.typed);
     return l10n.t(
       'An alarm cannot test {0}: CloudWatch knows only what each event prints. Use quoted text or a field with its whole value, such as opcode:CN_LOGIN. by: and -user: work only together with opcode:CN_LOGIN.',
       printable(typed.join(' '), 120),

@@ -1,12 +1,22 @@
 import { inBatches } from '../collections/batches';
 import {
   fragmentTest,
+  hasApostrophe,
+  rawTextTest,
+  verbatimParts,
   hsmTest,
   labelledTest,
   wholeNameTest,
   wordValue,
 } from '../search/valueMatching';
-import type { Search, TermCondition } from '../search/search';
+import {
+  hasKind,
+  isGroup,
+  toConjunction,
+  type LeafCondition,
+  type Term,
+  type TextCondition,
+} from '../search/search';
 import { hasWildcard, type TypedValue } from '../search/searchTokens';
 import type { TextTest } from '../text/wildcard';
 import { clientOutcome } from './lineRoles';
@@ -18,28 +28,40 @@ import { toExactNumber } from '../text/exactNumber';
 
 type HsmAt = (address: string) => string | undefined;
 
+/** What a client's lines do not say themselves. */
+export interface ClientLookups {
+  /** Resolves an address to an HSM id. */
+  readonly hsmAt?: HsmAt | undefined;
+  /** By row, 1 if it belongs to the failure with an id. */
+  readonly rowsOfFailure?: (id: string) => Uint8Array;
+}
+
 /** One result for all rows of a kind, or a test to run per row. */
 type KindMatch = boolean | ((row: number) => boolean);
 
 /** A few milliseconds if every row's text is read. */
 const rowsPerStep = 1024;
 
-/**
- * Returns 1 for each row that matches all terms. Fields that client lines lack never match.
- * @param hsmAt resolves an address to an HSM id
- */
+/** Returns 1 for each row that matches all terms. Fields that client lines lack never match. */
 export function* matchClientRows(
   log: ClientRows,
-  terms: Search['terms'],
-  hsmAt?: HsmAt,
+  terms: readonly Term[],
+  lookups: ClientLookups = {},
+  found = new Uint8Array(log.length).fill(1),
 ): Generator<undefined, Uint8Array, undefined> {
   const { length, kinds, samples } = log;
-  const found = new Uint8Array(length).fill(1);
-  const readsText = ({ kind }: TermCondition): number => Number(kind === 'word' || kind === 'text');
-  for (const { wanted, isNot } of terms.toSorted(
-    (a, b) => readsText(a.wanted) - readsText(b.wanted),
-  )) {
-    const answers = samples.map(buildKindTest(wanted, log, hsmAt));
+  const readsText = (term: Term): number => Number(hasKind(term, 'word', 'text'));
+  const cheapestFirst = terms.map(withClientWords).sort((a, b) => readsText(a) - readsText(b));
+  for (const { wanted, isNot } of cheapestFirst) {
+    if (isGroup(wanted)) {
+      const inner = toConjunction(wanted, isNot);
+      const own = yield* matchClientRows(log, inner.terms, lookups, found.slice());
+      yield* inBatches(0, length, (from, to) => {
+        for (let row = from; row < to; row++) if (own[row] === Number(inner.isNot)) found[row] = 0;
+      });
+      continue;
+    }
+    const answers = samples.map(buildKindTest(wanted, log, lookups));
     const test = (from: number, to: number): void => {
       for (let row = from; row < to; row++) {
         if (found[row] === 0) continue;
@@ -52,10 +74,15 @@ export function* matchClientRows(
   return found;
 }
 
+function withClientWords({ clientWords, ...term }: Term): Term {
+  if (clientWords === undefined) return term;
+  return { ...term, wanted: { kind: 'any', terms: [{ ...term, isNot: false }, clientWords] } };
+}
+
 function buildKindTest(
-  wanted: TermCondition,
+  wanted: LeafCondition,
   log: ClientRows,
-  hsmAt: HsmAt | undefined,
+  { hsmAt, rowsOfFailure }: ClientLookups,
 ): (sample: ClientLine, kind: number) => KindMatch {
   // The lines of a pattern have the same address and codes.
   const lineOf = (row: number): ClientLine =>
@@ -68,14 +95,24 @@ function buildKindTest(
     case 'word': {
       const word = wordValue(wanted.word);
       const contains = fragmentTest(word);
-      const inText = hasWildcard(word)
-        ? (row: number) => contains(log.text(row))
-        : buildTextTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
+      const inText =
+        hasWildcard(word) || hasApostrophe(word.text)
+          ? (row: number) => contains(log.text(row))
+          : buildTextTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
       return (sample) => contains(explanationOf(sample)?.fact.name ?? '') || inText;
     }
     case 'text': {
-      const inText = buildTextTest(log, wanted.text, (text) => text);
+      const inText = buildQuoteTest(log, wanted);
       return () => inText;
+    }
+    case 'time': {
+      // A line's time has whole milliseconds.
+      const [from, to] = [Math.floor(wanted.time.from / 1000), wanted.time.to / 1000];
+      return () => (row) => (log.time(row) ?? NaN) >= from && (log.time(row) ?? NaN) < to;
+    }
+    case 'incident': {
+      const own = rowsOfFailure?.(wanted.id);
+      return () => own !== undefined && ((row) => own[row] === 1);
     }
     case 'is':
       return (sample) => wanted.outcomes.includes(clientOutcome(sample));
@@ -114,13 +151,31 @@ function buildKindTest(
     case 'connection':
     case 'seq':
     case 'start':
-    case 'incident':
       return () => false;
   }
 }
 
+/** Reads a row's text only if it has all parts of the quoted text, but not with the same blanks. */
+function buildQuoteTest(log: ClientRows, wanted: TextCondition): KindMatch {
+  // The words of a pasted line find it here.
+  if (wanted.label !== undefined) return false;
+  const verbatim = (text: string) => buildTextTest(log, text, (same) => same);
+  const [isExact, parts] = [verbatim(wanted.text), verbatimParts(wanted.text)];
+  if (parts[0] === wanted.text) return isExact;
+  const longest = parts
+    .toSorted((one, other) => other.length - one.length)
+    .slice(0, 3)
+    .map(verbatim);
+  const isMatch = rawTextTest(wanted);
+  return (row) => isExact(row) || (longest.every((has) => has(row)) && isMatch(log.text(row)));
+}
+
 /** Reads a row's text only if its pattern cannot decide the match. */
-function buildTextTest(log: ClientRows, wanted: string, fold: (text: string) => string): KindMatch {
+function buildTextTest(
+  log: ClientRows,
+  wanted: string,
+  fold: (text: string) => string,
+): (row: number) => boolean {
   const escaped = wanted.slice(0, 256).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
   const answers = new Map<LinePattern, boolean | 'open'>();

@@ -2,7 +2,7 @@ import { categoryOf } from '../event/category';
 import type { Outcome } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
 import { opcodeByCode } from '../reference/opcodes';
-import type { Term, TermCondition } from '../search/search';
+import { type Term, type TermCondition, isGroup, type LeafCondition } from '../search/search';
 import type { TypedValue } from '../search/searchTokens';
 import { splitAtWildcards } from '../search/valueMatching';
 import { auditParseCommands } from './auditParse';
@@ -25,16 +25,27 @@ export type SearchCommands =
  * a time, so it cannot infer who sent a command: `user:` leaves the events that name the user.
  */
 export function translateToInsights(terms: readonly Term[]): SearchCommands {
-  const onLogins = findsOnlyLogins(terms);
-  const filters: string[] = [];
   const untranslated: Term[] = [];
-  for (const term of terms) {
-    const { isNot, wanted } = term;
-    const needsSender = wanted.kind === 'by' || (wanted.kind === 'user' && isNot);
-    const any = needsSender && !onLogins ? undefined : translateCondition(wanted)?.join(' or ');
-    if (any === undefined) untranslated.push(term);
-    else filters.push(isNot ? `filter not (${any})` : `filter ${any}`);
-  }
+  /** @param isExcluded whether the groups around the term negate it */
+  const translate = (term: Term, onLogins: boolean, isExcluded?: boolean): string => {
+    const { wanted, isNot } = term;
+    const isNegated = isNot !== (isExcluded ?? false);
+    let filter: string | undefined;
+    if (!isGroup(wanted)) {
+      const needsSender = wanted.kind === 'by' || (wanted.kind === 'user' && isNegated);
+      if (!needsSender || onLogins)
+        filter = translateCondition(wanted, isExcluded !== undefined)?.join(' or ');
+    } else if (wanted.terms.every(({ typed }) => typed !== '')) {
+      // Parts that nobody typed are the meanings of a pasted line or time, and include its words.
+      const isAll = wanted.kind === 'all';
+      const areLogins = onLogins || (isAll && findsOnlyLogins(wanted.terms));
+      const parts = wanted.terms.map((part) => `(${translate(part, areLogins, isNegated)})`);
+      filter = parts.length === 0 ? undefined : parts.join(isAll ? ' and ' : ' or ');
+    }
+    if (filter === undefined) untranslated.push(term);
+    return isNot ? `not (${filter ?? ''})` : (filter ?? '');
+  };
+  const filters = terms.map((term) => `filter ${translate(term, findsOnlyLogins(terms))}`);
   if (untranslated.length > 0) return { untranslated };
   const isEvent = 'filter ispresent(opcode) or ispresent(certificateOperation)';
   return { commands: [auditParseCommands, certificateParse, isEvent, ...filters].join('\n| ') };
@@ -50,11 +61,20 @@ export function findsOnlyLogins(terms: readonly Term[]): boolean {
   );
 }
 
-/** The conditions of which one must hold. Each is defined for an absent field too, so it can be negated. */
-function translateCondition(wanted: TermCondition): readonly string[] | undefined {
+/**
+ * The conditions of which one must hold. Each is defined for an absent field too, so it can be negated.
+ * @param isInGroup outside a group, quoted text keeps its blanks, so that deployed alarms stay the same
+ */
+function translateCondition(
+  wanted: LeafCondition,
+  isInGroup: boolean,
+): readonly string[] | undefined {
   switch (wanted.kind) {
-    case 'text':
-      return [`@message like /${escapeRegex(wanted.text)}/`];
+    case 'text': {
+      const exact = escapeRegex(wanted.text);
+      const text = isInGroup ? exact.replace(/(?: |\\x09)+/g, String.raw`[ \t]+`) : exact;
+      return [`@message like /${text}/`];
+    }
     case 'is':
       return wanted.outcomes.map((outcome) => outcomeFilters[outcome]);
     case 'user':
@@ -94,6 +114,7 @@ function translateCondition(wanted: TermCondition): readonly string[] | undefine
       );
     // A word is also looked for in descriptions, which the log does not have.
     case 'word':
+    case 'time':
     case 'incident':
       return undefined;
   }
@@ -113,7 +134,7 @@ function isOperation(names: readonly string[] | undefined): readonly string[] | 
 }
 
 /** Undefined if a value is a fragment of a name or an unknown number. */
-function opcodesOf({
+export function opcodesOf({
   numbers,
   values,
 }: Extract<TermCondition, { kind: 'opcode' | 'response' }>): readonly string[] | undefined {
@@ -125,7 +146,7 @@ function opcodesOf({
 }
 
 /** The known opcodes of categories; undefined if a value is not a category. */
-function categoryOpcodes(values: readonly TypedValue[]): readonly string[] | undefined {
+export function categoryOpcodes(values: readonly TypedValue[]): readonly string[] | undefined {
   const lists = values.map(({ text }) =>
     opcodeNames.filter((name) => categoryOf(name) === text.toLowerCase()),
   );

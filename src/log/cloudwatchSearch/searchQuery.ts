@@ -2,7 +2,14 @@ import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../table/sender';
 import { findMatchingRows } from '../search/matchingRows';
-import type { Search, TermCondition } from '../search/search';
+import {
+  type Search,
+  type TermCondition,
+  isGroup,
+  narrowSearch,
+  type GroupCondition,
+  type Term,
+} from '../search/search';
 import { parseSearch } from '../search/parseSearch';
 import { clockOfNow } from '../search/searchTimes';
 import { hasWildcard } from '../search/searchTokens';
@@ -10,6 +17,7 @@ import { printable, quoted } from '../text/printable';
 import { JoinedTexts } from '../table/joinedLog';
 import { formatHex } from '../text/exactNumber';
 import { wholeOpcodeName } from '../search/opcodeInput';
+import { verbatimParts } from '../search/valueMatching';
 
 /** Search criteria. All must match. */
 export interface SearchQuery {
@@ -44,23 +52,27 @@ export const maxFilterPatternLength = 1024;
 export function buildFilterPattern({ filter, text, pattern, where }: SearchQuery): string {
   if (pattern !== undefined) return pattern;
   const kinds = [
-    ...termsOf(filter),
+    ...termsOf(filter?.terms),
     text === undefined ? [] : [patternTerm(text)],
-    ...termsOf(where),
+    ...termsOf(where?.terms),
   ];
-  const expressible = kinds.filter(
-    (terms): terms is readonly string[] =>
-      terms.length > 0 && !terms.some((one) => one === undefined),
-  );
+  const expressible = kinds.filter(isExpressible);
   const single = expressible.flatMap((terms) => (terms.length === 1 ? terms : [])).join(' ');
   if (single !== '' && single.length <= maxFilterPatternLength) return single;
   const several = expressible.map((terms) => terms.map((one) => `?${one}`).join(' '));
   return several.find((one) => one.length <= maxFilterPatternLength) ?? '';
 }
 
-/** The terms for each criterion. A matching event contains at least one from each list. */
-function termsOf(search: Search | undefined): readonly (readonly (string | undefined)[])[] {
-  const conditions = (search?.terms ?? []).flatMap(({ isNot, wanted }) => (isNot ? [] : [wanted]));
+/** Terms of a pattern, of which a matching event contains at least one. */
+type Alternatives = readonly (string | undefined)[];
+
+function isExpressible(terms: Alternatives): terms is readonly string[] {
+  return terms.length > 0 && !terms.includes(undefined);
+}
+
+/** The alternatives for each criterion. What is negated gives none, because a term matches too much. */
+function termsOf(terms: readonly Term[] = []): readonly Alternatives[] {
+  const conditions = terms.flatMap(({ isNot, wanted }) => (isNot ? [] : [wanted]));
   const first = <Value>(
     valuesOf: (wanted: TermCondition) => readonly Value[] | false,
   ): readonly Value[] => conditions.map(valuesOf).find((values) => values !== false) ?? [];
@@ -83,10 +95,29 @@ function termsOf(search: Search | undefined): readonly (readonly (string | undef
     // No event prints a label.
     first((wanted) => wanted.kind === 'key' && !wanted.labels && wanted.numbers).map(String),
     first((wanted) => wanted.kind === 'session' && wanted.numbers).map((one) => formatHex(one)),
-    first((wanted) => wanted.kind === 'text' && [wanted.text]),
+    // Blanks vary with the firmware.
+    ...first((wanted) => wanted.kind === 'text' && !wanted.label && verbatimParts(wanted.text)).map(
+      (part) => [part],
+    ),
   ];
   const outcomes = first((wanted) => wanted.kind === 'is' && wanted.outcomes);
-  return [failureTerms(outcomes, opcodes), ...printed.map((values) => values.map(patternTerm))];
+  return [
+    failureTerms(outcomes, opcodes),
+    ...printed.map((values) => values.map(patternTerm)),
+    ...conditions.filter(isGroup).flatMap(termsOfGroup),
+  ];
+}
+
+/** An OR can be sent only if each of its sides can. */
+function termsOfGroup({ kind, terms }: GroupCondition): readonly Alternatives[] {
+  if (kind === 'all') return termsOf(terms);
+  const sides = terms.map((term) => {
+    const criteria = termsOf([term]).filter(isExpressible);
+    // The longest term is likely the rarest.
+    const length = (one: readonly string[]): number => one.join('').length / one.length;
+    return criteria.sort((one, other) => length(other) - length(one))[0] ?? [undefined];
+  });
+  return [[...new Set(sides.flat())]];
 }
 
 /**
@@ -126,15 +157,7 @@ export function filterByQuery<Message>(
   if (filter?.faults.some(({ isLeftOut }) => isLeftOut) === true) return [];
   const joined = new JoinedTexts(found.map(messageOf));
   const { log } = joined;
-  const search: Search = {
-    text: '',
-    faults: [],
-    terms: searches.flatMap(({ terms }) => terms),
-    time: {
-      from: Math.max(...searches.map(({ time }) => time.from)),
-      to: Math.min(...searches.map(({ time }) => time.to)),
-    },
-  };
+  const search = searches.reduce((narrowed, next) => narrowSearch(narrowed, next));
   const rows = findMatchingRows(search, {
     table: log.table,
     textOf: (row) => log.eventText(row),

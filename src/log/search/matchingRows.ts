@@ -2,9 +2,9 @@ import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce, type Steps } from '../collections/slices';
 import { inBatches } from '../collections/batches';
-import type { Search, TermCondition, Term } from './search';
+import { usesField, type Search, type Term } from './search';
 import {
-  compileTerm,
+  compileTerms,
   type RowTest,
   type SearchedLog,
   type TermTest,
@@ -25,8 +25,8 @@ export function findMatchingRows(search: Search, log: SearchedLog): Uint32Array 
 }
 
 export function* findMatchesInSteps(search: Search, log: SearchedLog): Steps<Uint32Array> {
-  const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsPerStep : undefined;
-  const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
+  const size = usesField(search, 'text') ? textsPerStep : undefined;
+  const { terms } = search;
   const found = new FoundRows(search.time, neededSession(terms));
   let first = 0;
   /** Each indexing thread has its own vocabulary. */
@@ -34,10 +34,11 @@ export function* findMatchesInSteps(search: Search, log: SearchedLog): Steps<Uin
   // The table may grow between two steps.
   for (const { piece, rows } of [...log.table.parts()]) {
     const { vocabulary } = piece;
-    const plans = getOrAdd(plansOf, vocabulary, () => {
-      const tests = terms.map((term) => compileTerm(term, log, vocabulary));
-      return new ShapePlans(vocabulary, tests);
-    });
+    const plans = getOrAdd(
+      plansOf,
+      vocabulary,
+      () => new ShapePlans(vocabulary, compileTerms(terms, log, vocabulary)),
+    );
     if (terms.every((term) => mayFindInPiece(term, piece)))
       yield* inBatches(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
     first += rows;
@@ -91,7 +92,7 @@ class ShapePlans {
 
   constructor(
     private readonly vocabulary: Vocabulary,
-    private readonly tests: readonly TermTest[],
+    private readonly test: TermTest,
   ) {
     this.kinds = new Uint8Array(vocabulary.numberLimit);
   }
@@ -105,29 +106,11 @@ class ShapePlans {
   }
 
   planShape(number: number): number {
-    const shape = this.vocabulary.shape(number);
-    const left: RowTest[] = [];
-    let kind: number = Plan.all;
-    for (const test of this.tests) {
-      const result = test(shape);
-      if (result === false) kind = Plan.none;
-      if (typeof result === 'function') left.push(result);
-    }
-    if (kind === Plan.all && left.length > 0) {
-      kind = Plan.some;
-      const [only, second] = left;
-      this.rowTests[number] =
-        only !== undefined && second === undefined
-          ? only
-          : (piece, at, row) => left.every((test) => test(piece, at, row));
-    }
-    return (this.kinds[number] = kind);
+    const result = this.test(this.vocabulary.shape(number));
+    if (typeof result === 'boolean') return (this.kinds[number] = result ? Plan.all : Plan.none);
+    this.rowTests[number] = result;
+    return (this.kinds[number] = Plan.some);
   }
-}
-
-/** Orders terms so that the expensive ones run last: actor lookups, then text. */
-function cost({ kind }: TermCondition): number {
-  return kind === 'text' ? 2 : kind === 'by' || kind === 'user' || kind === 'word' ? 1 : 0;
 }
 
 /** The largest number that fits in a column. */

@@ -1,133 +1,160 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
-import { parseHex } from '../syntax/values';
 import { ambiguousTimeMessage } from '../time/ambiguousTimes';
 import type { UsecsRange } from '../time/units';
-import { parseTypedNumber, outcomeNamed } from './valueMatching';
-import type { Search, SearchFault, Term, TermCondition } from './search';
-import { likelyField, searchFieldOf, type SearchField } from './searchFields';
+import { formatInteger } from '../text/quantities';
+import {
+  noSearch,
+  termOf,
+  type Search,
+  type SearchFault,
+  type Term,
+  type TermCondition,
+} from './search';
+import { likelyField, searchFieldOf } from './searchFields';
+import {
+  formatReading,
+  leafNodes,
+  parseSyntax,
+  searchLimits,
+  type GroupNode,
+  type SyntaxNode,
+  type TermNode,
+} from './searchSyntax';
 import { allTimes, parseSearchEnd, parseSearchTime, type SearchClock } from './searchTimes';
-import { tokenizeSearch, type SearchToken } from './searchTokens';
+import {
+  incidentIn,
+  missingValueMessage,
+  parsePasted,
+  parseValues,
+  parseWord,
+  parseWords,
+} from './termConditions';
 
 /**
- * Parses words, `"exact text"` and `field:value`. All must match, and `-` negates one. Never
- * throws: errors are returned in `faults`, and the other terms still apply.
+ * Parses a search into its tree. Never throws: errors are returned in `faults`, and the other terms
+ * still apply. A search beyond `searchLimits` matches nothing.
  */
 export function parseSearch(text: string, clock: SearchClock): Search {
-  const terms: Term[] = [];
-  const faults: SearchFault[] = [];
-  const times: { readonly field: 'since' | 'until'; readonly token: SearchToken }[] = [];
-  for (const token of tokenizeSearch(text)) {
-    const { from, to, isNot } = token;
-    const offsets = { from, to };
-    const warn = (sentence: string) => faults.push({ ...offsets, isLeftOut: false, sentence });
-    const leaveOut = (sentence: string) => faults.push({ ...offsets, isLeftOut: true, sentence });
-    if (text.slice(from, to) === 'OR') {
-      leaveOut(
-        l10n.t('There is no OR. Separate the values of a field with commas: user:alice,bob.'),
-      );
-      continue;
+  const nodes = parseSyntax(text);
+  if (nodes === undefined) {
+    const fault = { from: 0, to: text.length, isLeftOut: true, sentence: tooLargeMessage() };
+    const nothing = { ...termOf({ kind: 'any', terms: [] }), typed: '-*' };
+    return { ...noSearch, text, terms: [nothing], faults: [fault] };
+  }
+  const builder = new TermBuilder(text, clock);
+  const terms = nodes.flatMap((node) => builder.build(node, true));
+  const { times, faults } = builder;
+  const time = parseTimeTerms(times, clock, faults);
+  return { text, terms, time, faults, reading: formatReading(text, nodes) };
+}
+
+function allOf(terms: readonly Term[]): Term {
+  const typed = `(${terms.map((term) => term.typed).join(' ')})`;
+  return { ...termOf({ kind: 'all', terms }), typed };
+}
+
+interface TimeTerm {
+  readonly field: 'since' | 'until';
+  readonly token: TermNode;
+}
+
+/** Gives the nodes of the syntax their meaning. */
+class TermBuilder {
+  readonly faults: SearchFault[] = [];
+  readonly times: TimeTerm[] = [];
+
+  constructor(
+    private readonly text: string,
+    private readonly clock: SearchClock,
+  ) {}
+
+  /**
+   * @param isRoot whether the node stands outside all groups
+   * @returns terms that must all hold; none if the node is left out
+   */
+  build(node: SyntaxNode, isRoot = false): readonly Term[] {
+    return node.kind === 'term' ? this.buildLeaf(node, isRoot) : this.buildGroup(node);
+  }
+
+  private toTerm(node: SyntaxNode, wanted: TermCondition): Term {
+    const { from, to, isNot } = node;
+    const typed =
+      node.kind === 'term' && node.isFieldShared === true
+        ? `${isNot ? '-' : ''}${node.field ?? ''}:${this.text.slice(node.start, to)}`
+        : this.text.slice(from, to);
+    return { from, to, isNot, wanted, typed };
+  }
+
+  private buildGroup(node: GroupNode): readonly Term[] {
+    const parts = node.parts.map((part) => this.build(part)).filter(({ length }) => length > 0);
+    if (parts.length === 0) return [];
+    const terms = parts.flatMap((part) =>
+      node.kind === 'any' && part.length > 1 ? allOf(part) : part,
+    );
+    // Parentheses that change nothing hide no term from the code that looks for required ones.
+    const isPlain =
+      !node.isNot && node.kind === 'all' && !leafNodes([node]).some((one) => one.isFieldShared);
+    if (isPlain) return terms;
+    const [only, other] = terms;
+    const group = this.toTerm(node, { kind: node.kind, terms });
+    if (only === undefined || other !== undefined) return [group];
+    return [{ ...only, typed: group.typed, isNot: only.isNot !== node.isNot }];
+  }
+
+  private report({ from, to }: SyntaxNode, sentence: string, isLeftOut = true): readonly Term[] {
+    this.faults.push({ from, to, isLeftOut, sentence });
+    return [];
+  }
+
+  private buildLeaf(node: TermNode, isRoot: boolean): readonly Term[] {
+    const { text, clock } = this;
+    if (node.isOpen === true) this.report(node, l10n.t('The closing quote is missing.'), false);
+    if (node.pasted !== undefined) {
+      const meant = parsePasted(node.pasted, clock);
+      const words = parseWords(text.slice(node.start, node.to));
+      const terms = [...(meant === undefined ? [] : [termOf(meant)]), termOf(words)];
+      return [this.toTerm(node, { kind: 'any', terms })];
     }
-    if (token.isOpen) warn(l10n.t('The closing quote is missing.'));
-    const id = incidentIn(token);
+    const id = incidentIn(node);
     if (id !== undefined) {
-      terms.push({ ...offsets, isNot, wanted: { kind: 'incident', id } });
-      leaveOut(onlyInExplorer());
-      continue;
+      this.report(node, onlyInExplorer());
+      return [this.toTerm(node, { kind: 'incident', id })];
     }
-    const field = token.field === undefined ? undefined : searchFieldOf(token.field);
-    if (field === 'since' || field === 'until') {
-      if (isNot) leaveOut(negatedTimeMessage(field));
-      else times.push({ field, token });
-      continue;
-    }
-    if (token.field !== undefined && field === undefined) warn(unknownFieldMessage(token.field));
-    const wanted = field === undefined ? parseWord(token) : parseValues(field, token);
-    if (wanted === undefined) continue;
-    if (typeof wanted === 'string') leaveOut(wanted);
-    else terms.push({ ...offsets, isNot, wanted });
+    const field = searchFieldOf(node.field ?? '');
+    if (field === 'since' || field === 'until') return this.addTime({ field, token: node }, isRoot);
+    if (node.field !== undefined && field === undefined)
+      this.report(node, unknownFieldMessage(node.field), false);
+    const wanted = field === undefined ? parseWord(node) : parseValues(field, node);
+    if (wanted === undefined) return [];
+    if (typeof wanted === 'string')
+      return node.isSpaced === true ? this.buildWords(node) : this.report(node, wanted);
+    const term = this.toTerm(node, wanted);
+    if (node.isSpaced !== true) return [term];
+    return [{ ...term, clientWords: termOf(parseWords(text.slice(node.start, node.to))) }];
   }
-  return { text, terms, time: parseTimeTerms(times, clock, faults), faults };
-}
 
-/** `20260417-183124-9f2c`, `log-changed-5d41402a` */
-const incidentId = /^[\w.-]+-[\da-f]{4,8}(?:-\d+)?$/;
-
-/** Anything else after `incident:` is a word, which a client's log may well contain. */
-function incidentIn({ field, values }: SearchToken): string | undefined {
-  const id = values.map(({ text }) => text).join(',');
-  return field?.toLowerCase() === 'incident' && incidentId.test(id) ? id : undefined;
-}
-
-/** Parses a token without a known field; undefined for empty quotes. */
-function parseWord({ field, values }: SearchToken): TermCondition | undefined {
-  const [value] = values;
-  if (field === undefined && value?.isQuoted === true) {
-    return value.text === '' ? undefined : { kind: 'text', text: value.text };
+  /** `session: ReadOnly` and `could not start: timeout` only look like fields. */
+  private buildWords(node: TermNode): readonly Term[] {
+    const isProse = this.text.startsWith('not', node.from);
+    const words = parseWords(this.text.slice(isProse ? node.from : node.start, node.to));
+    return [this.toTerm({ ...node, isNot: node.isNot && !isProse }, words)];
   }
-  const word = values.map(({ text }) => text).join(',');
-  return { kind: 'word', word: field === undefined ? word : `${field}:${word}` };
-}
 
-/** Parses a field's values, or returns an error message. */
-function parseValues(
-  field: Exclude<SearchField, 'since' | 'until'>,
-  { field: typed = field, values }: SearchToken,
-): TermCondition | string {
-  const name = typed.toLowerCase();
-  if (values.length === 0) {
-    return l10n.t('{0}: needs a value right after the colon, with no space.', name);
-  }
-  switch (field) {
-    case 'user':
-    case 'by':
-    case 'hsm':
-    case 'what':
-      return { kind: field, values };
-    case 'is': {
-      const invalid = values.find(({ text }) => outcomeNamed(text) === undefined);
-      if (invalid !== undefined) {
-        return l10n.t('{0}: takes failed, ok or unknown, not {1}.', name, quoted(invalid.text, 32));
-      }
-      return {
-        kind: field,
-        outcomes: values.flatMap(({ text }) => outcomeNamed(text) ?? []),
-      };
-    }
-    case 'opcode':
-    case 'response': {
-      const numbers = values.map(({ text, isQuoted }) =>
-        isQuoted ? undefined : parseTypedNumber(text),
-      );
-      return {
-        kind: field,
-        numbers: numbers.filter((number) => number !== undefined),
-        values: values.filter((_, index) => numbers[index] === undefined),
-      };
-    }
-    case 'key': {
-      const numbers = values.flatMap(({ text }) => parseTypedNumber(text) ?? []);
-      const labels = values.filter(({ text }) => parseTypedNumber(text) === undefined);
-      return { kind: field, numbers, ...(labels.length > 0 && { labels }) };
-    }
-    default: {
-      const numbers = values.map(({ text }) => parseTypedNumber(text) ?? parseHex(`0x${text}`));
-      const invalid = values.find((_, index) => numbers[index] === undefined);
-      if (invalid !== undefined) {
-        return l10n.t(
-          '{0}: takes a number such as {1}, not {2}.',
-          field,
-          '0x1d',
-          quoted(invalid.text, 32),
-        );
-      }
-      return { kind: field, numbers: numbers.filter((number) => number !== undefined) };
-    }
+  private addTime(time: TimeTerm, isRoot: boolean): readonly Term[] {
+    const { field, token } = time;
+    const typed = token.values.map(({ text }) => text).join(',');
+    if (token.isSpaced === true && parseSearchEnd(typed, '', 0, this.clock) === undefined)
+      return this.buildWords(token);
+    if (token.isNot) return this.report(token, negatedTimeMessage(field));
+    if (!isRoot) return this.report(token, nestedTimeMessage(field));
+    this.times.push(time);
+    return [];
   }
 }
 
 function parseTimeTerms(
-  times: readonly { readonly field: 'since' | 'until'; readonly token: SearchToken }[],
+  times: readonly TimeTerm[],
   clock: SearchClock,
   faults: SearchFault[],
 ): UsecsRange {
@@ -165,7 +192,7 @@ function parseTimeTerms(
 
 function invalidTimeMessage(field: string, typed: string): string {
   return typed === ''
-    ? l10n.t('{0}: needs a value right after the colon, with no space.', field)
+    ? missingValueMessage(field)
     : l10n.t(
         '{0} is not a time. Use 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z, and quote a time that contains spaces.',
         quoted(typed, 32),
@@ -177,6 +204,22 @@ function negatedTimeMessage(field: 'since' | 'until'): string {
     'There is no -{0}:. Use {1}: instead.',
     field,
     field === 'since' ? 'until' : 'since',
+  );
+}
+
+function nestedTimeMessage(field: 'since' | 'until'): string {
+  return l10n.t(
+    '{0}: applies to the whole search, so it cannot stand in an OR or in parentheses. Put it at the end, after a blank.',
+    field,
+  );
+}
+
+function tooLargeMessage(): string {
+  return l10n.t(
+    'This search is too large. It may have {0} characters, {1} terms and {2} levels of parentheses.',
+    formatInteger(searchLimits.characters),
+    formatInteger(searchLimits.terms),
+    formatInteger(searchLimits.depth),
   );
 }
 

@@ -1,16 +1,10 @@
 import type { Outcome } from '../event/outcome';
 import type { UsecsRange } from '../time/units';
-import type { SearchField } from './searchFields';
 import { allTimes } from './searchTimes';
-import type { TypedValue } from './searchTokens';
+import type { FieldLabel } from '../syntax/labels';
+import type { Offsets, TypedValue } from './searchTokens';
 import type { EventTable } from '../table/eventTable';
 import type { LabelledKey } from '../event/keyLabel';
-
-interface Offsets {
-  /** Offsets in the search text, including a minus or NOT. */
-  readonly from: number;
-  readonly to: number;
-}
 
 /** A syntax error. */
 export interface SearchFault extends Offsets {
@@ -44,12 +38,28 @@ export interface IncidentCondition {
   };
 }
 
+/** Occurs in the raw text. Any run of blanks matches any other, and so does an apostrophe. */
+export interface TextCondition {
+  readonly kind: 'text';
+  readonly text: string;
+  /** The line of an event whose whole value the text must be, ignoring case. */
+  readonly label?: FieldLabel;
+}
+
+/** The inner nodes of a search's tree. */
+export interface GroupCondition {
+  readonly kind: 'all' | 'any';
+  readonly terms: readonly Term[];
+}
+
 /** A term's condition. Any one of several values may match. */
 export type TermCondition =
   /** Occurs in the printed values or their descriptions, ignoring case. May have wildcards. */
   | { readonly kind: 'word'; readonly word: string }
-  /** Occurs verbatim in the raw text. */
-  | { readonly kind: 'text'; readonly text: string }
+  | TextCondition
+  | GroupCondition
+  /** The day, minute or moment of a pasted time. */
+  | { readonly kind: 'time'; readonly time: UsecsRange }
   | { readonly kind: 'user' | 'by' | 'hsm' | 'what'; readonly values: readonly TypedValue[] }
   | KeyCondition
   | IncidentCondition
@@ -64,24 +74,97 @@ export type TermCondition =
       readonly values: readonly TypedValue[];
     };
 
+export type LeafCondition = Exclude<TermCondition, GroupCondition>;
+
+/** A node of a search's tree. Its offsets include a minus or NOT. */
 export interface Term extends Offsets {
   readonly isNot: boolean;
   readonly wanted: TermCondition;
+  /** A search for this term alone. */
+  readonly typed: string;
+  /** For `session: 7`, with its blank: the words that find a client line too. */
+  readonly clientWords?: Term;
+  /** Whether it comes from the scope of the search, and not from its text. */
+  readonly isScope?: true;
 }
 
 /** A parsed search. An event matches if it is in the time range and satisfies every term. */
 export interface Search {
   readonly text: string;
+  /** The root of the tree. What is among these is required; `leavesOf` lists all terms. */
   readonly terms: readonly Term[];
   readonly time: UsecsRange;
   readonly faults: readonly SearchFault[];
+  /** The text with parentheses, if it mixes blanks and OR without them. */
+  readonly reading?: string | undefined;
   /** Sentences that say which keys its labels matched. */
   readonly notes?: readonly string[];
 }
 
+/** A term that nobody typed. */
+export function termOf(wanted: TermCondition, isNot = false): Term {
+  return { wanted, isNot, typed: '', from: 0, to: 0 };
+}
+
+export function isGroup(wanted: TermCondition): wanted is GroupCondition {
+  return wanted.kind === 'all' || wanted.kind === 'any';
+}
+
+/** The terms that are no groups, at any depth. `isNot` takes the groups around each into account. */
+export function leavesOf(terms: readonly Term[], isNot = false): readonly Term[] {
+  return terms.flatMap((term) =>
+    isGroup(term.wanted)
+      ? leavesOf(term.wanted.terms, isNot !== term.isNot)
+      : { ...term, isNot: isNot !== term.isNot },
+  );
+}
+
+/** The same tree with other leaves. */
+export function mapLeaves(terms: readonly Term[], change: (leaf: Term) => Term): readonly Term[] {
+  return terms.map((term) =>
+    isGroup(term.wanted)
+      ? { ...term, wanted: { ...term.wanted, terms: mapLeaves(term.wanted.terms, change) } }
+      : change(term),
+  );
+}
+
+/**
+ * Restates a group by De Morgan's law, so that an evaluator needs only AND and NOT: the group holds
+ * if all of `terms` do, or with `isNot` unless they all do.
+ */
+export function toConjunction({ kind, terms }: GroupCondition, isNot: boolean) {
+  return kind === 'all'
+    ? { terms, isNot }
+    : { terms: terms.map((term): Term => ({ ...term, isNot: !term.isNot })), isNot: !isNot };
+}
+
+/**
+ * Whether all terms hold, from what is known about some conditions.
+ * @returns undefined if that depends on the others
+ */
+export function decideTerms(
+  terms: readonly Term[],
+  decide: (wanted: LeafCondition) => boolean | undefined,
+): boolean | undefined {
+  const answers = terms.map(({ wanted, isNot }) => {
+    const inner = isGroup(wanted) ? toConjunction(wanted, isNot) : { terms: [], isNot };
+    const answer = isGroup(wanted) ? decideTerms(inner.terms, decide) : decide(wanted);
+    return answer === undefined ? undefined : answer !== inner.isNot;
+  });
+  if (answers.includes(false)) return false;
+  return answers.includes(undefined) ? undefined : true;
+}
+
+/** Whether any leaf of a term is of one of these kinds. */
+export function hasKind({ wanted }: Term, ...kinds: readonly LeafCondition['kind'][]): boolean {
+  return isGroup(wanted)
+    ? wanted.terms.some((term) => hasKind(term, ...kinds))
+    : kinds.includes(wanted.kind);
+}
+
 /** Whether a search has labels that are yet to be looked up. */
 export function needsLabels({ terms }: Pick<Search, 'terms'>): boolean {
-  return terms.some(
+  return leavesOf(terms).some(
     ({ wanted }) =>
       wanted.kind === 'key' && wanted.labels !== undefined && wanted.labelled === undefined,
   );
@@ -99,8 +182,12 @@ export function isEmptySearch({ terms, time }: Search): boolean {
   return terms.length === 0 && time.from === -Infinity && time.to === Infinity;
 }
 
-export function usesField({ terms }: Search, ...fields: readonly SearchField[]): boolean {
-  return terms.some(({ wanted }) => (fields as readonly string[]).includes(wanted.kind));
+/** Whether a search has a term of one of these kinds, at any depth. */
+export function usesField(
+  { terms }: Pick<Search, 'terms'>,
+  ...kinds: readonly LeafCondition['kind'][]
+): boolean {
+  return terms.some((term) => hasKind(term, ...kinds));
 }
 
 /** The streams that a search names exactly; none unless those are all that it can show. */
@@ -111,20 +198,19 @@ export function searchedStreams({ terms }: Search): readonly string[] {
   return values.every(({ isQuoted }) => isQuoted) ? values.map(({ text }) => text) : [];
 }
 
-/** The text of a search without `since:` and `until:`. */
-export function withoutTime({ terms, text }: Search): string {
-  return terms.map(({ from, to }) => text.slice(from, to)).join(' ');
-}
-
-/** Combines searches with AND. */
-export function joinSearches(...searches: readonly string[]): string {
-  return [...new Set(searches)].filter((text) => text !== '').join(' ');
-}
-
 export const noSearch: Search = { text: '', terms: [], time: allTimes, faults: [] };
 
 /** Limits a search to a period. */
 export function limitToPeriod(search: Search, { from, to }: UsecsRange = allTimes): Search {
   const { time } = search;
   return { ...search, time: { from: Math.max(from, time.from), to: Math.min(to, time.to) } };
+}
+
+/**
+ * Limits a search to what another finds, such as the stream of a tab. The text, its faults and its
+ * diagnosis remain those of the first.
+ */
+export function narrowSearch(search: Search, scope: Search): Search {
+  const terms = scope.terms.map((term): Term => ({ ...term, isScope: true }));
+  return limitToPeriod({ ...search, terms: [...search.terms, ...terms] }, scope.time);
 }

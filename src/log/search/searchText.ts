@@ -1,7 +1,8 @@
 import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
 import type { UsecsRange } from '../time/units';
-import { joinSearches, type Search, withoutTime } from './search';
+import type { Search } from './search';
+import { appendTerms } from './searchEdits';
 import type { SearchField } from './searchFields';
 import { formatTerm } from './searchTerms';
 import { quoteSearchValue } from './searchTokens';
@@ -25,12 +26,19 @@ export function searchOfTime({ from, to }: UsecsRange): string {
     usecs > 0 && usecs <= Number.MAX_SAFE_INTEGER
       ? (timeTerm(field, BigInt(Math.round(usecs))) ?? '')
       : '';
-  return joinSearches(term('since', from), term('until', to));
+  return appendTerms(term('since', from), term('until', to));
+}
+
+/** Prints the tree of a search, with its scope. That leaves out `since:`, `until:` and what is not understood. */
+export function formatTerms({ terms }: Pick<Search, 'terms'>): string {
+  const print = (isScope: boolean): string =>
+    terms.flatMap((term) => ((term.isScope ?? false) === isScope ? term.typed : [])).join(' ');
+  return appendTerms(print(false), print(true));
 }
 
 /** Makes relative times such as `since:2h` absolute, for use in a URI. */
 export function withFixedTimes(search: Search): string {
-  return joinSearches(withoutTime(search), searchOfTime(search.time));
+  return appendTerms(formatTerms(search), searchOfTime(search.time));
 }
 
 /** An absolute UTC term, safe to store. */

@@ -1,6 +1,7 @@
 import {
   isInDateRange,
   nextTimeOfDay,
+  parseNamedTime,
   parseTimeBack,
   type TimeContext,
   type LogTimes,
@@ -74,4 +75,14 @@ export function isRelativeTime(text: string, clock: SearchClock): boolean {
   const later = { ...clock, near: clock.near + 1, last: clock.last + 1, now: clock.now + 1 };
   const usecs = parseSearchTime(text, clock);
   return usecs !== undefined && parseSearchTime(text, later) === usecs + 1;
+}
+
+/** The day, minute, second or fraction of a second that a pasted time names. */
+export function parsePastedPeriod(text: string, clock: SearchClock): UsecsRange | undefined {
+  // The log prints the month first.
+  const named = parseNamedTime(text.replace(/^(\d\d)\/(\d\d)\/(\d\d)/, '20$3-$1-$2'), clock);
+  if (named === undefined) return undefined;
+  const digits = /usecs:/i.test(text) ? 6 : /:\d\d[.,](\d{1,6})/.exec(text)?.[1]?.length;
+  const to = digits === undefined ? named.to + 1 : named.from + 10 ** (6 - digits);
+  return { from: named.from, to };
 }

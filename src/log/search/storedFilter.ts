@@ -1,9 +1,9 @@
 import { addTo } from '../collections/maps';
 import { sessionBits } from '../event/sessionHandle';
 import { formatHex } from '../text/exactNumber';
-import { joinSearches } from './search';
 import type { SearchField } from './searchFields';
 import { formatAnyOfTerm, outcomeValues, timeTerm } from './searchText';
+import { appendTerms } from './searchEdits';
 
 /** Converts a stored value to that of a search; undefined if it is invalid. */
 type Conversion = (stored: string) => string | undefined;
@@ -46,7 +46,7 @@ export function convertStoredFilter(query: string): string | undefined {
     if (value === undefined) return undefined;
     addTo(found, name, value);
   }
-  return joinSearches(
+  return appendTerms(
     ...[...members].map(([name, [field]]) => {
       const values = found.get(name) ?? [];
       return field === 'since' || field === 'until'

@@ -3,7 +3,7 @@ import { printable } from '../text/printable';
 import { formatEventCount } from '../text/quantities';
 import type { Search, TermCondition } from './search';
 import { fieldsByName, searchFieldOf, searchFields, type SearchField } from './searchFields';
-import { hasWildcard, tokenizeSearch } from './searchTokens';
+import { hasWildcard, tokenizeSearchStart, wordToken, type TermToken } from './searchTokens';
 import { formatTerm } from './searchTerms';
 import { fragmentTest, outcomeNamed, wordValue } from './valueMatching';
 
@@ -35,11 +35,20 @@ export function suggestCompletions(
   caret: number,
   values: readonly KnownValue[],
 ): Suggestions {
-  const [token] = tokenizeSearch(text.slice(0, caret)).slice(-1);
-  if (token === undefined || token.to < caret) return { from: caret, items: suggestFields('') };
-  const from = token.from + (text[token.from] === '-' ? 1 : 0);
-  const end = /^\s/.test(text.slice(caret)) ? '' : ' ';
-  const last = token.values.at(-1) ?? wordValue('');
+  const token = tokenizeSearchStart(text.slice(0, caret)).at(-1);
+  const isWord = token?.to === caret && /\w/.test(text.charAt(caret - 1));
+  // `or` and `not` may be the start of a name.
+  if (isWord && token.kind !== 'term') return completeTerm(wordToken(text, token), text, values);
+  return token?.kind === 'term' && token.to === caret
+    ? completeTerm(token, text, values)
+    : { from: caret, items: suggestFields('') };
+}
+
+function completeTerm(token: TermToken, text: string, values: readonly KnownValue[]): Suggestions {
+  const { from, to } = token;
+  const end = /^[\s)]/.test(text.slice(to)) ? '' : ' ';
+  const isNext = /[,|]/.test(text.charAt(to - 1)) && token.isOpen !== true;
+  const last = (isNext ? undefined : token.values.at(-1)) ?? { ...wordValue(''), typed: '' };
   const typed = last.text.toLowerCase();
   const field = token.field === undefined ? undefined : searchFieldOf(token.field);
   if (field === 'since' || field === 'until') {
@@ -54,9 +63,10 @@ export function suggestCompletions(
     .filter((known) => contains(known.value) || (field === 'is' && isOutcome(known, typed)))
     .sort((one, other) => other.count - one.count);
   const items = fitting.slice(0, maxSuggestions).map((known) => {
-    // Keeps the name that was typed: `who:` does not turn into `by:`.
-    const name = (field && token.field?.toLowerCase()) ?? known.field;
-    const term = `${name}${formatTerm(known.field, known.value).slice(known.field.length)}`;
+    const whole = formatTerm(known.field, known.value);
+    // Keeps what stands before the value: `who:` does not turn into `by:`, and a list stays.
+    const head = text.slice(from, to - last.typed.length);
+    const term = field === undefined ? whole : `${head}${whole.slice(known.field.length + 1)}`;
     return {
       label: printable(term, 80),
       detail: [known.handles ?? [], formatEventCount(known.count)].flat().join(' · '),

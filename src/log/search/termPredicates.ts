@@ -15,12 +15,21 @@ import {
   matchesCategory,
   matchesOpcode,
   labelledTest,
+  rawTextTest,
   parsePastedNumber,
   matchesResponse,
   userTest,
   wordValue,
 } from './valueMatching';
-import type { Term, TermCondition, Search } from './search';
+import {
+  decideTerms,
+  hasKind,
+  isGroup,
+  toConjunction,
+  type LeafCondition,
+  type Term,
+  type Search,
+} from './search';
 import { searchableTexts } from './searchableTexts';
 import type { LabelledKey } from '../event/keyLabel';
 
@@ -50,13 +59,37 @@ export type RowTest = (piece: TablePiece, at: number, row: number) => boolean;
 /** Returns whether all events of a shape match or none, or else a test for each row. */
 export type TermTest = (shape: Shape) => boolean | RowTest;
 
-/** @param vocabulary the vocabulary of the pieces to be tested */
-export function compileTerm(
-  { isNot, wanted }: Term,
+/**
+ * Compiles the test that all terms hold.
+ * @param vocabulary the vocabulary of the pieces to be tested
+ */
+export function compileTerms(
+  terms: readonly Term[],
   log: SearchedLog,
   vocabulary: Vocabulary,
 ): TermTest {
-  const test = compileCondition(wanted, log, vocabulary);
+  const tests = cheapestFirst(terms).map(({ wanted, isNot }) => {
+    if (!isGroup(wanted)) return negateIf(isNot, compileCondition(wanted, log, vocabulary));
+    const inner = toConjunction(wanted, isNot);
+    return negateIf(inner.isNot, compileTerms(inner.terms, log, vocabulary));
+  });
+  return (shape) => {
+    const results = tests.map((test) => test(shape));
+    if (results.includes(false)) return false;
+    const left = results.filter((result) => typeof result === 'function');
+    if (left.length <= 1) return left[0] ?? true;
+    return (piece, at, row) => left.every((test) => test(piece, at, row));
+  };
+}
+
+/** Orders terms so that the expensive ones run last: actor lookups, then text. */
+export function cheapestFirst(terms: readonly Term[]): readonly Term[] {
+  const cost = (term: Term): number =>
+    hasKind(term, 'text') ? 2 : Number(hasKind(term, 'by', 'user', 'word'));
+  return terms.toSorted((one, other) => cost(one) - cost(other));
+}
+
+function negateIf(isNot: boolean, test: TermTest): TermTest {
   if (!isNot) return test;
   return (shape) => {
     const result = test(shape);
@@ -65,7 +98,7 @@ export function compileTerm(
 }
 
 function compileCondition(
-  wanted: TermCondition,
+  wanted: LeafCondition,
   log: SearchedLog,
   vocabulary: Vocabulary,
 ): TermTest {
@@ -74,8 +107,14 @@ function compileCondition(
     case 'word':
       return wordTest(wanted.word, log, vocabulary);
     case 'text': {
-      const { text } = wanted;
-      return () => textOf !== undefined && ((_piece, _at, row) => textOf(row).includes(text));
+      const isMatch = rawTextTest(wanted);
+      return () => textOf !== undefined && ((_piece, _at, row) => isMatch(textOf(row)));
+    }
+    case 'time': {
+      const { from, to } = wanted.time;
+      return () =>
+        ({ times }, at) =>
+          (times[at] ?? NaN) >= from && (times[at] ?? NaN) < to;
     }
     case 'user': {
       const isMatch = userTest(wanted.values);
@@ -320,9 +359,9 @@ function numberTest(
   };
 }
 
-/** Whether a stream passes a search's `hsm:` terms. */
+/** Whether a search can find events of a stream. */
 export function mayMatchStream({ terms }: Search, stream: string): boolean {
-  return terms.every(
-    ({ isNot, wanted }) => wanted.kind !== 'hsm' || hsmTest(wanted.values)(stream) !== isNot,
-  );
+  const decide = (wanted: LeafCondition) =>
+    wanted.kind === 'hsm' ? hsmTest(wanted.values)(stream) : undefined;
+  return decideTerms(terms, decide) !== false;
 }

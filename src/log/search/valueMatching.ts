@@ -8,11 +8,12 @@ import type { ShapeFacts } from '../scan/shape';
 import { normaliseOpcode, opcodeNames } from './opcodeInput';
 import { parseDecimal, parseHex } from '../syntax/values';
 import { wildcardTest, type TextTest } from '../text/wildcard';
-import type { TermCondition } from './search';
+import type { TermCondition, TextCondition } from './search';
 import { hasWildcard, type TypedValue } from './searchTokens';
 import { operationTexts, responseTexts } from './searchableTexts';
 import type { LabelledKey } from '../event/keyLabel';
 import type { ExactNumber } from '../text/exactNumber';
+import { labelPattern, type FieldLabel } from '../syntax/labels';
 
 /** Compares the values typed in a search with those of events. */
 
@@ -73,11 +74,52 @@ export function labelledTest(
     byHandle.get(handle)?.some(({ from, to }) => from <= time && time < to) === true;
 }
 
-/** Matches any part of a text, ignoring case. */
-export function fragmentTest(value: Value): TextTest {
-  const test = wildcardTest(['', ...splitAtWildcards(value).map(lowerCase), '']);
-  return (text) => test(text.toLowerCase());
+const apostrophe = /['‘’]/;
+
+export function hasApostrophe(text: string): boolean {
+  return apostrophe.test(text);
 }
+
+/** Matches any part of a text, ignoring case and the shape of apostrophes. */
+export function fragmentTest(value: Value): TextTest {
+  const fold = hasApostrophe(value.text)
+    ? (text: string) => text.toLowerCase().replace(/[‘’]/g, "'")
+    : lowerCase;
+  const test = wildcardTest(['', ...splitAtWildcards(value).map(fold), '']);
+  return (text) => test(fold(text));
+}
+
+/** The parts of a quoted text that every match has verbatim. */
+export function verbatimParts(text: string): readonly string[] {
+  return text.split(/[ \t\u00a0'‘’]+/).filter((part) => part !== '');
+}
+
+const foldBlanks = (text: string): string =>
+  text.replace(/[ \t\u00a0]{2,}|[\t\u00a0]/g, ' ').replace(/[‘’]/g, "'");
+
+/** Tests the raw text of an event or a client line. */
+export function rawTextTest({ text, label }: TextCondition): TextTest {
+  if (label !== undefined) return lineTest(label, text);
+  const parts = verbatimParts(text);
+  if (parts[0] === text) return (raw) => raw.includes(text);
+  const folded = foldBlanks(text);
+  return (raw) =>
+    raw.includes(text) ||
+    (parts.every((part) => raw.includes(part)) && foldBlanks(raw).includes(folded));
+}
+
+/** Tests for a line with a whole value. The number after a name may be left out. */
+function lineTest(label: FieldLabel, value: string): TextTest {
+  const name = labelPattern([label], String.raw`\s+`);
+  const escaped = value.slice(0, maxValueLength).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const end = label.form === 'text' ? String.raw`[ \t\r]*$` : String.raw`(?![^\s(,])`;
+  const start = String.raw`(?<!\S|(?:Target|Public|Secret) )`;
+  const line = new RegExp(String.raw`${start}(?:${name})[ \t]*:[ \t]*${escaped}${end}`, 'im');
+  return (raw) => line.test(raw);
+}
+
+/** Longer than any value that an HSM prints, and short enough for a regular expression. */
+const maxValueLength = 4096;
 
 /** A bare word as a value. Asterisks alone stand for themselves: client logs mask text with them. */
 export function wordValue(word: string): Value {

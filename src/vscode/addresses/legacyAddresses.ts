@@ -1,6 +1,5 @@
 import type * as vscode from 'vscode';
 import { searchOfTime } from '../../log/search/searchText';
-import { joinSearches } from '../../log/search/search';
 import { formatTerm } from '../../log/search/searchTerms';
 import { convertStoredFilter } from '../../log/search/storedFilter';
 import { type SearchQuery, toQueryFilter } from '../../log/cloudwatchSearch/searchQuery';
@@ -8,6 +7,7 @@ import type { InclusiveUsecsRange } from '../../log/time/units';
 import { clusterUri, parseUris } from './explorerAddress';
 import { rangeScheme, searchScheme } from './schemes';
 import type { StreamAddress } from './streamAddress';
+import { appendTerms } from '../../log/search/searchEdits';
 
 // Parses the URIs of tabs restored from version 0.1.0. Nothing creates them any more.
 
@@ -24,7 +24,7 @@ export function parseTailUri({
   const from = Math.floor((performance.timeOrigin - tailLookbackMs) / 1000) * 1e6;
   return {
     sources: [clusterUri(connection, logGroup)],
-    search: joinSearches(
+    search: appendTerms(
       search,
       stream === undefined ? '' : formatTerm('hsm', stream),
       searchOfTime({ from, to: Infinity }),

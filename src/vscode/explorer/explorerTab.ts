@@ -8,7 +8,7 @@ import type { ExplorerState } from '../../answers/explorerModel/explorerFacts';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
-import { needsLabels, type Search } from '../../log/search/search';
+import { needsLabels, type Search, usesField } from '../../log/search/search';
 import { timeOfEventId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
 import { sameUri } from '../platform/openTexts';
@@ -187,9 +187,7 @@ export class ExplorerTab implements vscode.Disposable {
   get hasAllMatches(): boolean {
     const { search, scheduler } = this;
     // Senders, labels and incidents come from the replay of the whole cluster.
-    const inferred = ['word', 'user', 'by', 'incident'];
-    const needsCluster =
-      needsLabels(search) || search.terms.some(({ wanted }) => inferred.includes(wanted.kind));
+    const needsCluster = needsLabels(search) || usesField(search, 'word', 'user', 'by', 'incident');
     return !needsCluster && scheduler.appliedLogs?.doneSearch === search.text;
   }
 

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { withTerm } from '../../log/search/searchTerms';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { HumanError } from '../../sources/humanError';
@@ -10,6 +9,7 @@ import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';
 import type { TabContext } from './tabView';
 import { askText } from '../ui/prompts';
+import { withTerm } from '../../log/search/searchEdits';
 
 type SearchMessage = Extract<
   FromPage,

@@ -25,6 +25,7 @@ import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
 import type { LinkHost } from './richText';
+import { withoutLastTerm } from '../../log/search/searchEdits';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
@@ -324,10 +325,7 @@ class Page {
       this.goBack();
       return;
     }
-    const terms = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];
-    const last = terms.at(-1);
-    if (last === undefined) return;
-    this.send({ type: 'search', text: text.slice(0, text.lastIndexOf(last)).trimEnd() });
+    if (text.trim() !== '') this.send({ type: 'search', text: withoutLastTerm(text) });
   }
 
   /** Ignores keys until a prompt has opened. An early Enter would press the button again, and discard the answers. */

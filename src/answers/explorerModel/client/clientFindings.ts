@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { describeClockOffset } from '../../../cluster/clientLinks/auditLinks';
 import { failureFact, formatFailureTitle } from '../../../log/client/describeClientFailure';
 import { isConnecting, describeUnexplained } from '../../../log/client/lines/describeClientLine';
-import { withTerm, incidentTerm } from '../../../log/search/searchTerms';
+import { incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import { hourUsecs } from '../../../log/time/units';
 import type { TimeFormatter } from '../timeFormatter';
@@ -12,6 +12,7 @@ import type { FoundClientRows } from './clientSelection';
 import type { ExploredClients } from './exploredClients';
 import type { ClientTimeline } from './clientTimeline';
 import type { FailureGroup } from './failureGroups';
+import { withTerm } from '../../../log/search/searchEdits';
 
 /** A failure among the matching client rows, worded for the banner and the Findings view. */
 export interface ClientFinding {

@@ -1,6 +1,6 @@
 import type { Steps } from '../../../log/collections/slices';
 import { inBatches } from '../../../log/collections/batches';
-import type { Search } from '../../../log/search/search';
+import { type Search, hasKind, leavesOf } from '../../../log/search/search';
 import { outcomeValues } from '../../../log/search/searchText';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import { findHsmByAddress } from '../../../log/client/links/hsmAddress';
@@ -33,7 +33,9 @@ export function* findClientRows(
   { rows, hsms = [] }: ExploredClients,
   { terms, time }: Pick<Search, 'terms' | 'time'>,
 ): Steps<FoundClientRows> {
-  const texts = terms.filter(({ wanted: { kind } }) => kind === 'word' || kind === 'text');
+  const texts = terms.filter((term) =>
+    leavesOf([term]).every((leaf) => hasKind(leaf, 'word', 'text')),
+  );
   const fields = terms.filter((term) => !texts.includes(term));
   const byField = yield* rows.match(fields, (address) => findHsmByAddress(address, hsms)?.id);
   const byText = texts.length > 0 && byField.includes(1) ? yield* rows.matchText(texts) : byField;

@@ -10,6 +10,7 @@ import { matchClientRows } from '../../../log/client/clientSearch';
 import { tallyColumn } from '../columns/valueCounts';
 import { ClientValueColumn } from './clientValueColumn';
 import { groupClientFailures, type FailureGroup } from './failureGroups';
+import { memoize } from '../../../log/collections/maps';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
@@ -125,17 +126,16 @@ export class ClientTimeline {
     hsmAt?: (address: string) => string | undefined,
   ): Steps<Uint8Array> {
     const found = new Uint8Array(this.length);
-    const others = terms.filter(({ wanted }) => wanted.kind !== 'incident');
-    for (const [index, { log }] of this.logs.entries())
-      found.set(yield* matchClientRows(log, others, hsmAt), this.starts[index]);
-    for (const { wanted, isNot } of terms) {
-      if (wanted.kind !== 'incident') continue;
+    const rowsOfFailure = memoize((id: string) => {
       const own = new Uint8Array(this.length);
-      const group = this.findFailure(wanted.id);
+      const group = this.findFailure(id);
       if (group !== undefined) this.visit(group, (position) => (own[this.rows[position] ?? 0] = 1));
-      yield* inBatches(0, this.length, (from, to) => {
-        for (let row = from; row < to; row++) if (own[row] === Number(isNot)) found[row] = 0;
-      });
+      return own;
+    });
+    for (const [index, { log }] of this.logs.entries()) {
+      const start = this.starts[index];
+      const lookups = { hsmAt, rowsOfFailure: (id: string) => rowsOfFailure(id).subarray(start) };
+      found.set(yield* matchClientRows(log, terms, lookups), start);
     }
     return found;
   }
@@ -159,7 +159,7 @@ export class ClientTimeline {
 
   /** Matches words and quoted text. That reads the files and each facet repeats it, so the last result is cached. */
   *matchText(terms: readonly Term[]): Steps<Uint8Array> {
-    const key = JSON.stringify(terms.map(({ wanted, isNot }) => [wanted, isNot]));
+    const key = JSON.stringify(terms.map(({ typed, isNot }) => [typed, isNot]));
     if (this.lastText?.key !== key) this.lastText = { key, found: yield* this.match(terms) };
     return this.lastText.found;
   }

@@ -27,14 +27,25 @@ export class EventSet {
     this.words[position >> 5] = (this.words[position >> 5] ?? 0) & ~(1 << (position & 31));
   }
 
+  copy(): EventSet {
+    return new EventSet(0, this.words.length << 5, this);
+  }
+
   /** Unmarks all but these events, or with `isNot` only these. */
   keepPositions(positions: readonly number[], isNot: boolean): void {
-    const { words } = this;
-    const own = new Int32Array(words.length);
+    const listed = new EventSet(this.words.length << 5, this.words.length << 5);
+    const own = listed.words;
     for (const position of positions)
       own[position >> 5] = (own[position >> 5] ?? 0) | (1 << (position & 31));
-    for (const [word, bits] of own.entries())
-      words[word] = (words[word] ?? 0) & (isNot ? ~bits : bits);
+    this.keepSet(listed, isNot);
+  }
+
+  /** Unmarks the events that another set lacks, or with `isNot` those that it has. */
+  keepSet({ words: own }: EventSet, isNot: boolean): void {
+    const { words } = this;
+    const flip = isNot ? -1 : 0;
+    for (let word = 0; word < words.length; word++)
+      words[word] = (words[word] ?? 0) & ((own[word] ?? 0) ^ flip);
   }
 
   /** The events before `end` that are not marked. */

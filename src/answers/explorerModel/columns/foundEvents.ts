@@ -5,10 +5,17 @@ import { EventSet } from './eventSet';
 import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../../log/collections/batches';
 import { findMatchingRows, textsPerStep } from '../../../log/search/matchingRows';
-import { parsePastedNumber } from '../../../log/search/valueMatching';
-import type { Search, Term, TermCondition } from '../../../log/search/search';
+import { parsePastedNumber, rawTextTest } from '../../../log/search/valueMatching';
+import {
+  type Search,
+  type Term,
+  type TermCondition,
+  isGroup,
+  termOf,
+  toConjunction,
+} from '../../../log/search/search';
 import { allTimes } from '../../../log/search/searchTimes';
-import { numberFields } from '../../../log/search/termPredicates';
+import { cheapestFirst, numberFields } from '../../../log/search/termPredicates';
 import { keepMatching, type TermMarks, markMatchingRows } from './termMarks';
 
 /** The events that match. Terms are evaluated per kind whenever possible. */
@@ -22,13 +29,37 @@ export function* findMatchingEvents(
   if (!answers.includes(1)) return new EventSet(0, 0);
   const found = new EventSet(events.positionAt(from), events.positionAt(to));
   yield* found.keep(events.columns.kinds, answers);
-  for (const { wanted, isNot } of search.terms.filter((term) => !isDecidedByKind(term))) {
-    if (wanted.kind === 'incident') found.keepPositions(wanted.events?.positions ?? [], isNot);
+  yield* keepUndecided(search.terms, logs, events, found);
+  return found;
+}
+
+/** Applies the terms that the kind of an event does not decide. */
+function* keepUndecided(
+  terms: readonly Term[],
+  logs: readonly ExploredLog[],
+  events: EventColumns,
+  found: EventSet,
+): Steps<void> {
+  const undecided = cheapestFirst(terms.filter((term) => !isDecidedByKind(term)));
+  for (const { wanted, isNot } of undecided) {
+    if (isGroup(wanted)) {
+      const inner = toConjunction(wanted, isNot);
+      const own = found.copy();
+      yield* own.keep(
+        events.columns.kinds,
+        matchKinds(inner.terms.filter(isDecidedByKind), events),
+      );
+      if (own.ends().length > 0) yield* keepUndecided(inner.terms, logs, events, own);
+      found.keepSet(own, inner.isNot);
+    } else if (wanted.kind === 'time') {
+      const { from, to } = wanted.time;
+      found.keepSet(new EventSet(events.positionAt(from), events.positionAt(to)), isNot);
+    } else if (wanted.kind === 'incident')
+      found.keepPositions(wanted.events?.positions ?? [], isNot);
     else if (wanted.kind !== 'text')
       yield* keepMatching(found, events, yield* matchNumberTerm(wanted, logs, events), isNot);
   }
-  yield* keepTexts(search, logs, events, found);
-  return found;
+  yield* keepTexts(undecided, logs, events, found);
 }
 
 /**
@@ -41,9 +72,7 @@ export function fingerprintSearch(
   counts: Uint32Array,
 ): string {
   const answers = findKinds(search, events).filter((_answer, kind) => counts[kind] !== 0);
-  const others = search.terms
-    .filter((term) => !isDecidedByKind(term))
-    .map(({ from, to }) => search.text.slice(from, to));
+  const others = search.terms.filter((term) => !isDecidedByKind(term)).map(({ typed }) => typed);
   return [answers.join(''), search.time.from, search.time.to, ...others].join('\n');
 }
 
@@ -52,6 +81,9 @@ function isDecidedByKind({ wanted }: Term): boolean {
   switch (wanted.kind) {
     case 'word':
       return parsePastedNumber(wanted.word.toLowerCase()) === undefined;
+    case 'all':
+    case 'any':
+      return wanted.terms.every(isDecidedByKind);
     case 'user':
     case 'by':
     case 'hsm':
@@ -61,6 +93,7 @@ function isDecidedByKind({ wanted }: Term): boolean {
     case 'response':
       return true;
     case 'text':
+    case 'time':
     case 'key':
     case 'session':
     case 'connection':
@@ -107,10 +140,6 @@ function areInKeyColumn(handles: readonly bigint[], { keyHandles }: EventColumns
   return !keyHandles.hasUnlisted && !handles.includes(0n);
 }
 
-function termOf(wanted: TermCondition, isNot = false): Term {
-  return { wanted, isNot, from: 0, to: 0 };
-}
-
 /** Finds the matches of a numeric field or a bare number. */
 function* matchNumberTerm(
   wanted: TermCondition,
@@ -137,13 +166,13 @@ function* matchNumberTerm(
 
 /** Applies the quoted-text terms, reading only the events that still match. */
 function* keepTexts(
-  { terms }: Search,
+  terms: readonly Term[],
   logs: readonly ExploredLog[],
   events: EventColumns,
   found: EventSet,
 ): Steps<void> {
   const texts = terms.flatMap(({ wanted, isNot }) =>
-    wanted.kind === 'text' ? { ...wanted, isNot } : [],
+    wanted.kind === 'text' ? { isMatch: rawTextTest(wanted), isNot } : [],
   );
   if (texts.length === 0) return;
   const positions = yield* found.positions();
@@ -151,7 +180,7 @@ function* keepTexts(
     for (const position of positions.subarray(from, to)) {
       const { log, row } = events.eventAt(position);
       const own = logs[log]?.log.eventText(row) ?? '';
-      if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found.delete(position);
+      if (texts.some(({ isMatch, isNot }) => isMatch(own) === isNot)) found.delete(position);
     }
   };
   yield* inBatches(0, positions.length, read, textsPerStep);

@@ -7,7 +7,7 @@ import {
 } from '../../../cluster/findings/activity/inventory/inventory';
 import { type NamedState, buildNamedState } from '../../../cluster/record/names/namedState';
 import type { NamedListing } from '../../../log/listings/listing';
-import { type Search, withoutTime } from '../../../log/search/search';
+import type { Search } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/collections/slices';
 import type { LogSet } from '../../logSet/logSet';
@@ -30,7 +30,7 @@ import {
   type ListingNotes,
   describeInventoryListings,
 } from './inventoryNotes';
-import { hasEventTerms, createEventTest, createNameTest, type ItemTest } from './inventorySearch';
+import { hasEventTerms, createEventTest, createItemTest, type ItemTest } from './inventorySearch';
 import { buildKeyInventory } from './keyInventory';
 import type {
   InventoryKind,
@@ -40,6 +40,7 @@ import type {
   Sorting,
 } from './inventoryViewModel';
 import { buildUserInventory } from './userInventory';
+import { withTime } from '../../../log/search/searchEdits';
 
 /** A group lists this many members. The search finds the others. */
 const maxMembers = 50;
@@ -188,9 +189,8 @@ export class InventoryModel {
     const reason = whyNoState(facts, source.logSet);
     const built = reason === undefined ? this.built.value : undefined;
     const { items = [], columns = [], groups = [] } = built?.inventory ?? {};
-    const isNamed = createNameTest(search, facts);
     const isInEvents = hasEventTerms(search, facts) ? this.eventFilter.value : undefined;
-    const test: ItemTest = (item) => isNamed(item) && isInEvents?.(item) !== false;
+    const test = createItemTest(search, facts, isInEvents);
     const found = built === undefined ? [] : this.sort(built, sorting).filter(test);
     const groupViews = groups.flatMap((group) => buildGroupView(group, test, facts));
     const waiting = plainNote(l10n.t('Reading the logs…'));
@@ -342,6 +342,6 @@ function nothingFound(kind: InventoryKind, search: Search, all: number): PageNot
     kind === 'keys'
       ? l10n.t('The log shows no persistent key at this time.')
       : l10n.t('The log shows no user at this time.');
-  const now = searchAction(withoutTime(search), l10n.t('Go to the end of the log'));
+  const now = searchAction(withTime(search.text, ''), l10n.t('Go to the end of the log'));
   return plainNote(text, search.time.to === Infinity ? undefined : now);
 }

@@ -1,9 +1,10 @@
 /** Applies the search to users and keys. They are listed as of the end of its time range; its start is ignored. */
 import { userKey } from '../../../log/table/sender';
-import type { Search, TermCondition } from '../../../log/search/search';
+import { type Search, type TermCondition, decideTerms, leavesOf } from '../../../log/search/search';
 import {
   parseTypedNumber,
   fragmentTest,
+  rawTextTest,
   userTest,
   wordValue,
 } from '../../../log/search/valueMatching';
@@ -11,21 +12,27 @@ import type { Steps } from '../../../log/collections/slices';
 import type { EventSet } from '../columns/eventSet';
 import type { ExplorerFacts } from '../explorerFacts';
 import type { Searchable } from './inventory';
+import { memoize } from '../../../log/collections/maps';
 
 export type ItemTest = (item: Searchable) => boolean;
 
-/** Tests the terms that match an item's own names and text, so they also find an item that is in no event. */
-export function createNameTest({ terms }: Search, facts: ExplorerFacts): ItemTest {
-  const tests = terms.flatMap(({ isNot, wanted }) => {
-    const test = conditionTest(wanted, facts);
-    return test === undefined ? [] : (item: Searchable) => test(item) !== isNot;
-  });
-  return (item) => tests.every((test) => test(item));
+/**
+ * Tests an item by its own names and text, so that one in no event is found too.
+ * @param isInEvents decides where the names do not
+ */
+export function createItemTest(
+  { terms }: Search,
+  facts: ExplorerFacts,
+  isInEvents: ItemTest | undefined,
+): ItemTest {
+  const testOf = memoize((wanted: TermCondition) => conditionTest(wanted, facts));
+  return (item) =>
+    decideTerms(terms, (wanted) => testOf(wanted)?.(item)) ?? isInEvents?.(item) !== false;
 }
 
 /** Whether a search has terms that only events can match, such as `is:failed`. */
 export function hasEventTerms({ terms }: Search, facts: ExplorerFacts): boolean {
-  return terms.some(({ wanted }) => conditionTest(wanted, facts) === undefined);
+  return leavesOf(terms).some(({ wanted }) => conditionTest(wanted, facts) === undefined);
 }
 
 function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTest | undefined {
@@ -37,8 +44,9 @@ function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTe
         test(text) || (handle !== undefined && keys.some((key) => key.handle === handle));
     }
     case 'text': {
-      const lower = wanted.text.toLowerCase();
-      return ({ text }) => text.includes(lower);
+      if (wanted.label !== undefined) return undefined;
+      const test = rawTextTest({ ...wanted, text: wanted.text.toLowerCase() });
+      return ({ text }) => test(text);
     }
     case 'user':
     case 'by': {

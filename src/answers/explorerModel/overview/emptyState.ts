@@ -1,15 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import {
-  needsLabels,
-  type Search,
-  searchedIncident,
-  withoutTime,
-} from '../../../log/search/search';
+import { needsLabels, type Search, searchedIncident } from '../../../log/search/search';
 import { findCorrection, type KnownValue, formatCorrection } from '../../../log/search/suggestions';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
 import type { PageAction, Overview } from '../viewModel';
 import { suggestColonSyntax } from '../../../log/search/colonSyntax';
+import { withTime } from '../../../log/search/searchEdits';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
 export function buildEmptyState(
@@ -55,7 +51,7 @@ export function buildEmptyState(
     : l10n.t('No event matches in this time range.');
   return {
     content: [{ text }],
-    actions: [searchAction(withoutTime(search), l10n.t('Search all times'))],
+    actions: [searchAction(withTime(search.text, ''), l10n.t('Search all times'))],
   };
 }
 

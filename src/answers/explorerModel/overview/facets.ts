@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/syntax/hsmId';
 import { capitalised, printable } from '../../../log/text/printable';
-import { findTermState, formatTerm } from '../../../log/search/searchTerms';
+import { formatTerm } from '../../../log/search/searchTerms';
 import type { Facet } from '../viewModel';
 import type { CountedValues } from '../columns/valueCounts';
 import { formatKeyLabel } from '../../../log/event/keyLabel';
@@ -10,6 +10,7 @@ import { hasWildcard } from '../../../log/search/searchTokens';
 import { toExactNumber } from '../../../log/text/exactNumber';
 import { labelOfHandle } from '../columns/keyLabels';
 import type { ExplorerFacts } from '../explorerFacts';
+import { findTermState } from '../../../log/search/searchEdits';
 
 /** In display order. */
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;

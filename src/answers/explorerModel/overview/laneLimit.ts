@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Search } from '../../../log/search/search';
+import { type Search, leavesOf } from '../../../log/search/search';
 import type { ExplorerFacts } from '../explorerFacts';
 import type { EventChart } from '../viewModel';
 
@@ -22,7 +22,9 @@ export function limitLanes(
 ): readonly Lane[] {
   if (lanes.length <= maxLanes) return lanes;
   const isSearched = events.kinds.hsmTest(
-    terms.flatMap(({ wanted, isNot }) => (wanted.kind === 'hsm' && !isNot ? wanted.values : [])),
+    leavesOf(terms).flatMap(({ wanted, isNot }) =>
+      wanted.kind === 'hsm' && !isNot ? wanted.values : [],
+    ),
   );
   const withGaps = new Set(missing.map(({ hsm }) => hsm));
   const rank = ({ hsm, marks }: HsmLane): number =>

@@ -2,12 +2,13 @@ import * as l10n from '@vscode/l10n';
 import type { Incident } from '../../../cluster/findings/wording/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Search } from '../../../log/search/search';
-import { findTermState, formatTerm, incidentTerm } from '../../../log/search/searchTerms';
+import { formatTerm, incidentTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/collections/slices';
 import type { TimeFormatter } from '../timeFormatter';
 import type { EventSet } from '../columns/eventSet';
 import { searchAround } from '../surroundings';
 import { locateIncidentEvents, type IncidentEvents, type MergedLogs } from './incidentEvents';
+import { asksForTerm } from '../../../log/search/searchEdits';
 
 /** An incident, located among the explorer's events. */
 export interface LocatedIncident extends IncidentEvents {
@@ -72,7 +73,5 @@ export function matchesFinding(
     ...incident.users.map((name) => formatTerm('user', name)),
     ...incident.keys.map((handle) => formatTerm('key', handle)),
   ];
-  return (
-    isInTime && (named.length === 0 || named.some((term) => findTermState(text, term) === 'only'))
-  );
+  return isInTime && (named.length === 0 || named.some((term) => asksForTerm(text, term)));
 }

@@ -21,8 +21,8 @@ import { chooseBanners } from './banners';
 import * as l10n from '@vscode/l10n';
 import type { TimeFormatter } from '../timeFormatter';
 import type { Search } from '../../../log/search/search';
-import { findTermState } from '../../../log/search/searchTerms';
 import { countLabels, keysWithHandle } from '../columns/keyLabels';
+import { findTermState } from '../../../log/search/searchEdits';
 
 /** The chart zooms in on a selected range if the logs span more than this multiple of it. */
 const maxTimesLonger = 50;

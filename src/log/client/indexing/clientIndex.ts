@@ -114,6 +114,7 @@ export class ClientIndex {
       text: (row) =>
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
+      time: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),
       lineNumber: (row) =>
         cursor.read(row, (at, _, part) => part.firstLine + (part.lines[at] ?? 0)),
     };

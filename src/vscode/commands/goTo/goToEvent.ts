@@ -5,7 +5,6 @@ import {
   type VisibleEvents,
 } from '../../../answers/decoded/visibleEvents';
 import { searchOfTime } from '../../../log/search/searchText';
-import { joinSearches, withoutTime } from '../../../log/search/search';
 import { type EventSubject, findSubjectAt } from '../../../cluster/subjects/eventSubject';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { isoMicroseconds } from '../../../log/time/moments';
@@ -16,6 +15,7 @@ import { getActiveLog, requireSelection } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 import { askText } from '../../ui/prompts';
+import { withTime } from '../../../log/search/searchEdits';
 
 type Kind = EventSubject['kind'];
 
@@ -28,10 +28,13 @@ export const goToPreviousOfUser = createGoToRelated('user', 'previous');
 export const goToNextOfSession = createGoToRelated('session', 'next');
 export const goToPreviousOfSession = createGoToRelated('session', 'previous');
 
+/** The lens of a raw log passes `wraps`: it is far from the cursor, which may be after the last failure. */
 function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
-  return (context) => async () => {
+  return (context) => async (options?: { readonly wraps?: boolean }) => {
     const { events, at, show } = await getActiveLog(context);
-    const target = events.findNeighbour(at, direction, hasFailed);
+    const target =
+      events.findNeighbour(at, direction, hasFailed) ??
+      (options?.wraps === true ? events.findNeighbour(-1, direction, hasFailed) : undefined);
     if (target !== undefined) show(target);
     else if (direction === 'next') showStatus(vscode.l10n.t('No later failure.'));
     else showStatus(vscode.l10n.t('No earlier failure.'));
@@ -163,10 +166,7 @@ export const goToTime: CommandFactory = (context) => async () => {
   if (!isUnread(typed)) show(events.findByTime(typed) ?? last);
   else
     tab?.request({
-      search: joinSearches(
-        withoutTime(tab.search),
-        searchOfTime({ from: typed, to: typed + 600e6 }),
-      ),
+      search: withTime(tab.search.text, searchOfTime({ from: typed, to: typed + 600e6 })),
     });
 };
 

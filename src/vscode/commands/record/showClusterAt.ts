@@ -9,13 +9,13 @@ import { parseTimeRange } from '../../../log/time/timeRange';
 import { writeScratchFile } from '../../files/scratchTexts';
 import type { CommandFactory, CommandContext } from '../context';
 import { replayActiveLogs } from './activeRecord';
-import { joinSearches, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
 import { updateExplorer } from '../views/explore';
 import { LogSet, listUnreadReasons } from '../../../answers/logSet/logSet';
 import { noteText } from '../../../answers/input/note';
 import { atOnce } from '../../../log/collections/slices';
 import { askText } from '../../ui/prompts';
+import { withTime } from '../../../log/search/searchEdits';
 
 /** The moment to show, and an earlier one to compare it with. Unix µs. */
 interface Moments {
@@ -79,8 +79,8 @@ async function showStates(context: CommandContext, question: TimePrompt): Promis
       from: -Infinity,
       to: moments.to === log.last ? Infinity : moments.to + 1,
     });
-    const terms = tab === undefined ? '' : withoutTime(tab.search);
-    await updateExplorer(context, () => ({ view, search: joinSearches(terms, until) }));
+    const search = withTime(tab?.search.text ?? '', until);
+    await updateExplorer(context, () => ({ view, search }));
   } else await showAsText(context, replayed ?? (await replayActiveLogs(context)), moments);
 }
 

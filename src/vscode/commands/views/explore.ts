@@ -1,10 +1,6 @@
 import * as vscode from 'vscode';
 import { ReadAction } from '../../../answers/explorerModel/pageNotes';
 import { searchOfTime } from '../../../log/search/searchText';
-import { parseSearch } from '../../../log/search/parseSearch';
-import { withoutTime } from '../../../log/search/search';
-import { withTerm } from '../../../log/search/searchTerms';
-import { clockOfNow } from '../../../log/search/searchTimes';
 import { findFieldAt } from '../../../log/embedded/embeddedFields';
 import { holdsEvents } from '../../../answers/input/textKind';
 import { AuditLog } from '../../../log/table/auditLog';
@@ -35,6 +31,7 @@ import { openDecodedText } from './openAsText';
 import { sameUri, textTabUris } from '../../platform/openTexts';
 import { findInPages } from '../../../sources/model/listPage';
 import { executeCommand } from '../../platform/commandIds';
+import { withTerm, withTime } from '../../../log/search/searchEdits';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
@@ -230,8 +227,8 @@ export const clearTail = createExplorerCommand((search, { activeExplorer, clock 
 });
 
 /** Removes the time limit, so earlier events show too. */
-export const openTailed = createExplorerCommand((search, { clock }) => ({
-  search: withoutTime(parseSearch(search, clockOfNow(clock() * 1000))),
+export const openTailed = createExplorerCommand((search) => ({
+  search: withTime(search, ''),
 }));
 
 /** Shows the events of a cluster or stream as they arrive. */

@@ -2,7 +2,6 @@ import * as vscode from 'vscode';
 import { detectWrappingContainer } from '../../../log/containers/containers';
 import { holdsEvents } from '../../../answers/input/textKind';
 import { formatAnyOfTerm, searchOfTime } from '../../../log/search/searchText';
-import { joinSearches } from '../../../log/search/search';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { type DecodedAddress, parseDecodedUri } from '../../addresses/decodedAddress';
 import { parseRangeUri, parseSearchUri } from '../../addresses/legacyAddresses';
@@ -26,6 +25,7 @@ import { pickClusterRow } from '../pickers/rowPick';
 import { tryStat } from '../../files/atomicFiles';
 import { pickFiles, pickItem } from '../../ui/prompts';
 import { sameUri } from '../../platform/openTexts';
+import { appendTerms } from '../../../log/search/searchEdits';
 
 /** The argument that a menu passes to a command. */
 export type LogArgument = vscode.Uri | ClusterNode | StreamNode;
@@ -63,7 +63,7 @@ export async function resolveExplorerTarget({
   const areStreams = parts.every(({ stream }) => stream !== undefined);
   return {
     uri: areStreams ? streamsTabUri(first.uri, streams) : await resolveEditorUri(first.uri),
-    search: joinSearches(
+    search: appendTerms(
       search,
       areStreams ? formatAnyOfTerm('hsm', streams) : '',
       parts.every((part) => part.search === first.search) ? first.search : '',
@@ -89,7 +89,7 @@ function toExplorerTarget(
   return {
     uri: clusterUri(stream.connection, stream.logGroup),
     stream: found === undefined ? stream.stream : found.searched,
-    search: joinSearches(
+    search: appendTerms(
       filter?.text ?? '',
       text === undefined ? '' : formatTerm('text', text),
       searchOfTime(toUsecsRange(stream.range ?? allTime)),

@@ -3,7 +3,6 @@ import { prepareSingleLogRecord } from '../../../cluster/subjects/singleLogRecor
 import { streamOfRow } from '../../../answers/input/namedLog';
 import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
 import { formatAnyOfTerm, timeTerm } from '../../../log/search/searchText';
-import { joinSearches } from '../../../log/search/search';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { formatHex } from '../../../log/text/exactNumber';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
@@ -19,6 +18,7 @@ import type { CommandFactory } from '../context';
 import { updateExplorer } from './explore';
 import { openDecodedText } from './openAsText';
 import { pickName } from '../pickers/namePick';
+import { appendTerms } from '../../../log/search/searchEdits';
 
 /**
  * Creates a command that narrows the search by a field of the selected event.
@@ -47,7 +47,7 @@ function createFilterCommand(
           : streamOfRow({ ...named, name: undefined }, event.row),
     });
     if (filter === undefined) throw new HumanError(nothing());
-    const narrowed = (search: string): string => joinSearches(search, filter);
+    const narrowed = (search: string): string => appendTerms(search, filter);
     if (context.prefersText())
       await openDecodedText(context, { ...address, search: narrowed(address.search) }, event);
     else
@@ -107,7 +107,7 @@ export const filterBySession = createFilterCommand(
     if (session === undefined) throw new HumanError(unknownSessionMessage());
     const [first, last] = timesOf(table, session.rows);
     const reboot = table.rebootCounter(row);
-    return joinSearches(
+    return appendTerms(
       formatTerm('connection', formatHex((handle >> sessionBits) << sessionBits)),
       reboot === undefined ? '' : formatTerm('start', formatHex(reboot)),
       stream === undefined ? '' : formatTerm('hsm', stream),

@@ -193,7 +193,10 @@ describe('the server for assistants', () => {
   it('corrects a wrong field, a misspelt name and an unknown input @slow', async () => {
     const assistant = await start(['--sample']);
     assert.match(await assistant.error('events', { where: 'actor:admin' }), /by:/);
-    assert.match(await assistant.error('count', { where: 'a OR b' }), /OR/);
+    assert.match(
+      await assistant.error('count', { where: 'a OR since:2h' }),
+      /cannot stand in an OR/,
+    );
     const { untrusted } = await assistant.page('findings', { where: 'user:paymnts_app' });
     assert.match(untrusted.notes.join(), /Did you mean payments_app/);
     const sender = await assistant.page('count', { where: 'by:paymnts_app' });

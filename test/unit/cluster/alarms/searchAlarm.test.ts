@@ -117,19 +117,22 @@ describe('what the alarm of a search counts', () => {
     assert.ok(telling > 60, `only ${telling} searches found something`);
   });
 
-  it('is what the search finds, for any quoted text @slow', () => {
+  it('is the events with exactly the quoted text, blanks included @slow', () => {
     const pieces = fc
       .tuple(fc.constantFrom(...entries), fc.nat(300), fc.integer({ min: 1, max: 12 }))
-      .map(([{ event }, at, length]) =>
-        formatTerm('text', event.message.slice(at, at + length) || 'x'),
-      );
+      .map(([{ event }, at, length]) => event.message.slice(at, at + length) || 'x');
     let patterns = 0;
     fc.assert(
       fc.property(pieces, fc.constantFrom('', '-'), fc.option(pieces), (first, sign, second) => {
-        const search = second === null ? first : `${first} ${sign}${second}`;
+        const more = second === null ? '' : ` ${sign}${formatTerm('text', second)}`;
+        const search = `${formatTerm('text', first)}${more}`;
+        const expected = entries
+          .map(({ event }) => event.message)
+          .filter((text) => text.includes(first))
+          .filter((text) => second === null || text.includes(second) === (sign === ''));
         const plan = planOf(search);
         patterns += plan.filters.length;
-        assert.deepEqual(counted(plan), found(search), search);
+        assert.deepEqual(counted(plan), expected.sort(), search);
       }),
       { numRuns: 80 },
     );

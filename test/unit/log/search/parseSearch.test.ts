@@ -31,9 +31,9 @@ describe('the language of searches', () => {
 
   it('takes the headings of the filters as fields', () => {
     assert.deepEqual(wanted('Who:bob Outcome:Succeeded'), wanted('by:bob is:ok'));
-    assert.deepEqual(faults('outcome:bad who: outcomes:ok'), [
+    assert.deepEqual(faults('outcome:bad who: -x outcomes:ok'), [
       'outcome:bad | outcome: takes failed, ok or unknown, not "bad".',
-      'who: | who: needs a value right after the colon, with no space.',
+      'who: | who: needs a value after the colon.',
       'outcomes:ok | There is no field outcomes:, so this is searched for as a word. Did you mean outcome:?',
     ]);
   });
@@ -64,15 +64,14 @@ describe('the language of searches', () => {
   });
 
   it('says what is wrong with a value, and leaves the term out', () => {
-    assert.deepEqual(faults('seq:xyz is:bad user: a OR b since:soon -since:2h'), [
+    assert.deepEqual(faults('seq:xyz is:bad user: since:soon -since:2h'), [
       'seq:xyz | seq: takes a number such as 0x1d, not "xyz".',
       'is:bad | is: takes failed, ok or unknown, not "bad".',
-      'user: | user: needs a value right after the colon, with no space.',
-      'OR | There is no OR. Separate the values of a field with commas: user:alice,bob.',
+      'user: | user: needs a value after the colon.',
       '-since:2h | There is no -since:. Use until: instead.',
       'since:soon | "soon" is not a time. Use 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z, and quote a time that contains spaces.',
     ]);
-    assert.deepEqual(wanted('seq:xyz is:bad user: x'), [{ kind: 'word', word: 'x' }]);
+    assert.deepEqual(wanted('seq:xyz is:bad x user:'), [{ kind: 'word', word: 'x' }]);
   });
 
   it('has a fault for an incident, which only the explorer can look up', () => {

@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { findTermState, formatTerm, withTerm } from '../../../../src/log/search/searchTerms';
+import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { userNames } from '../../../fixtures/auditLogs';
 import { splitAtWildcards } from '../../../../src/log/search/valueMatching';
+import { findTermState, withTerm } from '../../../../src/log/search/searchEdits';
 
 const names = fc.oneof(userNames, fc.constant('a*'), fc.string({ unit: 'binary', maxLength: 20 }));
 
@@ -28,7 +29,7 @@ describe('a term of a search', () => {
 
   it('is added, negated and removed without changing the rest of the search', () => {
     const rest = 'wrong  "a b"';
-    assert.equal(withTerm(rest, 'is:failed', 'only'), 'wrong "a b" is:failed');
+    assert.equal(withTerm(rest, 'is:failed', 'only'), 'wrong  "a b" is:failed');
     assert.equal(withTerm('is:failed x', 'is:failed', 'not'), 'x -is:failed');
     assert.equal(withTerm('x -is:failed', 'is:failed', 'only'), 'x is:failed');
     assert.equal(withTerm('x NOT is:failed y', 'is:failed', 'none'), 'x y');

@@ -37,7 +37,7 @@ const rowsOf = (log: ClientLog) =>
 
 function found(log: ClientLog, search: string): number[] {
   const { terms } = parseSearch(search, clockOfNow(0));
-  const matches = atOnce(matchClientRows(log, terms, () => 'hsm-abcdefghijk'));
+  const matches = atOnce(matchClientRows(log, terms, { hsmAt: () => 'hsm-abcdefghijk' }));
   return [...matches.keys()].filter((row) => matches[row] === 1);
 }
 
