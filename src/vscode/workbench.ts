@@ -97,6 +97,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     proxy: editorProxy,
     onSharedName: warnOfSharedName,
     rates: new RequestRates(systemClock),
+    watchRequest: (name: string, action: string) => tree.watchRequest(name, action),
   };
   const connections = new Connections(new ConfigValue<unknown>('connections', []), {
     sample: sampleSource,
@@ -190,7 +191,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     logError,
   );
   const askAbove = new ConfigValue('insights.askAbove', 10);
-  const tree = new ClusterTree(
+  const tree: ClusterTree = new ClusterTree(
     connections,
     showSample,
     { command: exploreSelected, title: vscode.l10n.t('Explore') },

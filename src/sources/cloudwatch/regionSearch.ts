@@ -14,7 +14,7 @@ const regionTimeoutMs = 20_000;
 export interface RegionResult {
   readonly region: string;
   /** Only `checked` says anything about the region's clusters. */
-  readonly outcome: 'checked' | 'disabled' | 'denied' | 'silent' | 'failed' | 'cancelled';
+  readonly outcome: 'checked' | 'rejected' | 'denied' | 'silent' | 'failed' | 'cancelled';
   readonly clusters: readonly Cluster[];
   readonly error?: unknown;
 }
@@ -23,7 +23,7 @@ export interface RegionResult {
 export type SearchRegion = (region: string, signal: AbortSignal) => Promise<RegionResult>;
 
 const outcomes: Partial<Record<AwsErrorKind, RegionResult['outcome']>> = {
-  unknownKey: 'disabled', // a region that is not enabled knows none of the account's keys
+  unknownKey: 'rejected', // the region is not enabled, or does not take the tokens of STS's global endpoint
   accessDenied: 'denied',
   noAnswer: 'silent',
   noNetwork: 'silent',

@@ -18,17 +18,15 @@ import {
   type MetricSeries,
 } from '../model/healthSource';
 import type { Cluster } from '../model/logGroup';
-import { settleRequest } from './settled';
+import { type Settled, settleRequest } from './settled';
 import { hourMs, minuteMs } from '../../log/time/units';
 
 /**
- * - `alarm`: a CloudWatch alarm is firing
  * - `concern`: needs attention
- * - `unknown`: data is missing or incomplete
- * - `unpublished`: the HSM type has no such metric
+ * - `unknown`: there is no recent data
  * - `gone`: the HSM has left the cluster
  */
-export type HealthState = 'alarm' | 'concern' | 'fine' | 'unknown' | 'unpublished' | 'gone';
+type HealthState = 'concern' | 'fine' | 'unknown' | 'gone';
 
 /** The latest value for one HSM. Every HSM in the cluster has a reading, even without data. */
 export interface HsmReading {
@@ -45,7 +43,7 @@ export interface HsmReading {
   readonly isUnread: boolean;
 }
 
-export interface HsmPoint extends HsmReading {
+interface HsmPoint extends HsmReading {
   readonly value: number;
   readonly at: number;
 }
@@ -53,24 +51,24 @@ export interface HsmPoint extends HsmReading {
 /** The current state of one cluster metric. */
 export interface MetricReading {
   readonly metric: Metric;
-  readonly state: HealthState;
   /** Undefined if no HSM has data. */
   readonly worst: HsmPoint | undefined;
   readonly hsms: readonly HsmReading[];
   /** HSMs in service that have no recent data. */
   readonly silent: readonly string[];
   readonly limit: number | undefined;
-  readonly threshold: MetricThreshold | undefined;
-  readonly alarms: readonly ClusterAlarm[];
-  /** Whether the service returned incomplete data. */
-  readonly isUnread: boolean;
+}
+
+/** What is known of a cluster's health. */
+export interface HealthParts {
+  /** A range that ends now; like `alarms`, undefined if it could not be read. */
+  readonly metrics: ClusterMetrics | undefined;
+  readonly alarms: readonly ClusterAlarm[] | undefined;
+  readonly facts: Settled<ClusterFacts | undefined>;
 }
 
 /** A cluster's health, with an error for each part that could not be read. */
-export interface ClusterHealth {
-  readonly readings: readonly MetricReading[];
-  readonly alarms: readonly ClusterAlarm[];
-  readonly facts: ClusterFacts | undefined;
+export interface ClusterHealth extends HealthParts {
   /** Unix ms. */
   readonly now: number;
   readonly errors: readonly HumanError[];
@@ -103,13 +101,12 @@ export async function readHealth(
   ]);
   signal?.throwIfAborted();
   const causes = [...points.causes, ...alarms.causes, ...facts.causes];
-  const known = alarms.value ?? [];
   const notes = points.value?.notes ?? [];
   return {
     now,
-    alarms: known,
-    facts: facts.value,
-    readings: points.value ? buildMetricReadings(points.value, known, facts.value, now) : [],
+    metrics: points.value,
+    alarms: alarms.value,
+    facts,
     errors: distinct([
       ...causes.map(asHumanError),
       ...notes.map((note) => new HumanError(note, 'retry')),
@@ -126,7 +123,6 @@ function distinct(errors: readonly HumanError[]): readonly HumanError[] {
 /** @param now Unix ms */
 export function buildMetricReadings(
   { series, unread }: Pick<ClusterMetrics, 'series' | 'unread'>,
-  alarms: readonly ClusterAlarm[],
   facts: Pick<ClusterFacts, 'hsmType' | 'hsms'> | undefined,
   now: number,
 ): readonly MetricReading[] {
@@ -135,10 +131,7 @@ export function buildMetricReadings(
   return metricNames.map((name): MetricReading => {
     const metric = metrics[name];
     const { threshold } = metric;
-    const own = alarms.filter((alarm) => alarm.metric === name);
     const missed = unread.filter((one) => one.metric === name);
-    const alarmed = (hsm: string | undefined): boolean =>
-      hsm !== undefined && own.some((one) => one.state === 'ALARM' && one.hsm === hsm);
     const pointState = (
       point: Point | undefined,
       more: number,
@@ -162,7 +155,7 @@ export function buildMetricReadings(
         hsmState,
         isUnread: missed.some((one) => one.hsm === hsm),
         // A replaced HSM's data does not affect cluster health.
-        state: isGone ? 'gone' : alarmed(hsm) ? 'alarm' : pointState(point, more, hsmState),
+        state: isGone ? 'gone' : pointState(point, more, hsmState),
       };
     };
     const read = series.flatMap((one) => {
@@ -176,39 +169,14 @@ export function buildMetricReadings(
         : [];
     const all = [...read, ...withoutData.map(({ id }) => reading(id, undefined))];
     const here = all.filter(({ state }) => state !== 'gone');
-    const isUnread = missed.length > 0;
     return {
       metric,
       hsms: [...here, ...all.filter(({ state }) => state === 'gone')],
       worst: worstOf(metric, here.filter(hasPoint)),
       silent: here.flatMap((one) => (isSilent(one, now) ? (one.hsm ?? []) : [])),
-      threshold,
       limit: metricLimitOf(metric, hsmType),
-      alarms: own,
-      isUnread,
-      state: stateOf(metric, here, own, hsmType, isUnread),
     };
   });
-}
-
-function stateOf(
-  metric: Metric,
-  hsms: readonly HsmReading[],
-  alarms: readonly ClusterAlarm[],
-  hsmType: string | undefined,
-  isUnread: boolean,
-): HealthState {
-  if (alarms.some(({ state }) => state === 'ALARM')) return 'alarm';
-  if (hsms.some(({ state }) => state === 'alarm' || state === 'concern')) return 'concern';
-  if (isUnread) return 'unknown';
-  if (hsms.length === 0) {
-    return hsmType === newerHsmType && !metric.onNewerType ? 'unpublished' : 'unknown';
-  }
-  // A dead HSM publishes nothing, so every HSM in service must report.
-  const expected = hsms.filter(({ hsmState }) => isInService(hsmState));
-  return expected.length > 0 && expected.every(({ state }) => state === 'fine')
-    ? 'fine'
-    : 'unknown';
 }
 
 function isSilent(reading: HsmReading, now: number): boolean {

@@ -48,13 +48,18 @@ export function storageKey(
 }
 
 /**
- * The display name. Releases up to 0.3.0 proposed `profile@region`, which is wrong once the region changes. The stored
- * name must stay, because favourites, tabs and links refer to it.
+ * The display name. A name like `prod@eu-west-1` follows a change of the region. The stored name must stay, because
+ * favourites, tabs and links refer to it.
  */
 export function connectionLabel({ name, profile, region }: AwsConnection): string {
-  const start = `${profileAsName(profile)}@`;
+  const start = regionalName(profile, '');
   const isProposed = name.startsWith(start) && regionName.test(name.slice(start.length));
-  return isProposed ? `${start}${region}` : name;
+  return isProposed ? regionalName(profile, region) : name;
+}
+
+/** The name for one of a profile's several connections: `prod@eu-west-1`. */
+export function regionalName(profile: string | undefined, region: string): string {
+  return `${profileAsName(profile)}@${region}`;
 }
 
 /** The form of the names that AWS gives its regions. */

@@ -8,6 +8,7 @@ import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import {
   type AwsConnection,
   profileAsName,
+  regionalName,
   regionName,
   sampleConnectionName,
 } from '../../sources/model/connection';
@@ -39,7 +40,7 @@ export const addConnection: CommandFactory = (context) => async () => {
   if (profile === undefined) return;
   const usualRegion = (await findDefaultRegion(profile.name)) ?? '';
   const draft: AwsConnection = {
-    name: proposeName(context, profile.name),
+    name: profileAsName(profile.name),
     region: regionName.test(usualRegion) ? usualRegion : 'us-east-1',
     ...(profile.name === undefined ? {} : { profile: profile.name }),
   };
@@ -49,7 +50,10 @@ export const addConnection: CommandFactory = (context) => async () => {
   const name = await askText({
     title: stepTitle(3),
     prompt: vscode.l10n.t('The name to show in the sidebar.'),
-    value: draft.name,
+    value:
+      checkName(context, draft.name) === undefined
+        ? draft.name
+        : proposeName(context, { ...draft, region }),
     validateInput: (text) => {
       const problem = checkName(context, text);
       return problem === undefined ? undefined : withoutLinks(problem);
@@ -65,11 +69,11 @@ function checkName({ connections }: CommandContext, name: string): string | unde
   return checkConnections([...connections.all(), { name, region: 'us-east-1' }]).problems[0];
 }
 
-/** An unused name. It omits the region, which can be changed, and which the row shows anyway. */
-function proposeName(context: CommandContext, profile: string | undefined): string {
-  let name = profileAsName(profile);
+/** An unused name with the region. It has a number only if that name is taken, as after a change of the region. */
+function proposeName(context: CommandContext, { profile, region }: AwsConnection): string {
+  let name = regionalName(profile, region);
   for (let count = 2; checkName(context, name) !== undefined; count++)
-    name = `${profileAsName(profile)} ${count}`;
+    name = `${regionalName(profile, region)} ${count}`;
   return name;
 }
 
@@ -81,7 +85,7 @@ async function addRegions(
 ) {
   const added: string[] = [];
   for (const region of regions) {
-    const copy = { ...original, name: proposeName(context, original.profile), region };
+    const copy = { ...original, name: proposeName(context, { ...original, region }), region };
     if (context.connections.has(copy)) continue;
     await context.connections.add(copy);
     added.push(copy.name);

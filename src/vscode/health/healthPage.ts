@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatList } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import {
   metricNames,
@@ -22,6 +23,7 @@ import type {
   AlarmShade,
   HealthSpan,
 } from '../../webview/health/messages';
+import { describeAlarm, groupAlarms } from './alarmText';
 import { buildChartMarks } from './chartMarks';
 
 export const spanLengthMs: Readonly<Record<HealthSpan, number>> = {
@@ -49,6 +51,13 @@ export interface HealthPageParts {
 export function buildHealthPage(parts: HealthPageParts): HealthPage {
   const series = parts.metrics?.series ?? [];
   const hsms = [...new Set(series.map(seriesName))].sort();
+  const all = metricNames.map((name) => metrics[name]);
+  const unpublished = all.filter(
+    ({ name, onNewerType }) =>
+      parts.hsmType === newerHsmType &&
+      !onNewerType &&
+      !series.some(({ metric }) => metric === name),
+  );
   return {
     title: printable(parts.title),
     summary: parts.summary,
@@ -57,8 +66,20 @@ export function buildHealthPage(parts: HealthPageParts): HealthPage {
     to: parts.range.to,
     hsms: hsms.map((hsm) => printable(hsm)),
     notes: parts.notes.map((note) => printable(note, Infinity)),
-    charts: metricNames.map((name) => buildChart(metrics[name], series, hsms, parts)),
+    charts: all
+      .filter((metric) => !unpublished.includes(metric))
+      .map((metric) => buildChart(metric, series, hsms, parts)),
+    footnotes: [
+      ...describeUnpublished(unpublished),
+      ...groupAlarms(parts.alarms).map(describeAlarm),
+    ],
   };
+}
+
+function describeUnpublished(unpublished: readonly Metric[]): readonly string[] {
+  if (unpublished.length === 0) return [];
+  const titles = formatList(unpublished.map(({ title }) => l10n.t(title)));
+  return [l10n.t('Not shown, because {0} does not publish them: {1}.', newerHsmType, titles)];
 }
 
 function buildChart(
@@ -106,11 +127,8 @@ function emptyChartMessage(
 ): string | undefined {
   if (!isEmpty) return undefined;
   if (isUnread) return l10n.t('could not be read');
-  if (metric.onNewerType || (hsmType !== undefined && hsmType !== newerHsmType)) {
-    return l10n.t('no data points');
-  }
-  return hsmType === newerHsmType
-    ? l10n.t('not published on {0}', newerHsmType)
+  return metric.onNewerType || hsmType !== undefined
+    ? l10n.t('no data points')
     : l10n.t('no data points; {0} does not publish it', newerHsmType);
 }
 

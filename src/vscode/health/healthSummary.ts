@@ -4,36 +4,59 @@ import { formatList } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import {
   hasRecentPoint,
+  type HealthParts,
   type HsmReading,
   type MetricReading,
   buildMetricReadings,
 } from '../../sources/clusterHealth/healthReading';
-import type { ClusterAlarm, ClusterFacts, ClusterMetrics } from '../../sources/model/healthSource';
-import type { Settled } from '../../sources/clusterHealth/settled';
+import type { ClusterAlarm } from '../../sources/model/healthSource';
 import type { HealthSummary } from '../../webview/health/messages';
 
-/**
- * Summarises a cluster's current health from the same readings as the sidebar.
- * @param metrics a range that ends now; like `alarms`, undefined if it could not be read
- */
-export function summariseHealth(
-  metrics: ClusterMetrics | undefined,
-  alarms: readonly ClusterAlarm[] | undefined,
-  facts: Settled<ClusterFacts | undefined>,
-): HealthSummary {
-  const readings = metrics ? buildMetricReadings(metrics, [], facts.value, metrics.range.to) : [];
+/** What is wrong with a cluster now, for the sidebar's rows and the page's summary. */
+export interface HealthAssessment {
+  /** The HSMs that have published their status recently. */
+  readonly reporting: readonly HsmReading[];
+  readonly unhealthy: readonly HsmReading[];
+  /** The ids of the cluster and the HSMs that CloudHSM reports as degraded. */
+  readonly degraded: readonly string[];
+  /** The metrics at their warning level. */
+  readonly strained: readonly MetricReading[];
+  readonly silent: readonly string[];
+  readonly hasNoHsm: boolean;
+  /** Sentences about what could not be read or determined; may be empty. */
+  readonly unread: string;
+}
+
+export function assessHealth(parts: HealthParts): HealthAssessment {
+  const { metrics } = parts;
+  const facts = parts.facts.value;
+  const readings = metrics ? buildMetricReadings(metrics, facts, metrics.range.to) : [];
   const current = (reading: MetricReading | undefined): readonly HsmReading[] =>
     reading?.hsms.filter(
       (one) => one.state !== 'gone' && hasRecentPoint(one, metrics?.range.to ?? NaN),
     ) ?? [];
   const status = readings.find(({ metric }) => metric.name === 'HsmUnhealthy');
   const reporting = current(status);
-  const unhealthy = reporting.filter(({ value = 0 }) => value > 0);
-  const failures = describeFailures(unhealthy, alarms ?? [], facts.value);
-  const strained = readings.filter(
-    (one) => one !== status && current(one).some(({ state }) => state === 'concern'),
-  );
-  const silence = describeNamed(status?.silent ?? [], 'No recent data from {0}.');
+  const resources = facts ? [facts, ...facts.hsms] : [];
+  return {
+    reporting,
+    unhealthy: reporting.filter(({ value = 0 }) => value > 0),
+    degraded: resources.flatMap(({ id, state }) => (state === 'DEGRADED' ? id : [])),
+    strained: readings.filter(
+      (one) => one !== status && current(one).some(({ state }) => state === 'concern'),
+    ),
+    silent: status?.silent ?? [],
+    hasNoHsm: facts?.hsms.length === 0,
+    unread: describeUnread(parts),
+  };
+}
+
+export function summariseHealth(parts: HealthParts): HealthSummary {
+  const { alarms, facts } = parts;
+  const assessment = assessHealth(parts);
+  const { reporting, strained, silent, hasNoHsm, unread } = assessment;
+  const failures = describeFailures(assessment, alarms ?? []);
+  const silence = describeNamed(silent, 'No recent data from {0}.');
   // Without CloudHSM's list, a silent HSM may simply have been deleted.
   const isListed = facts.value !== undefined;
   const warnings = joinSentences(
@@ -42,9 +65,9 @@ export function summariseHealth(
       'At the warning level: {0}.',
     ),
     isListed && silence,
-    facts.value?.hsms.length === 0 && l10n.t('CloudHSM lists no HSM in the cluster.'),
+    hasNoHsm && l10n.t('CloudHSM lists no HSM in the cluster.'),
   );
-  const caveat = joinSentences(!isListed && silence, describeUnread(metrics, alarms, facts));
+  const caveat = joinSentences(!isListed && silence, unread);
   const healthy = reporting.every(({ state }) => state === 'fine') && describeHealthy(reporting);
   if (failures !== '' || warnings !== '') {
     const level = failures === '' ? 'medium' : 'high';
@@ -58,18 +81,13 @@ export function summariseHealth(
 }
 
 function describeFailures(
-  unhealthy: readonly HsmReading[],
+  { unhealthy, degraded }: HealthAssessment,
   alarms: readonly ClusterAlarm[],
-  facts: ClusterFacts | undefined,
 ): string {
-  const degraded = facts ? [facts, ...facts.hsms].filter(({ state }) => state === 'DEGRADED') : [];
   return joinSentences(
     describeNamed(hsmIds(unhealthy), '{0} is unhealthy.', '{0} are unhealthy.') ||
       (unhealthy.length > 0 && l10n.t('An HSM is unhealthy.')),
-    describeNamed(
-      degraded.map(({ id }) => id),
-      'CloudHSM reports {0} as degraded.',
-    ),
+    describeNamed(degraded, 'CloudHSM reports {0} as degraded.'),
     describeNamed(alarmNames(alarms, 'ALARM'), 'Alarm {0} is on.', 'Alarms {0} are on.'),
   );
 }
@@ -81,7 +99,7 @@ function describeHealthy(reporting: readonly HsmReading[]): string {
   return length === 1 ? l10n.t('1 HSM is healthy.') : l10n.t('{0} HSMs are healthy.', length);
 }
 
-function describeUnread(...[metrics, alarms, facts]: Parameters<typeof summariseHealth>): string {
+function describeUnread({ metrics, alarms, facts }: HealthParts): string {
   const isFactsUnread = facts.causes.length > 0;
   const unread = [
     metrics === undefined

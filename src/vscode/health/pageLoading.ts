@@ -60,7 +60,7 @@ function combineParts(
   const { listed = [], times } = alarms?.value ?? {};
   const historyCauses = times?.causes ?? [];
   return {
-    summary: summariseHealth(recent.value, alarms?.value?.listed, facts),
+    summary: summariseHealth({ metrics: recent.value, alarms: alarms?.value?.listed, facts }),
     metrics: metrics.value,
     alarms: listed,
     alarmTimes: times?.value,

@@ -1,18 +1,16 @@
 import { nextTurn } from '../platform/lazy';
-import { groupBy } from '../../log/collections/maps';
 import { asHumanError } from '../../sources/humanError';
 import { unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
+import { buildErrorRows, buildHealthRows } from './healthRows';
 import type { NodeList } from './nodeList';
 import {
-  type AlarmNode,
   type ClusterNode,
   type ConnectionNode,
   type EndpointNode,
   type FilterNode,
   type HealthNode,
   type HsmNode,
-  type MetricNode,
   type TreeNode,
   type NoLogsNode,
   type StreamNode,
@@ -42,8 +40,8 @@ export class BranchRows {
         return this.streamNodes(node);
       case 'health':
         return this.healthNodes(node);
-      case 'metric':
-        return node.reading.hsms.map((reading) => ({ kind: 'reading', parent: node, reading }));
+      case 'status':
+        return buildErrorRows(node, node.errors);
       default:
         return [];
     }
@@ -147,19 +145,6 @@ export class BranchRows {
     // Update the "as of" time. Redraw once these rows are sent.
     if (health !== before) void nextTurn().then(() => this.options.changed(node));
     for (const cause of health.causes) this.options.logError(cause);
-    // The source lists an alarm once for each of its metrics.
-    const byName = groupBy(health.alarms, ({ name }) => name).values();
-    return [
-      ...health.errors.flatMap((error, index) =>
-        withRemedies({ kind: 'message', parent: node, error, index }),
-      ),
-      ...health.readings.map((reading): MetricNode => ({
-        kind: 'metric',
-        parent: node,
-        reading,
-        health,
-      })),
-      ...Array.from(byName, (alarms): AlarmNode => ({ kind: 'alarm', parent: node, alarms })),
-    ];
+    return buildHealthRows(node, health);
   }
 }

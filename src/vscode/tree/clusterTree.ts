@@ -146,6 +146,24 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
     await this.redraw(root);
   }
 
+  /**
+   * Call it when a request begins, and its result when that succeeds. That removes the row of an earlier failed test,
+   * unless the row is about another permission of CloudWatch Logs, which may still be missing.
+   * @param action the request's IAM action
+   */
+  watchRequest(connection: string, action: string): (() => void) | undefined {
+    const root = this.roots?.find(({ name }) => name === connection);
+    const error = root?.testError;
+    if (root === undefined || error === undefined) return undefined;
+    const missing = error.summary?.missingAction;
+    if (missing?.startsWith('logs:') === true && missing !== action) return undefined;
+    return () => {
+      if (root.testError !== error) return;
+      root.testError = undefined;
+      this.changes.fire(root);
+    };
+  }
+
   /** Reloads the failed lists and health rows whose errors may have been resolved. */
   async retryFailed(
     mayBeResolved: (error: HumanError, connection: ConnectionNode) => boolean,
@@ -161,9 +179,9 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       if (String(list.error) !== String(error)) this.changes.fire(node);
     };
     const retryHealth = async ({ health, connection }: ClusterNode): Promise<void> => {
-      const { errors = [], readings = [] } = health?.list.last ?? {};
+      const { errors = [], metrics } = health?.list.last ?? {};
       // Metrics cost money, so those that were read are kept.
-      if (health === undefined || readings.length > 0) return;
+      if (health === undefined || metrics !== undefined) return;
       if (!errors.some((error) => mayBeResolved(error, connection))) return;
       health.list.reset();
       if (this.expandedIds.has(nodeId(health))) await health.list.read();

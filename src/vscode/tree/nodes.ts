@@ -1,12 +1,8 @@
 import type { AwsConnection, EndpointOverride } from '../../sources/model/connection';
 import type { HumanError } from '../../sources/humanError';
 import type { Cluster, LogStream } from '../../sources/model/logGroup';
-import type {
-  ClusterHealth,
-  HsmReading,
-  MetricReading,
-} from '../../sources/clusterHealth/healthReading';
-import type { HsmFacts, ClusterAlarm } from '../../sources/model/healthSource';
+import type { HsmFacts } from '../../sources/model/healthSource';
+import type { HealthSummary } from '../../webview/health/messages';
 import type { ClusterFactsList } from './clusterFactsList';
 import type { HealthList } from './healthList';
 import type { NodeList } from './nodeList';
@@ -21,7 +17,7 @@ export interface ConnectionNode {
   readonly facts: ClusterFactsList;
   /** The overrides from the environment or a profile. Reads local files only. */
   readonly endpoints: () => Promise<readonly EndpointOverride[]>;
-  /** Why the test of a new or changed connection failed. A refresh clears it. */
+  /** Why the test of a new or changed connection failed. A refresh or a successful request clears it. */
   testError?: HumanError | undefined;
 }
 
@@ -36,34 +32,26 @@ export interface ClusterNode {
   readonly health: HealthNode | undefined;
 }
 
-/** The parent of a cluster's metrics and alarms. */
+/** The parent of the rows that say how a cluster is. */
 export interface HealthNode {
   readonly kind: 'health';
   readonly parent: ClusterNode;
   readonly list: HealthList;
 }
 
-/** A metric of the cluster with its newest value. */
-export interface MetricNode {
-  readonly kind: 'metric';
+/** Something in a cluster that needs attention, or the statement that nothing does. */
+export interface StatusNode {
+  readonly kind: 'status';
   readonly parent: HealthNode;
-  readonly reading: MetricReading;
-  readonly health: ClusterHealth;
-}
-
-/** The newest value of a metric on one HSM. */
-export interface ReadingNode {
-  readonly kind: 'reading';
-  readonly parent: MetricNode;
-  readonly reading: HsmReading;
-}
-
-/** A CloudWatch alarm. */
-export interface AlarmNode {
-  readonly kind: 'alarm';
-  readonly parent: HealthNode;
-  /** One entry per metric that the alarm watches. */
-  readonly alarms: readonly [ClusterAlarm, ...ClusterAlarm[]];
+  /** Distinguishes sibling rows. */
+  readonly index: number;
+  readonly level: HealthSummary['level'];
+  /** The label: a few words that fit the sidebar. */
+  readonly reason: string;
+  readonly detail: string;
+  readonly tooltip: string;
+  /** Why parts were not read. They are its children. */
+  readonly errors: readonly HumanError[];
 }
 
 export interface StreamNode {
@@ -112,7 +100,7 @@ export interface MoreNode {
 export interface MessageNode {
   readonly kind: 'message';
   /** Undefined for an invalid connection in the settings. */
-  readonly parent: ConnectionNode | ClusterNode | HealthNode | undefined;
+  readonly parent: ConnectionNode | ClusterNode | HealthNode | StatusNode | undefined;
   /** Undefined for a list that is simply empty. */
   readonly error: HumanError | undefined;
   /** Distinguishes sibling messages. */
@@ -141,9 +129,7 @@ export type TreeNode =
   | ClusterNode
   | StreamNode
   | HealthNode
-  | MetricNode
-  | ReadingNode
-  | AlarmNode
+  | StatusNode
   | HsmNode
   | NoLogsNode
   | FilterNode

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
-import { connectionLabel } from '../../sources/model/connection';
-import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
+import { type AwsConnection, connectionLabel, regionalName } from '../../sources/model/connection';
+import { healthItem, statusItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
 import { actionItem, messageItem } from './messageItems';
 import { streamState } from './resourceState';
@@ -38,12 +38,8 @@ function itemOf(node: TreeNode, openLog: vscode.Command, time: TreeTimeFormat): 
       return streamItem(node, openLog, time);
     case 'health':
       return healthItem(node, time);
-    case 'metric':
-      return metricItem(node, time);
-    case 'reading':
-      return readingItem(node, time);
-    case 'alarm':
-      return alarmItem(node, time);
+    case 'status':
+      return statusItem(node);
     case 'hsm':
       return hsmItem(node);
     case 'noLogs':
@@ -78,12 +74,8 @@ export function nodeId(node: TreeNode): string {
     case 'filter':
     case 'more':
       return `${node.kind} ${nodeId(node.parent)}`;
-    case 'metric':
-      return `${node.reading.metric.name} ${nodeId(node.parent)}`;
-    case 'reading':
-      return JSON.stringify([node.reading.hsm, nodeId(node.parent)]);
-    case 'alarm':
-      return `alarm ${JSON.stringify(node.alarms[0].name)} ${nodeId(node.parent)}`;
+    case 'status':
+      return `status ${node.index} ${nodeId(node.parent)}`;
     case 'hsm':
       return `hsm ${JSON.stringify(node.hsm.id)} ${nodeId(node.parent)}`;
     case 'noLogs':
@@ -102,7 +94,7 @@ export function connectionId(name: string): string {
 }
 
 function connectionItem(node: ConnectionNode): vscode.TreeItem {
-  const { name, aws } = node;
+  const { aws } = node;
   const item = new vscode.TreeItem(
     aws === undefined ? vscode.l10n.t('Sample cluster') : printable(connectionLabel(aws)),
     vscode.TreeItemCollapsibleState.Collapsed,
@@ -112,17 +104,23 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
     item.command = commandLink(vscode.l10n.t('Explore'), 'cloudhsm.showSample');
   item.iconPath = themeIcon(aws === undefined ? 'beaker' : 'cloud');
   item.description =
-    aws === undefined
-      ? vscode.l10n.t('bundled, no network')
-      : [aws.profile === name ? undefined : aws.profile, aws.region, aws.endpoint]
-          .flatMap((part) => (part === undefined ? [] : printable(part)))
-          .join(' · ');
+    aws === undefined ? vscode.l10n.t('bundled, no network') : describeConnection(aws);
   item.tooltip =
     aws === undefined
       ? vscode.l10n.t('A made-up cluster to look around in. It needs no account and no network.')
-      : [printable(name), item.description].join('\n');
+      : [printable(connectionLabel(aws)), item.description].join('\n').trim();
   setAccessibleLabel(item);
   return item;
+}
+
+/** The settings that the connection's label does not already give. */
+function describeConnection(aws: AwsConnection): string {
+  const { name, profile, region, endpoint } = aws;
+  const isRegional = connectionLabel(aws) === regionalName(profile, region);
+  const parts = isRegional
+    ? [endpoint]
+    : [profile === name ? undefined : profile, region, endpoint];
+  return parts.flatMap((part) => (part === undefined ? [] : printable(part))).join(' · ');
 }
 
 /** Shown above the clusters because the settings do not reveal the override. */

@@ -100,6 +100,8 @@ export interface HealthPage extends MsRange {
   readonly charts: readonly MetricChart[];
   /** Messages about what could not be loaded and what to do. */
   readonly notes: readonly string[];
+  /** Below the charts: the metrics that have none, and the state of each alarm. */
+  readonly footnotes: readonly string[];
 }
 
 /** The page's localised strings. */

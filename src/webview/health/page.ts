@@ -46,6 +46,7 @@ class Page {
   private readonly rangeBar = element('div', { class: 'range', hidden: '' });
   private readonly grid = element('div', { class: 'grid column' });
   private readonly legend = element('ul', { class: 'legend' });
+  private readonly footnotes = element('div', { class: 'footnotes' });
   private readonly table = element('div', { class: 'tables' });
   private readonly live = element('div', { class: 'said', 'aria-live': 'polite' });
 
@@ -84,7 +85,7 @@ class Page {
     });
     this.toolbar.zones.show(this.format.zone);
     this.over.append(this.lanes, this.rangeBar);
-    this.plots.append(this.over, this.legend, this.grid);
+    this.plots.append(this.over, this.legend, this.grid, this.footnotes);
     document.body.replaceChildren(
       element('main', {}, ...this.toolbar.roots, this.notes, this.plots, this.table, this.live),
     );
@@ -155,6 +156,7 @@ class Page {
     this.rangeBar.hidden = true;
     this.toolbar.show(page);
     this.showNotes(page.notes);
+    this.footnotes.replaceChildren(...page.footnotes.map((text) => element('p', {}, text)));
     this.showLegend();
     const host: MetricChartHost = {
       ...this.context,

@@ -63,71 +63,11 @@ describe('the health of a cluster in the tree', () => {
     return { endpoint, source };
   }
 
-  it('shows each metric with its newest value, its limit and its state', async () => {
-    const { health, rows, children, item } = treeOf(new SampleSource());
-    const node = await health();
-    assert.deepEqual((await rows(node)).slice(0, 10), [
-      'HSM status: healthy',
-      'Temperature: 49.4 °C, limit 110 °C',
-      'Session keys: 0 keys of 3,300',
-      'Persistent keys: 6 keys of 3,300',
-      'Encrypted channels: 1 channel of 2,048',
-      'Connections: 2 connections of 2,048',
-      'Users that can be added: 1,018 users',
-      'Most users: 1,024 users',
-      'Traffic in: 405 B/s',
-      'Traffic out: 288 B/s',
-    ]);
-    const [unhealthy, temperature] = await children(node);
-    const tooltip = item(temperature!).tooltip as string;
-    assert.match(tooltip, /^Temperature \(HsmTemperature\)\nThe temperature of the processor/);
-    assert.match(tooltip, /Limit: 110\nNeeds attention at 90 or more, according to AWS guidance\./);
-    assert.match(tooltip, /Newest point: 2026-04-17 18:\d\d:00 UTC/);
-    assert.deepEqual(await rows(unhealthy!), [
-      'hsm-a4tzqk7wnme: healthy',
-      'hsm-c2pmvg5lsoa: healthy',
-    ]);
-    const [hsm] = await children(unhealthy);
-    const spoken = item(hsm!).accessibilityInformation?.label;
-    assert.equal(spoken, 'hsm-a4tzqk7wnme, healthy, fine', 'the state is not in the icon alone');
-  });
-
-  it('shows the alarms with their state and when they last changed', async () => {
-    const { health, rows, children, item } = treeOf(new SampleSource());
-    const node = await health();
-    assert.deepEqual((await rows(node)).slice(10), [
-      'payments-hsm-unhealthy: OK since Mar 26, 07:26',
-      'payments-hsm-temperature: OK since Mar 26, 06:50',
-      'payments-hsm-no-clients: in alarm since Apr 17, 18:25',
-    ]);
-    const connections = (await children(node))[5]!;
-    assert.match(item(connections).accessibilityInformation?.label ?? '', /, in alarm$/);
-  });
-
-  it('says which metrics are not published on hsm2m.medium', async () => {
-    const { endpoint, source } = await start();
-    endpoint.surroundings.clusters.push({
-      ClusterId: 'cluster-abcdefghij2',
-      State: 'ACTIVE',
-      HsmType: 'hsm2m.medium',
-      CreateTimestamp: new Date(0),
-      Hsms: [{ HsmId: 'hsm-a', State: 'ACTIVE' }],
-    });
-    endpoint.surroundings.metrics.push({
-      namespace: 'AWS/CloudHSM',
-      name: 'HsmUnhealthy',
-      dimensions: { ClusterId: 'cluster-abcdefghij2', HsmId: 'hsm-a' },
-      points: [[Date.now() - 120_000, 0]],
-    });
-    const { health, rows } = treeOf(source);
-    const shown = await rows(await health());
-    assert.equal(shown[0], 'HSM status: healthy');
-    const unpublished = shown.filter((row) => row.endsWith(': not published on hsm2m.medium'));
-    assert.equal(unpublished.length, 5);
-    assert.ok(shown.includes('Connections: no data points'));
-  });
-
-  it('reports HSMs that have stopped publishing metrics', async () => {
+  /** Serves a cluster whose HSMs have these states, and publish these values. */
+  async function startCluster(
+    states: Readonly<Record<string, string>>,
+    values: Readonly<Record<string, Readonly<Record<string, number>>>>,
+  ) {
     const { endpoint, source } = await start();
     const ClusterId = 'cluster-abcdefghij2';
     endpoint.surroundings.clusters.push({
@@ -135,62 +75,105 @@ describe('the health of a cluster in the tree', () => {
       State: 'ACTIVE',
       HsmType: 'hsm1.medium',
       CreateTimestamp: new Date(0),
-      Hsms: [
-        { HsmId: 'hsm-a', State: 'ACTIVE' },
-        { HsmId: 'hsm-b', State: 'ACTIVE' },
-        { HsmId: 'hsm-c', State: 'DEGRADED' },
-      ],
+      Hsms: Object.entries(states).map(([HsmId, State]) => ({ HsmId, State })),
     });
-    for (const name of ['HsmUnhealthy', 'HsmSessionCount']) {
-      endpoint.surroundings.metrics.push({
-        namespace: 'AWS/CloudHSM',
-        name,
-        dimensions: { ClusterId, HsmId: 'hsm-a' },
-        points: [[Date.now() - 120_000, 0]],
-      });
+    for (const [HsmId, own] of Object.entries(values)) {
+      for (const [name, value] of Object.entries(own)) {
+        endpoint.surroundings.metrics.push({
+          namespace: 'AWS/CloudHSM',
+          name,
+          dimensions: { ClusterId, HsmId },
+          points: [[Date.now() - 120_000, value]],
+        });
+      }
     }
-    const { health, rows, children, item } = treeOf(source);
+    return { endpoint, ...treeOf(source) };
+  }
+
+  const startHealthy = () => startCluster({ 'hsm-a': 'ACTIVE' }, { 'hsm-a': { HsmUnhealthy: 0 } });
+
+  it('lists only the sample’s alarm that is on, and opens the page on a click', async () => {
+    const { health, rows, children, item } = treeOf(new SampleSource());
     const node = await health();
-    const shown = await rows(node);
-    assert.equal(shown[0], 'HSM status: 1 HSM is DEGRADED, 2 of 3 HSMs are silent');
-    assert.ok(shown.includes('Connections: 0 connections of 2,048, 2 of 3 HSMs are silent'));
-    const [unhealthy] = await children(node);
-    assert.deepEqual(await rows(unhealthy!), [
-      'hsm-a: healthy',
-      'hsm-b: no data points',
-      'hsm-c: no data points, DEGRADED',
-    ]);
-    assert.match(item(unhealthy!).accessibilityInformation?.label ?? '', /, needs attention$/);
+    assert.deepEqual(await rows(node), ['In alarm: payments-hsm-no-clients']);
+    const { tooltip, command } = item((await children(node))[0]!);
     assert.match(
-      item(unhealthy!).tooltip as string,
-      /No data in the last 20 minutes: hsm-b, hsm-c\./,
+      tooltip as string,
+      /in alarm since 2026-04-17 18:25 UTC\. Condition: HsmSessionCount/,
     );
+    assert.deepEqual([command?.command, command?.arguments], ['cloudhsm.showHealth', [node]]);
   });
 
-  it('says which action is missing, and shows the rest', async () => {
-    const { endpoint, source } = await start();
+  it('has one row if all is well', async () => {
+    const { health, rows } = await startHealthy();
+    assert.deepEqual(await rows(await health()), [
+      'All is well: 1 HSM is healthy. No alarms are set up.',
+    ]);
+  });
+
+  it('lists unhealthy, degraded, silent and strained HSMs, each with the reason first', async () => {
+    const { health, rows } = await startCluster(
+      { 'hsm-a': 'ACTIVE', 'hsm-b': 'ACTIVE', 'hsm-c': 'DEGRADED', 'hsm-d': 'ACTIVE' },
+      {
+        'hsm-a': { HsmUnhealthy: 0, HsmTemperature: 95, HsmSessionCount: 2 },
+        'hsm-c': { HsmUnhealthy: 0 },
+        'hsm-d': { HsmUnhealthy: 1 },
+      },
+    );
+    assert.deepEqual(await rows(await health()), [
+      'Unhealthy: hsm-d',
+      'Degraded: hsm-c',
+      'No recent data: hsm-b',
+      'Near the limit: Temperature: 95 °C, limit 110 °C',
+    ]);
+  });
+
+  it('does not say that all is well if no HSM has published its status', async () => {
+    const { health, rows } = treeOf((await start()).source);
+    assert.deepEqual(await rows(await health()), [
+      'Health is unknown: CloudHSM does not list this cluster.',
+    ]);
+  });
+
+  it('says in its one row what was not read, with the missing actions below it', async () => {
+    const { endpoint, tree, health, rows, children, item, reported } = await startHealthy();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
-    const { tree, health, children, item, reported } = treeOf(source);
     const node = await health();
-    const messages = (await children(node)).filter(({ kind }) => kind === 'message');
-    const sentences = messages.map((message) => item(message).tooltip as string);
-    assert.match(sentences[0] ?? '', /do not allow cloudwatch:DescribeAlarms on CloudWatch/);
-    assert.match(sentences[1] ?? '', /do not allow cloudhsm:DescribeClusters on AWS CloudHSM/);
-    assert.equal(new Set(messages.map((message) => item(message).id)).size, 2);
-    const labels = (await children(node)).map((row) => item(row).label);
-    assert.deepEqual(labels.slice(0, 2), ['No permission', 'Allow cloudwatch:DescribeAlarms']);
-    assert.equal(labels.length, 14);
+    assert.deepEqual(await rows(node), ['All is well: Not read: the alarms and the list of HSMs.']);
+    const below = await children((await children(node))[0]);
+    assert.deepEqual(
+      below.map((row) => item(row).label),
+      [
+        'No permission',
+        'Allow cloudwatch:DescribeAlarms',
+        'No permission',
+        'Allow cloudhsm:DescribeClusters',
+      ],
+    );
+    assert.equal(new Set(below.map((row) => item(row).id)).size, 4);
     assert.equal(reported.length > 0, true);
 
     endpoint.faults.clear();
-    await tree.refresh(messages[0]);
-    assert.equal((await children(node)).length, 10);
+    await tree.refresh(below[0]);
+    assert.match((await rows(node)).join(), /^All is well: 1 HSM is healthy/);
+  });
+
+  it('says what was not read below what needs attention', async () => {
+    const { endpoint, health, rows } = await startCluster(
+      { 'hsm-a': 'ACTIVE' },
+      { 'hsm-a': { HsmUnhealthy: 1 } },
+    );
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
+    assert.deepEqual(await rows(await health()), [
+      'Unhealthy: hsm-a',
+      'Incomplete: Not read: the alarms.',
+    ]);
   });
 
   it('is read again when its error may be over, unless it has metrics, which cost money', async () => {
     const { endpoint, source } = await start();
-    const { tree, health, children, item } = treeOf(source);
+    const { tree, health, rows, children, item } = treeOf(source);
     const node = await health();
     const firstLabel = async () => item((await children(node))[0]!).label;
     endpoint.faults.add({ kind: 'expiredToken' });
@@ -200,10 +183,10 @@ describe('the health of a cluster in the tree', () => {
     await tree.retryFailed(() => false);
     assert.equal(await firstLabel(), 'Keys expired');
     await tree.retryFailed(() => true);
-    assert.equal(await firstLabel(), 'No permission');
+    assert.match((await rows(node)).join(), /Not read: the alarms/);
     endpoint.faults.clear();
     await tree.retryFailed(() => true);
-    assert.equal(await firstLabel(), 'No permission');
+    assert.match((await rows(node)).join(), /Not read: the alarms/);
   });
 
   it('asks for nothing before it is opened, and then once', async () => {
@@ -234,7 +217,7 @@ describe('the health of a cluster in the tree', () => {
     });
     endpoint.surroundings.alarms.push({
       AlarmName: 'keys',
-      StateValue: 'OK',
+      StateValue: 'ALARM',
       ComparisonOperator: 'GreaterThanOrEqualToThreshold',
       Threshold: 2500,
       Metrics: [
@@ -244,10 +227,10 @@ describe('the health of a cluster in the tree', () => {
       ],
     });
     const { health, children, item } = treeOf(source);
-    const alarms = (await children(await health())).filter(({ kind }) => kind === 'alarm');
+    const alarms = (await children(await health())).filter((row) => item(row).label === 'In alarm');
     assert.equal(alarms.length, 1);
     assert.equal(
-      (item(alarms[0]!).tooltip as string).split('\n')[1],
+      (item(alarms[0]!).tooltip as string).split('Condition: ')[1],
       'HsmKeysSessionOccupied, HsmKeysTokenOccupied: m1 + m2 ≥ 2,500',
     );
   });
@@ -302,6 +285,6 @@ describe('the health of a cluster in the tree', () => {
     });
     const { health, rows } = treeOf(source);
     const shown = await rows(await health());
-    assert.equal(shown.at(-1), 'a\\u202eb\\n$(flame)<img src=x>: in alarm');
+    assert.equal(shown[0], 'In alarm: a\\u202eb\\n$(flame)<img src=x>');
   });
 });

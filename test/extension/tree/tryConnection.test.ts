@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { Connections } from '../../../src/sources/connections/connections';
 import { HumanError } from '../../../src/sources/humanError';
+import type { Cluster } from '../../../src/sources/model/logGroup';
 import {
   addConnection,
   changeRegion,
@@ -11,6 +12,7 @@ import {
 import type { CommandContext } from '../../../src/vscode/commands/context';
 import { retry } from '../../../src/vscode/commands/tree';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { listedItems } from '../../fixtures/listedItems';
 import { answer, stopAnswering } from '../answers';
 import { FakePick } from '../fakePick';
 import { FakeSource } from '../fakeSource';
@@ -66,7 +68,10 @@ describe('a connection that is added or moved to another region', () => {
 
   function sourceIn(name: string, region: string) {
     if (region === 'eu-west-1')
-      return new CloudWatchSource({ name, region, endpoint: endpoint.url });
+      return new CloudWatchSource(
+        { name, region, endpoint: endpoint.url },
+        { watchRequest: (...request) => sidebar.tree.watchRequest(...request) },
+      );
     const source = new FakeSource(region === 'eu-west-2' ? [[], ['cluster-new']] : [[]]);
     const failure = new HumanError('Signed out.', 'signIn', { terminal: 'aws login' });
     return region === 'eu-north-1' ? Object.assign(source, { failure }) : source;
@@ -108,10 +113,10 @@ describe('a connection that is added or moved to another region', () => {
     assert.deepEqual(said, [['The connection "default" works.']]);
   });
 
-  it('is offered a name that is not yet in use', async () => {
+  it('is offered a name with its region if its profile’s name is in use', async () => {
     await add('us-west-2');
     await add('eu-west-1');
-    assert.deepEqual(stored.at(-1), { name: 'default 2', region: 'eu-west-1' });
+    assert.deepEqual(stored.at(-1), { name: 'default@eu-west-1', region: 'eu-west-1' });
   });
 
   it('is the one to remove when the sample has the focus', async () => {
@@ -135,6 +140,30 @@ describe('a connection that is added or moved to another region', () => {
       assert.deepEqual(await rows(), ['cluster-a']);
     });
   }
+
+  async function listClusters(): Promise<readonly Cluster[]> {
+    return listedItems(context.sourceOf('default').clusters());
+  }
+
+  it('loses the row of its failed test when any request succeeds', async () => {
+    endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
+    await add('eu-west-1');
+    assert.equal((await rows())[0], 'Keys expired');
+    const changes = sidebar.changed.length;
+    await listClusters();
+    assert.deepEqual(await rows(), ['cluster-a']);
+    assert.ok(sidebar.changed.length > changes);
+  });
+
+  it('keeps the row of a missing permission until a request that needs it succeeds', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogStreams' });
+    await add('eu-west-1');
+    const [cluster] = await listClusters();
+    assert.equal((await rows())[0], 'No permission');
+    endpoint.faults.clear();
+    await listedItems(context.sourceOf('default').streams(cluster!));
+    assert.deepEqual(await rows(), ['cluster-a']);
+  });
 
   it('says that reading was not tested if there is no stream', async () => {
     await add('eu-west-2');

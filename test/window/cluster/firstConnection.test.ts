@@ -83,7 +83,7 @@ describe('connecting to AWS in the sidebar', () => {
     await clickButton('Look in All Regions');
     await tick('eu-west-1');
     await tick('us-west-2');
-    await shown('Checked 30 of 34 regions · 1 disabled · 1 denied · 1 did not answer');
+    await shown('Checked 30 of 34 regions · 1 rejected the keys · 1 denied · 1 did not answer');
     await picture(window, 'regions-found');
     await clickButton('Cancel');
     await shown('1 did not answer · 1 cancelled');
@@ -94,8 +94,8 @@ describe('connecting to AWS in the sidebar', () => {
     await window.treeRow('cluster-oregon');
     await picture(window, 'regions-added');
     assert.deepEqual(await topRows(), [
-      ['prod', true],
-      ['prod 2', true],
+      ['prod@eu-west-1', true],
+      ['prod@us-west-2', true],
       ['Sample cluster', false],
     ]);
     await clickRow('Sample cluster');

@@ -44,22 +44,25 @@ describe('the health of a cluster in the window', () => {
     await view().locator('.status', { hasText: 'Read on' }).waitFor();
   }
 
-  it('appears under the cluster, with the value of each metric', async () => {
+  it('appears under the cluster, with only what needs attention', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('Health');
-    await window().treeRow('Temperature');
+    await window().treeRow('In alarm');
     const rows = await window().treeRows();
-    const row = (label: string) => rows.find((one) => one.label === label)?.description;
-    assert.equal(row('HSM status'), 'healthy');
-    assert.match(row('Temperature') ?? '', /^\d+(\.\d)? °C, limit 110 °C$/);
-    assert.match(row('Connections') ?? '', /^\d+ connections? of 2,048$/);
-    assert.match(row('payments-hsm-no-clients') ?? '', /^in alarm since Apr 17/);
+    const first = rows.findIndex(({ label }) => label === 'Health') + 1;
+    assert.equal(rows[first]?.description, 'payments-hsm-no-clients');
+    assert.equal(rows[first + 1]?.label, 'hsm-a4tzqk7wnme');
     await picture(window(), 'health-tree');
 
     // The next test shares the sample's rows.
-    const metric = await window().treeRow('Temperature');
+    const alarm = await window().treeRow('In alarm');
+    await alarm.click();
+    await view()
+      .locator('.footnotes p', { hasText: 'payments-hsm-unhealthy: OK' })
+      .scrollIntoViewIfNeeded();
+    await picture(window(), 'health-footnotes');
     await (await window().treeRow('Health')).locator('.monaco-tl-twistie').click();
-    await metric.waitFor({ state: 'detached' });
+    await alarm.waitFor({ state: 'detached' });
   });
 
   it('opens as charts under a timeline @journey', async () => {

@@ -6,7 +6,7 @@ import { PageGuard } from '../../pageGuard';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, explainAwsError, isAbort } from '../errors/awsErrors';
 import { findProfileInUse, type ProfileInUse } from '../credentials/profiles';
-import type { AwsOperation, AwsServicePrefix } from './awsServices';
+import { awsAction, type AwsOperation, type AwsServicePrefix } from './awsServices';
 import type { ClientOptions, SdkOperation } from './clientSettings';
 import { resolveEndpoint, type ServiceConnection } from './serviceConnection';
 
@@ -22,6 +22,8 @@ export interface CallTarget<Name = AwsOperation> extends Pick<AwsCall, 'logGroup
 export interface ServiceClientOptions extends ClientOptions {
   /** Looks up the active profile, to explain credential errors. */
   readonly findProfile?: (name?: string) => Promise<ProfileInUse>;
+  /** Called with the IAM action when a request begins. Its result is called if that succeeds. */
+  readonly watchRequest?: (connection: string, action: string) => (() => void) | undefined;
 }
 
 interface RateLimiter {
@@ -62,6 +64,7 @@ export class ServiceClient<Api> {
     await limiter?.acquire(signal);
     signal?.throwIfAborted();
     const opened = this.ensureOpen();
+    const onSuccess = this.options.watchRequest?.(this.given.name, awsAction(target.operation));
     try {
       const send = (await opened.api)[target.operation] as SdkOperation<
         unknown,
@@ -69,6 +72,7 @@ export class ServiceClient<Api> {
       >;
       const answer = await send(request, signal);
       limiter?.succeeded?.();
+      onSuccess?.();
       return answer;
     } catch (error) {
       if (isAbort(error)) throw error;

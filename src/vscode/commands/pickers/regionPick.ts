@@ -149,20 +149,17 @@ function regionItem({ region, clusters }: RegionResult, isAdded: boolean): vscod
 }
 
 const uncheckedCounts: Readonly<Record<Exclude<RegionResult['outcome'], 'checked'>, string>> = {
-  disabled: '{0} disabled',
+  rejected: '{0} rejected the keys',
   denied: '{0} denied',
   silent: '{0} did not answer',
   failed: '{0} failed',
   cancelled: '{0} cancelled',
 };
 
-/** `Checked 17 of 34 regions · 15 disabled · 2 denied` */
+/** `Checked 17 of 34 regions · 15 rejected the keys · 2 denied` */
 function formatTally(results: readonly RegionResult[], total: number): string {
   const count = (wanted: string) => results.filter(({ outcome }) => outcome === wanted).length;
-  // Until some region accepts the keys, they may simply be invalid.
-  const areKeysValid = count('checked') + count('denied') > 0;
-  const texts = { ...uncheckedCounts, ...(!areKeysValid && { disabled: '{0} rejected the keys' }) };
-  const unchecked = Object.entries(texts)
+  const unchecked = Object.entries(uncheckedCounts)
     .filter(([outcome]) => count(outcome) > 0)
     .map(([outcome, text]) => vscode.l10n.t(text, count(outcome)));
   const checked = vscode.l10n.t('Checked {0} of {1} regions', count('checked'), total);

@@ -63,7 +63,7 @@ describe('an endpoint that behaves differently from AWS', () => {
   it('has each unsupported call reported once, and the other calls still work', async () => {
     const source = await start({ missing: { DescribeAlarms: 500, ListMetrics: 501 } });
     const { errors, facts } = await readHealth(await source.health(), cluster);
-    assert.equal(facts?.id, id);
+    assert.equal(facts.value?.id, id);
     assert.deepEqual(
       errors.map(({ message }) => message.replace(/127\.0\.0\.1:\d+/, 'HOST')),
       [

@@ -43,7 +43,7 @@ describe('the search for clusters in other regions', () => {
   });
 
   for (const [kind, outcome] of [
-    ['unrecognizedClient', 'disabled'],
+    ['unrecognizedClient', 'rejected'],
     ['accessDenied', 'denied'],
     ['dropBeforeAnswer', 'silent'],
     ['internalFailure', 'failed'],

@@ -8,13 +8,10 @@ import {
 } from '../../../../src/log/reference/metrics';
 import {
   buildMetricReadings,
+  type MetricReading,
   readHealth,
 } from '../../../../src/sources/clusterHealth/healthReading';
-import type {
-  HsmFacts,
-  ClusterAlarm,
-  MetricSeries,
-} from '../../../../src/sources/model/healthSource';
+import type { HsmFacts, MetricSeries } from '../../../../src/sources/model/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../../fixtures/listedItems';
@@ -40,30 +37,18 @@ const hsmFacts = (id: string, state = 'ACTIVE'): HsmFacts => ({
 function readingOf(
   name: MetricSeries['metric'],
   points: readonly MetricSeries[],
-  alarms: readonly ClusterAlarm[] = [],
   hsmType?: string,
   now = 240_000,
 ) {
   const facts = { hsmType, hsms: points.map(({ hsm = '' }) => hsmFacts(hsm)) };
-  const found = buildMetricReadings({ series: points, unread: [] }, alarms, facts, now).find(
+  const found = buildMetricReadings({ series: points, unread: [] }, facts, now).find(
     ({ metric }) => metric.name === name,
   );
   assert.ok(found);
   return found;
 }
 
-const alarm: ClusterAlarm = {
-  name: 'hot',
-  metric: 'HsmTemperature',
-  metricName: 'HsmTemperature',
-  hsm: undefined,
-  state: 'ALARM',
-  changed: 0,
-  comparison: 'GreaterThanThreshold',
-  threshold: 20,
-  compares: 'value' as const,
-  statistic: 'Maximum',
-};
+const statesOf = (reading: MetricReading | undefined) => reading?.hsms.map(({ state }) => state);
 
 describe('the readings of a cluster', () => {
   it('count session keys and persistent keys of an HSM together, as their limit does', () => {
@@ -72,8 +57,7 @@ describe('the readings of a cluster', () => {
       series('HsmKeysTokenOccupied', 'hsm-a', [1300]),
       series('HsmKeysSessionOccupied', 'hsm-b', [1300]),
     ];
-    const { hsms, state } = readingOf('HsmKeysSessionOccupied', keys);
-    assert.equal(state, 'concern');
+    const { hsms } = readingOf('HsmKeysSessionOccupied', keys);
     assert.deepEqual(
       hsms.map(({ hsm, state: own }) => [hsm, own]),
       [
@@ -81,20 +65,19 @@ describe('the readings of a cluster', () => {
         ['hsm-b', 'fine'],
       ],
     );
-    assert.equal(readingOf('HsmKeysTokenOccupied', keys).state, 'concern');
+    assert.equal(readingOf('HsmKeysTokenOccupied', keys).worst?.state, 'concern');
   });
 
   it('do not report a long-silent HSM as fine', () => {
     const points = [series('HsmTemperature', 'hsm-a', [40, 41])];
     const hour = 3_600_000;
-    const { state, hsms } = readingOf('HsmTemperature', points, [], undefined, hour);
-    assert.equal(state, 'unknown');
+    const { hsms } = readingOf('HsmTemperature', points, undefined, hour);
     assert.deepEqual(
       hsms.map(({ value, state: own }) => [value, own]),
       [[41, 'unknown']],
     );
     const hot = [series('HsmTemperature', 'hsm-a', [95])];
-    assert.equal(readingOf('HsmTemperature', hot, [], undefined, hour).state, 'concern');
+    assert.equal(readingOf('HsmTemperature', hot, undefined, hour).worst?.state, 'concern');
   });
 
   /** Builds a reading from each HSM's state and points. */
@@ -112,7 +95,6 @@ describe('the readings of a cluster', () => {
           })),
         unread: [],
       },
-      [],
       {
         hsmType: 'hsm1.medium',
         hsms: Object.entries(hsms).map(([id, [state]]) => hsmFacts(id, state)),
@@ -124,12 +106,11 @@ describe('the readings of a cluster', () => {
   }
 
   it('do not let a healthy HSM hide one that is silent or has never reported', () => {
-    const { state, hsms, silent, worst } = unhealthyOf({
+    const { hsms, silent, worst } = unhealthyOf({
       'hsm-a': ['ACTIVE', [2, 1]],
       'hsm-b': ['ACTIVE', [58, 50]],
       'hsm-c': ['ACTIVE', []],
     });
-    assert.equal(state, 'unknown');
     assert.deepEqual(silent, ['hsm-b', 'hsm-c']);
     assert.deepEqual(
       hsms.map(({ hsm, value, state: own }) => [hsm, value, own]),
@@ -140,14 +121,12 @@ describe('the readings of a cluster', () => {
       ],
     );
     assert.equal(worst?.hsm, 'hsm-a');
-    assert.equal(unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['ACTIVE', [2]] }).state, 'fine');
   });
 
   it('need attention if CloudHSM reports an HSM as degraded, whatever its metrics say', () => {
     const silent = unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['DEGRADED', []] });
-    assert.equal(silent.state, 'concern');
-    const { state, hsms } = unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['DEGRADED', [1]] });
-    assert.equal(state, 'concern');
+    assert.deepEqual(statesOf(silent), ['fine', 'concern']);
+    const { hsms } = unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['DEGRADED', [1]] });
     assert.deepEqual(
       hsms.map(({ hsm, state: own }) => [hsm, own]),
       [
@@ -158,19 +137,18 @@ describe('the readings of a cluster', () => {
   });
 
   it('expect no data from an HSM that is being created or deleted', () => {
-    const { state, silent, hsms } = unhealthyOf({
+    const { silent, hsms } = unhealthyOf({
       'hsm-a': ['ACTIVE', [1]],
       'hsm-new': ['CREATE_IN_PROGRESS', []],
       'hsm-old': ['DELETE_IN_PROGRESS', [50]],
     });
-    assert.deepEqual([state, silent], ['fine', []]);
+    assert.deepEqual(silent, []);
     assert.equal(hsms.length, 3, 'they are shown all the same');
   });
 
   it('expect no data for a metric that the HSM type does not publish', () => {
     const readings = buildMetricReadings(
       { series: [], unread: [{ metric: 'HsmUnhealthy', hsm: 'hsm-a' }] },
-      [],
       { hsmType: newerHsmType, hsms: [hsmFacts('hsm-a')] },
       0,
     );
@@ -181,7 +159,7 @@ describe('the readings of a cluster', () => {
   });
 
   it('give each HSM’s newest value, and the worst of them for the cluster', () => {
-    const { hsms, worst, state, limit } = readingOf('HsmSessionCount', [
+    const { hsms, worst, limit } = readingOf('HsmSessionCount', [
       series('HsmSessionCount', 'hsm-a', [9, 8, 12]),
       series('HsmSessionCount', 'hsm-b', [2000, 30]),
     ]);
@@ -193,45 +171,20 @@ describe('the readings of a cluster', () => {
       ],
     );
     assert.equal(worst?.value, 30);
-    assert.equal(state, 'fine');
     assert.equal(limit, 2048);
     const users = readingOf('HsmUsersAvailable', [
       series('HsmUsersAvailable', 'hsm-a', [1017]),
       series('HsmUsersAvailable', 'hsm-b', [9]),
     ]);
     assert.equal(users.worst?.value, 9);
-    assert.equal(users.state, 'concern', 'few users can still be added');
+    assert.deepEqual(statesOf(users), ['fine', 'concern'], 'few users can still be added');
   });
 
-  it('need attention at AWS’s recommended threshold, and are in alarm when an alarm is on', () => {
+  it('need attention at AWS’s recommended threshold', () => {
     const hot = [series('HsmTemperature', 'hsm-a', [90])];
-    assert.equal(readingOf('HsmTemperature', hot).state, 'concern');
+    assert.equal(readingOf('HsmTemperature', hot).worst?.state, 'concern');
     const warm = [series('HsmTemperature', 'hsm-a', [89.9])];
-    assert.equal(readingOf('HsmTemperature', warm).state, 'fine');
-    assert.equal(readingOf('HsmTemperature', warm, [alarm]).state, 'alarm');
-    assert.equal(readingOf('HsmTemperature', warm, [{ ...alarm, state: 'OK' }]).state, 'fine');
-  });
-
-  it('mark five metrics as unpublished on hsm2m.medium, not as zero', () => {
-    const unpublished = buildMetricReadings(
-      { series: [], unread: [] },
-      [],
-      { hsmType: newerHsmType, hsms: [] },
-      0,
-    ).filter(({ state }) => state === 'unpublished');
-    assert.deepEqual(
-      unpublished.map(({ metric }) => metric.name),
-      [
-        'HsmTemperature',
-        'HsmSslCtxsOccupied',
-        'HsmUsersMax',
-        'InterfaceEth2OctetsInput',
-        'InterfaceEth2OctetsOutput',
-      ],
-    );
-    for (const { worst } of unpublished) assert.equal(worst, undefined);
-    assert.equal(readingOf('HsmTemperature', [], [], 'hsm1.medium').state, 'unknown');
-    assert.equal(readingOf('HsmTemperature', []).state, 'unknown');
+    assert.equal(readingOf('HsmTemperature', warm).worst?.state, 'fine');
   });
 
   it('judge a cluster by its current HSMs, and list a deleted one separately', () => {
@@ -241,12 +194,10 @@ describe('the readings of a cluster', () => {
     ];
     const [reading] = buildMetricReadings(
       { series: points, unread: [] },
-      [],
       { hsmType: 'hsm1.medium', hsms: [hsmFacts('hsm-new')] },
       240_000,
     );
-    assert.equal(reading?.state, 'fine');
-    assert.equal(reading.worst?.hsm, 'hsm-new');
+    assert.equal(reading?.worst?.hsm, 'hsm-new');
     assert.deepEqual(
       reading.hsms.map(({ hsm, state }) => [hsm, state]),
       [
@@ -254,31 +205,22 @@ describe('the readings of a cluster', () => {
         ['hsm-gone', 'gone'],
       ],
     );
-    const [unsure] = buildMetricReadings({ series: points, unread: [] }, [], undefined, 240_000);
-    assert.equal(unsure?.state, 'concern', 'which HSMs there are is not known');
+    const [unsure] = buildMetricReadings({ series: points, unread: [] }, undefined, 240_000);
+    assert.deepEqual(statesOf(unsure), ['concern', 'fine'], 'which HSMs there are is not known');
     const unlisted = { hsmType: 'hsm1.medium', hsms: [] };
-    const [alive] = buildMetricReadings({ series: points, unread: [] }, [], unlisted, 240_000);
-    assert.equal(alive?.state, 'concern', 'what publishes exists, though CloudHSM lists none');
-  });
-
-  it('do not report a metric as fine if some of its points could not be read', () => {
-    const unread = [{ metric: 'HsmTemperature' as const, hsm: 'hsm-a' }];
-    const stateOf = (value: number): string | undefined =>
-      buildMetricReadings(
-        { series: [series('HsmTemperature', 'hsm-b', [value])], unread },
-        [],
-        undefined,
-        240_000,
-      ).find(({ metric }) => metric.name === 'HsmTemperature')?.state;
-    assert.equal(stateOf(40), 'unknown');
-    assert.equal(stateOf(95), 'concern');
+    const [alive] = buildMetricReadings({ series: points, unread: [] }, unlisted, 240_000);
+    assert.deepEqual(
+      statesOf(alive),
+      ['concern', 'fine'],
+      'what publishes exists, though CloudHSM lists none',
+    );
   });
 
   it('warn of 3,000 keys on hsm2m.medium too, where only 3,333 may be asymmetric', () => {
     const points = [series('HsmKeysTokenOccupied', 'hsm-a', [3000])];
-    assert.equal(readingOf('HsmKeysTokenOccupied', points, [], 'hsm1.medium').state, 'concern');
-    const newer = readingOf('HsmKeysTokenOccupied', points, [], newerHsmType);
-    assert.equal(newer.state, 'concern');
+    assert.equal(readingOf('HsmKeysTokenOccupied', points, 'hsm1.medium').worst?.state, 'concern');
+    const newer = readingOf('HsmKeysTokenOccupied', points, newerHsmType);
+    assert.equal(newer.worst?.state, 'concern');
     assert.equal(newer.limit, 16_666);
   });
 
@@ -327,11 +269,11 @@ describe('reading the health of a cluster', () => {
     const partial = await readHealth(failing, cluster!);
 
     assert.deepEqual(whole.errors, []);
-    assert.equal(whole.alarms.length, 3);
+    assert.equal(whole.alarms?.length, 3);
     assert.deepEqual(partial.errors, [denied]);
-    assert.equal(partial.alarms.length, 0);
-    assert.equal(partial.readings.length, metricNames.length);
-    assert.equal(partial.facts?.hsmType, 'hsm1.medium');
+    assert.equal(partial.alarms, undefined);
+    assert.deepEqual(partial.metrics, whole.metrics);
+    assert.equal(partial.facts.value?.hsmType, 'hsm1.medium');
   });
 
   it('ends when it is cancelled', async () => {

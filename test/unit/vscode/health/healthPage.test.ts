@@ -39,9 +39,45 @@ describe('the page of a health view', () => {
     assert.deepEqual(series[1]?.values, [null, null, null, null, 7]);
   });
 
-  it('says why a chart is empty: unpublished, no points, not readable', () => {
+  it('omits the charts of metrics that the HSM type never publishes, and says so', () => {
+    const { charts, footnotes } = pageOf([], { hsmType: 'hsm2m.medium' });
+    assert.deepEqual(
+      charts.map(({ title }) => title),
+      ['HSM status', 'Session keys', 'Persistent keys', 'Connections', 'Users that can be added'],
+    );
+    assert.deepEqual(footnotes, [
+      'Not shown, because hsm2m.medium does not publish them: Temperature, Encrypted channels, Most users, Traffic in and Traffic out.',
+    ]);
+    assert.deepEqual(pageOf([], { hsmType: 'hsm1.medium' }).footnotes, []);
+  });
+
+  it('keeps such a chart if it has points, as after a migration from hsm1.medium', () => {
+    const before = { ...sessionsOf('hsm-a', [[0, 40]]), metric: 'HsmTemperature' } as const;
+    const made = pageOf([before], { hsmType: 'hsm2m.medium' });
+    assert.deepEqual(chart(made, 'HsmTemperature').series[0]?.values, [40]);
+    assert.doesNotMatch(made.footnotes.join(), /Temperature/);
+  });
+
+  it('lists an alarm with its state and condition, although its metric has no chart', () => {
+    const alarm = {
+      name: 'logins',
+      metric: undefined,
+      metricName: 'LoginFailed',
+      hsm: undefined,
+      state: 'OK',
+      changed: Date.UTC(2026, 2, 26, 7, 26),
+      comparison: 'GreaterThanOrEqualToThreshold',
+      threshold: 5,
+      compares: 'value',
+      statistic: 'Sum',
+    } as const;
+    assert.deepEqual(pageOf([], { alarms: [alarm] }).footnotes, [
+      'Alarm logins: OK since 2026-03-26 07:26 UTC. Condition: LoginFailed ≥ 5',
+    ]);
+  });
+
+  it('says why a chart is empty: no points, perhaps unpublished, not readable', () => {
     const newer = pageOf([], { hsmType: 'hsm2m.medium' });
-    assert.equal(chart(newer, 'HsmTemperature').message, 'not published on hsm2m.medium');
     assert.equal(chart(newer, 'HsmSessionCount').message, 'no data points');
     const unknown = pageOf([], { hsmType: undefined });
     assert.match(

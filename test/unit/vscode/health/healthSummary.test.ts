@@ -4,6 +4,7 @@ import type {
   ClusterFacts,
   MetricSeries,
 } from '../../../../src/sources/model/healthSource';
+import type { HealthParts } from '../../../../src/sources/clusterHealth/healthReading';
 import { summariseHealth } from '../../../../src/vscode/health/healthSummary';
 import { minute, sessionAlarm, sessionsOf } from '../../../fixtures/healthPages';
 
@@ -24,8 +25,12 @@ const listed = { value: { state: 'ACTIVE', hsms } as unknown as ClusterFacts, ca
 const denied = { value: undefined, causes: [new Error('denied')] };
 const both = [statusOf('hsm-a'), statusOf('hsm-b')];
 
-function lineOf(...read: Parameters<typeof summariseHealth>): string {
-  const { level, sentence, caveat } = summariseHealth(...read);
+function lineOf(
+  metrics: HealthParts['metrics'],
+  alarms: HealthParts['alarms'],
+  facts: HealthParts['facts'],
+): string {
+  const { level, sentence, caveat } = summariseHealth({ metrics, alarms, facts });
   return `${level}: ${sentence} ${caveat}`.trim();
 }
 
