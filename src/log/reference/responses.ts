@@ -28,9 +28,9 @@ export const existingUserAdvice =
 
 export const wrongUserAdvice = {
   usualCause:
-    'The command needs another user. Only admins manage users and only crypto users work with keys. Only its owner can delete, export, share or change a key.',
+    'The command needs another user. Only admins manage users and only crypto users work with keys. Only its owner can delete, export, share or change a key, except that an admin marks it as trusted.',
   whatToDo:
-    'Log in with the right role, which “user list” shows. For a key, log in as the owner that “key list --verbose” shows.',
+    'Log in with the right role, which “user list” shows. For a key, log in as the owner that “key list --verbose” shows, but as an admin to set “trusted”.',
 };
 
 const fromClient = 'This code comes from the client, not from an HSM.';
@@ -156,7 +156,8 @@ export const responses: readonly HsmResponse[] = freezeRows<HsmResponse>([
     meaning: 'The user may not do this with the key.',
     usualCause:
       'The user does not own the key. Users with whom it is shared can use it, but not delete, export, share or change it.',
-    whatToDo: 'Run the command as the key’s owner, whom “key list --verbose” or getKeyInfo shows.',
+    whatToDo:
+      'Run the command as the key’s owner, whom “key list --verbose” or getKeyInfo shows. Only an admin can set “trusted”.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
     ...clientDocs,

@@ -103,7 +103,7 @@ export const javaMessages: readonly ClientMessage[] = [
     usualCause:
       '(1) If the load failed: the PIN is wrong or is not user:password, or the keys could not be listed. (2) If signing failed: the key has CKA_SIGN set to false, or the cluster does not allow the algorithm.',
     whatToDo:
-      'Repeat the command once, keytool with -v or jarsigner with -debug: the last “Caused by” line has the code. Five wrong passwords lock the user.',
+      'Repeat the command once, keytool with -v or jarsigner with -debug: the last “Caused by” line has the code. More than five wrong passwords lock the user.',
     ...reported('https://github.com/openjdk/jdk'),
   },
   {

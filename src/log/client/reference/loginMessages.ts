@@ -29,7 +29,7 @@ export const loginMessages: readonly ClientMessage[] = [
     usualCause:
       'The password is wrong or out of date, or the user name is wrong or has another role.',
     whatToDo:
-      'Check the name and role with “user list” before you retry, because five wrong passwords lock the user. Applications need a crypto user, and PKCS #11 takes the PIN as user:password.',
+      'Check the name and role with “user list” before you retry, because more than five wrong passwords lock the user. Applications need a crypto user, and PKCS #11 takes the PIN as user:password.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#81'),
   },
   {

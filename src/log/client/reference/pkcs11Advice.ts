@@ -77,7 +77,7 @@ const pin = {
   usualCause:
     'The PIN is not a crypto user’s name, a colon and the password, or the name or the password is wrong.',
   whatToDo:
-    'Pass the PIN as user:password. Check the name with “user list” before you retry, because five wrong passwords lock the user.',
+    'Pass the PIN as user:password. Check the name with “user list” before you retry, because more than five wrong passwords lock the user.',
 };
 
 /** Of the rows for a code, the first that holds for the call applies. */
