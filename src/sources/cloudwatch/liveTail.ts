@@ -23,6 +23,7 @@ export function checkLiveTailRegion({ region, endpoint }: AwsConnection): HumanE
 export function explainLiveTailRefusal(error: unknown): unknown {
   if (!(error instanceof HumanError)) return error;
   const cause = awsCauseOf(error);
+  if (cause.signInCall !== undefined) return error;
   if (cause.code === 'ENOTFOUND') {
     return unavailable(
       l10n.t(

@@ -14,7 +14,14 @@ const regionTimeoutMs = 20_000;
 export interface RegionResult {
   readonly region: string;
   /** Only `checked` says anything about the region's clusters. */
-  readonly outcome: 'checked' | 'rejected' | 'denied' | 'silent' | 'failed' | 'cancelled';
+  readonly outcome:
+    | 'checked'
+    | 'rejected'
+    | 'denied'
+    | 'noFips'
+    | 'silent'
+    | 'failed'
+    | 'cancelled';
   readonly clusters: readonly Cluster[];
   readonly error?: unknown;
 }
@@ -25,6 +32,7 @@ export type SearchRegion = (region: string, signal: AbortSignal) => Promise<Regi
 const outcomes: Partial<Record<AwsErrorKind, RegionResult['outcome']>> = {
   unknownKey: 'rejected', // the region is not enabled, or does not take the tokens of STS's global endpoint
   accessDenied: 'denied',
+  noFipsHost: 'noFips',
   noAnswer: 'silent',
   noNetwork: 'silent',
   refused: 'silent',
@@ -32,8 +40,8 @@ const outcomes: Partial<Record<AwsErrorKind, RegionResult['outcome']>> = {
 };
 
 /**
- * Signs in once for all regions. Otherwise each would assume the role or renew the sign-in, and a
- * disabled one would end the MFA session.
+ * Signs in once for all regions. Otherwise each would assume the role or renew the sign-in, and one
+ * that rejects the keys would end the MFA session.
  * @throws HumanError if there are no credentials
  */
 export async function openRegionSearch(

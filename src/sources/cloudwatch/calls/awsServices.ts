@@ -20,10 +20,25 @@ const operations = {
   GetRole: { service: 'iam', data: 'the service-linked role' },
 } as const;
 
-export type AwsOperation = keyof typeof operations;
+/** The operations with which the SDK signs in. */
+const signInOperations = {
+  AssumeRole: { service: 'sts', data: 'credentials' },
+  AssumeRoleWithWebIdentity: { service: 'sts', data: 'credentials' },
+  GetRoleCredentials: { service: 'sso', data: 'credentials' },
+  CreateToken: { service: 'sso_oidc', data: 'credentials' },
+  CreateOAuth2Token: { service: 'signin', data: 'credentials' },
+} as const;
+
+const allOperations = { ...operations, ...signInOperations };
+
+export type AwsOperation = keyof typeof allOperations;
+export type SignInOperation = keyof typeof signInOperations;
+
+/** The sign-in services, as named in endpoint settings. */
+export type SignInService = (typeof signInOperations)[SignInOperation]['service'];
 
 /** The service prefix of an IAM action. */
-export type AwsServicePrefix = (typeof operations)[AwsOperation]['service'];
+export type AwsServicePrefix = (typeof operations)[keyof typeof operations]['service'];
 
 /**
  * Service names in environment variables and configuration files. Source: the service models'
@@ -45,20 +60,31 @@ export const serviceTitles = Object.entries(names) as readonly (readonly [
   string,
 ])[];
 
-export function servicePrefix(operation: AwsOperation): AwsServicePrefix {
-  return operations[operation].service;
+const signInNames: Readonly<Record<SignInService, string>> = {
+  sts: 'AWS STS',
+  sso: 'IAM Identity Center',
+  sso_oidc: 'IAM Identity Center',
+  signin: 'AWS Sign-In',
+};
+
+export function isSignInOperation(name: string): name is SignInOperation {
+  return Object.hasOwn(signInOperations, name);
+}
+
+export function servicePrefix(operation: AwsOperation): AwsServicePrefix | SignInService {
+  return allOperations[operation].service;
 }
 
 export function serviceTitle(operation: AwsOperation): string {
-  return names[operations[operation].service];
+  return { ...names, ...signInNames }[servicePrefix(operation)];
 }
 
 /** Returns the IAM action: `cloudhsm:DescribeClusters`. */
 export function awsAction(operation: AwsOperation): string {
-  return `${operations[operation].service}:${operation}`;
+  return `${allOperations[operation].service}:${operation}`;
 }
 
 /** Describes what an operation provides. */
 export function dataOf(operation: AwsOperation): string {
-  return l10n.t(operations[operation].data);
+  return l10n.t(allOperations[operation].data);
 }

@@ -4,16 +4,18 @@ import type { AwsConnection, EndpointOverride } from '../../model/connection';
 import { isEndpoint } from '../../connections/connectionCheck';
 import { HumanError } from '../../humanError';
 import { type Environment, readProfileSettings, nonEmpty } from '../credentials/profiles';
-import { type AwsServicePrefix, serviceIds, serviceTitles } from './awsServices';
+import {
+  type AwsServicePrefix,
+  serviceIds,
+  serviceTitles,
+  type SignInService,
+} from './awsServices';
 
 /** A connection with one service's endpoint, which may come from the environment or the profile. */
 export interface ServiceConnection extends AwsConnection {
   /** Names the setting that the endpoint came from, if not the connection itself. */
   readonly endpointSetBy?: string;
 }
-
-/** The sign-in services, as named in endpoint settings. */
-export type SignInService = 'sts' | 'sso' | 'sso_oidc' | 'signin';
 
 /** A custom endpoint overrides these, as in the AWS CLI. The SDK refuses to combine them. */
 export const noEndpointVariants = { useFipsEndpoint: false, useDualstackEndpoint: false };

@@ -7,10 +7,31 @@ import { minuteMs } from '../../../log/time/units';
 import { configError } from './configFile';
 import type { MergedProfile } from './configuration';
 import { SignInNeeded } from './environmentFallback';
-import { hasOpenQuote, parsePosixCommand, parseWindowsCommand } from './shellWords';
+import {
+  findShellSyntax,
+  hasOpenQuote,
+  joinPosixWords,
+  parsePosixCommand,
+  parseWindowsCommand,
+} from './shellWords';
 
 /** Where a credential process may read a code: on our terminal, from our piped input, or nowhere. */
 export type ProcessInput = 'terminal' | 'pipe' | 'none';
+
+export interface ProcessHost {
+  readonly input: ProcessInput;
+  readonly warn: (message: string) => void;
+  /** For each line that has returned credentials, whether that took a second try in a shell. */
+  readonly shellUse: Map<string, boolean>;
+}
+
+/** How one run ended. */
+interface ProcessResult {
+  readonly credentials?: AwsCredentialIdentity | undefined;
+  readonly lastError?: string | undefined;
+  /** `stopped` by a timeout or a signal. */
+  readonly ending: 'unstarted' | 'exited' | 'stopped';
+}
 
 /** Long enough to sign in with a browser. */
 const timeoutMs = 5 * minuteMs;
@@ -20,59 +41,109 @@ const maxOutput = 1 << 20;
  * Runs a profile's `credential_process` once, and again when its credentials expire. The SDK's
  * provider gives it an input that never ends, so one that asks for a code would hang.
  */
-export function fromProcess(profile: MergedProfile, input: ProcessInput) {
+export function fromProcess(profile: MergedProfile, host: ProcessHost) {
   let last: AwsCredentialIdentity | undefined;
   let running: Promise<AwsCredentialIdentity> | undefined;
   return async (): Promise<AwsCredentialIdentity> => {
     if (last && (last.expiration?.getTime() ?? Infinity) > Date.now() + 30_000) return last;
-    running ??= run(profile, input).finally(() => (running = undefined));
+    running ??= requestCredentials(profile, host).finally(() => (running = undefined));
     return (last = await running);
   };
 }
 
-async function startProcess({ name, location, values }: MergedProfile, options: SpawnOptions) {
-  const line = values.credential_process ?? '';
+/** Runs the line as the AWS CLI does. If that fails and the line is written for a shell, tries one. */
+async function requestCredentials(profile: MergedProfile, { input, warn, shellUse }: ProcessHost) {
+  const line = profile.values.credential_process ?? '';
   const isWindows = process.platform === 'win32';
   if (!isWindows && hasOpenQuote(line))
-    throw configError(location, l10n.t('credential_process has an unclosed quote. Close it.'));
-  const command = isWindows ? parseWindowsCommand(line) : parsePosixCommand(line);
-  const [program = '', ...args] = command.words;
-  const startShell = () => spawn(command.shellLine, { ...options, shell: true });
-  try {
-    const child = command.needsShell ? startShell() : spawn(program, args, options);
-    await once(child, 'spawn');
-    return child;
-  } catch {
-    // Only cmd.exe finds `tool.cmd` by the name `tool`.
-    if (isWindows) return startShell();
+    throw configError(
+      profile.location,
+      l10n.t('credential_process has an unclosed quote. Close it.'),
+    );
+  const { words, needsShell, shellLine } = isWindows
+    ? parseWindowsCommand(line)
+    : parsePosixCommand(line);
+  const remembered = shellUse.get(line);
+  const syntax =
+    isWindows || needsShell || remembered !== undefined ? undefined : findShellSyntax(line);
+  const asWritten = joinPosixWords(line);
+  let result = await run(remembered === true ? asWritten : needsShell ? shellLine : words, input);
+  // Only cmd.exe finds `tool.cmd` by the name `tool`.
+  if (isWindows && result.ending === 'unstarted') result = await run(shellLine, input);
+  const isRetried = !result.credentials && result.ending !== 'stopped' && syntax === 'likely';
+  if (isRetried) {
     const sentence =
-      'The credential process of profile "{0}" could not be started. Check that "{1}" is installed and executable.';
-    throw configError(location, l10n.t(sentence, name, program));
+      '{0}: The credential process of profile "{1}" failed without a shell, so it is tried in one. The AWS CLI uses no shell: write the line as sh -c "…".';
+    warn(l10n.t(sentence, profile.location, profile.name));
+    result = await run(asWritten, input);
   }
+  if (!result.credentials) throw explainFailure(profile, words[0], result, syntax === 'possible');
+  shellUse.set(line, remembered ?? isRetried);
+  return result.credentials;
 }
 
-async function run(profile: MergedProfile, input: ProcessInput) {
+/** @param command a line for a shell, or a program and its arguments */
+async function run(
+  command: string | readonly string[],
+  input: ProcessInput,
+): Promise<ProcessResult> {
   const isTerminal = input === 'terminal';
-  const child = await startProcess(profile, {
+  const [program = '', ...args] = [command].flat();
+  const child = await startProcess(program, args, {
+    shell: typeof command === 'string',
     stdio: [input === 'none' ? 'ignore' : 'inherit', 'pipe', isTerminal ? 'inherit' : 'pipe'],
     ...(!isTerminal && { signal: AbortSignal.timeout(timeoutMs) }),
   });
+  if (child === undefined) return { ending: 'unstarted' };
   let [output, errors] = ['', ''];
   child.stdout?.on('data', (part) => (output = `${output}${part}`.slice(-maxOutput)));
   child.stderr?.on('data', (part) => (errors = `${errors}${part}`.slice(-maxOutput)));
   // After a timeout, its own children may hold the pipes open.
   await once(child, 'close').catch(() => child.stdio.map((pipe) => pipe?.destroy()));
-  const credentials = child.exitCode === 0 ? parseCredentials(output) : undefined;
-  if (credentials) return credentials;
-  const advice = l10n.t(
-    'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why or to enter a code, then try again. The profile is in {1}.',
-    profile.name,
-    profile.location,
-  );
-  const lastError = errors.trim().split('\n').at(-1);
+  const { exitCode } = child;
+  // A program that handles a signal exits with 128 plus its number.
+  const isStopped = exitCode === null || (exitCode > 128 && exitCode < 160);
+  return {
+    credentials: exitCode === 0 ? parseCredentials(output) : undefined,
+    lastError: errors.trim().split('\n').at(-1),
+    ending: isStopped ? 'stopped' : 'exited',
+  };
+}
+
+/** @returns undefined if the program cannot be started */
+async function startProcess(program: string, args: readonly string[], options: SpawnOptions) {
+  try {
+    const child = spawn(program, args, options);
+    await once(child, 'spawn');
+    return child;
+  } catch {
+    return undefined;
+  }
+}
+
+function explainFailure(
+  { name, location }: MergedProfile,
+  program: string | undefined,
+  { ending, lastError }: ProcessResult,
+  mayNeedShell: boolean,
+): Error {
+  const hint = mayNeedShell
+    ? ` ${l10n.t('It runs without a shell: if it needs one, write the line as sh -c "…".')}`
+    : '';
+  if (ending === 'unstarted') {
+    const sentence =
+      'The credential process of profile "{0}" could not be started. Check that "{1}" is installed and executable.';
+    return configError(location, l10n.t(sentence, name, program ?? '') + hint);
+  }
+  const advice =
+    l10n.t(
+      'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why or to enter a code, then try again. The profile is in {1}.',
+      name,
+      location,
+    ) + hint;
   const message = lastError ? l10n.t('{0} The process said: {1}', advice, lastError) : advice;
   const summary = { cause: l10n.t('Credential process failed') };
-  throw new SignInNeeded(printable(message, 1000), 'retry', { nature: 'signIn', summary });
+  return new SignInNeeded(printable(message, 1000), 'retry', { nature: 'signIn', summary });
 }
 
 /** Source: AWS SDKs and Tools Reference Guide, "Process credential provider". */

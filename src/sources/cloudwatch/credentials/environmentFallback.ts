@@ -9,7 +9,11 @@ import { hasKeys } from './profiles';
 export class SignInNeeded extends HumanError {}
 
 export function needsSignIn(error: unknown): boolean {
-  const kind = classifyAwsError(awsErrorOf(error), { region: '' });
+  const cause = awsErrorOf(error);
+  const kind = classifyAwsError(cause, { region: '' });
+  // These renew a sign-in that has run out.
+  const { operation } = cause.signInCall ?? {};
+  if (operation === 'CreateToken' || operation === 'CreateOAuth2Token') return true;
   return error instanceof SignInNeeded || kind === 'signedOut' || kind === 'mfaNeeded';
 }
 

@@ -11,6 +11,7 @@ import {
 } from './environmentFallback';
 import type { SignInTransport } from './profileCredentials';
 import { findProfileInUse, type ProfileInUse, profileKey } from './profiles';
+import type { NotedFailure } from './signInFailures';
 
 /**
  * Prompts for an MFA code.
@@ -42,6 +43,8 @@ export class MfaSessions {
   /** The profiles whose prompt was dismissed. The SDK would ask again every few minutes. */
   private readonly dismissed = new Set<string>();
   private readonly warned = new Set<string>();
+  private readonly shellUse = new Map<string, boolean>();
+  private readonly ssoFailures = new Map<string, NotedFailure>();
   private readonly fallback: EnvironmentFallback;
 
   constructor(
@@ -60,6 +63,8 @@ export class MfaSessions {
       input: this.input,
       mfaCodeProvider: this.ask && ((device) => this.promptForCode(inUse.name, device)),
       warn: this.warn,
+      shellUse: this.shellUse,
+      ssoFailures: this.ssoFailures,
     });
     const provider = await this.share(fresh, inUse, renewals);
     if (fresh === environmentKeys || !hasExportedSession(connection)) return provider;

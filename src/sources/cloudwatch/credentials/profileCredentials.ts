@@ -2,16 +2,18 @@ import { randomUUID } from 'node:crypto';
 import { devNull } from 'node:os';
 import * as sdk from '@aws-sdk/credential-providers';
 import { externalDataInterceptor } from '@smithy/core/config';
-import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
+import type { AwsCredentialIdentityProvider as Provider, Logger } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/collections/maps';
 import { hourSeconds } from '../../../log/time/units';
 import type { AwsConnection } from '../../model/connection';
-import { quietLogger as logger } from '../calls/quietLogger';
+import type { SignInService } from '../calls/awsServices';
+import { quietLogger } from '../calls/quietLogger';
 import {
   isLogsEndpoint,
   noEndpointVariants,
   resolveEndpoint,
-  type SignInService,
+  type ServiceConnection,
 } from '../calls/serviceConnection';
 import { asksForSignIn } from '../errors/awsErrors';
 import {
@@ -24,8 +26,9 @@ import {
 } from './profiles';
 import { configError } from './configFile';
 import { type AwsConfiguration, type MergedProfile, readAwsConfiguration } from './configuration';
-import { fromProcess, type ProcessInput } from './credentialProcess';
+import { fromProcess, type ProcessHost } from './credentialProcess';
 import { needsSignIn } from './environmentFallback';
+import { type NotedFailure, withSignInFailures } from './signInFailures';
 
 /** The client settings with which to reach the sign-in services. */
 export interface SignInTransport {
@@ -34,16 +37,25 @@ export interface SignInTransport {
   readonly useDualstackEndpoint: boolean;
 }
 
-/** How a sign-in reaches the user. */
-interface Interaction {
-  readonly input: ProcessInput;
+/** How a sign-in reaches the user, and what earlier ones have shown. */
+interface Interaction extends ProcessHost {
   readonly mfaCodeProvider: ((device: string) => Promise<string>) | undefined;
-  readonly warn: (message: string) => void;
+  /** By the name of the SSO session. */
+  readonly ssoFailures: Map<string, NotedFailure>;
+}
+
+/** What the providers of one profile share. */
+interface SignInContext extends Interaction {
+  readonly connection: AwsConnection;
+  readonly transport: SignInTransport;
+  readonly sessions: AwsConfiguration['sessions'];
+  /** The settings of the clients of STS. */
+  readonly clientConfig: { readonly logger: Logger };
 }
 
 export const environmentKeys = sdk.fromEnv();
 
-const noFiles = { filepath: devNull, configFilepath: devNull, logger };
+const noFiles = { filepath: devNull, configFilepath: devNull, logger: quietLogger };
 
 /**
  * Gives the SDK's providers the settings that the AWS CLI would use. The SDK's own chain would go
@@ -51,30 +63,51 @@ const noFiles = { filepath: devNull, configFilepath: devNull, logger };
  * @throws HumanError if the profile is incomplete or ambiguous
  */
 export async function createCredentialProvider(
-  { name, region, profile }: AwsConnection,
+  connection: AwsConnection,
   transport: SignInTransport,
   interaction: Interaction,
 ): Promise<Provider> {
-  const { input, mfaCodeProvider, warn } = interaction;
+  const { region, profile } = connection;
+  const { warn } = interaction;
   const files = await readAwsConfiguration();
   if (await usesEnvironmentKeys(profile)) {
     files.warnings.forEach(warn);
     return environmentKeys;
   }
   const inUse = await findProfileInUse(profile);
-  const { roles, source } = resolveRoleChain(inUse, files, warn);
-
-  const named = profile === undefined ? {} : { profile };
-  const usesSts = roles.length > 0 || inUse.signIn === 'webIdentity';
-  const { endpoint } = usesSts ? await resolveEndpoint({ name, region, ...named }, 'sts') : {};
-  const clientConfig = {
-    ...transport,
-    region: roles[0]?.values.region ?? region,
-    ...(endpoint && !isLogsEndpoint(endpoint) && { endpoint, ...noEndpointVariants }),
-    ignoreConfiguredEndpointUrls: true,
+  const chain = resolveRoleChain(inUse, files, warn);
+  const usesSts = chain.roles.length > 0 || inUse.signIn === 'webIdentity';
+  const bare = withoutEndpoint(connection, chain.roles[0]?.values.region ?? region);
+  const resolved = usesSts ? await resolveEndpoint(bare, 'sts') : bare;
+  const sts = isLogsEndpoint(resolved.endpoint ?? '') ? bare : resolved;
+  const create = (logger: Logger): Provider => {
+    const clientConfig = {
+      ...transport,
+      region: sts.region,
+      ...(sts.endpoint && { endpoint: sts.endpoint, ...noEndpointVariants }),
+      ignoreConfiguredEndpointUrls: true,
+      logger,
+    };
+    const { sessions } = files;
+    return fromRoleChain(chain, { ...interaction, connection, transport, sessions, clientConfig });
   };
-  const preferred = source && sourceCredentials(source, files, clientConfig, input);
-  const first = preferred && withOwnCredentials(preferred, source, signInOf(source), interaction);
+  return withSignInFailures(create, { sts });
+}
+
+/** A connection's own endpoint is not used for signing in. */
+function withoutEndpoint(connection: ServiceConnection, region: string): AwsConnection {
+  const { endpoint: _endpoint, endpointSetBy: _setBy, ...rest } = connection;
+  return { ...rest, region };
+}
+
+function fromRoleChain(
+  { roles, source }: ReturnType<typeof findRoleChain>,
+  context: SignInContext,
+): Provider {
+  const { connection, clientConfig, mfaCodeProvider } = context;
+  const named = connection.profile === undefined ? {} : { profile: connection.profile };
+  const preferred = source && sourceCredentials(source, context);
+  const first = preferred && withOwnCredentials(preferred, source, signInOf(source), context);
   const innermost = roles.at(-1);
   if (first === undefined && innermost !== undefined) {
     const sentence =
@@ -93,12 +126,12 @@ export async function createCredentialProvider(
         },
         masterCredentials,
         clientConfig,
-        logger,
+        logger: clientConfig.logger,
         ...(mfaCodeProvider && { mfaCodeProvider }),
       }),
     first ?? sdk.fromNodeProviderChain({ ...named, ...noFiles, clientConfig }),
   );
-  return roles[0] ? withOwnCredentials(provider, roles[0], 'role', interaction) : provider;
+  return roles[0] ? withOwnCredentials(provider, roles[0], 'role', context) : provider;
 }
 
 /** Warns of the mistakes that can be forgiven in a profile and its source profiles, and throws on the others. */
@@ -128,14 +161,14 @@ function withOwnCredentials(
   preferred: Provider,
   profile: MergedProfile,
   tried: SignInMethod | 'role' | undefined,
-  { input, warn }: Interaction,
+  interaction: Interaction,
 ): Provider {
   const { name, values } = profile;
   const hasProcess = values.credential_process !== undefined && tried !== 'process';
   // Keys beside a role are those of the user who assumes it.
   const hasKeys = values.aws_access_key_id !== undefined && tried !== 'keys' && !values.role_arn;
   if (!hasProcess && !hasKeys) return preferred;
-  const fallback = hasProcess ? fromProcess(profile, input) : fromKeys(profile);
+  const fallback = hasProcess ? fromProcess(profile, interaction) : fromKeys(profile);
   const sentence = hasProcess
     ? 'Using the credential process of profile "{0}", because its other sign-in method failed. Sign in again, or remove the settings that you no longer use.'
     : 'Using the access key of profile "{0}", because its other sign-in method failed. Sign in again, or remove the settings that you no longer use.';
@@ -145,7 +178,7 @@ function withOwnCredentials(
       const isUnusable = needsSignIn(error) || asksForSignIn(error);
       if (!isUnusable && !(hasProcess && tried === 'sso')) throw error;
       const credentials = await fallback();
-      warn(l10n.t(sentence, name));
+      interaction.warn(l10n.t(sentence, name));
       return credentials;
     });
 }
@@ -161,18 +194,15 @@ function fromKeys({ name, keys }: MergedProfile): Provider {
   return () => Promise.resolve({ accessKeyId, secretAccessKey, sessionToken });
 }
 
-function sourceCredentials(
-  profile: MergedProfile,
-  { sessions }: AwsConfiguration,
-  clientConfig: SignInTransport,
-  input: ProcessInput,
-): Provider | undefined {
+function sourceCredentials(profile: MergedProfile, context: SignInContext): Provider | undefined {
   const { values } = profile;
+  const { clientConfig } = context;
+  const logger = quietLogger;
   switch (signInOf(profile)) {
     case 'keys':
       return fromKeys(profile);
     case 'process':
-      return fromProcess(profile, input);
+      return fromProcess(profile, context);
     case 'webIdentity':
       return sdk.fromTokenFile({
         webIdentityTokenFile: values.web_identity_token_file ?? '',
@@ -182,14 +212,13 @@ function sourceCredentials(
         logger,
       });
     case 'sso':
-      return fromSso(profile, sessions, clientConfig);
+      return fromSso(profile, context);
     case 'login':
-      return fromSettings(
-        sdk.fromLoginCredentials,
-        ['signin'],
-        linesOf(values, /^(login_session|region)$/),
-        clientConfig,
-      );
+      return fromSettings(sdk.fromLoginCredentials, context, {
+        services: ['signin'],
+        region: values.region,
+        lines: linesOf(values, /^(login_session|region)$/),
+      });
     case 'environment':
       return environmentKeys;
     case 'container':
@@ -201,14 +230,10 @@ function sourceCredentials(
   }
 }
 
-function fromSso(
-  { location, values }: MergedProfile,
-  sessions: AwsConfiguration['sessions'],
-  transport: SignInTransport,
-): Provider {
+function fromSso({ location, values }: MergedProfile, context: SignInContext): Provider {
   const lines = [...linesOf(values, /^sso_/)];
   const { sso_session: title = '' } = values;
-  const session = sessions.get(title);
+  const session = context.sessions.get(title);
   if (title !== '') {
     if (session === undefined || /\s[#;]/.test(title)) {
       const sentence = session
@@ -220,11 +245,25 @@ function fromSso(
     // After a dot, the SDK takes a name with spaces too.
     lines.push(`[sso-session.${title}]`, ...linesOf(session.values, /^sso_/));
   }
-  return fromSettings(sdk.fromSSO, ['sso', 'sso_oidc'], lines, transport);
+  return fromSettings(sdk.fromSSO, context, {
+    services: ['sso', 'sso_oidc'],
+    region: session?.values.sso_region ?? values.sso_region,
+    lines,
+    noted: title === '' ? {} : getOrAdd(context.ssoFailures, title, () => ({})),
+  });
 }
 
 function linesOf(values: MergedProfile['values'], names: RegExp): readonly string[] {
   return Object.keys(values).flatMap((name) => (names.test(name) ? `${name}=${values[name]}` : []));
+}
+
+interface SignInSettings {
+  readonly services: readonly SignInService[];
+  /** The region of those services, if it is not the connection's. */
+  readonly region: string | undefined;
+  /** The lines of the profile and its session. */
+  readonly lines: readonly string[];
+  readonly noted?: NotedFailure;
 }
 
 /**
@@ -234,17 +273,24 @@ function linesOf(values: MergedProfile['values'], names: RegExp): readonly strin
  */
 function fromSettings(
   from: (options: object) => Provider,
-  services: readonly SignInService[],
-  lines: readonly string[],
-  { requestHandler }: SignInTransport,
+  { connection, transport: { requestHandler } }: SignInContext,
+  { services, region = connection.region, lines, noted }: SignInSettings,
 ): Provider {
   return async (caller) => {
-    const isCustom = (await Promise.all(services.map(hasCustomEndpoint))).includes(true);
-    const clientConfig = { requestHandler, ...(isCustom && noEndpointVariants) };
+    const bare = withoutEndpoint(connection, region);
+    const found = await Promise.all(services.map((service) => findCustomEndpoint(bare, service)));
+    const isCustom = found.some(({ endpoint }) => endpoint !== undefined);
+    const connections = Object.fromEntries(
+      services.map((service, index) => [service, found[index]]),
+    );
     const configFilepath = randomUUID();
+    const create = (logger: Logger): Provider => {
+      const clientConfig = { requestHandler, logger, ...(isCustom && noEndpointVariants) };
+      return from({ ...noFiles, clientConfig, profile: 'default', configFilepath });
+    };
     externalDataInterceptor.interceptFile(configFilepath, ['[default]', ...lines].join('\n'));
     try {
-      return await from({ ...noFiles, clientConfig, profile: 'default', configFilepath })(caller);
+      return await withSignInFailures(create, connections, noted)(caller);
     } finally {
       Reflect.deleteProperty(externalDataInterceptor.getFileRecord(), configFilepath);
     }
@@ -252,9 +298,12 @@ function fromSettings(
 }
 
 /** The SDK finds these endpoints itself, in the environment and in the environment's profile. */
-function hasCustomEndpoint(service: SignInService): Promise<boolean> {
-  return resolveEndpoint({ name: '', region: '' }, service).then(
-    ({ endpoint }) => endpoint !== undefined,
-    () => false,
+function findCustomEndpoint(
+  connection: AwsConnection,
+  service: SignInService,
+): Promise<ServiceConnection> {
+  return resolveEndpoint({ name: connection.name, region: connection.region }, service).then(
+    (resolved) => ({ ...connection, ...resolved }),
+    () => connection,
   );
 }

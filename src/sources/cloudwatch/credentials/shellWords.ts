@@ -39,20 +39,47 @@ export function parsePosixCommand(line: string, environment = process.env): Proc
     if (word.startsWith('~') || operator.test(word)) return true;
     if (index === 0 && /^\w+=/.test(word)) return true;
     // The script of `sh -c` expands its own variables.
-    if (/\b(ba|da|fi|k|z)?sh( -.*)? -\w*c$/.test(words.slice(0, index).join(' '))) return false;
+    if (isShellCall(words.slice(0, index))) return false;
     const expanding = word.replace(quoting, (part) => (part.startsWith('"') ? part : ' '));
     return [...expanding.matchAll(/\\.|\$\{?(\w+)/g)].some(([, name]) => isSet(name));
   });
   // Even in a shell, the & of a URL and the $ of `CORP$svc` are text.
   const escapeUnset = (part: string, name?: string): string =>
     name && !isSet(name) && !line.includes(`${name}=`) ? `\\${part}` : part;
-  const shellLine = written
-    .join(' ')
-    .replace(/'[^']*'|"(?:\\.|[^"\\])*"|\\.|\b&\b|\b\$(\w+)/g, (part, name?: string) => {
+  const shellLine = joinPosixWords(line).replace(
+    /'[^']*'|"(?:\\.|[^"\\])*"|\\.|\b&\b|\b\$(\w+)/g,
+    (part, name?: string) => {
       if (part.startsWith('"')) return part.replace(/\b\$(\w+)/g, escapeUnset);
       return part === '&' ? '\\&' : escapeUnset(part, name);
-    });
+    },
+  );
   return { words, needsShell, shellLine };
+}
+
+/** Whether the words before a script are those of `sh -c`. */
+function isShellCall(words: readonly string[]): boolean {
+  return /\b(ba|da|fi|k|z)?sh( -.*)? -\w*c$/.test(words.join(' '));
+}
+
+/**
+ * What a line that runs without a shell may have meant for one. Only a shell gives a `likely` line any sense, and
+ * `possible` syntax is ordinary text too. A line that starts its own shell has none.
+ */
+export function findShellSyntax(line: string): 'likely' | 'possible' | undefined {
+  const words = splitPosixWords(line);
+  if (words.some((_, index) => isShellCall(words.slice(0, index)))) return undefined;
+  const unquoted = line.replace(quoting, ' ');
+  const expanding = line.replace(quoting, (part) =>
+    part.startsWith('"') ? part.replace(/\\./g, '') : ' ',
+  );
+  if (/\$[({]|`/.test(expanding) || /[;|]|^exec\s/.test(unquoted)) return 'likely';
+  const isPossible = /[&<>(){}*?[~]|^(?:\.|source|cd|export|eval|command)\s/.test(unquoted);
+  return isPossible || expanding.includes('$') ? 'possible' : undefined;
+}
+
+/** The line as it is written, but without its line breaks. */
+export function joinPosixWords(line: string): string {
+  return (line.match(posixWord) ?? []).join(' ');
 }
 
 /** Only double quotes group words, and backslashes escape only in front of one. */

@@ -1,5 +1,5 @@
 import { HumanError } from '../../humanError';
-import type { AwsOperation } from '../calls/awsServices';
+import type { AwsOperation, SignInOperation } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
 import { isKnownRegion } from '../regions';
 
@@ -17,6 +17,7 @@ export type AwsErrorKind =
   | 'accessDenied'
   | 'noSuchRegion'
   | 'noSuchHost'
+  | 'noFipsHost'
   | 'noNetwork'
   | 'refused'
   | 'noAnswer'
@@ -43,13 +44,17 @@ export interface AwsError {
   readonly status: number | undefined;
   /** The target of a failed connection: `127.0.0.1:4566`. */
   readonly address: string | undefined;
+  /** The host that was not found. */
+  readonly hostname: string | undefined;
+  /** The request that failed, if it was one for credentials. `signInFailures.ts` notes it. */
+  readonly signInCall: SignInCall | undefined;
 }
 
 /** Accepts any thrown value. */
 export function awsErrorOf(thrown: unknown): AwsError {
-  const { name, code, message, $metadata, address, port } = Object(thrown) as Readonly<
-    Record<string, unknown>
-  >;
+  const { name, code, message, $metadata, address, port, hostname, signInCall } = Object(
+    thrown,
+  ) as Readonly<Record<string, unknown>>;
   const text = typeof message === 'string' ? message : '';
   const metadata = Object($metadata) as { readonly httpStatusCode?: unknown };
   const status = metadata.httpStatusCode;
@@ -62,6 +67,8 @@ export function awsErrorOf(thrown: unknown): AwsError {
       typeof address === 'string' && typeof port === 'number'
         ? `${address.includes(':') ? `[${address}]` : address}:${port}`
         : undefined,
+    hostname: typeof hostname === 'string' ? hostname : undefined,
+    signInCall: signInCall as SignInCall | undefined,
   };
 }
 
@@ -128,7 +135,8 @@ const certificateCode = /CERT|SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 type Destination = Pick<ServiceConnection, 'region' | 'endpoint'>;
 
 /** Classifies an error. The connection's region and endpoint decide what an unknown host means. */
-export function classifyAwsError(error: AwsError, destination: Destination): AwsErrorKind {
+export function classifyAwsError(error: AwsError, given: Destination): AwsErrorKind {
+  const destination = error.signInCall?.connection ?? given;
   // Network errors go before the HTTP status, because a response can be cut off.
   return (
     classifyByName(error) ??
@@ -159,15 +167,24 @@ function classifyByName(error: AwsError): AwsErrorKind | undefined {
 }
 
 function classifyNetworkError(
-  { name, code = '' }: AwsError,
+  { name, code = '', hostname = '' }: AwsError,
   { region, endpoint }: Destination,
 ): AwsErrorKind | undefined {
   if (code === 'ENOTFOUND') {
     if (endpoint !== undefined) return 'noSuchHost';
-    return isKnownRegion(region) ? 'noNetwork' : 'noSuchRegion';
+    if (!isKnownRegion(region)) return 'noSuchRegion';
+    return isUnlistedFipsHost(hostname, region) ? 'noFipsHost' : 'noNetwork';
   }
   if (certificateCode.test(code)) return 'untrustedCertificate';
   return kindByCode.get(code) ?? (name === 'TimeoutError' ? 'noAnswer' : undefined);
+}
+
+/**
+ * AWS lists FIPS hosts for the regions of the United States and Canada. There, a host that is not found means that the
+ * network is down. Source: AWS General Reference, "Service endpoints".
+ */
+function isUnlistedFipsHost(hostname: string, region: string): boolean {
+  return hostname.includes('-fips.') && !/^(?:us|ca)-/.test(region);
 }
 
 function classifyByStatus({ name, status }: AwsError, { endpoint }: Destination): AwsErrorKind {
@@ -197,8 +214,8 @@ const kindBySignInError: ReadonlyMap<string, AwsErrorKind> = new Map<string, Aws
 ]);
 
 /**
- * The SDK gives all credential errors one name, so look for the cause in the message. The fallback
- * is `noCredentials`, whose advice depends on the profile.
+ * The SDK gives all credential errors one name, so look for the service's refusal in the message. The fallback
+ * is `noCredentials`, whose advice depends on the profile. Faults of the network keep their own errors.
  */
 function classifyCredentialsError({ message }: AwsError): AwsErrorKind {
   const name = /\b[A-Z]\w+Exception\b/.exec(message)?.[0] ?? '';
@@ -206,10 +223,7 @@ function classifyCredentialsError({ message }: AwsError): AwsErrorKind {
   if (named !== undefined) return named;
   if (/multi-factor authentication/i.test(message)) return 'mfaNeeded';
   const isSignIn = /aws (sso )?login|re-?authenticate|CreateOAuth2Token|login\/cache/i;
-  if (isSignIn.test(message.replaceAll('\\', '/'))) return 'signedOut';
-  const code = /\bE[A-Z]{4,}(?:_[A-Z]+)?\b/.exec(message)?.[0];
-  if (code === 'ENOTFOUND') return 'noNetwork';
-  return (code === undefined ? undefined : kindByCode.get(code)) ?? 'noCredentials';
+  return isSignIn.test(message.replaceAll('\\', '/')) ? 'signedOut' : 'noCredentials';
 }
 
 /** The call during which an error occurred. */
@@ -218,4 +232,9 @@ export interface AwsCall {
   readonly connection: ServiceConnection;
   readonly logGroup?: string;
   readonly logStream?: string;
+}
+
+/** A request for credentials, with the region and endpoint of its own service. */
+export interface SignInCall extends AwsCall {
+  readonly operation: SignInOperation;
 }

@@ -23,6 +23,7 @@ import {
   endpointRemedy,
   endpointSettingName,
   isMissingAddress,
+  explainMissingFipsHost,
   explainMissingService,
   explainRefusedConnection,
   serviceName,
@@ -54,7 +55,7 @@ export function explainAwsError(thrown: unknown, call: AwsCall, profile?: Profil
   if (thrown instanceof HumanError || isAbort(thrown)) return thrown;
   const error = awsErrorOf(thrown);
   const kind = classifyAwsError(error, call.connection);
-  const given = chooseAdvice(kind, error, call, profile);
+  const given = chooseAdvice(kind, error, error.signInCall ?? call, profile);
   const { message, remedy, terminal, summary } =
     typeof given === 'string' ? { message: given, remedy: 'retry' as const } : given;
   // Names come from files and settings and may contain anything.
@@ -106,7 +107,7 @@ function chooseAdvice(
     case 'unknownKey':
       return {
         message: l10n.t(
-          'AWS does not accept the access key {0}: the key was deleted or replaced, or region {1} is not enabled for its account. Renew the credentials or correct the region.',
+          'AWS does not accept the access key {0}: the key was deleted or replaced, or region {1} is not enabled for its account. Renew the credentials or correct the region. An opt-in region also rejects temporary keys from the global endpoint of STS.',
           connection.byOptions === true
             ? l10n.t('in use')
             : l10n.t('of connection "{0}"', connectionLabel(connection)),
@@ -129,10 +130,14 @@ function chooseAdvice(
         message: l10n.t(
           'There is no AWS region "{0}". Correct {1}.',
           connection.region,
-          formatSetting(connection, 'region'),
+          error.signInCall
+            ? l10n.t('the region for {0} in the profile', title)
+            : formatSetting(connection, 'region'),
         ),
         remedy: 'changeRegion',
       };
+    case 'noFipsHost':
+      return explainMissingFipsHost(error, call);
     case 'noSuchHost':
       return {
         message: l10n.t(
@@ -143,7 +148,7 @@ function chooseAdvice(
         remedy: endpointRemedy(connection),
       };
     case 'noNetwork':
-      if (isMissingAddress(error, call)) return explainMissingService(call);
+      if (isMissingAddress(error, call)) return explainMissingService(error, call);
       return l10n.t(
         '{0} cannot be reached. Check the network, the VPN and the proxy, then try again.',
         service,
@@ -246,7 +251,7 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
     servicePrefix(operation) === 'logs'
       ? l10n.t('the log groups of region {0}', connection.region)
       : l10n.t('{0} in region {1}', serviceTitle(operation), connection.region);
-  const resource = logGroup ?? everything;
+  const resource = error.signInCall ? l10n.t('the role') : (logGroup ?? everything);
   const sentence = /explicit deny/i.test(error.message)
     ? 'A policy denies {0} on {1}. Ask the account administrator, or change {2}.'
     : 'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.';

@@ -57,7 +57,7 @@ export function explainMissingCredentials(
       );
     case 'container':
       return l10n.t(
-        'The container provides no credentials. Check that its task or pod has a role, then try again.',
+        'The container provides no credentials. Check that its task or pod has a role and can reach its credentials endpoint, then try again.',
       );
     case 'instance':
       return l10n.t(

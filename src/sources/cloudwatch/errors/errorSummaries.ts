@@ -15,6 +15,7 @@ const summaries: Readonly<Record<AwsErrorKind, readonly [cause: string, retryLab
   accessDenied: ['No permission'],
   noSuchRegion: ['No such region'],
   noSuchHost: ['Endpoint not found'],
+  noFipsHost: ['No FIPS endpoint', 'Correct it, then try again'],
   noNetwork: ['No network', 'Reconnect, then try again'],
   refused: ['Network connection refused'],
   noAnswer: ['Network not responding', 'Check it, then try again'],

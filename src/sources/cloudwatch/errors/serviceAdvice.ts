@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatSetting } from '../../model/connection';
 import type { Remedy } from '../../humanError';
-import { servicePrefix, serviceTitle, dataOf } from '../calls/awsServices';
+import { isSignInOperation, servicePrefix, serviceTitle, dataOf } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
 import type { AwsError, AwsCall } from './awsErrorKind';
 import type { ErrorAdvice } from './credentialsAdvice';
@@ -47,10 +47,15 @@ export function isMissingAddress({ code }: AwsError, { operation, connection }: 
 }
 
 /** The service may not be available in the region. */
-export function explainMissingService({ operation, connection }: AwsCall): ErrorAdvice {
+export function explainMissingService(
+  { hostname = '' }: AwsError,
+  { operation, connection }: AwsCall,
+): ErrorAdvice {
   return {
     message: l10n.t(
-      '{0} has no address in region {1}: the service may not be available there. Check {2}, then the network.',
+      hostname.includes('-fips.')
+        ? '{0} has no FIPS endpoint in region {1}, or the network is down. Check {2} and use_fips_endpoint, then the network.'
+        : '{0} has no address in region {1}: the service may not be available there. Check {2}, then the network.',
       serviceTitle(operation),
       connection.region,
       formatSetting(connection, 'region'),
@@ -58,6 +63,14 @@ export function explainMissingService({ operation, connection }: AwsCall): Error
     remedy: 'changeRegion',
     summary: { cause: l10n.t('CloudHSM not reachable'), retryLabel: l10n.t('Try again') },
   };
+}
+
+export function explainMissingFipsHost({ hostname = '' }: AwsError, call: AwsCall): ErrorAdvice {
+  return l10n.t(
+    'The FIPS endpoint {0} does not exist: {1} has them in few regions. Use one of those, or turn off use_fips_endpoint and AWS_USE_FIPS_ENDPOINT.',
+    hostname,
+    serviceTitle(call.operation),
+  );
 }
 
 /** Names the setting that the endpoint came from. */
@@ -73,7 +86,8 @@ export function endpointRemedy({ endpointSetBy }: ServiceConnection): Remedy {
 /** Names the service, or its custom endpoint, for a message. */
 export function serviceName({ operation, connection: { endpoint, region } }: AwsCall): string {
   if (endpoint === undefined) return l10n.t('{0} in {1}', serviceTitle(operation), region);
-  return URL.canParse(endpoint) ? new URL(endpoint).host : endpoint;
+  const host = URL.canParse(endpoint) ? new URL(endpoint).host : endpoint;
+  return isSignInOperation(operation) ? l10n.t('{0} at {1}', serviceTitle(operation), host) : host;
 }
 
 /** The service reported an internal error. */

@@ -151,6 +151,7 @@ function regionItem({ region, clusters }: RegionResult, isAdded: boolean): vscod
 const uncheckedCounts: Readonly<Record<Exclude<RegionResult['outcome'], 'checked'>, string>> = {
   rejected: '{0} rejected the keys',
   denied: '{0} denied',
+  noFips: '{0} without FIPS endpoint',
   silent: '{0} did not answer',
   failed: '{0} failed',
   cancelled: '{0} cancelled',

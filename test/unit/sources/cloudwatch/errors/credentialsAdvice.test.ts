@@ -275,14 +275,6 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
-    when: 'the sign-in service cannot be reached',
-    thrown: credentials('Error: getaddrinfo ENOTFOUND portal.sso.eu-central-1.amazonaws.com'),
-    connection: withProfile,
-    kind: 'noNetwork',
-    says: /cannot be reached/,
-    remedy: 'retry',
-  },
-  {
     when: 'the access key is unknown',
     thrown: service('UnrecognizedClientException', `The security token ${secret} is invalid.`),
     kind: 'unknownKey',
