@@ -2,7 +2,6 @@ import type { AwsConnection, EndpointOverride } from '../../sources/model/connec
 import type { HumanError } from '../../sources/humanError';
 import type { Cluster, LogStream } from '../../sources/model/logGroup';
 import type { HsmFacts } from '../../sources/model/healthSource';
-import type { HealthSummary } from '../../webview/health/messages';
 import type { ClusterFactsList } from './clusterFactsList';
 import type { HealthList } from './healthList';
 import type { NodeList } from './nodeList';
@@ -45,7 +44,8 @@ export interface StatusNode {
   readonly parent: HealthNode;
   /** Distinguishes sibling rows. */
   readonly index: number;
-  readonly level: HealthSummary['level'];
+  /** As in the page's summary. */
+  readonly level: 'high' | 'medium' | 'low' | 'tick';
   /** The label: a few words that fit the sidebar. */
   readonly reason: string;
   readonly detail: string;

@@ -96,7 +96,7 @@ describe('a credential process that is written for a shell', () => {
       await assert.rejects(
         signIn(line),
         ({ message }: Error) =>
-          /returned no credentials/.test(message) && !message.includes('sh -c'),
+          message.includes('returned no credentials') && !message.includes('sh -c'),
       );
       assert.deepEqual([(await runs()).length, warnings], [1, []]);
     });

@@ -53,7 +53,7 @@ describe('a sign-in', () => {
     };
     Object.assign(dns, {
       lookup: (...args: Parameters<typeof failLookup>) =>
-        args[0] === '127.0.0.1' ? Reflect.apply(lookup, dns, args) : failLookup(...args),
+        args[0] === '127.0.0.1' ? void Reflect.apply(lookup, dns, args) : failLookup(...args),
     });
   });
   afterEach(async () => {
