@@ -1,6 +1,6 @@
 import { lastNotAbove } from '../../log/collections/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
-import type { Verdict } from '../../cluster/findings/verdict';
+import type { Verdict, VerdictEnd } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { UsecsRange } from '../../log/time/units';
 import type { ExploredClients } from './client/exploredClients';
@@ -66,6 +66,13 @@ export function findTimeEnds({
     })
     .filter(isDate);
   return ends.length === 0 ? undefined : [Math.min(...ends), Math.max(...ends)];
+}
+
+/** Whether the logs reach up to the present: they come from a log group, and its newest part was read. */
+export function findLogsEnd(facts: ExplorerFacts): Exclude<VerdictEnd, 'period'> {
+  const { canFetch, unread = [] } = facts.state;
+  const [, last = 0] = findTimeEnds(facts) ?? [];
+  return canFetch && !unread.some(({ to }) => to > last) ? 'now' : 'log';
 }
 
 /** The times that were not read of an HSM. A chosen stream is read further than the others. */

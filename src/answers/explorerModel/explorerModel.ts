@@ -14,6 +14,7 @@ import { EventColumns } from './columns/eventColumns';
 import {
   type ExplorerFacts,
   type ExplorerState,
+  findLogsEnd,
   findTimeEnds,
   unreadTimesOfHsm,
 } from './explorerFacts';
@@ -255,7 +256,8 @@ export class ExplorerModel {
     const { logSet: set, safety } = this;
     if (set === undefined || set.refusal !== undefined) return undefined;
     const isPart = (this.facts.state.unread ?? []).length > 0;
-    return yield* auditLogs(set, rules, { isPart, safety });
+    const isCurrent = findLogsEnd(this.facts) === 'now';
+    return yield* auditLogs(set, rules, { isPart, isCurrent, safety });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */

@@ -112,7 +112,10 @@ export const auditCommand: CliCommand = {
         const style = createAuditStyle(io, args.values.local === true);
         await io.write(
           named.length > 0
-            ? joinBlocks([renderAuditHeader(verdict, style), ...incidentBlocks(named, set, style)])
+            ? joinBlocks([
+                renderAuditHeader(verdict, style),
+                ...incidentBlocks(named, verdict, set, style),
+              ])
             : renderVerdict(news, verdict, style, io.isTerminal && args.values.all !== true),
         );
       }

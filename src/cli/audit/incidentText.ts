@@ -19,6 +19,8 @@ import { formatLocalIso } from '../terminal/localTime';
 import { runWithStatus } from '../terminal/progress';
 import { storyClock, renderStory } from '../record/storyText';
 import { wrapParagraph } from '../terminal/terminalText';
+import { formatOngoing } from '../../cluster/findings/incidentGroups';
+import type { Verdict } from '../../cluster/findings/verdict';
 
 export interface AuditTextStyle {
   readonly io: Io;
@@ -36,9 +38,12 @@ export function createAuditStyle(io: Io, isLocal: boolean): AuditTextStyle {
 /** The line that scripts and mail filters look for: `high: HEADLINE [RULES]`. */
 export function formatIncidentTitle(
   { level, isOngoing, headline, findings }: Incident,
+  { endsAt }: Verdict,
   { io }: AuditTextStyle,
 ): string {
-  const word = isOngoing ? l10n.t('{0}, ongoing', formatLevel(level)) : formatLevel(level);
+  const word = isOngoing
+    ? l10n.t('{0}, {1}', formatLevel(level), formatOngoing(endsAt))
+    : formatLevel(level);
   const rules = distinct(findings.map(({ rule }) => rule.id)).join(', ');
   const label = isUrgent(level) ? styled(io, 'red', word) : word;
   return wrapParagraph(io, `${styled(io, 'bold', headline)} [${rules}]`, `${label}: `);
@@ -66,7 +71,12 @@ export function formatIncidentStep({ sentence, sure }: IncidentStep): string {
 }
 
 /** For each incident: its story, the level and the rule of each finding, and its events. */
-export function incidentBlocks(incidents: readonly Incident[], set: LogSet, style: AuditTextStyle) {
+export function incidentBlocks(
+  incidents: readonly Incident[],
+  verdict: Verdict,
+  set: LogSet,
+  style: AuditTextStyle,
+) {
   const { io, isLocal } = style;
   const steps = buildIncidentHistories(set, incidents, storyClock(isLocal));
   const stories = runWithStatus(steps, l10n.t('Finding the events'), io);
@@ -77,7 +87,7 @@ export function incidentBlocks(incidents: readonly Incident[], set: LogSet, styl
     const why = l10n.t('Why it is {0}', formatLevel(level));
     const events = stories[at] ? renderStory(stories[at], io, isLocal) : [];
     return [
-      [formatIncidentTitle(incident, style), ...renderIncidentSteps(incident, style)],
+      [formatIncidentTitle(incident, verdict, style), ...renderIncidentSteps(incident, style)],
       [styled(io, 'bold', why), ...distinct(alignRows(rows, style))],
       [styled(io, 'bold', l10n.t('Events')), events.join('\n').trimEnd() || none],
     ];
@@ -91,7 +101,7 @@ function levelReason({ rule, level, isOngoing, plain }: DescribedFinding): strin
     isSet && l10n.t('The rules file sets this level.'),
     level !== rule.level && l10n.t('The usual level is {0}.', formatLevel(rule.level)),
     ...plain.lowered.map(formatLowering),
-    isOngoing && !isSet && l10n.t('It is still going on, which makes it at least high.'),
+    isOngoing && !isSet && l10n.t('The log does not show its end, which makes it at least high.'),
   );
 }
 

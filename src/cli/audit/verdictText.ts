@@ -48,7 +48,7 @@ export function renderVerdict(
         ? l10n.t('No new incidents.')
         : l10n.t('No open incidents.');
   const renderIncident = (incident: Incident): Lines => [
-    formatIncidentTitle(incident, style),
+    formatIncidentTitle(incident, verdict, style),
     ...renderIncidentSteps(incident, style),
   ];
   const groups = groupIncidents(open, verdict, style.clock).flatMap(({ title, members, note }) => {

@@ -27,7 +27,7 @@ import { foldRepeats } from './reduce/repeats';
 import { dropWaiting } from './reduce/waiting';
 import { isOfCluster, resolveThresholds, type Rule, type RuleSet } from './rules/rule';
 import { flatMapInSteps } from '../series';
-import { rankFindings, type Verdict, type VerdictScope } from './verdict';
+import { rankFindings, type Verdict, type VerdictScope, type VerdictEnd } from './verdict';
 import { DescribedFinding } from './wording/describedFinding';
 import { noteFormerIncidents } from './wording/formerIncidents';
 import { groupBy } from '../../log/collections/maps';
@@ -106,6 +106,7 @@ export function* buildVerdict(
   const reviewed = reviews.map(({ incident }) => incident);
   return {
     ...{ from, to, isPart, rules, ...order, notTested, assumptions },
+    endsAt: findVerdictEnd(record, scope),
     failing: order.findings.find(({ plain }) => chooseGroup([plain]) === 'now'),
     quiet: (readAt ?? Infinity) < to ? yield* findRecentSilence(context, findings) : undefined,
     openFaults: new Set(grouped.findings.filter(isOpen).flatMap(({ fault }) => fault ?? [])),
@@ -114,6 +115,15 @@ export function* buildVerdict(
     notes: [...notes, ...noteFormerIncidents({ ...order, context, notTested }, reviewed)],
     ...{ facts, history: context.history, context },
   };
+}
+
+/** The clock plays no part, so that the same files always give the same report. */
+function findVerdictEnd(
+  { last }: ClusterRecord,
+  { to = Infinity, readAt, isCurrent = readAt !== undefined }: VerdictScope,
+): VerdictEnd {
+  if (to <= (readAt ?? last)) return 'period';
+  return isCurrent ? 'now' : 'log';
 }
 
 /** Whether the acts of a finding are part of an incident, and so say nothing about what is usual. */

@@ -6,28 +6,45 @@ import type { Fault, FaultKind } from './activity/faults';
 import { formatLocked, listLockedAtEnd, listRefusedAtEnd } from './activity/shutOutUsers';
 import { joinNames, joinSentences } from '../phrases';
 import { urgencyGroups, type UrgencyGroup } from './rules/rule';
-import type { Verdict } from './verdict';
+import type { Verdict, VerdictEnd } from './verdict';
 
-export function groupTitle(group: UrgencyGroup): string {
+/** How long an incident lasted that was not over when the verdict ends. */
+export function formatOngoing(endsAt: VerdictEnd): string {
   return {
+    now: l10n.t('ongoing'),
+    log: l10n.t('until the log ends'),
+    period: l10n.t('until the period ends'),
+  }[endsAt];
+}
+
+export function groupTitle(group: UrgencyGroup, endsAt: VerdictEnd): string {
+  const unresolved = {
     now: l10n.t('Happening now'),
+    log: l10n.t('Unresolved when the log ends'),
+    period: l10n.t('Unresolved when the period ends'),
+  };
+  return {
+    now: unresolved[endsAt],
     attention: l10n.t('Needs attention'),
     confirm: l10n.t('Changes to confirm'),
   }[group];
 }
 
 /**
- * Groups incidents. Empty groups are left out, except Happening now, which then says whether anything
+ * Groups incidents. Empty groups are left out, except the first, which then says whether anything
  * is failing.
  * @param formatTime formats Unix µs
+ * @param endsAt for client logs, which have no verdict
  */
 export function groupIncidents<Item extends { readonly group: UrgencyGroup }>(
   listed: readonly Item[],
   verdict: Verdict | undefined,
   formatTime: (usecs: number) => string,
+  endsAt = verdict?.endsAt ?? 'log',
 ): readonly { group: UrgencyGroup; title: string; members: readonly Item[]; note?: string }[] {
   return urgencyGroups.flatMap((group) => {
-    const [title, members] = [groupTitle(group), listed.filter((one) => one.group === group)];
+    const title = groupTitle(group, endsAt);
+    const members = listed.filter((one) => one.group === group);
     const quiet = group === 'now' ? verdict?.quiet?.(formatTime) : undefined;
     const counted = `${title} (${formatInteger(members.length)})`;
     if (members.length > 0)

@@ -30,9 +30,14 @@ export interface VerdictScope {
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAt?: number | undefined;
+  /** Whether the logs reach up to the present. By default, only those with a `readAt` do. */
+  readonly isCurrent?: boolean | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly SourceCheck[] | undefined;
 }
+
+/** Up to when a verdict knows what happened. A file says nothing about the time after its last event. */
+export type VerdictEnd = 'now' | 'log' | 'period';
 
 /**
  * What the rules say about a cluster's record. Every front end presents this and nothing else.
@@ -40,6 +45,7 @@ export interface VerdictScope {
  */
 export interface Verdict extends UsecsRange {
   readonly isPart: boolean;
+  readonly endsAt: VerdictEnd;
   /** The kinds of faults that no review or exception has closed, also before the period. */
   readonly openFaults: ReadonlySet<FaultKind>;
   /** The rules that were applied. */

@@ -6,7 +6,7 @@ import { incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import { hourUsecs } from '../../../log/time/units';
 import type { TimeFormatter } from '../timeFormatter';
-import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
+import { type ExplorerFacts, findTimeEnds, findLogsEnd } from '../explorerFacts';
 import type { PageNote } from '../viewModel';
 import type { FoundClientRows } from './clientSelection';
 import type { ExploredClients } from './exploredClients';
@@ -63,7 +63,7 @@ export function listClientFindings(
       ...{ id: group.id, isOngoing, since },
       group: isOngoing ? 'now' : 'attention',
       level: (['low', 'medium'] as const)[weight] ?? 'high',
-      headline: formatHeadline(group, isOngoing),
+      headline: formatHeadline(group, isOngoing && findLogsEnd(facts) === 'now'),
       sentence: formatCount(group, count, since, format),
       ...explainFailures(group, format),
       search: withTerm(search, incidentTerm(group.id), 'only'),
@@ -88,10 +88,10 @@ function countRows(
   return { count, since: rows.times[first] ?? NaN };
 }
 
-function formatHeadline({ title, line }: FailureGroup, isOngoing: boolean): string {
+function formatHeadline({ title, line }: FailureGroup, isFailingNow: boolean): string {
   if (!isConnecting(line) || line.hsm === undefined) return title;
   const hsm = printable(line.hsm, 64);
-  return isOngoing
+  return isFailingNow
     ? l10n.t('HSM {0} cannot be reached', hsm)
     : l10n.t('HSM {0} could not be reached', hsm);
 }

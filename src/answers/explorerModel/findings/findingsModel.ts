@@ -8,7 +8,7 @@ import { isEmptySearch, searchedIncident } from '../../../log/search/search';
 import type { Steps } from '../../../log/collections/slices';
 import { listClientFindings } from '../client/clientFindings';
 import type { TimeFormatter } from '../timeFormatter';
-import type { ExplorerFacts } from '../explorerFacts';
+import { type ExplorerFacts, findLogsEnd } from '../explorerFacts';
 import { findIncidentById } from '../incidentSearch';
 import { matchesFinding, type LocatedIncident } from '../overview/locatedIncidents';
 import type { SearchSelection } from '../selection';
@@ -63,8 +63,11 @@ export class FindingsModel {
     const listed = createLister(lengths, format);
     const failed = listClientFindings(facts, selection.clientRows, selection.search.text);
     const groupsOf = (open: readonly LocatedIncident[], judged?: Verdict) =>
-      groupIncidents([...open.map(({ incident }) => incident), ...failed], judged, (end) =>
-        format.dayAndTime(end),
+      groupIncidents(
+        [...open.map(({ incident }) => incident), ...failed],
+        judged,
+        (end) => format.dayAndTime(end),
+        findLogsEnd(facts),
       ).map(({ members: _members, ...heading }) => heading);
     const failures = listed('failures', failed, (one) => buildFailureView(one, format));
     const id = searchedIncident(search);

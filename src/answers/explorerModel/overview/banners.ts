@@ -2,8 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { formatLevel } from '../../../cluster/findings/rules/ruleWording';
 import { searchedIncident } from '../../../log/search/search';
 import { listClientFindings, type ClientFinding } from '../client/clientFindings';
-import type { TimeFormatter } from '../timeFormatter';
-import type { ExplorerFacts } from '../explorerFacts';
+import { type ExplorerFacts, findLogsEnd } from '../explorerFacts';
 import { spanSeveralClusters } from '../exploredLog';
 import { findIncidentById } from '../incidentSearch';
 import type { SearchSelection } from '../selection';
@@ -11,6 +10,7 @@ import type { Banner } from '../viewModel';
 import { toneOf } from './incidentMarks';
 import { type LocatedIncident, showEventsLabel, matchesFinding } from './locatedIncidents';
 import { buildSubjectBanner, searchSubjectOf } from './subjectBanner';
+import { formatOngoing } from '../../../cluster/findings/incidentGroups';
 
 const maxBanners = 3;
 
@@ -41,7 +41,7 @@ export function chooseBanners(
       : [findIncidentById(id, facts) ?? []].flat();
   const ofClients = listClientFindings(facts, clientRows, search.text);
   const visible = [
-    ...matching.slice(0, 1).map((one) => [incidentBanner(one, format), one.incident] as const),
+    ...matching.slice(0, 1).map((one) => [incidentBanner(one, facts), one.incident] as const),
     ...ofClients.map((one) => [clientBanner(one), one] as const),
   ]
     .sort(([, one], [, other]) => Number(other.isOngoing) - Number(one.isOngoing))
@@ -55,13 +55,15 @@ export function chooseBanners(
   ];
 }
 
-function incidentBanner(located: LocatedIncident, format: TimeFormatter): Banner {
+function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner {
+  const { format } = facts;
   const { incident, search } = located;
   const { level, headline, time, isOngoing } = incident;
+  const start = format.dayAndTime(time);
   return {
     incident: {
       badge: formatLevel(level),
-      when: isOngoing ? l10n.t('{0}, ongoing', format.dayAndTime(time)) : format.dayAndTime(time),
+      when: isOngoing ? l10n.t('{0}, {1}', start, formatOngoing(findLogsEnd(facts))) : start,
     },
     content: [{ text: headline, look: 'strong' }],
     level: toneOf(incident),

@@ -3,7 +3,7 @@ import { buildIncidentChart } from '../../findings/wording/incidentChart';
 import { buildIncidentFooter } from '../../findings/wording/incidentFooter';
 import type { Incident } from '../../findings/wording/incident';
 import { dayOf } from '../../series';
-import { groupTitle, groupIncidents } from '../../findings/incidentGroups';
+import { groupTitle, groupIncidents, formatOngoing } from '../../findings/incidentGroups';
 import { openIncidents } from '../../findings/verdict';
 import {
   type DocBlock,
@@ -23,6 +23,7 @@ import {
   note,
   buildDocTable,
 } from './wording';
+import { capitalised } from '../../../log/text/printable';
 
 /** How many incidents are described step by step, and how many more get a line. */
 const maxStories = 15;
@@ -89,6 +90,7 @@ export function formatIncidentDays(
 function buildStory(incident: Incident, number: number, input: DocumentFacts): StoryBlock {
   const { id, level, headline, time, last, steps, lapsedReview } = incident;
   const { facts, calendar, evidence } = input;
+  const { endsAt } = input.verdict;
   const isOneDay = [last, ...steps.map((step) => step.time)].every(
     (one) => dayOf(one) === dayOf(time),
   );
@@ -117,9 +119,9 @@ function buildStory(incident: Incident, number: number, input: DocumentFacts): S
     headline,
     facts: [
       levelBadge(level),
-      groupTitle(incident.group),
+      groupTitle(incident.group, endsAt),
       ...(days === '' ? [] : [isOneDay ? `${days}, ${minutes}` : days]),
-      ...(incident.isOngoing ? [l10n.t('Ongoing')] : []),
+      ...(incident.isOngoing ? [capitalised(formatOngoing(endsAt))] : []),
       lapsedReview === undefined ? l10n.t('Not reviewed') : l10n.t('Has grown since its review'),
       id,
     ],
