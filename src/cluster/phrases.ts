@@ -4,10 +4,20 @@ import { formatList } from '../log/text/lists';
 import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
 import { daySeconds, hourSeconds } from '../log/time/units';
+import { isHsmName } from '../log/syntax/hsmId';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function formatName(name: string): string {
   return /^[\w.@:-]{1,64}$/.test(name) ? name : quoted(name, 64);
+}
+
+/** `hsm-a4tzqk7wnme`; `the HSM of a.log` if it is known only by its log. */
+export function formatHsm(name: string): string {
+  return isHsmName(name) ? formatName(name) : l10n.t('the HSM of {0}', formatName(name));
+}
+
+export function formatHsmNames(names: readonly string[]): string {
+  return formatSome(names, formatHsm);
 }
 
 /** Names who sent a command, at the start of a sentence. */

@@ -16,6 +16,7 @@ import {
   type ClockOffset,
 } from './clockOffset';
 import { findHsmByAddress, type ListedHsm } from '../../log/client/links/hsmAddress';
+import { formatHsmNames } from '../phrases';
 
 /** What the cluster knows about something in a client log. Its texts come from logs: escape them. */
 export interface AuditLink {
@@ -114,7 +115,7 @@ export class AuditLinks {
         : l10n.t('Key {0} was created {1}.', handle, this.formatChange(created));
     const hsms = findHoldingHsms(key, this.record.hsms, usecs)?.map(({ name }) => name) ?? [];
     if (hsms.length > 0)
-      return `${start} ${l10n.t('Before this failure it was last seen on {0}.', hsms.join(', '))}`;
+      return `${start} ${l10n.t('Before this failure it was last seen on {0}.', formatHsmNames(hsms))}`;
     if (ended === undefined || ended.time > usecs) return start;
     return endedUnlogged
       ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', formatUtcSeconds(ended.time / 1000))}`

@@ -40,6 +40,11 @@ export function isGuessedName(name: string): boolean {
   return /^hsm-0x[\da-f]{1,2}(?:$| \()/.test(name);
 }
 
+/** Whether a name is that of an HSM, and not of the file or other log that its events came from. */
+export function isHsmName(name: string): boolean {
+  return /^hsm-[^./\\]+$/.test(name) || isGuessedName(name);
+}
+
 /** Abbreviates an HSM id to `a4tz`, and the name of a guessed HSM to `0x7`. */
 export function shortHsm(name: string): string {
   const short = isGuessedName(name)

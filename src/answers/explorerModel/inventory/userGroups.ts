@@ -1,6 +1,6 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../../../cluster/phrases';
+import { formatName, formatHsm } from '../../../cluster/phrases';
 import { itemTimes } from '../../../cluster/series';
 import { roleOfUserType } from '../../../cluster/record/clusterState';
 import { userKey } from '../../../log/table/sender';
@@ -98,7 +98,7 @@ function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGro
 
 function groupOpenLogins({ state, format }: InventoryFacts): SummaryGroup {
   const members = state.logins.map(({ user, since, hsm }) => {
-    const where = printable(hsm, 64);
+    const where = formatHsm(hsm);
     const sentence = (): string =>
       since === null
         ? l10n.t('On {0}', where)

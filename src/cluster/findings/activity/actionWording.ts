@@ -9,7 +9,7 @@ import { formatLength, formatName, formatNames, formatSome, formatTimes } from '
 import { distinct, lengthOf, type Timed } from '../../series';
 import { formatKeys, mentionId, formatKeyName, type MentionedKey } from './keyWording';
 import type { Sender } from './senders';
-import { describeClause, formatDoer, type Doer, type Wording } from './wording';
+import { describeClause, formatDoer, type Doer, type Wording, nameHsm } from './wording';
 
 /** What these sentences need to know about a command. */
 export interface CommandDetails extends Timed {
@@ -103,7 +103,7 @@ export function formatSenders(rows: readonly CommandDetails[]): string {
 /** An HSM is the subject of its own initialisation or erasure, which no user sends. */
 function nameSubject(rows: readonly CommandDetails[]): Doer {
   const command = commandOf(rows[0] ?? {});
-  return command === 'zeroize' || command === 'initialise' ? formatHsms(rows) : nameSenders(rows);
+  return command === 'zeroize' || command === 'initialise' ? nameHsms(rows) : nameSenders(rows);
 }
 
 /** Whether each command created a key pair. Those are counted as pairs; among other keys, a pair counts as two. */
@@ -125,9 +125,9 @@ export function formatCommand(opcode: string): string {
   return known === undefined ? l10n.t('an unknown command') : `“${l10n.t(known.short)}”`;
 }
 
-function formatHsms(rows: readonly CommandDetails[]): string {
+function nameHsms(rows: readonly CommandDetails[]): Doer {
   const hsms = distinct(rows.map(({ hsm }) => hsm));
-  return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
+  return hsms.length === 1 ? nameHsm(hsms.join()) : l10n.t('{0} HSMs', hsms.length);
 }
 
 function formatSharing(rows: readonly CommandDetails[], keys: string, isShort: boolean): string {
@@ -192,7 +192,7 @@ function formatPredicate(rows: readonly CommandDetails[], isShort: boolean): str
     case 'changeQuorum':
       return l10n.t('changed the quorum');
     case 'extract-key':
-      return l10n.t('copied {0} out of {1}', keys, formatHsms(rows));
+      return l10n.t('copied {0} out of {1}', keys, formatDoer(nameHsms(rows)));
     case 'zeroize':
       return isOneHsm ? l10n.t('was erased') : l10n.t('were erased');
     case 'initialise':
@@ -201,7 +201,7 @@ function formatPredicate(rows: readonly CommandDetails[], isShort: boolean): str
       return l10n.t(
         'ran {0} on {1}',
         (isShort ? formatCommand : formatName)(first.opcode),
-        formatHsms(rows),
+        formatDoer(nameHsms(rows)),
       );
   }
 }

@@ -1,6 +1,8 @@
 import { capitalised } from '../../../log/text/printable';
 import type { EventRef } from '../../record/recordLog';
 import type { Guidance } from '../rules/ruleWording';
+import { isHsmName } from '../../../log/syntax/hsmId';
+import { formatHsm } from '../../phrases';
 
 /** One line in the story of an incident. */
 export interface IncidentStep {
@@ -47,6 +49,11 @@ export interface Wording {
 
 /** Someone or something as the subject of a clause. A plain string is a name, whose case never changes. */
 export type Doer = string | { readonly phrase: string };
+
+/** An HSM as the subject of a clause. */
+export function nameHsm(name: string): Doer {
+  return isHsmName(name) ? formatHsm(name) : { phrase: formatHsm(name) };
+}
 
 /** @param isFirst whether it begins a sentence */
 export function formatDoer(doer: Doer, isFirst = false): string {

@@ -7,7 +7,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { ruleForAct } from '../activity/actRules';
 import { warnOfUnseenHsms } from '../activity/unseenHsms';
-import { formatLength, formatNames } from '../../phrases';
+import { formatLength, formatHsmNames } from '../../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { parseAmount, isList } from '../rules/values';
 import { explainLack, lengthReason, oneHsmReason, findUnmetNeed, type NotTested } from './needs';
@@ -114,7 +114,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
   else if (expired.length > 0)
     note(
       'The beginning of the log has expired or was not read for {0}. Those events are not counted as missing.',
-      formatNames(expired),
+      formatHsmNames(expired),
     );
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
@@ -134,7 +134,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
     note(
       'From {0} UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of {1}, for at most {2}.',
       formatUtc(facts.caughtUp),
-      formatNames(late),
+      formatHsmNames(late),
       formatLength(thresholds.deliveryDelay),
     );
   if (context.horizon > facts.end && !facts.isPart) {

@@ -6,7 +6,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import { formatHeldCount, type Assumption } from '../detect/assumptions/assumptions';
 import { listInvolved, type ExceptionLookup, type Finding } from '../detect/finding';
-import { formatNames, joinSentences } from '../../phrases';
+import { joinSentences, formatHsmNames } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
 import { guidanceOf } from '../rules/ruleWording';
@@ -66,7 +66,7 @@ function reportFailure(
     folded.length > 1 &&
       missing === 0 &&
       l10n.t('This stands for {0} findings ({1}).', formatInteger(folded.length), rules),
-    hsms.length > 0 && l10n.t('It concerns {0}.', formatNames(hsms)),
+    hsms.length > 0 && l10n.t('It concerns {0}.', formatHsmNames(hsms)),
   );
   const adviser = assumption.adviceFrom && context.rule(assumption.adviceFrom);
   const guidance = adviser && guidanceOf(adviser);

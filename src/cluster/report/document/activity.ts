@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import { capitalised } from '../../../log/text/printable';
-import { shortHsm } from '../../../log/syntax/hsmId';
+import { shortHsm, isHsmName } from '../../../log/syntax/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
 import { byTime, dayOf } from '../../series';
@@ -14,6 +14,7 @@ import { type Inline, inlinesOf, type DocSection, type DocText } from './documen
 import { type DocumentFacts, isDated, markInferred } from './documentFacts';
 import { formatIncidentDays } from './incidents';
 import { column, evidenceColumn, muted, note, buildDocTable } from './wording';
+import { formatHsm } from '../../phrases';
 
 const maxRoutine = 60;
 const maxChanges = 60;
@@ -117,20 +118,24 @@ function describeLatest(
   return [{ time: latest.time, isDated: isDated(latest, facts), text, events: latest.events }];
 }
 
+function formatShortHsm(name: string): string {
+  return isHsmName(name) ? l10n.t('HSM {0}', shortHsm(name)) : formatHsm(name);
+}
+
 /** Lists the HSMs that replaced another or left. Restarts and restores are left out, because they are findings. */
 function listHsmChanges({ facts }: DocumentFacts): readonly Change[] {
   const change = (time: number, text: string): Change[] =>
     facts.isInPeriod(time) ? [{ time, isDated: true, text, events: [] }] : [];
   return hsmsInPeriod(facts).flatMap(({ name, first, ended = NaN, replaces }) => {
-    const hsm = shortHsm(name);
+    const hsm = capitalised(formatShortHsm(name));
     return [
       ...(replaces === undefined
         ? []
         : change(
             first,
-            l10n.t('HSM {0} joined the cluster after {1} had left.', hsm, shortHsm(replaces)),
+            l10n.t('{0} joined the cluster after {1} had left.', hsm, formatShortHsm(replaces)),
           )),
-      ...change(ended, l10n.t('HSM {0} left the cluster.', hsm)),
+      ...change(ended, l10n.t('{0} left the cluster.', hsm)),
     ];
   });
 }

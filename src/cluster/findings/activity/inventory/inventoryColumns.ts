@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { inferredLabel, formatKeyLabel } from '../../../../log/event/keyLabel';
 import { termName } from '../../../../log/reference/terms';
 import { capitalised, printable } from '../../../../log/text/printable';
-import { formatName, formatNames } from '../../../phrases';
+import { formatName, formatNames, formatHsmNames } from '../../../phrases';
 import type { InventoryKey, InventoryUser } from './inventory';
 
 /** A cell as people read it. */
@@ -193,7 +193,7 @@ function presenceCell({ on, notOn, isMissing, coverage }: InventoryRow): Invento
   const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
   if (isMissing && notOn !== null) {
     const sentences = [
-      l10n.t('The log does not show it on {0}.', formatNames(notOn)),
+      l10n.t('The log does not show it on {0}.', formatHsmNames(notOn)),
       coverage === 'full' ? l10n.t('The list has it on all HSMs.') : [],
     ];
     return { value: -1, text, look: 'warning', why: sentences.flat().join(' ') };
@@ -207,6 +207,6 @@ function presenceCell({ on, notOn, isMissing, coverage }: InventoryRow): Invento
     return quietCell(on.length, l10n.t('All HSMs'), l10n.t('According to the list.'));
   if (notOn !== null && total === 0) return quietCell(null, l10n.t('No HSM left'));
   if (notOn === null || on.length === 0) return { value: null };
-  const seen = l10n.t('Seen on {0}. It may be on the others too.', formatNames(on));
+  const seen = l10n.t('Seen on {0}. It may be on the others too.', formatHsmNames(on));
   return quietCell(on.length, l10n.t('At least {0}', on.length), seen);
 }

@@ -4,12 +4,13 @@ import { formatInteger } from '../../../../log/text/quantities';
 import { roleOfUserType } from '../../../record/clusterState';
 import type { EventRef } from '../../../record/recordLog';
 import type { Login } from '../../../record/tables/loginColumns';
-import { formatLength, formatName } from '../../../phrases';
+import { formatLength, formatName, formatHsm } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { compileCondition, type FactValue, type Where } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';
 import type { WrongPasswords } from '../refusedLogins';
 import type { FactRow, Involved, TableRows } from './factRow';
+import { isHsmName } from '../../../../log/syntax/hsmId';
 
 type Columns = ColumnOf<'logins'>;
 
@@ -76,14 +77,17 @@ export class LoginRow implements FactRow<Columns> {
   }
 
   get sentence(): string {
-    const [user, hsm] = [formatName(this.user), formatName(this.hsm)];
+    const user = formatName(this.user);
+    const login =
+      isHsmName(this.hsm) || this.facts.record.hsms.length > 1
+        ? l10n.t('{0} logged in to {1}', user, formatHsm(this.hsm))
+        : l10n.t('{0} logged in', user);
     const { first, count } = this.failures;
-    if (first === undefined) return l10n.t('{0} logged in to {1}.', user, hsm);
-    if (count() === 1) return l10n.t('{0} logged in to {1} after a wrong password.', user, hsm);
+    if (first === undefined) return `${login}.`;
+    if (count() === 1) return l10n.t('{0} after a wrong password.', login);
     return l10n.t(
-      '{0} logged in to {1} after {2} wrong passwords in {3}.',
-      user,
-      hsm,
+      '{0} after {1} wrong passwords in {2}.',
+      login,
       formatInteger(count()),
       formatLength(this.time - first),
     );

@@ -15,7 +15,7 @@ import {
   type Change,
 } from '../../../record/tables/presence';
 import type { UserEntry } from '../../../record/tables/users';
-import { formatName, formatNames } from '../../../phrases';
+import { formatName, formatHsmNames } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { FactValue, Where } from '../../rules/values';
@@ -185,7 +185,7 @@ class UserRow implements FactRow<Columns> {
     if (this.on.length === 0)
       return { who, action: l10n.t('is unknown on every HSM, although the log shows no deletion') };
     const [there = '', missing = ''] = [this.on, this.missingOn].map((hsms) =>
-      formatNames(hsms.map(({ name }) => name)),
+      formatHsmNames(hsms.map(({ name }) => name)),
     );
     if (missing === '') {
       const silence = formatDuration(BigInt(Math.round(this.silence)));

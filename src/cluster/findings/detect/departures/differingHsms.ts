@@ -14,7 +14,7 @@ import { reconnectUsecs, type RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { Involved } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatNames, formatTimes } from '../../../phrases';
+import { formatLength, formatTimes, formatHsmNames } from '../../../phrases';
 import {
   distinct,
   eachInSteps,
@@ -68,7 +68,7 @@ export const differingHsms: Detector<PartialRow> = {
 };
 
 function describeDifference(rows: readonly PartialRow[]): Wording {
-  const hsms = formatNames(distinct(rows.flatMap(({ missing }) => missing)));
+  const hsms = formatHsmNames(distinct(rows.flatMap(({ missing }) => missing)));
   if (rows[0]?.activity.verb !== 'login') {
     const { action = '' } = describeActions(rows);
     return describeClause(nameSenders(rows), l10n.t('{0}, but not on {1}', action, hsms));

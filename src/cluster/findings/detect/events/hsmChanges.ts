@@ -5,8 +5,8 @@ import { dayUsecs, hourUsecs, weekUsecs } from '../../../../log/time/units';
 import type { Hsm, HsmTransition } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
-import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatName, formatTimes, joinSentences } from '../../../phrases';
+import { describeClause, type Wording, nameHsm, type Doer } from '../../activity/wording';
+import { formatLength, formatTimes, joinSentences, formatHsm } from '../../../phrases';
 import { byTime, endOf, lengthOf } from '../../../series';
 import { formatCaller } from '../calls/callWording';
 import type { Detector } from '../detector';
@@ -55,7 +55,7 @@ export const hsmTransitions: Detector<TransitionRow> = {
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
       const isJoining = ({ time }: Pick<HsmTransition, 'time'>): boolean =>
         time - hsm.first < replacementUsecs;
-      const name = formatName(hsm.name);
+      const name = nameHsm(hsm.name);
       const about = { joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of context.splitOccasions(listTransitions(hsm, 'restart', facts)))
         yield {
@@ -94,7 +94,7 @@ export const hsmTransitions: Detector<TransitionRow> = {
   },
 };
 
-function describeTransitions(hsm: string, action: string, rows: readonly TransitionRow[]): Wording {
+function describeTransitions(hsm: Doer, action: string, rows: readonly TransitionRow[]): Wording {
   const count = formatTimes(rows.length);
   const length = formatLength(lengthOf(rows));
   return describeClause(
@@ -162,7 +162,7 @@ function describeShortage(
       ? l10n.t('has {0} left', amount)
       : l10n.t('had {0} for {1}', amount, formatLength(length)),
   );
-  const name = formatName(hsm.name);
+  const name = formatHsm(hsm.name);
   const deletion = facts.record.names.calls?.findCall(hsm, 'DeleteHsm');
   const sentence =
     deletion === undefined

@@ -5,7 +5,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatName, formatTimes } from '../../../phrases';
+import { formatLength, formatTimes, formatHsm } from '../../../phrases';
 import { lengthOf } from '../../../series';
 import type { Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
@@ -38,7 +38,7 @@ export const jumpingClocks: Detector<TransitionRow> = {
 };
 
 function describeSetbacks(hsm: string, rows: readonly TransitionRow[]): Wording {
-  const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
+  const clock = { phrase: l10n.t('the clock of {0}', formatHsm(hsm)) };
   const size = formatLength(largestSetback(rows));
   if (rows.every(({ transition }) => transition.ref === transition.before?.ref)) {
     const wording = describeClause(clock, l10n.t('was {0} ahead', size));

@@ -5,10 +5,11 @@ import type { EventRef } from '../../../record/recordLog';
 import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
-import { formatHexRange, formatLength, formatNames } from '../../../phrases';
+import { formatHexRange, formatLength, formatName } from '../../../phrases';
 import { incidentIdTime, type Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../../series';
 import type { Detector } from '../detector';
+import { isHsmName } from '../../../../log/syntax/hsmId';
 
 interface Absence extends Required<Timed> {
   readonly hsm?: string;
@@ -121,14 +122,16 @@ function describeSkipped(rows: readonly GapRow[]): Wording {
   };
 }
 
+function formatLogOf(hsm: string): string {
+  return isHsmName(hsm) ? l10n.t('the log of {0}', formatName(hsm)) : formatName(hsm);
+}
+
 function describeGaps(rows: readonly GapRow[]): Wording {
   const gaps = rows.map(({ gap }) => gap);
   const count = countMissingEvents(gaps);
   const hsms = distinct(gaps.map(({ hsm }) => hsm));
   const logs =
-    hsms.length === 1
-      ? l10n.t('the log of {0}', formatNames(hsms))
-      : l10n.t('the logs of {0} HSMs', hsms.length);
+    hsms.length === 1 ? formatLogOf(hsms.join()) : l10n.t('the logs of {0} HSMs', hsms.length);
   const headline =
     count === 1n
       ? l10n.t('1 event is missing from {0}', logs)

@@ -8,7 +8,14 @@ import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { lossGuidance } from '../../activity/tables/userTable';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../../../phrases';
+import {
+  formatLength,
+  formatName,
+  formatNames,
+  formatSender,
+  formatTimes,
+  formatHsmNames,
+} from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
 import { distinct, endOf, lengthOf, startOf } from '../../../series';
 import type { Refusal, RefusalCause } from './refusals';
@@ -23,7 +30,7 @@ export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): st
   );
   const all = distinct([...facts.hsmsAt(endOf(rows)).map(({ name }) => name), ...hsms]);
   if (all.length < 2) return undefined;
-  if (hsms.length < all.length) return l10n.t('on {0}', formatNames(hsms.sort()));
+  if (hsms.length < all.length) return l10n.t('on {0}', formatHsmNames(hsms.sort()));
   return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
 }
 

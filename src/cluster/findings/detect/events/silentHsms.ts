@@ -8,8 +8,8 @@ import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
-import type { Wording } from '../../activity/wording';
-import { formatLength, formatName } from '../../../phrases';
+import { type Wording, formatDoer, nameHsm } from '../../activity/wording';
+import { formatLength } from '../../../phrases';
 import { byTime, isMajority, lengthOf, startOf, visitInSteps } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
@@ -30,7 +30,7 @@ function describeSilence(
   isOpen: boolean,
   successor: Hsm | undefined,
 ): Wording {
-  const name = formatName(hsm);
+  const name = formatDoer(nameHsm(hsm), true);
   const length = formatLength(lengthOf(rows));
   const headline = isOpen
     ? l10n.t('{0} has been silent for {1}', name, length)
@@ -40,7 +40,7 @@ function describeSilence(
   const later = formatLength(successor.first - startOf(rows.slice(-1)));
   const joined = l10n.t(
     '{0} joined {1} after its last event, and may have replaced it.',
-    formatName(successor.name),
+    formatDoer(nameHsm(successor.name), true),
     later,
   );
   return { headline, sentence: `${sentence} ${joined}` };
