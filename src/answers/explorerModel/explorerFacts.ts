@@ -15,6 +15,7 @@ import type { KindCounts } from './columns/valueCounts';
 import { isDate } from './zoneDays';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { type Search, searchedStreams } from '../../log/search/search';
+import type { Arrivals } from './table/arrivals';
 
 /** Loading progress, supplied by the code that reads the logs. */
 export interface LoadProgress {
@@ -30,6 +31,7 @@ export interface LoadProgress {
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {
   readonly live: Overview['live'];
+  readonly arrivals?: Arrivals | undefined;
   /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
   readonly currentHsms?: readonly string[] | undefined;
   /** Extra columns after the built-in ones. */

@@ -143,7 +143,7 @@ export class ExplorerModel {
   }
 
   private foldOptions(order: Overview['order']): FoldOptions {
-    return { order, alone: this.actions.lockouts.locked };
+    return { order, alone: this.actions.lockouts.locked, arrivals: this.facts.state.arrivals };
   }
 
   private buildTable(
@@ -203,6 +203,7 @@ export class ExplorerModel {
   setState(state: ExplorerState): Overview {
     // Every keystroke comes through here, and laying out a large table takes milliseconds.
     const hasChanged = JSON.stringify(state) !== JSON.stringify(this.facts.state);
+    if (state.arrivals !== this.facts.state.arrivals) this.cachedSelections = [];
     this.currentFacts = { ...this.facts, state };
     const { selection, order, open } = this.table;
     if (hasChanged) this.table = this.buildTable(selection, order, open);

@@ -71,7 +71,7 @@ export function* buildSelection(
     hsms: yield* findSearchedHsms(search, facts),
     facets,
     clientRows,
-    clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options.order, format),
+    clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options, format),
     findingsFilter:
       searchedIncident(search) === undefined
         ? { search, found, clientRows }
@@ -128,6 +128,6 @@ export function* foldAllMatches(
     ...selection,
     folds: yield* EventFolds.build(facts, found, options),
     topLines: undefined,
-    clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options.order, format),
+    clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options, format),
   };
 }

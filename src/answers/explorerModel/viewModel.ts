@@ -184,6 +184,12 @@ export interface DayLine {
   readonly content: RichText;
 }
 
+/** `New since 05:24` */
+export interface DividerLine {
+  readonly kind: 'divider';
+  readonly content: RichText;
+}
+
 /** An event or a fold. */
 export interface EventLineView {
   readonly kind: 'event';
@@ -232,7 +238,7 @@ export interface NoteLine {
   readonly content: RichText;
 }
 
-export type TableLine = DayLine | EventLineView | GapLine | NoteLine;
+export type TableLine = DayLine | DividerLine | EventLineView | GapLine | NoteLine;
 
 export type RawStyle =
   | 'label'

@@ -75,13 +75,14 @@ export class ExplorerTab implements vscode.Disposable {
   ) {
     const { uri, source } = document;
     const { loading, now } = source;
-    const live = (this.live = new LiveSwitch(loading, panel, uri));
+    const live = (this.live = new LiveSwitch(document, panel));
     const state = (): ExplorerState => ({
       isReading: loading.isReading,
       canFetch: loading.loader.canFetch,
       progressText: live.logs.progressText,
       unread: live.logs.unread ?? [],
       live: live.state,
+      arrivals: live.arrivals,
       currentHsms: this.currentHsms,
       columns: addedColumns(host.columns.value),
     });
@@ -143,7 +144,10 @@ export class ExplorerTab implements vscode.Disposable {
         this.live.showState();
         if (!panel.visible) this.views.update();
       }),
-      loading.onDidChange(() => this.scheduler.update()),
+      loading.onDidChange(() => {
+        live.update();
+        this.scheduler.update();
+      }),
       host.columns.onDidChange(() => this.scheduler.update()),
       host.rules.onDidChange(() => this.scheduler.recheckRules()),
       ...(source.safety ? [source.safety.onDidChange(() => this.scheduler.recheckRules())] : []),

@@ -5,8 +5,9 @@ import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
 import type { TimeFormatter } from '../timeFormatter';
-import type { Overview } from '../viewModel';
 import type { ClientTimeline } from './clientTimeline';
+import { findFoldLimit } from '../table/arrivals';
+import type { FoldOptions } from '../table/eventFolds';
 
 /** A failure that comes back within this many µs joins its line. */
 const maxPauseUsecs = 300e6;
@@ -30,7 +31,7 @@ export class ClientFolds {
   static *build(
     rows: ClientTimeline,
     foundRows: Uint8Array,
-    order: Overview['order'],
+    { order, arrivals }: Pick<FoldOptions, 'order' | 'arrivals'>,
     format: TimeFormatter,
   ): Steps<ClientFolds> {
     const { length, times, kinds, samples, leads } = rows;
@@ -50,7 +51,7 @@ export class ClientFolds {
 
     const joinsFold = (position: number, kind: number, time: number): boolean => {
       if (Number.isFinite(time) && !(time >= day.from && time < day.to)) {
-        day = { from: format.dayStart(time), to: format.nextDay(time) };
+        day = { from: format.dayStart(time), to: findFoldLimit(time, format, arrivals) };
         open.clear();
       }
       const fold = open.get(kind);

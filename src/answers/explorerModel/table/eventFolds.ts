@@ -7,6 +7,7 @@ import { summariseFold, type FoldSummary } from './foldSummary';
 import type { EventSet } from '../columns/eventSet';
 import { inBatches } from '../../../log/collections/batches';
 import type { TimeFormatter } from '../timeFormatter';
+import { type Arrivals, findFoldLimit } from './arrivals';
 
 /** About a millisecond of work. */
 const eventsPerStep = 32_768;
@@ -18,6 +19,8 @@ export interface FoldOptions {
   readonly order: 'newest' | 'oldest';
   /** The positions of failures that need their own line. */
   readonly alone: ReadonlySet<number>;
+  /** Arrivals fold only with each other. */
+  readonly arrivals?: Arrivals | undefined;
 }
 
 /** The matching events, grouped into folds of one table line each. `FoldBuilder` has the rules. */
@@ -38,10 +41,11 @@ export class EventFolds {
   static *build(
     { events, format }: { readonly events: EventColumns; readonly format: TimeFormatter },
     found: EventSet,
-    { order, alone }: FoldOptions,
+    { order, alone, arrivals }: FoldOptions,
   ): Steps<EventFolds> {
     const positions = yield* orderByAction(events, found);
-    const builder = new FoldBuilder(events, positions, (time) => format.nextDay(time), alone);
+    const findLimit = (usecs: number): number => findFoldLimit(usecs, format, arrivals);
+    const builder = new FoldBuilder(events, positions, findLimit, alone);
     while (builder.next(eventsPerStep)) yield;
     const firsts = builder.firsts.subarray(0, builder.length);
     return new EventFolds(events, gatherLines(positions, firsts, builder.moved, order), order);

@@ -22,6 +22,7 @@ import {
   type RichText,
   toPlainText,
 } from '../viewModel';
+import { secondUsecs } from '../../../log/time/units';
 
 export interface TableContext extends SentenceContext {
   readonly format: TimeFormatter;
@@ -133,8 +134,8 @@ export function formatSenderCell({ who, isInferred }: EventKind): readonly RichT
   return [isInferred ? { ...part, look: 'inferred' } : part];
 }
 
-/** A repetition is regular if its median pause is within this fraction of the mean. */
-const maxUnevenness = 0.25;
+/** A repetition is regular if every pause is within this fraction of the mean, or within a second of it. */
+const maxUnevenness = 0.1;
 
 /**
  * `79×`, `since 03:05:07, every 7 s`. Counts rounds, not their copies on other HSMs.
@@ -154,26 +155,26 @@ export function formatRepetition(
   return { times, content };
 }
 
-/** The mean pause between a line's repetitions, in seconds; undefined if the latest ones are irregular. */
+/** The mean pause between a line's repetitions, in seconds; undefined unless all pauses are alike. */
 function findRegularPause(
   { events }: EventFolds,
   { counted, rounds }: FoldSummary,
 ): number | undefined {
   const { rootDistance } = events.columns;
-  const last = counted.subarray(-64);
-  const starts = Array.from(
-    new Set(last.map((position) => position - (rootDistance[position] ?? 0))),
-    (position) => events.timeAt(position),
-  ).filter(Number.isFinite);
-  const pauses = Float64Array.from(
-    starts.slice(1),
-    (time, before) => time - (starts[before] ?? 0),
-  ).sort();
-  const median = (pauses[(pauses.length - 1) >> 1] ?? 0) / 1e6;
-  const span = events.timeAt(counted.at(-1) ?? 0) - events.timeAt(counted[0] ?? 0);
-  const mean = span / 1e6 / (rounds - 1);
-  const isRegular = rounds > 2 && median >= 1 && Math.abs(median - mean) <= maxUnevenness * mean;
-  return isRegular ? mean : undefined;
+  const rootOf = (position = 0): number => position - (rootDistance[position] ?? 0);
+  let previous = rootOf(counted[0]);
+  const span = events.timeAt(rootOf(counted.at(-1))) - events.timeAt(previous);
+  const meanUsecs = span / (rounds - 1);
+  if (rounds < 3 || !(meanUsecs >= secondUsecs)) return undefined;
+  const tolerance = Math.max(secondUsecs, maxUnevenness * meanUsecs);
+  for (const position of counted) {
+    const root = rootOf(position);
+    if (root === previous) continue;
+    const pause = events.timeAt(root) - events.timeAt(previous);
+    if (!(Math.abs(pause - meanUsecs) <= tolerance)) return undefined;
+    previous = root;
+  }
+  return meanUsecs / secondUsecs;
 }
 
 function formatPause(seconds: number): string {
@@ -184,7 +185,7 @@ function formatPause(seconds: number): string {
 
 /** A table line as tab-separated text that is clear without its heading and its styles. */
 export function formatTableLine(line: TableLine): string {
-  if (line.kind === 'day') return toPlainText(line.content.slice(0, 1));
+  if (line.kind === 'day' || line.kind === 'divider') return toPlainText(line.content.slice(0, 1));
   if (line.kind !== 'event') return `${line.fullTime}\t\t${toPlainText(line.content)}`;
   const { fullTime, who, what, repeated, hsms } = line;
   const by =

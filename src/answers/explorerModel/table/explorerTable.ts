@@ -12,6 +12,7 @@ import { gapId, buildGapLine, filterGaps } from '../missingEvents';
 import type { SearchSelection } from '../selection';
 import type { EventDetails, TableLine, Overview } from '../viewModel';
 import { TableLines, type LineSlot, type InsertedLine } from './tableLines';
+import { buildArrivalsLine } from './arrivals';
 
 /** With more gaps than this, they are only counted and get no lines. */
 const maxGaps = 200;
@@ -60,6 +61,8 @@ export class ExplorerTable {
             },
           ]);
     if (folds.length > 0) edges.push(...buildKeyNotes(facts, search));
+    const divider = state.arrivals && buildArrivalsLine(this.merged, state.arrivals, format);
+    if (divider !== undefined) edges.push(divider);
     const sizes = new Map<number, number>();
     for (const key of open) {
       const fold = key < 0 ? clientFolds.foldOf(~key) : undefined;

@@ -63,7 +63,8 @@ export class FoldBuilder {
   private lastClass = -1;
   private lastKey = 0;
   private lastTime = -Infinity;
-  private midnight = -Infinity;
+  /** No line may go on at or after this time, such as midnight. */
+  private limit = -Infinity;
   /** The current run of routine work: its user, first line and length. */
   private runUser = 0;
   private runLine = 0;
@@ -83,7 +84,7 @@ export class FoldBuilder {
   constructor(
     private readonly events: EventColumns,
     private readonly positions: Uint32Array,
-    private readonly nextDay: (usecs: number) => number,
+    private readonly findLimit: (usecs: number) => number,
     private readonly alone: ReadonlySet<number>,
   ) {
     const { all } = events.kinds;
@@ -139,7 +140,7 @@ export class FoldBuilder {
     const isAlone = (this.isShare[kind] === 1 && key !== 0) || this.hasLockout(start, end);
     const time = times[positions[start] ?? 0] ?? 0;
     const foldClass = this.foldClasses[kind] ?? 0;
-    const isAfterBreak = this.beginsDay(time) || time - this.lastTime > maxPauseUsecs;
+    const isAfterBreak = this.passesLimit(time) || time - this.lastTime > maxPauseUsecs;
     const isSame =
       !isAfterBreak && !isAlone && this.lastClass === foldClass && this.lastKey === key;
     const user = isAlone ? 0 : (this.users[kind * 2 + (this.isSessionKey[key] ?? 0)] ?? 0);
@@ -199,9 +200,9 @@ export class FoldBuilder {
     this.runActions = 0;
   }
 
-  private beginsDay(time: number): boolean {
-    if (time < this.midnight) return false;
-    this.midnight = Number.isFinite(time) ? this.nextDay(time) : -Number.MAX_VALUE;
+  private passesLimit(time: number): boolean {
+    if (time < this.limit) return false;
+    this.limit = Number.isFinite(time) ? this.findLimit(time) : -Number.MAX_VALUE;
     this.openTime.fill(-Infinity);
     return true;
   }
@@ -226,7 +227,7 @@ export class FoldBuilder {
   private addPlainEvents(end: number): void {
     const { positions, firsts, foldClasses, joins, isShare, users, isSessionKey } = this;
     const { rootDistance, keys, times, kinds } = this.events.columns;
-    const latest = Math.min(this.midnight, this.lastTime + maxPauseUsecs);
+    const latest = Math.min(this.limit, this.lastTime + maxPauseUsecs);
     let { index, length, lastClass, lastKey, runUser, runLine, runActions } = this;
     for (; index < end; index++) {
       const position = positions[index] ?? 0;

@@ -33,7 +33,8 @@ export function renderTableLine(
       row.className = 'row waiting';
       break;
     case 'day':
-      row.className = 'row day';
+    case 'divider':
+      row.className = `row ${line.kind}`;
       row.append(
         element('span', { role: 'rowheader' }, ...renderRichText(line.content, host, false)),
       );

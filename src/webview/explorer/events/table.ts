@@ -398,11 +398,12 @@ export class EventGrid {
     }
   }
 
-  /** The next line, skipping a heading. */
+  /** The next line, skipping headings. */
   private next(from: number, step: 1 | -1): number {
     const next = from + step;
-    const isHeading = this.store.get(next)?.kind === 'day';
-    return isHeading && next + step >= 0 ? next + step : next;
+    const kind = this.store.get(next)?.kind;
+    const isHeading = kind === 'day' || kind === 'divider';
+    return isHeading && next + step >= 0 ? this.next(next, step) : next;
   }
 
   /** Moves from an event inside a fold to the fold's header. */

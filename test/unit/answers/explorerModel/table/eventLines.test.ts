@@ -45,4 +45,11 @@ describe('a folded row', () => {
     assert.deepEqual(rhythmOf(0, 7, 15, 21, 28), ['since 09:00:00, every 7 s']);
     assert.deepEqual(rhythmOf(0, 2, 4, 6, 240, 242, 244), ['since 09:00:00']);
   });
+
+  it('gives no interval if a single pause differs from the others', () => {
+    const regular = Array.from({ length: 100 }, (_, round) => round * 120);
+    assert.deepEqual(rhythmOf(...regular), ['since 09:00:00, every 2 min']);
+    assert.deepEqual(rhythmOf(...regular, 99 * 120 + 20), ['since 09:00:00']);
+    assert.deepEqual(rhythmOf(...regular.filter((_, round) => round !== 3)), ['since 09:00:00']);
+  });
 });
