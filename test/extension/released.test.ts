@@ -25,6 +25,7 @@ import {
   until,
   decodedUri,
 } from './openDocuments';
+import { parseStreamScope } from '../../src/vscode/addresses/explorerAddress';
 
 /** Version 0.1.0 wrote all of this, about four logins of alice and bob in turn. Its workspace was /tmp/released. */
 const fixtures = path.join(projectRoot, 'test/fixtures/released');
@@ -121,12 +122,8 @@ describe('what version 0.1.0 stored', () => {
   it('leads from each tab to the explorer with the same filter and time', async () => {
     const [cluster, log] = ['cluster-abcdefghij2', `${place.stream}.hsmaudit`];
     for (const [name, explored, search] of [
-      ['stream', place.stream, `hsm:"${place.stream}"`],
-      [
-        'fetched',
-        place.stream,
-        `hsm:"${place.stream}" since:2026-03-12T03:12:07.14Z until:2026-03-12T03:14:37.14Z`,
-      ],
+      ['stream', place.stream, ''],
+      ['fetched', place.stream, 'since:2026-03-12T03:12:07.14Z until:2026-03-12T03:14:37.14Z'],
       [
         'searchDecoded',
         cluster,
@@ -137,6 +134,8 @@ describe('what version 0.1.0 stored', () => {
     ] as const) {
       const target = await resolveExplorerTarget(decodedAddressOf(tab(name)));
       assert.deepEqual([baseName(target.uri), target.search], [explored, search]);
+      const streams = explored === place.stream ? [place.stream] : undefined;
+      assert.deepEqual(parseStreamScope(target.uri)?.streams, streams);
     }
   });
 

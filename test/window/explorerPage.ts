@@ -17,6 +17,11 @@ export class ExplorerPage {
     return this.page.getByRole('combobox');
   }
 
+  /** The chip of a stream's tab. */
+  get scope(): Locator {
+    return this.page.locator('.scope');
+  }
+
   /** The Findings view, while it is shown. */
   get findings(): Locator {
     return this.page.getByRole('tabpanel', { name: /^Findings/ });

@@ -16,6 +16,7 @@ import { isDate } from './zoneDays';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { type Search, searchedStreams } from '../../log/search/search';
 import type { Arrivals } from './table/arrivals';
+import type { StreamScope } from './streamScope';
 
 /** Loading progress, supplied by the code that reads the logs. */
 export interface LoadProgress {
@@ -44,6 +45,10 @@ export interface ExplorerFacts extends LocatedIncidents {
   readonly events: EventColumns;
   readonly clients: ExploredClients;
   readonly counts: KindCounts;
+  /** Undefined if the tab shows all logs. Senders and findings always come from all of them. */
+  readonly scope: StreamScope | undefined;
+  /** The part of `counts` that is in the scope. */
+  readonly scopeCounts: KindCounts;
   /** Undefined until the replay has finished. */
   readonly record: ClusterRecord | undefined;
   /** The labels as of the last replay, kept while the next one runs. Undefined without listings. */

@@ -31,14 +31,14 @@ import {
   collectKnownValues,
 } from './overview/overview';
 import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, usesField } from '../../log/search/search';
+import { type Search, usesField, noSearch } from '../../log/search/search';
 import { type SearchClock, clockOfLogs, clockOfNow } from '../../log/search/searchTimes';
 import {
   suggestCompletions,
   type KnownValue,
   type Suggestions,
 } from '../../log/search/suggestions';
-import { foldAllMatches, buildSelection, type SearchSelection } from './selection';
+import { foldAllMatches, buildSelection, type SearchSelection, countInScope } from './selection';
 import { IncidentMarks } from './overview/incidentMarks';
 import { locateIncidents } from './overview/locatedIncidents';
 import { resolveIncidentTerms } from './incidentSearch';
@@ -52,6 +52,7 @@ import { auditLogs } from '../questions/audit';
 import { withLabels } from '../logSet/labelSearch';
 import { isInDateRange } from '../../log/time/timeInput';
 import { findTermState, withTerm, withTime } from '../../log/search/searchEdits';
+import type { StreamScope } from './streamScope';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -94,12 +95,18 @@ export class ExplorerModel {
   /** Counts the searches started, to detect one that is superseded. */
   private searchCount = 0;
 
-  constructor(private readonly options: TimeFormatOptions) {
+  constructor(
+    private readonly options: TimeFormatOptions,
+    scope?: StreamScope,
+  ) {
     const events = new EventColumns();
+    const counts = atOnce(countKinds(events));
     this.currentFacts = {
       logs: [],
       events,
-      counts: atOnce(countKinds(events)),
+      counts,
+      scope,
+      scopeCounts: counts,
       clients: { rows: atOnce(ClientTimeline.build([])), hsms: undefined, links: undefined },
       record: undefined,
       ...nothingFound,
@@ -126,8 +133,8 @@ export class ExplorerModel {
     return this.currentFacts;
   }
 
-  /** The current search, and the events that it finds. */
-  get selection(): Pick<SearchSelection, 'search' | 'found' | 'findingsFilter'> {
+  /** The current search within the scope, and the events that it finds. */
+  get selection(): Pick<SearchSelection, 'typed' | 'search' | 'found' | 'findingsFilter'> {
     return this.table.selection;
   }
 
@@ -264,7 +271,8 @@ export class ExplorerModel {
   /** Applies new facts, clears the caches and repeats the search. */
   private *refresh(known: Partial<ExplorerFacts>): Steps<Overview> {
     const counts = yield* countKinds(this.facts.events);
-    this.currentFacts = { ...this.facts, ...known, counts };
+    const scopeCounts = yield* countInScope({ ...this.facts, ...known, counts });
+    this.currentFacts = { ...this.facts, ...known, counts, scopeCounts };
     this.cachedValues = undefined;
     this.cachedSelections = [];
     return yield* this.search(this.current.search);
@@ -287,7 +295,11 @@ export class ExplorerModel {
     if (number !== this.searchCount) return this.current; // superseded by a later search
     if (order !== this.table.order || facts.format !== this.facts.format)
       return yield* this.search(text, top);
-    const whole = fingerprintSearch(this.parse(''), facts.events, facts.counts.kinds);
+    const whole = fingerprintSearch(
+      facts.scope?.search ?? noSearch,
+      facts.events,
+      facts.counts.kinds,
+    );
     const others = this.cachedSelections.filter(
       ({ fingerprint }) => fingerprint !== selection.fingerprint,
     );

@@ -4,6 +4,7 @@ import { EventSet } from './columns/eventSet';
 import { matchKinds } from './columns/foundEvents';
 import type { ExplorerFacts } from './explorerFacts';
 import { isDate } from './zoneDays';
+import { countClientValues } from './client/clientSelection';
 
 /** The HSMs that a search is limited to. The chart and the summary are about these alone. */
 export interface SearchedHsms {
@@ -29,4 +30,12 @@ export function* findSearchedHsms(
   if (!isDate(first) || !isDate(last)) return undefined;
   const ownKinds = kinds.all.filter((_, kind) => wanted[kind] === 1 && counts.kinds[kind] !== 0);
   return { names: new Set(ownKinds.map(({ hsm }) => hsm)), ends: [first, last] };
+}
+
+/** Whether the tab's events are all from one HSM, so that a column, a filter or a lane for it would say nothing. */
+export function hasOneHsm({ events, clients, scopeCounts }: ExplorerFacts): boolean {
+  const hsms = events.kinds.all.flatMap(({ hsm, facts }, kind) =>
+    facts.isCertificate || !scopeCounts.kinds[kind] ? [] : hsm,
+  );
+  return new Set(hsms).size + countClientValues(clients, clients.rows, 'hsm').all <= 1;
 }

@@ -7,14 +7,22 @@ import type { ExplorerFacts } from './explorerFacts';
 import { facetFields, buildFacet, mergeValueCounts } from './overview/facets';
 import { EventSet } from './columns/eventSet';
 import { fingerprintSearch, findMatchingEvents } from './columns/foundEvents';
-import { isEmptySearch, noSearch, type Search, searchedIncident } from '../../log/search/search';
+import {
+  isEmptySearch,
+  noSearch,
+  type Search,
+  searchedIncident,
+  narrowSearch,
+} from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
-import { findSearchedHsms, type SearchedHsms } from './searchedHsms';
+import { findSearchedHsms, type SearchedHsms, hasOneHsm } from './searchedHsms';
 import type { Facet } from './viewModel';
 import { type KindCounts, countFieldValues, countFound } from './columns/valueCounts';
 
 /** The result of a search, with its counts. */
 export interface SearchSelection {
+  /** The search as it was typed, and limited to the scope. */
+  readonly typed: Search;
   readonly search: Search;
   readonly fingerprint: string;
   readonly folds: EventFolds;
@@ -24,6 +32,8 @@ export interface SearchSelection {
   readonly found: EventSet;
   readonly foundAnyTime: EventSet;
   readonly counts: KindCounts;
+  /** How many events the scope hides, if it hides all that match or a part of an incident; otherwise 0. */
+  readonly outOfScope: number;
   readonly hsms: SearchedHsms | undefined;
   readonly facets: readonly Facet[];
   readonly clientRows: FoundClientRows;
@@ -37,13 +47,14 @@ export interface SearchSelection {
  * @param earlier cached selections for the same events and order; most keystrokes hit one
  */
 export function* buildSelection(
-  search: Search,
+  typed: Search,
   facts: ExplorerFacts,
   options: FoldOptions,
   earlier: readonly SearchSelection[],
   top?: TableTop,
 ): Steps<SearchSelection> {
   const { logs, events, clients, format, counts: all } = facts;
+  const search = facts.scope === undefined ? typed : narrowSearch(typed, facts.scope.search);
   const fingerprint = fingerprintSearch(search, events, all.kinds);
   const same = earlier.find((one) => one.fingerprint === fingerprint);
   const found = same?.found ?? (yield* findMatchingEvents(search, logs, events));
@@ -57,10 +68,12 @@ export function* buildSelection(
       folds: yield* EventFolds.build(facts, found, options),
       topLines: undefined,
     };
-  const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countFound(facts, found));
+  const counts =
+    same?.counts ?? (isEmptySearch(typed) ? facts.scopeCounts : yield* countFound(facts, found));
   const clientRows = yield* findClientRows(clients, search);
   const facets = yield* buildFacets({ search, counts, clientRows }, facts, earlier);
   return {
+    typed,
     search,
     fingerprint,
     folds,
@@ -68,6 +81,7 @@ export function* buildSelection(
     found,
     foundAnyTime,
     counts,
+    outOfScope: yield* countOutOfScope(typed, found, facts),
     hsms: yield* findSearchedHsms(search, facts),
     facets,
     clientRows,
@@ -83,6 +97,13 @@ export function* buildSelection(
   };
 }
 
+function* countOutOfScope(typed: Search, found: EventSet, facts: ExplorerFacts): Steps<number> {
+  if (facts.scope === undefined || isEmptySearch(typed)) return 0;
+  const shown = found.count();
+  if (shown > 0 && searchedIncident(typed) === undefined) return 0;
+  return (yield* findMatchingEvents(typed, facts.logs, facts.events)).count() - shown;
+}
+
 function* buildFacets(
   { search, counts, clientRows }: Pick<SearchSelection, 'search' | 'counts' | 'clientRows'>,
   facts: ExplorerFacts,
@@ -91,6 +112,7 @@ function* buildFacets(
   const { logs, events, clients, counts: all } = facts;
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
+    if (field === 'hsm' && hasOneHsm(facts)) continue;
     yield;
     // A facet ignores its own field's terms, so that it still offers the other values.
     const terms = search.terms.filter(({ wanted, isScope }) => isScope ?? wanted.kind !== field);
@@ -130,4 +152,11 @@ export function* foldAllMatches(
     topLines: undefined,
     clientFolds: yield* ClientFolds.build(clients.rows, clientRows.found, options, format),
   };
+}
+
+/** Counts the events that the tab shows without a search. */
+export function* countInScope(facts: ExplorerFacts): Steps<KindCounts> {
+  const { scope, logs, events, counts } = facts;
+  if (scope === undefined) return counts;
+  return yield* countFound(facts, yield* findMatchingEvents(scope.search, logs, events));
 }

@@ -143,6 +143,10 @@ export interface Overview {
   readonly version: number;
   /** The current search. The page adopts it unless the user is typing. */
   readonly search: string;
+  /** The streams that every search is limited to. Their names are made printable. */
+  readonly scope:
+    | { readonly label: string; readonly title: string; readonly remove: PageAction }
+    | undefined;
   /** Example searches, for the empty search box. Has names from the log, made printable. */
   readonly hint: string;
   /** Syntax errors, with their offsets in the search. */
@@ -163,6 +167,7 @@ export interface Overview {
   readonly marks: readonly number[];
   /** The IANA time zone of all times; undefined for UTC. */
   readonly zone: string | undefined;
+  readonly hasHsmColumn: boolean;
   /** The columns that the settings add, with their widths in characters. */
   readonly columns: readonly { readonly title: string; readonly width: number }[];
   readonly order: 'newest' | 'oldest';

@@ -19,7 +19,6 @@ import { formatLocalIso } from '../terminal/localTime';
 import { runWithStatus } from '../terminal/progress';
 import { storyClock, renderStory } from '../record/storyText';
 import { wrapParagraph } from '../terminal/terminalText';
-import { formatOngoing } from '../../cluster/findings/incidentGroups';
 import type { Verdict } from '../../cluster/findings/verdict';
 
 export interface AuditTextStyle {
@@ -41,9 +40,8 @@ export function formatIncidentTitle(
   { endsAt }: Verdict,
   { io }: AuditTextStyle,
 ): string {
-  const word = isOngoing
-    ? l10n.t('{0}, {1}', formatLevel(level), formatOngoing(endsAt))
-    : formatLevel(level);
+  const isHappening = isOngoing && endsAt === 'now';
+  const word = isHappening ? l10n.t('{0}, ongoing', formatLevel(level)) : formatLevel(level);
   const rules = distinct(findings.map(({ rule }) => rule.id)).join(', ');
   const label = isUrgent(level) ? styled(io, 'red', word) : word;
   return wrapParagraph(io, `${styled(io, 'bold', headline)} [${rules}]`, `${label}: `);

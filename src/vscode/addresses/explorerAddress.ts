@@ -11,6 +11,7 @@ import {
   splitOwner,
 } from './streamAddress';
 import { logGroupNameOf } from '../../sources/model/arn';
+import { StreamScope } from '../../answers/explorerModel/streamScope';
 
 /** Marks an address whose fragment lists files, folders or documents. */
 const logsAuthority = 'logs';
@@ -21,7 +22,7 @@ export interface ClusterAddress {
   readonly logGroup: string;
 }
 
-/** What an explorer shows. The URI's query is its initial search. */
+/** What an explorer shows. The URI's query is its initial search, or its scope. */
 export type ExplorerAddress =
   | { readonly kind: 'logs'; readonly sources: readonly vscode.Uri[] }
   | ({ readonly kind: 'cluster'; readonly clients?: readonly vscode.Uri[] } & ClusterAddress);
@@ -52,6 +53,12 @@ export function streamsTabUri(cluster: vscode.Uri, streams: readonly string[]): 
   const title = mergedName(names.map((name) => cluster.with({ path: `/${encodeSegment(name)}` })));
   const path = `${cluster.path}/${title}`;
   return cluster.with({ path, query: formatAnyOfTerm('hsm', names), fragment: titledFragment });
+}
+
+/** The streams that a tab is limited to; undefined unless its address is from `streamsTabUri`. */
+export function parseStreamScope({ scheme, fragment, query }: vscode.Uri): StreamScope | undefined {
+  const isStreamsTab = scheme === explorerScheme && fragment === titledFragment;
+  return isStreamsTab ? StreamScope.fromText(query) : undefined;
 }
 
 /** The address of files, folders and documents that are shown together. */

@@ -157,7 +157,11 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
     const { uri } = document;
-    const tab = new ExplorerTab(panel, document, this.host);
+    const tab = new ExplorerTab(panel, document, this.host, async (other, request) => {
+      // In this order, so that the logs stay loaded.
+      await this.show(other, request, panel.viewColumn);
+      panel.dispose();
+    });
     tab.request(this.requests.get(uri.toString()) ?? {});
     this.requests.delete(uri.toString());
     this.tabs.set(panel, tab);

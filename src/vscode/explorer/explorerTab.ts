@@ -33,6 +33,7 @@ import type { TabContext } from './tabView';
 import { TabViews } from './tabViews';
 import type { TabHost } from './tabHost';
 import type { TabRequest } from './tabRequest';
+import { explorerUri, parseStreamScope } from '../addresses/explorerAddress';
 
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
@@ -72,10 +73,13 @@ export class ExplorerTab implements vscode.Disposable {
     private readonly panel: vscode.WebviewPanel,
     readonly document: ExplorerDocument,
     private readonly host: TabHost,
+    /** Opens another explorer in this one's place. */
+    private readonly replaceWith: (uri: vscode.Uri, request: TabRequest) => Promise<void>,
   ) {
     const { uri, source } = document;
     const { loading, now } = source;
-    const live = (this.live = new LiveSwitch(document, panel));
+    const scope = parseStreamScope(uri);
+    const live = (this.live = new LiveSwitch(document, panel, scope));
     const state = (): ExplorerState => ({
       isReading: loading.isReading,
       canFetch: loading.loader.canFetch,
@@ -87,12 +91,15 @@ export class ExplorerTab implements vscode.Disposable {
       columns: addedColumns(host.columns.value),
     });
     this.loading = loading;
-    this.searchText = uri.scheme === explorerScheme ? uri.query : '';
-    this.model = new ExplorerModel({
-      now,
-      locale: vscode.env.language,
-      zone: host.globalState.get(zoneKey),
-    });
+    this.searchText = uri.scheme === explorerScheme && scope === undefined ? uri.query : '';
+    this.model = new ExplorerModel(
+      {
+        now,
+        locale: vscode.env.language,
+        zone: host.globalState.get(zoneKey),
+      },
+      scope,
+    );
     this.scheduler = new ModelScheduler(this.model, {
       logs: () => live.logs,
       state,
@@ -118,7 +125,14 @@ export class ExplorerTab implements vscode.Disposable {
     this.table = new TabTable(context, () => this.show());
     this.notes = new TabNotes(context, this.table);
     const { table, searches } = this;
-    this.actions = new TabActions(context, { document, host, table, searches, live });
+    this.actions = new TabActions(context, {
+      document,
+      host,
+      table,
+      searches,
+      live,
+      leaveScope: () => this.leaveScope(),
+    });
     this.views = new TabViews(context, {
       document,
       host,
@@ -161,9 +175,14 @@ export class ExplorerTab implements vscode.Disposable {
     this.subscriptions.dispose();
   }
 
-  /** The latest search, which may still be running. */
+  /** The latest search as it was typed, which may still be running. */
+  get typedText(): string {
+    return this.searchText;
+  }
+
+  /** That search with the scope in its text, for whatever does not know the tab. */
   get search(): Search {
-    return this.model.parse(this.searchText);
+    return this.model.parse(this.model.facts.scope?.addTo(this.searchText) ?? this.searchText);
   }
 
   /**
@@ -345,11 +364,24 @@ export class ExplorerTab implements vscode.Disposable {
     }
   }
 
+  private leaveScope(): Promise<void> {
+    const { live, table, views } = this;
+    const event = views.current === 'events' ? table.detailedId : undefined;
+    const request = {
+      search: this.searchText,
+      view: views.current,
+      event,
+      live: live.mode === 'paused' ? 'on' : live.mode,
+    };
+    return this.replaceWith(explorerUri(this.document.address), request);
+  }
+
   private restore(state: PageState): void {
     const { search, order = 'newest', isLive } = state;
     if (order !== this.model.overview.order) this.model.sort(order);
     this.request({
-      search,
+      // Up to version 0.6.0, a tab's stream was part of its search.
+      search: this.model.facts.scope?.removeFrom(search) ?? search,
       ...(isLive === true && this.live.state === 'off' && { live: 'restored' }),
     });
     this.table.restore(state);

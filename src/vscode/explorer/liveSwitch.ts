@@ -9,6 +9,7 @@ import type { LoadedLogs, TailViewer } from '../../answers/loaders/logLoader';
 import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
 import { settleMs } from '../../sources/cache/streamCache';
 import type { ExplorerDocument } from './explorerSource';
+import type { StreamScope } from '../../answers/explorerModel/streamScope';
 
 /**
  * `restored` follows a window reload: it polls, which is free, until the user resumes the live
@@ -21,7 +22,7 @@ export type LiveMode = 'on' | 'restored' | 'paused' | 'off';
  * change.
  */
 export class LiveSwitch {
-  private mode: LiveMode = 'off';
+  mode: LiveMode = 'off';
   private isAsked = false;
   private frozen: LoadedLogs | undefined;
   /** What Live has added since it was last switched on. It stays marked when Live is off. */
@@ -38,6 +39,7 @@ export class LiveSwitch {
   constructor(
     private readonly document: ExplorerDocument,
     private readonly panel: vscode.WebviewPanel,
+    private readonly scope: StreamScope | undefined,
   ) {
     const { uri, source } = document;
     this.loading = source.loading;
@@ -75,7 +77,8 @@ export class LiveSwitch {
     const { isReading, loaded } = this.loading;
     this.awaitsLogs = isReading || loaded.logs.length === 0;
     const sinceUsecs = Math.min(startUsecs, (loaded.logs[0]?.readAt ?? Infinity) * 1000);
-    const newest = this.awaitsLogs ? sinceUsecs : findLastEventUsecs(loaded.logs) + 1;
+    const own = loaded.logs.filter(({ origin }) => this.scope?.streams.includes(origin) !== false);
+    const newest = this.awaitsLogs ? sinceUsecs : findLastEventUsecs(own) + 1;
     // A tail goes back no further than this, so an older event is no arrival.
     const fromUsecs = Math.max(Math.min(newest, sinceUsecs), sinceUsecs - settleMs * 1000);
     this.arrivals = { sinceUsecs, fromUsecs };

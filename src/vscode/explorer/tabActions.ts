@@ -14,6 +14,7 @@ import type { TabTable } from './tabTable';
 import type { TabContext } from './tabView';
 import { remedyButton } from '../ui/remedies';
 import { executeCommand } from '../platform/commandIds';
+import { leaveScopeId } from '../../answers/explorerModel/streamScope';
 
 interface ActionParts {
   readonly document: ExplorerDocument;
@@ -21,6 +22,7 @@ interface ActionParts {
   readonly table: TabTable;
   readonly searches: TabSearches;
   readonly live: LiveSwitch;
+  readonly leaveScope: () => Promise<void>;
 }
 
 /** Runs the buttons and links of a tab's page, and says why if one fails. */
@@ -66,6 +68,7 @@ export class TabActions {
     const { commands } = vscode;
     if (id === 'copyText') table.copyRawText();
     else if (id === showGapAction) table.showGap();
+    else if (id === leaveScopeId) await this.parts.leaveScope();
     else if (id === 'saveSearch') await searches.save();
     else if (id === 'openInLog') await executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await executeCommand('cloudhsm.mergeLogs');

@@ -68,7 +68,10 @@ export class TabSearches {
 
   private suggestions(text: string, caret: number): ToPage {
     const { from, items: values } = this.tab.model.suggest(text, caret);
-    const saved = this.saved.suggestions(text);
+    const { scope } = this.tab.model.facts;
+    const saved = this.saved
+      .suggestions(text)
+      .map((one) => ({ ...one, insert: scope?.removeFrom(one.insert) ?? one.insert }));
     const recent = this.history
       .suggestions(text)
       .filter(({ insert }) => !saved.some((one) => one.insert === insert));
@@ -84,7 +87,7 @@ export class TabSearches {
       throw new HumanError(
         vscode.l10n.t('Correct the search before you save it. {0}', fault.sentence),
       );
-    const search = text.trim();
+    const search = (this.tab.model.facts.scope?.addTo(text) ?? text).trim();
     const { all } = this.saved;
     const isShared = vscode.workspace.workspaceFolders !== undefined;
     const typed = await askText({

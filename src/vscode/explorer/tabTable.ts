@@ -59,6 +59,11 @@ export class TabTable {
     return this.selected;
   }
 
+  /** The id of the event whose details are open. */
+  get detailedId(): string | undefined {
+    return this.details?.id;
+  }
+
   get hasSelection(): boolean {
     return this.selectedLine() !== undefined;
   }
@@ -120,7 +125,7 @@ export class TabTable {
   /** Goes to the newest gap, and then to each older one. */
   showGap(): void {
     const { model, request } = this.tab;
-    const gap = nextGap(model.facts.missing, model.parse(model.overview.search), this.selected);
+    const gap = nextGap(model.facts.missing, model.selection.search, this.selected);
     if (gap !== undefined)
       request({ search: gap.search, mayKeepSearch: true, event: gap.id, focus: 'focusTable' });
   }

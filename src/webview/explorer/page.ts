@@ -19,6 +19,7 @@ import {
 } from './messages';
 import type { PageView, ViewHost } from './pageView';
 import { pageViews } from './pageViews';
+import { ScopeChip } from './scopeChip';
 import { SearchLine } from './searchLine';
 import searchStyle from './searchLine.css';
 import { Tabs } from './tabs';
@@ -38,6 +39,7 @@ const maxTrail = 20;
 
 /** The explorer's page: one search line above the tabs of its views. */
 class Page {
+  private readonly scope: ScopeChip;
   private readonly search: SearchLine;
   private readonly times: TimeMenu;
   private readonly live: HTMLButtonElement;
@@ -68,6 +70,7 @@ class Page {
       follow: (search, event) => this.follow(search, event),
       act: (id) => send({ type: 'action', id }),
     };
+    this.scope = new ScopeChip(links);
     this.search = new SearchLine({
       strings,
       search: (text, caret) => send({ type: 'search', text, caret }),
@@ -106,6 +109,7 @@ class Page {
         'div',
         { class: 'ask', role: 'search' },
         this.back,
+        this.scope.root,
         this.search.root,
         ...tools,
         this.times.root,
@@ -228,6 +232,7 @@ class Page {
     const { search, faults, coverage, live, empty } = overview;
     this.overview = overview;
     this.search.show(overview);
+    if (hasChangedParts(before, overview, 'scope')) this.scope.show(overview.scope);
     if (hasChangedParts(before, overview, 'times')) this.showTimes(overview);
     if (hasChangedParts(before, overview, 'live')) this.showLive(live);
     if (hasChangedParts(before, overview, 'coverage')) this.coverage.show(coverage);

@@ -59,8 +59,8 @@ describe('a client log in the explorer', () => {
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
     await picture(window(), 'client-alone');
     await explorer.page.getByRole('tab', { name: 'Findings, 2 client failures' }).click();
-    const now = explorer.findings.getByRole('region', { name: 'Happening now' });
-    await now.getByText('HSM 10.0.2.31 cannot be reached').waitFor();
+    const now = explorer.findings.getByRole('region', { name: 'Unresolved when the log ends' });
+    await now.getByText('HSM 10.0.2.31 could not be reached').waitFor();
   });
 
   it('is exported without its passwords', async () => {

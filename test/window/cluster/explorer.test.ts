@@ -280,8 +280,8 @@ describe('the explorer of a cluster', () => {
     await explore('user:payments_app');
     await (await window().treeRow('hsm-c2pmvg5lsoa')).click();
     await window().page.locator('.tab.active', { hasText: 'hsm-c2pmvg5lsoa' }).waitFor();
-    await explorer.page.locator('.facets .only', { hasText: 'c2pm' }).waitFor();
-    assert.equal(await explorer.search.inputValue(), 'hsm:"hsm-c2pmvg5lsoa"');
+    await explorer.scope.getByText('hsm-c2pmvg5lsoa').waitFor();
+    assert.equal(await explorer.search.inputValue(), '');
     assert.deepEqual(await window().tabs(), ['cluster-sampledemo2', 'hsm-c2pmvg5lsoa']);
   });
 

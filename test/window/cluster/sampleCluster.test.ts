@@ -95,7 +95,8 @@ describe('the sample cluster in the window', () => {
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
     const explorer = new ExplorerPage(window);
     await explorer.page.locator('.details', { hasText: decoded.slice(11, 17) }).waitFor();
-    assert.equal(await explorer.search.inputValue(), `hsm:"${hsm}"`);
+    await explorer.scope.getByText(hsm).waitFor();
+    assert.equal(await explorer.search.inputValue(), '');
 
     await window().runCommand('View: Keep Editor');
     await rowMenu(window(), hsm, 'Open Stream as Raw Text');

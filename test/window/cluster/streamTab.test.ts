@@ -5,6 +5,7 @@ import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { labEntries, labHsm } from '../../fixtures/labStreams';
 import { documentedPage } from '../../fixtures/printedForms';
 import { until } from '../../host/until';
+import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { shortcuts } from '../shortcuts';
@@ -103,6 +104,90 @@ describe('the tab of a stream', () => {
     assertHolds(await saved(`${stream}-events.log`), entries);
   }
 
+  function seedTwoStreams(): Entries {
+    seed(labHsm(2), labEntries(daysAgo(2), 10));
+    listHsms(labHsm(1), labHsm(2));
+    return seed(labHsm(1), labEntries(daysAgo(1)));
+  }
+
+  it('keeps its stream through a search, an export and a reload, until the chip is removed', async () => {
+    const entries = seedTwoStreams();
+    await open(labHsm(1), '6');
+    assert.equal(await explorer.search.inputValue(), '');
+    assert.equal(await explorer.page.getByText('HSM', { exact: true }).count(), 0);
+    await assertAccessible(explorer.page);
+    await explorer.find('logout');
+    await explorer.covered(/^3 of 6 events/);
+    await window().runCommand('CloudHSM: Export Events…');
+    await assertExports(entries.filter(({ message }) => message.includes('CN_LOGOUT')));
+    await window().reload();
+    await explorer.covered(/^3 of 6 events/);
+    assert.equal(await explorer.search.inputValue(), 'logout');
+
+    await explorer.scope.getByRole('button', { name: 'Show the whole cluster' }).click();
+    await until(
+      'only the tab of the cluster is open',
+      async () => (await window().tabs()).join() === cluster,
+    );
+    await explorer.covered(/^8 of 16 events/);
+    assert.equal(await explorer.search.inputValue(), 'logout');
+    assert.equal(await explorer.scope.isVisible(), false);
+  });
+
+  it('puts its stream in a link and in a saved search', async () => {
+    seedTwoStreams();
+    await open(labHsm(1), '6');
+    await explorer.find('logout');
+    await explorer.page.getByRole('button', { name: 'Save This Search…' }).click();
+    await window().enter('Logouts');
+    await explorer.row('Logged out').locator('.time').click({ button: 'right' });
+    await menuItem(window(), 'Copy Link');
+    const link = await explorer.copiedLink();
+    await window().runCommand('View: Close All Editors');
+    await explorer.openLink(link);
+    await explorer.covered(/^3 of 6 events/);
+    assert.deepEqual(await window().tabs(), [labHsm(1)]);
+    assert.equal(await explorer.search.inputValue(), 'logout');
+
+    await explorer.open(cluster);
+    await explorer.covered(/^16 events/);
+    await explorer.search.fill('Logouts');
+    await explorer.page.getByRole('option', { name: /Logouts.*saved/ }).click();
+    await explorer.covered(/^3 of 16 events/);
+  });
+
+  it('keeps a finding about the whole cluster out of its headline, and in Findings', async () => {
+    seedTwoStreams();
+    endpoint.surroundings.trail.push({
+      eventID: 'deletion',
+      eventName: 'DeleteLogStream',
+      eventSource: 'logs.amazonaws.com',
+      eventTime: new Date(daysAgo(1.5)).toISOString(),
+      userIdentity: { userName: 'mallory' },
+      requestParameters: { logGroupName: `/aws/cloudhsm/${cluster}`, logStreamName: labHsm(3) },
+    });
+    await open(labHsm(1), '6');
+    await explorer.page.getByRole('tab', { name: /^Findings, [1-9]/ }).click();
+    await explorer.findings.getByText('mallory deleted the log stream').first().waitFor();
+    assert.doesNotMatch((await explorer.page.locator('.banners').textContent()) ?? '', /mallory/);
+  });
+
+  it('sets what Live adds apart from the earlier events', async () => {
+    const entries = labEntries(Date.now() - 60_000, 10);
+    seed(labHsm(1), entries.slice(0, 8));
+    listHsms(labHsm(1));
+    await open(labHsm(1), '8');
+    await explorer.page.getByRole('button', { name: 'Live' }).click();
+    await until('the live tail is open', () => endpoint.live.count === 1);
+    seed(labHsm(1), entries.slice(8));
+    await explorer.covered(/^10 events/);
+    await explorer.row(/^New since .*\d\d:\d\d$/).waitFor();
+    const rows = await explorer.page.locator('.rows .row:not(.day)').allInnerTexts();
+    assert.match(rows.join('|'), /^[^|×]*Logged out\|[^|×]*Logged in\|New since[^|]*\|[^|]*4×/);
+    await assertAccessible(explorer.page);
+    await picture(window(), 'stream-live');
+  });
+
   it('shows events like those that AWS documents, and saves them from the palette', async () => {
     const entries = documentedEntries();
     seed(labHsm(1), entries);
@@ -116,21 +201,19 @@ describe('the tab of a stream', () => {
     const entries = seed(labHsm(1), labEntries(daysAgo(200)));
     for (const number of [2, 3]) seed(labHsm(number), labEntries(daysAgo(1) + number, 60_000));
     listHsms(labHsm(2), labHsm(3));
-    await open(labHsm(1), '6 of \\d+,\\d+');
+    await open(labHsm(1), '6');
     await picture(window(), 'stream-retired');
     await explorer.search.press(shortcuts.saveAs);
     await assertExports(entries);
   });
 
-  it('shows one of 400 streams in a lane of its own, and saves it', async () => {
+  it('shows one of 400 streams without lanes, and saves it', async () => {
     const streams = Array.from({ length: 400 }, (_, age) =>
       seed(labHsm(age), labEntries(daysAgo(age + 1))),
     );
     listHsms(labHsm(0));
-    await open(labHsm(15), '6 of 2,400');
-    const lanes = explorer.page.locator('.chart g:has(.span)');
-    assert.equal(await lanes.count(), 1);
-    await lanes.filter({ hasText: labHsm(15) }).waitFor();
+    await open(labHsm(15), '6');
+    assert.equal(await explorer.page.locator('.chart g:has(.span)').count(), 0);
     await picture(window(), 'stream-of-many');
     await window().runCommand('File: Save As...');
     await assertExports(streams[15]!);
@@ -140,11 +223,10 @@ describe('the tab of a stream', () => {
     seed(labHsm(1), documentedEntries());
     seed(labHsm(2), labEntries(daysAgo(0.01), 400));
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
-    await open(labHsm(2), '400 of 429');
-    await explorer.covered(new RegExp(`${labHsm(2)}, .*None missing.*cloudhsm:DescribeClusters`));
+    await open(labHsm(2), '400');
+    await explorer.covered(/None missing.*cloudhsm:DescribeClusters/);
     await picture(window(), 'stream-denied');
     assert.equal(await explorer.page.locator('.banners .high, .coverage .isWarning').count(), 0);
-    assert.equal(await explorer.page.locator('.chart g:has(.span)').count(), 1);
   });
 
   it('exports before the other streams are read, unless the format names senders', async () => {
@@ -179,7 +261,7 @@ describe('the tab of a stream', () => {
     const name = 'lab/a "b", c';
     const entries = seed(name, labEntries(daysAgo(3)));
     seed(`${name} copy`, entries);
-    await open(name, '6 of 12');
+    await open(name, '6');
     const item = (label: RegExp) => window().page.getByRole('menuitem', { name: label });
     await until('the menu has caught up with the active tab', async () => {
       await window().closeQuestions();

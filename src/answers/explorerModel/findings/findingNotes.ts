@@ -9,6 +9,8 @@ import { searchAction } from '../overview/emptyState';
 import type { LocatedIncident } from '../overview/locatedIncidents';
 import { plainNote, ReadAction, warningNote } from '../pageNotes';
 import type { PageAction, PageNote } from '../viewModel';
+import { leaveScopeAction } from '../streamScope';
+import { isEmptySearch, type Search } from '../../../log/search/search';
 
 /** Opens the rules file. */
 export const openRulesAction = 'openRules';
@@ -94,14 +96,19 @@ export function untestedNotes({ notTested }: Verdict): readonly PageNote[] {
     );
 }
 
-/** Counts the open incidents that the search hides, and offers them. */
+/** Counts the open incidents that the search or the scope hides, and offers them. */
 export function hiddenNotes(
   shown: readonly LocatedIncident[],
   { incidents }: ExplorerFacts,
+  typed: Search,
 ): PageNote[] {
   const kept = new Set(shown);
   const hidden = incidents.filter((one) => !kept.has(one)).map(({ incident }) => incident);
   if (hidden.length === 0) return [];
+  if (isEmptySearch(typed)) {
+    const text = l10n.t('Open incidents in other streams: {0}.', formatLevelCounts(hidden));
+    return [plainNote(text, leaveScopeAction())];
+  }
   const text =
     hidden.length === 1
       ? l10n.t('The search hides an open incident: {0}.', formatLevelCounts(hidden))

@@ -53,7 +53,7 @@ export class FindingsModel {
 
   *buildView(
     facts: ExplorerFacts,
-    { search, findingsFilter: selection }: Pick<SearchSelection, 'search' | 'findingsFilter'>,
+    { typed, findingsFilter: selection }: Pick<SearchSelection, 'typed' | 'findingsFilter'>,
     { lengths = {}, rulesFault, refusal }: FindingsRequest = {},
   ): Steps<FindingsViewModel> {
     const { verdict, format } = facts;
@@ -70,7 +70,7 @@ export class FindingsModel {
         findLogsEnd(facts),
       ).map(({ members: _members, ...heading }) => heading);
     const failures = listed('failures', failed, (one) => buildFailureView(one, format));
-    const id = searchedIncident(search);
+    const id = searchedIncident(typed);
     const chosen = findIncidentById(id, facts);
     const common = { failures, chosen: chosen?.incident.id ?? id };
     if (verdict === undefined || obstacle !== undefined) {
@@ -92,7 +92,7 @@ export class FindingsModel {
         ...faults,
         ...untestedNotes(verdict),
         ...verdictLimitNotes(verdict, facts),
-        ...hiddenNotes(open, facts),
+        ...hiddenNotes(open, facts, typed),
       ],
       verdict: {
         allClear: open.length > 0 ? undefined : describeAllClear(verdict, facts, selection),
@@ -210,17 +210,19 @@ function listLatestChanges(
 
 function describeAllClear(
   { rules, notTested, isPart, facts: { record } }: Verdict,
-  { incidents, format }: ExplorerFacts,
+  { incidents, scope, format }: ExplorerFacts,
   { search, found }: SearchSelection['findingsFilter'],
 ): VerdictView['allClear'] {
   const title =
-    !isEmptySearch(search) && found.count() === 0 && incidents.length === 0
-      ? l10n.t('No event matches the search')
-      : !isEmptySearch(search) && incidents.length > 0
-        ? l10n.t('No open incident matches the search')
-        : isPart
-          ? l10n.t('No open incidents in the loaded part')
-          : l10n.t('No open incidents');
+    scope !== undefined && search.text === '' && incidents.length > 0
+      ? l10n.t('No open incidents in this stream')
+      : !isEmptySearch(search) && found.count() === 0 && incidents.length === 0
+        ? l10n.t('No event matches the search')
+        : !isEmptySearch(search) && incidents.length > 0
+          ? l10n.t('No open incident matches the search')
+          : isPart
+            ? l10n.t('No open incidents in the loaded part')
+            : l10n.t('No open incidents');
   const [all, span] = [rules.rules.length, format.span(record.first, record.last)];
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {

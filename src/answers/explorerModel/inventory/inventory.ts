@@ -24,6 +24,7 @@ export interface InventoryFacts {
   /** Undefined until the rules have been checked. */
   readonly verdict: Verdict | undefined;
   readonly format: TimeFormatter;
+  readonly hasOneHsm: boolean;
 }
 
 /** What a search can find an item by. Untrusted. */
@@ -141,7 +142,7 @@ export interface ItemColumnLayout<Own> extends Omit<ColumnView, 'id' | 'title'> 
 export function createColumnFactory<Row, Own extends { readonly state: Row }>(
   all: InventoryColumns<Row>,
   items: readonly Own[],
-  { format, facts }: InventoryFacts,
+  { format, facts, hasOneHsm }: InventoryFacts,
 ): (key: keyof Row & string, layout: ItemColumnLayout<Own>) => ItemColumn<Own> | false {
   const whyNoCreation = facts.showsAllUsers
     ? l10n.t('The log never created it.')
@@ -149,6 +150,8 @@ export function createColumnFactory<Row, Own extends { readonly state: Row }>(
   return (key, layout) => {
     const read = ({ state }: Own): InventoryCell => buildInventoryCell(all, key, state);
     if (layout.isOptional === true && items.every((item) => read(item).text === undefined))
+      return false;
+    if (key === 'on' && hasOneHsm && items.every((item) => read(item).look !== 'warning'))
       return false;
     const time = (usecs: number): CellView => ({
       content: [{ text: key === 'made' ? format.shortDate(usecs) : format.shortMoment(usecs) }],

@@ -41,6 +41,7 @@ import type {
 } from './inventoryViewModel';
 import { buildUserInventory } from './userInventory';
 import { withTime } from '../../../log/search/searchEdits';
+import { hasOneHsm } from '../searchedHsms';
 
 /** A group lists this many members. The search finds the others. */
 const maxMembers = 50;
@@ -165,7 +166,12 @@ export class InventoryModel {
       };
     });
     yield* this.built.get(inputs, function* () {
-      const known = { ...activity, verdict: facts.verdict, format: facts.format };
+      const known = {
+        ...activity,
+        verdict: facts.verdict,
+        format: facts.format,
+        hasOneHsm: hasOneHsm(facts),
+      };
       const inventory = yield* (kind === 'users' ? buildUserInventory : buildKeyInventory)(known);
       const listings = describeInventoryListings(kind, known, added);
       const hasListing = state.listings.some((listing) => listing[kind] > 0);

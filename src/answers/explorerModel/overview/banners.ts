@@ -40,8 +40,9 @@ export function chooseBanners(
       ? incidents.filter((one) => matchesFinding(search, found, one))
       : [findIncidentById(id, facts) ?? []].flat();
   const ofClients = listClientFindings(facts, clientRows, search.text);
+  const headline = matching.find((one) => id !== undefined || isInScope(one, facts));
   const visible = [
-    ...matching.slice(0, 1).map((one) => [incidentBanner(one, facts), one.incident] as const),
+    ...[headline ?? []].flat().map((one) => [incidentBanner(one, facts), one.incident] as const),
     ...ofClients.map((one) => [clientBanner(one), one] as const),
   ]
     .sort(([, one], [, other]) => Number(other.isOngoing) - Number(one.isOngoing))
@@ -53,6 +54,15 @@ export function chooseBanners(
     ...leading,
     ...visible.map((one) => (one === visible.at(-1) ? { ...one, ...more } : one)),
   ];
+}
+
+/** Whether an incident happened on an HSM of the scope. One about the whole cluster did not. */
+function isInScope(located: LocatedIncident, { scope, events }: ExplorerFacts): boolean {
+  if (scope === undefined) return true;
+  const isOwn = (hsm = ''): boolean => scope.streams.includes(hsm);
+  return located.events.length === 0
+    ? located.incident.hsms.some(isOwn)
+    : located.events.some((position) => isOwn(events.kindAt(position)?.sourceName));
 }
 
 function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner {

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { printable } from '../../../log/text/printable';
+import { printable, capitalised } from '../../../log/text/printable';
 import type { UsecsRange } from '../../../log/time/units';
 import { clientClockNotes } from '../client/clientFindings';
 import { plainNote, warningNote } from '../pageNotes';
@@ -11,6 +11,8 @@ import { fetchGapsAction, type MissingEvents, filterGaps, showGapAction } from '
 import type { Coverage, PageNote } from '../viewModel';
 import { type ExplorerFacts, unreadTimesOfSearch } from '../explorerFacts';
 import type { SearchSelection } from '../selection';
+import { leaveScopeAction } from '../streamScope';
+import { isHsmName } from '../../../log/syntax/hsmId';
 
 /** A date or a time of day that names no zone. */
 const timeWithoutZone =
@@ -19,18 +21,29 @@ const timeWithoutZone =
 /** Describes which events are shown and which are missing. */
 export function describeCoverage(
   facts: ExplorerFacts,
-  { search, counts, clientRows, hsms }: SearchSelection,
+  { search, counts, clientRows, hsms, outOfScope }: SearchSelection,
 ): Coverage {
-  const { events, clients, logs, record, verdict, missing, state: reading, format } = facts;
-  const all = events.length;
+  const {
+    events,
+    scopeCounts,
+    clients,
+    logs,
+    record,
+    verdict,
+    missing,
+    state: reading,
+    format,
+  } = facts;
+  const hasEvents = scopeCounts.kinds.some((count) => count > 0);
   const eventCount = counts.kinds.reduce((sum, count) => sum + count, 0);
   const clientRowCount = clientRows.counts.reduce((sum, count) => sum + count, 0);
   const notes: PageNote[] = [];
   const addBrief = (text: string): void => {
     notes.push({ ...plainNote(text), isBrief: true });
   };
-  if (all > 0) addBrief(formatSpan(facts, hsms, search.time));
-  if (all > 0 && !reading.isReading) {
+  const span = hasEvents ? formatSpan(facts, hsms, search.time) : '';
+  if (span !== '') addBrief(span);
+  if (hasEvents && !reading.isReading) {
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)
       notes.push({
@@ -45,7 +58,15 @@ export function describeCoverage(
     const isJudging = record !== undefined && verdict === undefined && !spanSeveralClusters(logs);
     if (isJudging) addBrief(l10n.t('Checking the rules…'));
   }
-  if (all > 0 && verdict !== undefined) notes.push(...verdictNotes(verdict, format));
+  if (outOfScope > 0) {
+    const text = format.plural(
+      outOfScope,
+      'Another stream has 1 matching event.',
+      'Other streams have {0} matching events.',
+    );
+    notes.push(plainNote(text, leaveScopeAction()));
+  }
+  if (events.length > 0 && verdict !== undefined) notes.push(...verdictNotes(verdict, format));
   if (record?.isMixed === true) {
     notes.push(
       warningNote(l10n.t('Missing events cannot be counted: a log mixes HSMs without naming them')),
@@ -102,11 +123,11 @@ function verdictNotes({ isPart, notTested }: Verdict, format: TimeFormatter): re
 
 /** `79 of 96 events, 412 client lines` */
 function formatCount(
-  { events: audit, clients, format }: ExplorerFacts,
+  { scopeCounts, clients, format }: ExplorerFacts,
   eventCount: number,
   clientRowCount: number,
 ): string {
-  const all = audit.length;
+  const all = scopeCounts.kinds.reduce((sum, count) => sum + count, 0);
   const { rows } = clients;
   const events = format.share(eventCount, all);
   const lines = format.share(clientRowCount, rows.length);
@@ -128,14 +149,19 @@ function formatSpan(
   const [start = NaN, end = NaN] = searched?.ends ?? [times[0], times[events.length - 1]];
   const [first, last] = [Math.max(start, from), Math.min(end, to - 1)];
   const which = formatHsms(facts, searched);
-  if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
-  return first > last ? which : l10n.t('{0}, {1}', which, format.span(first, last));
+  if (!Number.isFinite(last))
+    return which === '' ? l10n.t('Without times') : l10n.t('{0}, without times', which);
+  if (first > last) return which;
+  const span = format.span(first, last);
+  return which === '' ? capitalised(span) : l10n.t('{0}, {1}', which, span);
 }
 
+/** Empty if the tab's chip or title has the only name that there is. */
 function formatHsms(
-  { events, record, format }: ExplorerFacts,
+  { events, record, scope, format }: ExplorerFacts,
   searched: SearchSelection['hsms'],
 ): string {
+  if (scope !== undefined) return '';
   const isSearched = (hsm: string): boolean => searched?.names.has(hsm) !== false;
   const all = new Set(
     events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm)),
@@ -147,7 +173,8 @@ function formatHsms(
   if (replayed.length > 1 && replayed.some(({ name }) => record?.isGuessed(name)))
     which = l10n.t('Probably {0} HSMs', format.count(replayed.length));
   else if (hsms.length === 0) return l10n.t('Certificate storage');
-  else if (hsms.length === 1) return printable(hsms[0] ?? '', 64);
+  else if (hsms.length === 1)
+    return all.size > 1 || hsms.every(isHsmName) ? printable(hsms.join(), 64) : '';
   else if (hsms.length < all.size) which = l10n.t('{0} HSMs', format.count(hsms.length));
   else if (hsms.length === 2) which = l10n.t('Both HSMs');
   // The sidebar counts only the HSMs that the cluster has now.

@@ -8,7 +8,7 @@ import { describeCoverage } from './coverage';
 import { buildEmptyState } from './emptyState';
 import { type ExplorerFacts, unreadTimesOfSearch } from '../explorerFacts';
 import { mergeValueCounts } from './facets';
-import { limitLanes } from './laneLimit';
+import { limitLanes, type HsmLane } from './laneLimit';
 import { buildHsmLanes, buildHistoryLanes } from './lanes';
 import { allTimes } from '../../../log/search/searchTimes';
 import type { KnownValue } from '../../../log/search/suggestions';
@@ -23,6 +23,9 @@ import type { TimeFormatter } from '../timeFormatter';
 import type { Search } from '../../../log/search/search';
 import { countLabels, keysWithHandle } from '../columns/keyLabels';
 import { findTermState } from '../../../log/search/searchEdits';
+import { leaveScopeAction, type StreamScope } from '../streamScope';
+import { printable } from '../../../log/text/printable';
+import { hasOneHsm } from '../searchedHsms';
 
 /** The chart zooms in on a selected range if the logs span more than this multiple of it. */
 const maxTimesLonger = 50;
@@ -43,6 +46,8 @@ export function* buildOverview(
   return {
     ...buildLoadStatus(facts, selection, values),
     search: search.text,
+    scope: facts.scope && buildScopeChip(facts.scope),
+    hasHsmColumn: !hasOneHsm(facts),
     hint: searchHint(facets),
     faults: search.faults,
     findings: chooseBanners(facts, selection),
@@ -64,7 +69,7 @@ export function buildLoadStatus(
   const isEmpty = coverage.shown === 0 && !state.isReading;
   return {
     coverage,
-    empty: isEmpty ? buildEmptyState(facts, selection.search, values()) : undefined,
+    empty: isEmpty ? buildEmptyState(facts, selection.typed, values()) : undefined,
     live: state.live,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),
@@ -105,7 +110,27 @@ function* buildChart(
       record !== undefined &&
       subject?.key !== undefined &&
       keysWithHandle(facts, subject.key, subject.only).length === 1,
-    lanes: limitLanes(lanes ?? [], search, facts),
+    lanes: limitLanes(keepUsefulLanes(lanes ?? [], selection, facts), search, facts),
+  };
+}
+
+/** Keeps the lanes of the scope. With one HSM, only the lifetime of a key or user is worth a lane. */
+function keepUsefulLanes(
+  lanes: readonly HsmLane[],
+  { hsms }: SearchSelection,
+  facts: ExplorerFacts,
+): readonly HsmLane[] {
+  const own = lanes.filter(({ hsm }) => facts.scope === undefined || hsms?.names.has(hsm));
+  if (!hasOneHsm(facts)) return own;
+  return own.filter(({ isLifetime }) => isLifetime).map((lane) => ({ ...lane, name: '' }));
+}
+
+function buildScopeChip({ streams }: StreamScope): Overview['scope'] {
+  const names = streams.map((name) => printable(name, 128));
+  return {
+    label: names.length === 1 ? names.join() : l10n.t('{0} streams', names.length),
+    title: names.join('\n'),
+    remove: leaveScopeAction(),
   };
 }
 
@@ -137,9 +162,9 @@ function formatRange({ from, to }: UsecsRange, format: TimeFormatter): string {
 
 const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
 
-/** The values of all events and client rows, for suggestions and spelling corrections. */
+/** The values of all events and client rows in the scope, for suggestions and spelling corrections. */
 export function collectKnownValues(facts: ExplorerFacts): readonly KnownValue[] {
-  const { events, counts, clients } = facts;
+  const { events, scopeCounts: counts, clients } = facts;
   const ofClients = (field: CountedField): ReadonlyMap<string, number> => {
     if (field === 'user' || field === 'opcode') return new Map();
     // An HSM is suggested both by its id and by its address.

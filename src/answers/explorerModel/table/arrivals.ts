@@ -1,8 +1,4 @@
-import * as l10n from '@vscode/l10n';
-import { partitionPoint } from '../../../log/collections/binarySearch';
 import type { TimeFormatter } from '../timeFormatter';
-import type { TimedFolds } from './mergedFolds';
-import type { InsertedLine } from './tableLines';
 
 /** The events that Live has added. */
 export interface Arrivals {
@@ -22,21 +18,4 @@ export function findFoldLimit(
   return arrivals !== undefined && usecs < arrivals.fromUsecs
     ? Math.min(midnight, arrivals.fromUsecs)
     : midnight;
-}
-
-/** The line between the arrivals and the earlier events; undefined if the table has no arrivals. */
-export function buildArrivalsLine(
-  folds: TimedFolds,
-  { sinceUsecs, fromUsecs }: Arrivals,
-  format: TimeFormatter,
-): InsertedLine | undefined {
-  const first = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < fromUsecs);
-  if (first === folds.length) return undefined;
-  return {
-    time: folds.timeOf(first),
-    line: () => ({
-      kind: 'divider',
-      content: [{ text: l10n.t('New since {0}', format.moment(sinceUsecs)) }],
-    }),
-  };
 }

@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { VisibleEvents } from '../../decoded/visibleEvents';
 import { buildClientLine, buildClientDetails } from '../client/clientLines';
 import type { ClientRow } from '../client/clientTimeline';
@@ -7,12 +8,14 @@ import type { ExplorerFacts } from '../explorerFacts';
 import { findFailureMarks } from './failureMarks';
 import { buildKeyNotes } from '../overview/lanes';
 import { buildFoldLine, buildInnerLine, type TableContext, formatRepetition } from './eventLines';
-import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
+import { type SideFold, MergedFolds, byLastEvent, type TimedFolds } from './mergedFolds';
 import { gapId, buildGapLine, filterGaps } from '../missingEvents';
 import type { SearchSelection } from '../selection';
 import type { EventDetails, TableLine, Overview } from '../viewModel';
 import { TableLines, type LineSlot, type InsertedLine } from './tableLines';
-import { buildArrivalsLine } from './arrivals';
+import type { Arrivals } from './arrivals';
+import { partitionPoint } from '../../../log/collections/binarySearch';
+import type { TimeFormatter } from '../timeFormatter';
 
 /** With more gaps than this, they are only counted and get no lines. */
 const maxGaps = 200;
@@ -234,4 +237,21 @@ export class ExplorerTable {
       at: event === undefined ? -1 : toIndex(event),
     };
   }
+}
+
+/** The line between the arrivals and the earlier events; undefined if the table has no arrivals. */
+function buildArrivalsLine(
+  folds: TimedFolds,
+  { sinceUsecs, fromUsecs }: Arrivals,
+  format: TimeFormatter,
+): InsertedLine | undefined {
+  const first = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < fromUsecs);
+  if (first === folds.length) return undefined;
+  return {
+    time: folds.timeOf(first),
+    line: () => ({
+      kind: 'divider',
+      content: [{ text: l10n.t('New since {0}', format.moment(sinceUsecs)) }],
+    }),
+  };
 }

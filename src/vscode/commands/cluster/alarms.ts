@@ -9,7 +9,7 @@ import { planSearchAlarm, type WatchedSearch } from '../../../cluster/alarms/sea
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
 import { parseSearchUri } from '../../addresses/legacyAddresses';
-import { parseExplorerUri } from '../../addresses/explorerAddress';
+import { parseExplorerUri, parseStreamScope } from '../../addresses/explorerAddress';
 import { type ClusterNode, connectionNodeOf, type HealthNode } from '../../tree/nodes';
 import { accountOf, logGroupNameOf } from '../../../sources/model/arn';
 import { clusterId } from '../../../sources/model/healthSource';
@@ -104,14 +104,17 @@ async function findActiveSearch({
   const view =
     tab === undefined
       ? text && decodedAddressOf(text)
-      : { sources: [tab.document.uri], search: tab.search.text };
+      : { sources: [tab.document.uri], search: tab.typedText };
   if (view === undefined) return undefined;
   const [found] = view.sources.map(parseSearchUri);
   if (found !== undefined) return found;
   const { uri, search } = await resolveExplorerTarget(view);
   const address = parseExplorerUri(uri);
   if (address?.kind !== 'cluster') return undefined;
-  const where = parseSearch(search, clockOfNow(clock() * 1000));
+  const where = parseSearch(
+    parseStreamScope(uri)?.addTo(search) ?? search,
+    clockOfNow(clock() * 1000),
+  );
   return { ...address, searched: undefined, query: { where } };
 }
 

@@ -166,7 +166,7 @@ export const goToTime: CommandFactory = (context) => async () => {
   if (!isUnread(typed)) show(events.findByTime(typed) ?? last);
   else
     tab?.request({
-      search: withTime(tab.search.text, searchOfTime({ from: typed, to: typed + 600e6 })),
+      search: withTime(tab.typedText, searchOfTime({ from: typed, to: typed + 600e6 })),
     });
 };
 

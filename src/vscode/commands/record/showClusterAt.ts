@@ -79,7 +79,7 @@ async function showStates(context: CommandContext, question: TimePrompt): Promis
       from: -Infinity,
       to: moments.to === log.last ? Infinity : moments.to + 1,
     });
-    const search = withTime(tab?.search.text ?? '', until);
+    const search = withTime(tab?.typedText ?? '', until);
     await updateExplorer(context, () => ({ view, search }));
   } else await showAsText(context, replayed ?? (await replayActiveLogs(context)), moments);
 }

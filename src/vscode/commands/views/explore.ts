@@ -25,6 +25,7 @@ import {
   askForLogs,
   type LogArgument,
   resolveExplorerTarget,
+  restoreScope,
   isTrailFile,
 } from './explorerTarget';
 import { openDecodedText } from './openAsText';
@@ -49,7 +50,7 @@ export async function updateExplorer(
 ): Promise<void> {
   const tab = context.activeExplorer();
   if (tab !== undefined && (chosen === undefined || isSame(chosen, tab.document.uri))) {
-    tab.request(buildRequest(tab.search.text, context));
+    tab.request(buildRequest(tab.typedText, context));
     return;
   }
   const one = chosen ?? activeLogTextUri();
@@ -64,7 +65,7 @@ async function showExplorer(
 ): Promise<void> {
   const [first] = chosen;
   if (first === undefined) return;
-  const { uri, search } = await resolveExplorerTarget(mergedAddress(chosen));
+  const { uri, search } = restoreScope(await resolveExplorerTarget(mergedAddress(chosen)));
   const event = await findCursorEventId(context, first, (line) => clientLineId(0, line));
   const wanted = buildRequest(search, context);
   const mayKeepSearch = decodedAddressOf(first).search === '' && wanted.search === undefined;

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { detectWrappingContainer } from '../../../log/containers/containers';
 import { holdsEvents } from '../../../answers/input/textKind';
-import { formatAnyOfTerm, searchOfTime } from '../../../log/search/searchText';
+import { searchOfTime } from '../../../log/search/searchText';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { type DecodedAddress, parseDecodedUri } from '../../addresses/decodedAddress';
 import { parseRangeUri, parseSearchUri } from '../../addresses/legacyAddresses';
@@ -26,11 +26,12 @@ import { tryStat } from '../../files/atomicFiles';
 import { pickFiles, pickItem } from '../../ui/prompts';
 import { sameUri } from '../../platform/openTexts';
 import { appendTerms } from '../../../log/search/searchEdits';
+import { StreamScope } from '../../../answers/explorerModel/streamScope';
 
 /** The argument that a menu passes to a command. */
 export type LogArgument = vscode.Uri | ClusterNode | StreamNode;
 
-/** An explorer, and the search that narrows it to the chosen logs. */
+/** An explorer, and the search to show in it. */
 export interface ExplorerTarget {
   readonly uri: vscode.Uri;
   readonly search: string;
@@ -61,14 +62,20 @@ export async function resolveExplorerTarget({
   }
   const streams = [...new Set(parts.flatMap(({ stream }) => stream ?? []))];
   const areStreams = parts.every(({ stream }) => stream !== undefined);
+  const isShared = parts.every((part) => part.search === first.search);
   return {
     uri: areStreams ? streamsTabUri(first.uri, streams) : await resolveEditorUri(first.uri),
-    search: appendTerms(
-      search,
-      areStreams ? formatAnyOfTerm('hsm', streams) : '',
-      parts.every((part) => part.search === first.search) ? first.search : '',
-    ),
+    search: appendTerms(search, isShared ? first.search : ''),
   };
+}
+
+/** Opens the search of a link or a text in the tab of its streams, if it was made in one. */
+export function restoreScope(target: ExplorerTarget): ExplorerTarget {
+  const { uri, search } = target;
+  const address = parseExplorerUri(uri);
+  const scope = StreamScope.fromText(search);
+  if (scope === undefined || address?.kind !== 'cluster' || uri.fragment !== '') return target;
+  return { uri: streamsTabUri(uri, scope.streams), search: scope.removeFrom(search) };
 }
 
 function toExplorerTarget(

@@ -8,7 +8,12 @@ import { clusterUri } from '../../addresses/explorerAddress';
 import { type ClusterLink, connectionsFor, readLink } from '../../explorer/explorerLink';
 import { plainLabel } from '../../ui/plainLabel';
 import type { CommandFactory, CommandContext } from '../context';
-import { decodedAddressOf, askForLogs, resolveExplorerTarget } from './explorerTarget';
+import {
+  decodedAddressOf,
+  askForLogs,
+  resolveExplorerTarget,
+  restoreScope,
+} from './explorerTarget';
 import { pickName } from '../pickers/namePick';
 
 /**
@@ -17,18 +22,19 @@ import { pickName } from '../pickers/namePick';
  */
 export const openLink: CommandFactory = (context) => async (uri: vscode.Uri) => {
   const link = readLink(uri);
-  const { search, event } = link;
+  const { event } = link;
   const logs = await ('files' in link
     ? resolveLinkedFiles(context, link.files)
     : resolveLinkedCluster(context, link));
   if (logs === undefined) return;
+  const { uri: tab, search } = restoreScope({ uri: logs, search: link.search });
   const isOfIncident = searchedIncident(parseSearch(search, clockOfNow(0))) !== undefined;
   const request = {
     search,
     view: isOfIncident && event === '' ? 'findings' : 'events',
     ...(event !== '' && { event, isLinked: true }),
   } as const;
-  await (await context.explorers()).show(logs, request);
+  await (await context.explorers()).show(tab, request);
 };
 
 /** The open tab of that name, or else what the user chooses. Undefined on Escape. */

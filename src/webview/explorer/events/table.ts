@@ -39,7 +39,7 @@ export interface EventGridHost extends LinkHost {
 
 export interface TableContent extends Pick<
   Overview,
-  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'zone' | 'columns' | 'order'
+  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'zone' | 'hasHsmColumn' | 'columns' | 'order'
 > {
   readonly top: number;
   readonly selected: number | undefined;
@@ -111,6 +111,7 @@ export class EventGrid {
     this.content = content;
     this.grid.setAttribute('aria-rowcount', String(this.hasEnd ? lines + 1 : -1));
     this.head.show(content);
+    this.root.classList.toggle('oneHsm', !content.hasHsmColumn);
     this.marks.replaceChildren(
       ...content.marks.map((position) => {
         const mark = element('i');
@@ -187,7 +188,6 @@ export class EventGrid {
       this.grid.setAttribute('aria-activedescendant', lineId(active));
     } else this.grid.removeAttribute('aria-activedescendant');
     this.head.match(this.rows);
-    this.root.classList.toggle('oneHsm', !this.head.hasHsms);
   }
 
   /** The day heading sticks to the top until the next one pushes it away. */

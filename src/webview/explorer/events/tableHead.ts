@@ -41,13 +41,10 @@ export class TableHead {
     );
   }
 
-  /** Whether any row so far has named an HSM. */
-  get hasHsms(): boolean {
-    return this.hsm.textContent !== '';
-  }
-
-  show({ zone, order, columns }: Pick<Overview, 'zone' | 'order' | 'columns'>): void {
+  show(content: Pick<Overview, 'zone' | 'order' | 'hasHsmColumn' | 'columns'>): void {
+    const { zone, order, hasHsmColumn, columns } = content;
     const { strings, sorter } = this;
+    this.hsm.textContent = hasHsmColumn ? 'HSM' : '';
     const isNewest = (this.order = order) === 'newest';
     this.zones.show(zone);
     sorter.textContent = isNewest ? '↓' : '↑';
@@ -60,9 +57,8 @@ export class TableHead {
     );
   }
 
-  /** Shows the hint and the HSM header only if the drawn rows need them. */
+  /** Shows the hint only if the drawn rows need it. */
   match(rows: HTMLElement): void {
     this.hint.hidden = rows.querySelector('.inferred') === null;
-    if (rows.querySelector('.hsms i') !== null) this.hsm.textContent = 'HSM';
   }
 }

@@ -26,7 +26,7 @@ describe('the text of an audit @slow', () => {
 
   it('has everything in a pipe, as with --all', async () => {
     const text = await sample(undefined);
-    assert.equal(text.match(/^(?:high|medium)(?:, ongoing)?: .* \[.*\]$/gm)?.length, 11);
+    assert.equal(text.match(/^(?:high|medium): .* \[.*\]$/gm)?.length, 11);
     assert.equal(text.match(/^ {2}Incident: /gm)?.length, 11);
     assert.match(text, /^Minor changes \(19\)\n(?: {2}.*\n){19}\nRoutine \(9\)/m);
     const wordsOf = (all: string) => all.replace(/.*/, '').split(/\s+/);
@@ -78,7 +78,7 @@ describe('the three groups of an audit @slow', () => {
       incidents: { group: string; headline: string }[];
     };
     const titles = {
-      now: 'Happening now',
+      now: 'Unresolved when the log ends',
       attention: 'Needs attention',
       confirm: 'Changes to confirm',
     };
@@ -93,11 +93,34 @@ describe('the three groups of an audit @slow', () => {
     }
   });
 
+  it('calls nothing in a file ongoing, and keeps that member of JSON', async () => {
+    const { incidents } = JSON.parse(await audit(['--format', 'json'])) as {
+      incidents: { group: string; ongoing: boolean }[];
+    };
+    assert.deepEqual([incidents[0]?.group, incidents[0]?.ongoing], ['now', true]);
+    for (const format of ['text', 'md', 'html'])
+      assert.doesNotMatch(await audit(['--format', format]), /ongoing|happening now/i);
+    assert.match(await audit(['--format', 'md']), / · Until the log ends · /);
+  });
+
+  it('never takes a file for an HSM in a sentence', async () => {
+    const [first = [], second = []] = tellStory(1).map(({ events }) =>
+      events.map(({ message }) => `${message}\n\n`),
+    );
+    const alone = await runCommand(['audit', 'a.log'], { 'a.log': first.join('') });
+    assert.match(alone.output, / admin logged in\.$/m);
+    assert.doesNotMatch(alone.output, /a\.log/);
+    const files = { 'a.log': first.join(''), 'b.log': second.join('') };
+    const { output } = await runCommand(['audit', 'a.log', 'b.log'], files);
+    assert.match(output, / admin logged in to the HSM of [ab]\.log\.$/m);
+    assert.doesNotMatch(output, /(?<![Tt]he HSM of )[ab]\.log/);
+  });
+
   it('says that nothing is failing, and as of when', async () => {
     const march = ['--period', '2026-03'];
     assert.match(
       await audit(march),
-      /^Happening now\n {2}Nothing is failing at the end of the period, 2026-03-31 23:59:59\.$/m,
+      /^Unresolved when the period ends\n {2}Nothing is failing at the end of the period, 2026-03-31 23:59:59\.$/m,
     );
     assert.match(await audit([...march, '--format', 'md']), /Nothing is failing .*, 31 Mar 23/);
   });
@@ -110,7 +133,7 @@ describe('the three groups of an audit @slow', () => {
     const { output } = await runCommand(['audit', 'a.log'], {
       'a.log': text.replace(/^Response.*\n/gm, ''),
     });
-    assert.match(output, /^Happening now\n {2}Unknown, because some/m);
+    assert.match(output, /^Unresolved when the log ends\n {2}Unknown, because some/m);
   });
 
   it('names a failure that a baseline or a search hides', async () => {
@@ -121,7 +144,7 @@ describe('the three groups of an audit @slow', () => {
     ])
       assert.match(
         await audit(words, baseline),
-        /^Happening now\n {2}Not listed, but unresolved at the end of the audit log, .*: payments_app /m,
+        /^Unresolved when the log ends\n {2}Not listed, but unresolved at the end of the audit log, .*: payments_app /m,
       );
   });
 

@@ -263,7 +263,7 @@ describe('the groups of incidents', () => {
         note,
       ]),
       [
-        ['Happening now (1)', 1, undefined],
+        ['Unresolved when the log ends (1)', 1, undefined],
         ['Needs attention (1)', 1, undefined],
         ['Changes to confirm (2)', 2, undefined],
       ],
@@ -277,9 +277,21 @@ describe('the groups of incidents', () => {
   it('say that nothing is failing at the end of the log, the period or the loaded part', () => {
     assert.deepEqual(
       [{}, { to: second(50) }, { isPart: true }].map((scope) => noteOn(audit(lines, scope))),
-      ['the audit log, second 100', 'the period, second 50', 'the loaded part, second 100'].map(
-        (end) => `Happening now: Nothing is failing at the end of ${end}.`,
+      [
+        'Unresolved when the log ends: Nothing is failing at the end of the audit log, second 100.',
+        'Unresolved when the period ends: Nothing is failing at the end of the period, second 50.',
+        'Unresolved when the log ends: Nothing is failing at the end of the loaded part, second 100.',
+      ],
+    );
+  });
+
+  it('speak of now only for a log group whose period reaches the time of reading', () => {
+    const readAt = second(200);
+    assert.deepEqual(
+      [{ readAt }, { readAt, to: second(300) }, { readAt, to: second(150) }].map(
+        (scope) => groupIncidents([], audit(lines, scope), clock)[0]?.title,
       ),
+      ['Happening now', 'Happening now', 'Unresolved when the period ends'],
     );
   });
 
@@ -293,7 +305,7 @@ describe('the groups of incidents', () => {
       closed.map((more) => noteOn({ ...audit(lines), failing: described('flood', [1], more) })),
       ['Reviewed', 'Excepted', 'Not listed'].map(
         (why) =>
-          `Happening now: ${why}, but unresolved at the end of the audit log, second 100: flood.`,
+          `Unresolved when the log ends: ${why}, but unresolved at the end of the audit log, second 100: flood.`,
       ),
     );
   });

@@ -110,7 +110,7 @@ describe('client lines in the explorer', () => {
     );
     assert.match(
       textOf(findings[0]?.content),
-      /10\.0\.1\.10 cannot be reached: 15 attempts to connect since/,
+      /10\.0\.1\.10 could not be reached: 15 attempts to connect since/,
     );
     atOnce(model.search(findings[0]!.search));
     assert.equal(model.overview.coverage.shown, 15);
@@ -176,7 +176,7 @@ describe('client lines in the explorer', () => {
     const { length } = model.facts.incidents;
     assert.match(
       textOf(findings[0]?.content),
-      /^HSM 10\.0\.1\.10 cannot be reached: 12 .* Check the route/,
+      /^HSM 10\.0\.1\.10 could not be reached: 12 .* Check the route/,
     );
     assert.ok(findings[1]?.incident);
     assert.deepEqual(

@@ -189,7 +189,7 @@ describe('the Findings view', () => {
   it('never says that nothing is failing if the failure is only hidden or closed @slow', () => {
     const now = (model: ExplorerModel) => shownFindings(model).groups[0];
     const model = explore();
-    assert.deepEqual(now(model), { group: 'now', title: 'Happening now (1)' });
+    assert.deepEqual(now(model), { group: 'now', title: 'Unresolved when the log ends (1)' });
     atOnce(model.search('key:262155'));
     assert.match(now(model)?.note ?? '', /^Not listed, but unresolved .*: payments_app /);
     const { incidents, failing } = audit();

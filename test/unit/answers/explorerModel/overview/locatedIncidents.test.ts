@@ -50,7 +50,7 @@ describe('the incidents in the explorer', () => {
     const [top, ...rest] = audited();
     const { overview } = explore(logs);
     assert.equal(bannerOf(overview), `${top?.headline} and ${rest.length} more`);
-    assert.equal(overview.findings[0]?.incident?.when, 'yesterday at 18:31, ongoing');
+    assert.equal(overview.findings[0]?.incident?.when, 'yesterday at 18:31, until the log ends');
   });
 
   it('each link to a search that shows and marks every step @slow', () => {
