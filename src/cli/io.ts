@@ -6,6 +6,8 @@ import type { RequestRates } from '../sources/cloudwatch/calls/requestRates';
 export interface Io extends Disk {
   /** Whether output goes to a terminal, which control characters from logs must not reach. */
   readonly isTerminal: boolean;
+  /** Whether output goes to a regular file, through `--output` or the shell. */
+  readonly isFile?: boolean;
   /** The terminal's width in columns, if there is one. */
   readonly width?: number | undefined;
   readonly hasColours?: boolean;

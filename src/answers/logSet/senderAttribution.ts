@@ -54,6 +54,17 @@ export class SenderAttribution {
     return batch.withWho((row) => this.of(log, first + row));
   }
 
+  /** Gives senders to events that follow all that were added, but may still change. It does not add them. */
+  preview(log: number, batch: EventBatch): EventBatch {
+    const copy = new SenderAttribution([], this.needsEvidence, this.run);
+    for (const known of this.logs) {
+      const table = new EventTable();
+      for (const { piece, rows } of known.log.table.parts()) table.add(piece, rows);
+      copy.logs.push({ ...known, log: new AuditLog('', table) });
+    }
+    return copy.attribute(log, batch);
+  }
+
   /** The events that were added to a log. */
   tableOf(log: number): EventTable | undefined {
     return this.logs[log]?.log.table;
@@ -86,7 +97,11 @@ export class SenderAttribution {
 
 /** `hsmOf` takes the number of an event in the whole file. */
 export type ReplayedFile = LogFile &
-  Pick<SearchedLog, 'hsmOf'> & { readonly formerNames?: () => FormerNames };
+  Pick<SearchedLog, 'hsmOf'> & {
+    readonly formerNames?: () => FormerNames;
+    /** See `SenderAttribution.preview`. */
+    readonly preview?: (batch: EventBatch) => EventBatch;
+  };
 
 /**
  * Wraps files so that events carry their sender, based on everything read so far. Later events can
@@ -115,6 +130,7 @@ export function withSenders(
     ...file,
     hsmOf: (row) => logs.hsmOf(log, row),
     formerNames: () => logs.formerNames,
+    preview: (batch) => logs.preview(log, batch),
     async assertUnchanged() {
       const table = logs.tableOf(log);
       if (table !== undefined && table.length > 0) await file.version?.assertUnchanged(table);

@@ -13,6 +13,12 @@ import { SenderAttribution } from '../../answers/logSet/senderAttribution';
 import { indexFetchedEvents, type PrintedEvent } from '../../answers/input/fetchedBatch';
 import { ClientLineSplitter } from '../input/clientLineSplitter';
 import { statusRunner } from '../terminal/progress';
+import { tailCount } from '../decode/tailOption';
+import { LastChunks } from '../../log/collections/lastChunks';
+import { hasAuditEvents } from '../../log/client/indexing/clientIndex';
+import type { SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
+import { filterEntries, type LastEvents } from '../../sources/fetch/newestEvents';
+import type { Cluster } from '../../sources/model/logGroup';
 import { parsePeriodArgs } from '../options/period';
 
 export const fetchedOptions: Readonly<Record<string, CliOption>> = {
@@ -26,9 +32,13 @@ export const fetchedOptions: Readonly<Record<string, CliOption>> = {
 /** Raw events per write. */
 const writtenAtOnce = 200;
 
-/** Prints fetched events as they arrive. */
+/** Prints fetched events as they arrive, or with `--tail`, the last of them at the end. */
 export class EventPrinter {
   private readonly limit: number;
+  private readonly tail: number | undefined;
+  private readonly heldRaw: LastChunks<readonly PrintedEvent[]> | undefined;
+  /** The first HSMs whose events were written to a raw file. */
+  private readonly rawHsms = new Set<string>();
   /** Undefined for raw output. */
   private readonly format: OutputFormat | undefined;
   private output: FormattedOutput | undefined;
@@ -50,12 +60,31 @@ export class EventPrinter {
     const isTable = io.isTerminal || [columns, local, utc].some((one) => one !== undefined);
     const format = stringValue(args, 'format') ?? (isTable ? 'table' : 'raw');
     this.format = format === 'raw' ? undefined : chooseOutputFormat(format, args, io);
+    this.tail = tailCount(args);
+    if (this.tail !== undefined) this.heldRaw = new LastChunks(this.tail);
     this.who = new SenderAttribution(['-'], this.format?.needsEvidence === true, statusRunner(io));
   }
 
   /** Whether `--limit` has been reached. */
   get isFull(): boolean {
     return this.count >= this.limit;
+  }
+
+  /** Whether it prints who sent each command, which earlier events tell. */
+  get needsWho(): boolean {
+    return this.format?.needsWho === true;
+  }
+
+  /** What `--tail` needs of a log. Undefined without it, and for client lines, which are numbered from the start. */
+  lastEvents({ name }: Cluster, query: SearchQuery = {}): LastEvents | undefined {
+    const { tail: count, format } = this;
+    if (count === undefined || (format !== undefined && !name.startsWith('cluster-')))
+      return undefined;
+    return {
+      count,
+      select: (entries) => filterEntries(query, entries).filter((one) => !this.isJustOutside(one)),
+      countOf: (entries) => (format === undefined ? entries : indexFetchedEvents(entries)).length,
+    };
   }
 
   async print(fetched: readonly PrintedEvent[]): Promise<void> {
@@ -65,7 +94,8 @@ export class EventPrinter {
     this.count += events.length;
     const { format } = this;
     if (format === undefined) {
-      await this.printRaw(events);
+      if (this.heldRaw === undefined) await this.printRaw(events);
+      else this.heldRaw.add(events, events.length);
       return;
     }
     const batches = this.clients
@@ -73,16 +103,23 @@ export class EventPrinter {
       .map((run) => (run instanceof ClientBatch ? run : this.batch(run, format.needsWho)));
     const audit = batches.find((batch) => batch.client === undefined && batch.length > 0);
     // Audit events do not fit the header of client lines: a new table begins.
-    if (audit !== undefined && format.isClientOnly === true) this.output = undefined;
-    const output = (this.output ??= new FormattedOutput(format, this.io));
+    if (audit !== undefined && format.isClientOnly === true && this.tail === undefined)
+      this.output = undefined;
+    const output = (this.output ??= new FormattedOutput(format, this.io, this.tail));
     if (audit !== undefined) output.begin(audit);
     for (const batch of batches) {
-      if (format.between === undefined && batch.client === undefined)
-        this.leftOut += batch.rest.places;
+      if (!output.showsStrayText && batch.client === undefined) this.leftOut += batch.rest.places;
       output.begin(batch);
       await output.write(batch, 0, batch.length, true);
     }
     await output.flush();
+  }
+
+  /** Prints what `--tail` has held back, and says what was left out. */
+  async end(): Promise<void> {
+    await this.printRaw(this.heldRaw?.chunks.flat().slice(-(this.tail ?? 0)) ?? []);
+    await this.output?.end();
+    this.reportLeftOut();
   }
 
   reportLeftOut(): void {
@@ -113,12 +150,27 @@ export class EventPrinter {
   }
 
   private async printRaw(events: readonly PrintedEvent[]): Promise<void> {
-    const { isTerminal } = this.io;
+    const { isTerminal, isFile } = this.io;
+    if (isFile === true) this.warnOfLostNames(events);
     for (let from = 0; from < events.length; from += writtenAtOnce) {
       const texts = events
         .slice(from, from + writtenAtOnce)
         .map(({ event: { message } }) => `${isTerminal ? printableLines(message) : message}\n`);
       await this.io.write(texts.join(''));
     }
+  }
+
+  private warnOfLostNames(events: readonly PrintedEvent[]): void {
+    const { rawHsms } = this;
+    if (rawHsms.size > 1) return;
+    for (const { stream, event } of events)
+      if (!rawHsms.has(stream.name) && hasAuditEvents(event.message)) rawHsms.add(stream.name);
+    if (rawHsms.size < 2) return;
+    printNote(
+      this.io,
+      l10n.t(
+        'Several HSMs go into one file, and raw text does not name them, so “check” and “audit” may report faults in a healthy log. Add --format ndjson to keep the names, or --stream for one HSM.',
+      ),
+    );
   }
 }

@@ -1,9 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { filterByQuery, buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
+import { buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
 import { systemClock } from '../../sources/clock';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
+import { tailOption, validateTail } from '../decode/tailOption';
+import { filterEntries } from '../../sources/fetch/newestEvents';
 import { exitCodeOption } from '../options/inputOptions';
 import { printNote, type Io } from '../io';
 import { formatEventProgress, Progress } from '../terminal/progress';
@@ -12,6 +14,7 @@ import {
   resolveEventRequest,
   streamsOption,
   runUntilInterrupted,
+  warnOfWholeRead,
 } from './eventRequest';
 import {
   connectionOptions,
@@ -42,10 +45,11 @@ export const fetchCommand: CliCommand = {
     since: sinceOption(),
     until: untilOption,
     ...fetchedOptions,
+    tail: tailOption,
     'exit-code': exitCodeOption,
     ...connectionOptions,
   },
-  example: 'cluster-production2 --since 2026-04-01 -o april.log',
+  example: 'cluster-production2 --format ndjson -o cluster.ndjson',
   summary: () => l10n.t('print a cluster’s events, raw or decoded'),
   about: () =>
     l10n.t(
@@ -54,12 +58,15 @@ export const fetchCommand: CliCommand = {
   exits: () => [
     l10n.t('all requested events were printed'),
     l10n.t('some of the log could not be read'),
-    l10n.t('the arguments are invalid'),
+    l10n.t(
+      'the arguments are invalid, or --output left an earlier file in place because the log has no events',
+    ),
   ],
   validate: (args) =>
     validateOperand('fetch', args) ??
     validateNoLabels(args) ??
     validateTimeRange(args) ??
+    validateTail(args) ??
     validatePrintOptions(args),
   run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
@@ -76,6 +83,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     signal,
   );
   printRange(args, io, range);
+  warnOfWholeRead(args, io, printer);
   const progress = new Progress(io, systemClock, formatEventProgress);
   const streams = await progress.during(() => listRequestedStreams(args, source, cluster, signal));
   const fetched = new OrderedFetch({
@@ -83,6 +91,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     streams,
     range,
     signal,
+    last: printer.needsWho ? undefined : printer.lastEvents(cluster, query),
     onRetry: retryReporter(io),
     onProgress: ({ events, pages, pagesLeft }) =>
       progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
@@ -90,21 +99,12 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   await progress.during(async () => {
     for await (const events of bufferUntilRecognised(fetched.events())) {
       if (fetched.unread.length > 0) io.requireExitCode?.();
-      await printer.print(
-        query.where === undefined
-          ? events
-          : filterByQuery(
-              query,
-              events,
-              ({ event }) => event.message,
-              ({ stream }) => stream.name,
-            ),
-      );
+      await printer.print(filterEntries(query, events));
       if (printer.isFull) break;
     }
   });
   const { unread } = fetched;
-  printer.reportLeftOut();
+  await printer.end();
   if (printer.count === 0 && unread.length === 0) {
     const { since, until, where } = args.values;
     const isPart = (since ?? until) !== undefined;

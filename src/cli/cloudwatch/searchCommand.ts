@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { dayMs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
-import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import {
   maxSearchResults,
   searchableRange,
-  searchLogs,
-  type SearchResult,
+  type LogSearchContext,
 } from '../../sources/search/logSearch';
+import { type SearchedEntries, searchEntries } from '../../sources/search/newestSearch';
+import { tailCount, tailOption, validateTail } from '../decode/tailOption';
 import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../options/inputOptions';
@@ -18,6 +18,7 @@ import {
   resolveEventRequest,
   streamsOption,
   runUntilInterrupted,
+  warnOfWholeRead,
 } from './eventRequest';
 import { connectionOptions, retryReporter } from '../connection/connectionOptions';
 import { suggestDecode, validateOperand } from './operandAdvice';
@@ -40,9 +41,10 @@ export const searchCommand: CliCommand = {
   options: {
     ...searchOptions,
     stream: streamsOption,
-    since: sinceOption(() => '1d'),
+    since: sinceOption(() => l10n.t('1d; with --tail, the start of the log')),
     until: untilOption,
     ...fetchedOptions,
+    tail: tailOption,
     'exit-code': exitCodeOption,
     sample: { about: () => l10n.t('not for this command: use “decode --sample --where”') },
     ...connectionOptions,
@@ -64,6 +66,7 @@ export const searchCommand: CliCommand = {
       validateOperand('search', args) ??
       (mistake && (suggestDecode(args) ?? mistake)) ??
       validateTimeRange(args) ??
+      validateTail(args) ??
       validatePrintOptions(args)
     );
   },
@@ -75,15 +78,17 @@ export const searchCommand: CliCommand = {
 
 /**
  * Searches CloudWatch and prints the matches.
- * @param lookbackMs how far back to search without `--since`
+ * @param usualLookbackMs how far back to search without `--since` and `--tail`
  */
 export async function searchAndPrint(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  lookbackMs: number,
+  usualLookbackMs: number,
 ): Promise<CommandResult> {
   const now = systemClock.now();
+  const count = tailCount(args);
+  const lookbackMs = count === undefined ? usualLookbackMs : Infinity;
   const request = await resolveEventRequest(args, io, now, signal, {
     since: Math.max(0, now - lookbackMs),
   });
@@ -91,42 +96,43 @@ export async function searchAndPrint(
   printNote(io, ...searchWarnings(args));
   const range = searchableRange(request.range);
   printRange(args, io, range);
+  warnOfWholeRead(args, io, printer);
   const progress = new Progress(io, systemClock, formatEventProgress);
-  const result = await progress.during(() =>
-    searchLogs(
-      source,
-      { cluster, streams, query: buildSearchQuery(args), range },
-      {
-        clock: systemClock,
-        random: () => Math.random(),
-        signal,
-        onProgress: ({ part, found }) => progress.update(found, part),
-        onRetry: retryReporter(io),
-      },
-    ),
-  );
+  const search = { cluster, streams, query: buildSearchQuery(args), range };
+  const context: LogSearchContext = {
+    clock: systemClock,
+    random: () => Math.random(),
+    signal,
+    onProgress: ({ part, found }) => progress.update(found, part),
+    onRetry: retryReporter(io),
+  };
+  const result = await progress.during(async () => {
+    const last = printer.lastEvents(cluster);
+    const found = await searchEntries(source, search, context, printer.needsWho ? undefined : last);
+    // A search of the whole range that stops at its limit may lack the newest events.
+    const mayLackLast = found.isCapped && count !== undefined;
+    return mayLackLast ? searchEntries(source, search, context, last ?? { count }) : found;
+  });
   if (result.unread.length > 0) io.requireExitCode?.();
-  await printer.print(
-    result.events.map(({ stream, ...event }): StreamEvent => ({
-      stream: { cluster, name: stream },
-      event,
-    })),
-  );
-  printer.reportLeftOut();
+  await printer.print(result.entries);
+  await printer.end();
   if (printer.count === 0 && result.unread.length === 0) {
-    printNote(
-      io,
-      l10n.t(
-        'Nothing was found. --since searches further back; text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.',
-      ),
-    );
+    const sentence =
+      request.range.from > 0
+        ? 'Nothing was found. --since searches further back; text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.'
+        : 'Nothing was found. Text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.';
+    printNote(io, l10n.t(sentence));
   }
   printNote(io, ...clockSkewNotes(args, source, lookbackMs), ...describeUnsearched(result));
   return { isWhole: result.unread.length === 0, hasMatch: printer.count > 0 };
 }
 
 /** What was not searched, and why. */
-function* describeUnsearched({ unread, failure, isCapped }: SearchResult): Generator<string> {
+export function* describeUnsearched({
+  unread,
+  failure,
+  isCapped,
+}: SearchedEntries): Generator<string> {
   if (failure !== undefined) yield failure.message;
   if (isCapped) {
     yield l10n.t(

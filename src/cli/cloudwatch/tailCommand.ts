@@ -3,10 +3,18 @@ import { minuteMs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
 import { tailEvents, type TailState } from '../../sources/tail/tail';
-import type { CliCommand } from '../command';
+import type { CliCommand, CommandArgs } from '../command';
+import { tailCount, tailOption } from '../decode/tailOption';
+import { createKnownEntryFilter, describeQuiet, readBacklog } from './tailBacklog';
 import { validatePrintOptions } from '../decode/printOptions';
+import type { PrintedEvent } from '../../answers/input/fetchedBatch';
 import { printNote, type Io } from '../io';
-import { resolveEventRequest, streamsOption, runUntilInterrupted } from './eventRequest';
+import {
+  type CommandResult,
+  resolveEventRequest,
+  streamsOption,
+  runUntilInterrupted,
+} from './eventRequest';
 import { connectionOptions } from '../connection/connectionOptions';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
@@ -28,8 +36,12 @@ export const tailCommand: CliCommand = {
   options: {
     ...filterOptions,
     stream: streamsOption,
-    since: sinceOption(() => defaultSince),
+    since: sinceOption(() => l10n.t('{0}; with --tail, the start of the log', defaultSince)),
     until: { ...untilOption, about: () => l10n.t('the end time, exclusive: 17:00, +30m') },
+    tail: {
+      ...tailOption,
+      about: () => l10n.t('begin with the last COUNT events that match; 0 for new events only'),
+    },
     follow: { short: 'f', about: () => l10n.t('has no effect: tail always follows') },
     ...fetchedOptions,
     ...connectionOptions,
@@ -51,46 +63,80 @@ export const tailCommand: CliCommand = {
     validateFilters(args) ??
     validateTimeRange(args) ??
     validatePrintOptions(args),
-  run: (args, io) =>
-    runUntilInterrupted(args, io, async (stopping) => {
-      printNote(io, ...searchWarnings(args));
-      const start = systemClock.now();
-      // A tail keeps reading its known streams while the list fails.
-      const request = await resolveEventRequest(args, io, start, stopping.signal, {
-        retriesLists: false,
-      });
-      const { cluster, streams, printer, source } = request;
-      const rangeAt = (now: number) => resolveFetchRange(args, now, now - defaultLookbackMs, true);
-      printRange(args, io, rangeAt(start));
-      let reported: TailState | undefined;
-      const events = tailEvents({
-        source,
-        cluster,
-        streams,
-        query: buildSearchQuery(args),
-        since: (now) => rangeAt(now).from,
-        until: (now) => rangeAt(now).to,
-        ordersBacklog: true,
-        clock: systemClock,
-        signal: stopping.signal,
-        whyNotLive: liveForOneSession(systemClock),
-        onState(state) {
-          reportChange(io, reported, state);
-          reported = state;
-          if (state.failure !== undefined) io.requireExitCode?.();
-        },
-      });
-      for await (const batch of events) {
-        const hasReported = printer.leftOut > 0;
-        await printer.print(batch);
-        // Once, and early: a tail may never end.
-        if (!hasReported) printer.reportLeftOut();
-        if (printer.isFull) break;
-      }
-      if (reported?.failure !== undefined) throw reported.failure;
-      return { isWhole: true, hasMatch: printer.count > 0 };
-    }),
+  run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
+
+async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
+  printNote(io, ...searchWarnings(args));
+  const start = systemClock.now();
+  const count = tailCount(args);
+  // The printer must not hold events back for an end that never comes.
+  const streamed = { ...args, values: { ...args.values, tail: undefined } };
+  // A tail keeps reading its known streams while the list fails.
+  const { printer, ...resolved } = await resolveEventRequest(streamed, io, start, signal, {
+    retriesLists: false,
+  });
+  const { cluster, streams, source } = resolved;
+  const rangeAt = (now: number) => resolveFetchRange(args, now, now - defaultLookbackMs, true);
+  const request = { ...resolved, args, io, signal, range: rangeAt(start) };
+  const print = async (entries: readonly PrintedEvent[]): Promise<void> => {
+    const hasReported = printer.leftOut > 0;
+    await printer.print(entries);
+    // Once, and early: a tail may never end.
+    if (!hasReported) printer.reportLeftOut();
+  };
+  let since = (now: number): number => (count === 0 ? now : rangeAt(now).from);
+  let dropKnown = (entries: readonly PrintedEvent[]) => entries;
+  if (count === undefined) printRange(args, io, request.range);
+  else if (count > 0) {
+    const range = { from: resolved.range.from, to: request.range.to };
+    printRange(args, io, range);
+    const { entries, unread } = await readBacklog({ ...request, range }, count);
+    if (unread.length > 0 && !signal.aborted) io.requireExitCode?.();
+    await print(entries.slice(-count));
+    if (signal.aborted || printer.isFull || unread.length > 0) {
+      if (!signal.aborted) printNote(io, ...unread);
+      return { isWhole: signal.aborted || unread.length === 0, hasMatch: printer.count > 0 };
+    }
+    if (entries.length === 0) printNote(io, l10n.t('No event matches so far.'));
+    // The tail overlaps the backlog, so that no event is lost that was still on its way.
+    const recent = Math.min(range.to, start + (source.clockAhead ?? 0)) - defaultLookbackMs;
+    since = () => Math.max(range.from, recent, entries.at(-count)?.event.timestamp ?? 0);
+    dropKnown = createKnownEntryFilter(entries);
+  }
+  let reported: TailState | undefined;
+  let quietNote: Promise<void> | undefined;
+  const events = tailEvents({
+    source,
+    cluster,
+    streams,
+    query: buildSearchQuery(args),
+    since,
+    until: (now) => rangeAt(now).to,
+    ordersBacklog: true,
+    clock: systemClock,
+    signal,
+    whyNotLive: liveForOneSession(systemClock),
+    onState(state) {
+      reportChange(io, reported, state);
+      reported = state;
+      if (state.failure !== undefined) io.requireExitCode?.();
+    },
+    onBacklogEnd() {
+      if (count !== undefined || printer.count > 0) return;
+      quietNote = describeQuiet(request).then((sentence) => {
+        if (printer.count === 0 && !signal.aborted) printNote(io, sentence);
+      });
+    },
+  });
+  for await (const batch of events) {
+    await print(dropKnown(batch));
+    if (printer.isFull) break;
+  }
+  if (reported?.failure !== undefined) throw reported.failure;
+  if (printer.count === 0) await quietNote;
+  return { isWhole: true, hasMatch: printer.count > 0 };
+}
 
 /** Reports changes of the tail's state on standard error. */
 function reportChange(io: Io, reported: TailState | undefined, state: TailState): void {

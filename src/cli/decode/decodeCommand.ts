@@ -9,7 +9,7 @@ import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { mergeFileEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
-import { withSenders } from '../../answers/logSet/senderAttribution';
+import { type ReplayedFile, withSenders } from '../../answers/logSet/senderAttribution';
 import { asksForNames } from '../../answers/input/searchedNames';
 import { needsLabels, noSearch } from '../../log/search/search';
 import { SearchedFiles } from '../input/searchedFiles';
@@ -18,6 +18,9 @@ import { formatEventProgress, Progress, trackReading, statusRunner } from '../te
 import type { OutputFormat } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { chooseOutputFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
+import { tailCount, tailOption, validateTail } from './tailOption';
+import { lastEventsOfGroup } from './groupTail';
+import { PipePreview } from './pipePreview';
 import { preloadNames } from '../input/listings';
 import {
   openOperands,
@@ -35,6 +38,7 @@ export const decodeCommand: CliCommand = {
     where: whereOption,
     ...periodOptions,
     ...printOptions,
+    tail: tailOption,
     ...clusterOptions,
     'exit-code': exitCodeOption,
   },
@@ -49,13 +53,15 @@ export const decodeCommand: CliCommand = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (args) => validatePrintOptions(args) ?? validateReading(args),
+  validate: (args) => validatePrintOptions(args) ?? validateTail(args) ?? validateReading(args),
   async run(args, io) {
     const problems = new InputProblems(io);
-    const given = await openOperands(args, io, problems, {
+    const preview = createPreview(args);
+    const given = await openOperands(args, preview?.listenTo(io) ?? io, problems, {
       hasClients: true,
       isStreamed: true,
       needsHistory: needsHistory(args, io),
+      ...{ last: lastEventsOfGroup(args, io) },
     });
     const format = chooseOutputFormat(stringValue(args, 'format'), args, io, given.length);
     const ahead = await preloadNames(given, args, io, problems, format.showsLabels);
@@ -68,19 +74,18 @@ export const decodeCommand: CliCommand = {
         ? withSenders(named, format.needsEvidence === true, statusRunner(io))
         : named);
     for (const { name } of files) problems.begin(name);
+    const output = new FormattedOutput(format, io, tailCount(args));
     try {
-      await print(files, format, eventLimit(args), problems, io, where !== undefined);
+      await print({ files, format, output, limit: eventLimit(args), where, preview }, problems, io);
       // Only --who fails if a file has changed, as its output is evidence. A table tolerates log rotation.
       if (args.values.who === true) for (const file of files) await file.assertUnchanged?.();
     } catch (error) {
       problems.reportChangedFile(error);
     }
     for (const file of given) problems.addNotesOf(file);
-    where?.end();
+    await where?.finish();
     problems.reportIrregularities(format.shows);
-    const printsStrayText =
-      where === undefined && files.length === 1 && format.between !== undefined;
-    problems.end(printsStrayText);
+    problems.end(where === undefined && files.length === 1 && output.showsStrayText);
     const code = problems.exitCode;
     if (args.values['exit-code'] !== true) return code;
     return matchExitCode(where?.hasFound ?? problems.events > 0, code < exitCodes.failed);
@@ -101,22 +106,35 @@ function needsHistory(args: CommandArgs, io: Io): boolean {
   );
 }
 
+/** Only a table that someone may be watching shows an event before it is known to be whole. */
+function createPreview(args: CommandArgs): PipePreview | undefined {
+  const { format = 'table', output = '-', tail } = args.values;
+  const isWatched = format === 'table' && output === '-' && tail === undefined;
+  return isWatched ? new PipePreview(stringValue(args, 'stream')) : undefined;
+}
+
+interface PrintRequest {
+  readonly files: readonly ReplayedFile[];
+  readonly format: OutputFormat;
+  readonly output: FormattedOutput;
+  readonly limit: number;
+  /** A search has made the first pass. */
+  readonly where: SearchedFiles | undefined;
+  readonly preview: PipePreview | undefined;
+}
+
 async function print(
-  files: readonly LogFile[],
-  format: OutputFormat,
-  limit: number,
+  { files, format, output, limit, where, preview }: PrintRequest,
   problems: InputProblems,
   io: Io,
-  isReadBefore: boolean,
 ): Promise<void> {
   const [only] = files;
   const isMerged = files.length > 1;
-  if (only !== undefined && !isMerged && !only.isSingleUse && format.needsWho && !isReadBefore) {
+  if (only !== undefined && !isMerged && !only.isSingleUse && format.needsWho && !where) {
     await runFirstPass(only, await trackReading(io, files));
   }
   const reading = await trackReading(io, files);
   const clocks = new ClientClocks();
-  const output = new FormattedOutput(format, io);
   /** Gives the table its columns if a merge begins with client lines. */
   let firstEvents: EventBatch | undefined;
   const runs = isMerged
@@ -130,14 +148,23 @@ async function print(
         failed: ({ name }, error) => problems.failed(name, error),
         flush: () => output.flush(),
       })
-    : only === undefined
-      ? []
-      : fileRuns(only, problems, reading);
+    : fileRuns(files, problems, reading);
   let printed = 0;
   const printing = new Progress(io, systemClock, formatEventProgress);
   let all: number | undefined;
   let hasFlushed = false;
-  for await (const some of runs) {
+  const showEarly = async (held: EventBatch): Promise<void> => {
+    const attributed = only?.preview?.(held) ?? held;
+    const batch = where?.preview(attributed) ?? attributed;
+    const from = preview?.markShown(batch) ?? 0;
+    const to = Math.min(batch.length, limit - printed);
+    if (from >= to) return;
+    output.begin(batch, from, to);
+    await output.write(batch, from, to, false);
+    await output.flush();
+  };
+  const isPipe = !isMerged && only?.isSingleUse === true;
+  for await (const some of isPipe && preview ? preview.watch(runs, showEarly) : runs) {
     for (const { batch, from, to } of some) {
       // A merge has read all files before it yields, so the total is known.
       if (isMerged) all ??= problems.events;
@@ -145,7 +172,8 @@ async function print(
       else output.begin(firstEvents);
       const last = Math.min(to, from + limit - printed);
       if (!isMerged || !output.tryWrite(batch, from, last)) {
-        await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {
+        const first = Math.min(last, preview?.skipShown(batch, from) ?? from);
+        await output.write(batch, first, last, output.hasBegun && !isMerged, (row) => {
           const sum = printed + row - from;
           if (all !== undefined) printing.update(sum, sum / all);
         });
@@ -157,7 +185,7 @@ async function print(
     if (!hasFlushed || only?.isSingleUse === true) await output.flush();
     hasFlushed = output.hasBegun;
   }
-  await output.flush();
+  await output.end();
   clocks.warn(problems);
 }
 
@@ -173,12 +201,13 @@ async function runFirstPass(file: LogFile, reading: (batch: Batch) => void): Pro
   }
 }
 
-/** The events of one file, in file order. */
+/** The events of the only file, if there is one, in file order. */
 async function* fileRuns(
-  file: LogFile,
+  [file]: readonly LogFile[],
   problems: InputProblems,
   reading: (batch: Batch) => void,
 ): AsyncGenerator<readonly BatchRun[], void, undefined> {
+  if (file === undefined) return;
   try {
     for await (const batch of file.batches()) {
       problems.read(file.name, batch);

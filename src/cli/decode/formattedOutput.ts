@@ -8,6 +8,7 @@ import { ClientWriter } from './clientWriter';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { Io } from '../io';
 import type { OutputFormat } from './format';
+import { LastLines } from './lastLines';
 
 /** Writes events from any source in a format, with backpressure. */
 export class FormattedOutput {
@@ -15,18 +16,29 @@ export class FormattedOutput {
   private clientWriter: ClientWriter | undefined;
   /** Whether the header has been written. */
   hasBegun = false;
+  private readonly held: LastLines | undefined;
+  private heldHeader = '';
 
+  /** @param tail holds the output back until `end`, and then prints only the header and this many rows */
   constructor(
     private readonly format: OutputFormat,
     private readonly io: Pick<Io, 'write'>,
+    private readonly tail?: number,
   ) {
     this.writer = new EventWriter(format);
+    if (tail !== undefined) this.held = new LastLines(tail);
+  }
+
+  get showsStrayText(): boolean {
+    return this.format.between !== undefined && this.held === undefined;
   }
 
   /** Writes the header once there are events. */
   begin(batch: Batch, from = 0, to = batch.length): void {
     if (this.hasBegun || to === from) return;
-    this.writer.add(this.format.head(batch, from, to));
+    const header = this.format.head(batch, from, to);
+    if (this.held === undefined) this.writer.add(header);
+    else this.heldHeader = header;
     this.hasBegun = true;
   }
 
@@ -43,11 +55,12 @@ export class FormattedOutput {
     reached?: (row: number) => void,
   ): Promise<void> {
     if (batch.client === undefined) this.clientWriter?.flush();
-    const between = hasStrayText ? this.format.between : undefined;
+    const between = hasStrayText && this.showsStrayText ? this.format.between : undefined;
+    const start = Math.max(from, to - (this.tail ?? Infinity));
     const steps =
       batch.client !== undefined
-        ? (this.clientWriter ??= new ClientWriter(this.format, this.writer)).write(batch, from, to)
-        : writeWithStrayText(this.writer, this.format, batch, between, from, to);
+        ? (this.clientWriter ??= new ClientWriter(this.format, this.writer)).write(batch, start, to)
+        : writeWithStrayText(this.writer, this.format, batch, between, start, to);
     for (const row of steps) {
       await this.flush();
       reached?.(row);
@@ -70,9 +83,17 @@ export class FormattedOutput {
   }
 
   async flush(): Promise<void> {
-    for (const part of this.writer.take()) await this.io.write(part);
+    const sink = this.held ?? this.io;
+    for (const part of this.writer.take()) await sink.write(part);
     const lines = this.clientWriter?.take();
-    if (lines !== undefined && lines.length > 0) await this.io.write(lines);
+    if (lines !== undefined && lines.length > 0) await sink.write(lines);
+  }
+
+  async end(): Promise<void> {
+    await this.flush();
+    if (this.held === undefined) return;
+    await this.io.write(this.heldHeader);
+    await this.held.writeTo(this.io);
   }
 }
 
@@ -93,7 +114,7 @@ function* writeWithStrayText(
     // Nothing is printed after the event that reaches `--limit`.
     if (before > to || (before === to && to < batch.length)) break;
     yield* writeRows(writer, format, batch, row, before);
-    row = before;
+    row = Math.max(row, before);
     writer.add(between?.(text, line) ?? '');
   }
   yield* writeRows(writer, format, batch, row, to);

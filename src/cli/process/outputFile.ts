@@ -33,6 +33,7 @@ export async function runWithOutputFile(
     const earlier = await findEarlierOutput(file, command, args, io);
     const code = await run({
       ...plain,
+      isFile: true,
       filesOf: async (...operands) =>
         (await io.filesOf(...operands)).filter((one) => !earlier.includes(one)),
       markIncomplete: () => (state.isComplete = false),

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { fstatSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import type { Interrupts } from './interrupts';
 import { type Io, printNote } from '../io';
@@ -57,6 +58,7 @@ export function processIo(
     },
     platform: process.platform,
     isTerminal: stdout.isTTY,
+    isFile: isRegularFile(stdout.fd),
     ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: hasColours(stdout) }),
     status: stderr.isTTY ? status : undefined,
     async write(text) {
@@ -92,6 +94,14 @@ export function processIo(
     onInterrupt: (interrupted) => interrupts.onInterrupt(interrupted),
   };
   return io;
+}
+
+function isRegularFile(descriptor: number): boolean {
+  try {
+    return fstatSync(descriptor).isFile();
+  } catch {
+    return false; // a stream without a descriptor
+  }
 }
 
 /** An empty NO_COLOR counts as unset (no-color.org), but not for Node.js 20. */

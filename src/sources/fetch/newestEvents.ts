@@ -5,9 +5,6 @@
 import { filterByQuery, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
 import { LastChunks } from '../../log/collections/lastChunks';
 import { dayMs, type MsRange } from '../../log/time/units';
-import type { KnownStream } from '../model/logGroup';
-import { type LogSource, readFirstPage } from '../model/logSource';
-import { fewStreams } from './fetchPlan';
 import type { StreamEvent } from './streamMerge';
 
 type Entries = readonly StreamEvent[];
@@ -50,12 +47,13 @@ export async function readNewestEvents(
   nowMs: number,
 ): Promise<readonly Entries[]> {
   let found: readonly Entries[] = [];
-  let unmatched: readonly Entries[] = [];
+  let unmatched: Entries = [];
   let missing = count;
   let { to } = range;
   for (let size = count; missing > 0 && to > range.from && !reader.hasFailed(); size *= growth) {
     const events = Math.min(size, maxWindowEvents);
-    const times = await reader.sample({ ...range, to }, Math.min(events, maxPageEvents));
+    // One more event shows that the sample reaches beyond the window.
+    const times = await reader.sample({ ...range, to }, Math.min(events + 1, maxPageEvents));
     const searchedMs = Math.min(range.to, nowMs) - to;
     const start =
       times === undefined
@@ -66,13 +64,15 @@ export async function readNewestEvents(
     for await (const entries of reader.read({ from, to })) {
       const selected = select(entries);
       if (selected.length > 0) last.add(selected, countOf(selected));
-      else if (unmatched.length === 0) unmatched = [entries];
+      if (unmatched.length > 0) continue;
+      const kept = new Set(selected);
+      unmatched = entries.filter((entry) => !kept.has(entry));
     }
     found = [...last.chunks, ...found];
     missing -= last.items;
     to = from;
   }
-  return found.length > 0 ? found : unmatched;
+  return missing < count || unmatched.length === 0 ? found : [unmatched, ...found];
 }
 
 export function filterEntries(query: SearchQuery, entries: Entries): Entries {
@@ -91,28 +91,4 @@ function estimateStart(times: readonly number[], count: number): number {
   if (newest === undefined) return 0;
   const spanMs = newest + 1 - (sorted.at(-1) ?? newest);
   return sorted[count - 1] ?? Math.floor(newest - (spanMs * count) / sorted.length);
-}
-
-/** `WindowReader.sample`, from the streams that were last active in the range. */
-export async function sampleStreams(
-  { source, streams, signal }: SampledStreams,
-  range: MsRange,
-  pageEvents: number,
-): Promise<readonly number[] | undefined> {
-  const lastOf = ({ creationTime = 0, lastEventTime = creationTime }: KnownStream): number =>
-    creationTime < range.to ? lastEventTime : 0;
-  const latest = streams.toSorted((one, other) => lastOf(other) - lastOf(one)).slice(0, fewStreams);
-  // If a problem persists, the reading of the window reports it.
-  const pages = await Promise.allSettled(
-    latest.map((stream) => readFirstPage(source, stream, signal, { range, pageEvents })),
-  );
-  const events = pages.flatMap((page) => (page.status === 'fulfilled' ? page.value : []));
-  const isUnknown = events.length === 0 && pages.some(({ status }) => status === 'rejected');
-  return isUnknown ? undefined : events.map(({ timestamp }) => timestamp);
-}
-
-interface SampledStreams {
-  readonly source: LogSource;
-  readonly streams: readonly KnownStream[];
-  readonly signal: AbortSignal;
 }

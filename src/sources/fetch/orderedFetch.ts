@@ -1,11 +1,7 @@
 import { systemClock } from '../clock';
 import { type StreamEvent, fetchInOrder } from './streamMerge';
-import {
-  type LastEvents,
-  readNewestEvents,
-  sampleStreams,
-  type WindowReader,
-} from './newestEvents';
+import { type LastEvents, readNewestEvents, type WindowReader } from './newestEvents';
+import { StreamSamples } from './streamSamples';
 import type { FetchTarget } from './lanePlan';
 import { RangeFetch, type FetchProgress, type UnreadRange } from './rangeFetch';
 import type { LogSource } from '../model/logSource';
@@ -38,19 +34,23 @@ export class OrderedFetch {
 
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { streams, range, last } = this.request;
-    if (streams.length === 0) return;
+    const samples = new StreamSamples(this.request);
     const reader: WindowReader = {
-      sample: (window, count) => sampleStreams(this.request, window, count),
-      read: (window) => this.read(window),
+      sample: (window, count) => samples.sample(window, count),
+      read: (window) => samples.read(window, (others) => this.read(others, window)),
       hasFailed: () => this.unread.length > 0,
     };
     yield* last === undefined
-      ? this.read(range)
+      ? this.read(streams, range)
       : await readNewestEvents(range, last, reader, systemClock.now());
   }
 
-  private async *read(range: MsRange): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { streams, onProgress } = this.request;
+  private async *read(
+    streams: readonly KnownStream[],
+    range: MsRange,
+  ): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const { onProgress } = this.request;
+    if (streams.length === 0) return;
     const folder = createScratchFolder();
     const directory = new CacheDirectory(diskDirectory(folder.path));
     try {

@@ -24,6 +24,8 @@ export interface TailOptions extends TailScope {
   readonly onState?: (state: TailState) => void;
   /** Called each time the tail has caught up with CloudWatch. */
   readonly onCurrent?: () => void;
+  /** With `ordersBacklog`, called once when all of it has been yielded. */
+  readonly onBacklogEnd?: () => void;
 }
 
 export interface TailState {
@@ -300,6 +302,7 @@ class Tail {
       }
       yield* this.releaseBacklog(Infinity);
       this.backlog = undefined;
+      if (isBacklog) this.options.onBacklogEnd?.();
     } finally {
       for (const { pages } of open) await pages.return(undefined);
     }

@@ -94,6 +94,7 @@ export function runOnDisk(
 ): Promise<Outcome> {
   return outcomeOf(words, {
     ...processIo(process, { onInterrupt: () => () => undefined }),
+    isFile: false,
     now,
     ...around,
   });

@@ -1,0 +1,108 @@
+/** What `tail` says or prints about the events before its start. */
+import * as l10n from '@vscode/l10n';
+import { buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
+import { groupBy } from '../../log/collections/maps';
+import { createKnownEventFilter } from '../../sources/model/knownEvents';
+import type { MsRange } from '../../log/time/units';
+import { systemClock } from '../../sources/clock';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import { filterEntries, type LastEvents } from '../../sources/fetch/newestEvents';
+import { OrderedFetch } from '../../sources/fetch/orderedFetch';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
+import { HumanError } from '../../sources/humanError';
+import { Retries } from '../../sources/retries';
+import { searchableRange } from '../../sources/search/logSearch';
+import { searchEntries } from '../../sources/search/newestSearch';
+import type { CommandArgs } from '../command';
+import { listRequestedStreams, retryReporter } from '../connection/connectionOptions';
+import type { Io } from '../io';
+import { formatSecond } from '../terminal/moments';
+import type { EventRequest } from './eventRequest';
+import { describeUnsearched } from './searchCommand';
+import { buildSearchQuery } from './searchOptions';
+
+export interface BacklogRequest extends Omit<EventRequest, 'printer'> {
+  readonly args: CommandArgs;
+  readonly io: Io;
+  readonly signal: AbortSignal;
+}
+
+interface Backlog {
+  /** Oldest first. There may be more than were asked for. */
+  readonly entries: readonly StreamEvent[];
+  /** Sentences on what could not be read. */
+  readonly unread: readonly string[];
+}
+
+/** Reads the last events that match. */
+export async function readBacklog(request: BacklogRequest, count: number): Promise<Backlog> {
+  const { source, cluster, streams, range, signal, io, args } = request;
+  const query = buildSearchQuery(args);
+  if (buildFilterPattern(query) !== '') {
+    const search = { cluster, streams, query, range: searchableRange(range) };
+    const context = { clock: systemClock, random: Math.random, signal, onRetry: retryReporter(io) };
+    const result = await searchEntries(source, search, context, { count });
+    // A tail does not need the permission to search.
+    if (source.isSearchDenied !== true)
+      return { entries: result.entries, unread: [...describeUnsearched(result)] };
+  }
+  const select = (entries: readonly StreamEvent[]) => filterEntries(query, entries);
+  const { entries, unread } = await fetchLast(request, range, { count, select });
+  return { entries: select(entries), unread };
+}
+
+async function fetchLast(
+  { source, cluster, signal, io, args }: BacklogRequest,
+  range: MsRange,
+  last: LastEvents,
+): Promise<Backlog> {
+  const onRetry = retryReporter(io);
+  const streams = await new Retries(systemClock, Math.random, onRetry).run(
+    () => listRequestedStreams(args, source, cluster, signal),
+    signal,
+  );
+  const fetched = new OrderedFetch({ source, streams, range, signal, onRetry, last });
+  const batches = [];
+  for await (const entries of fetched.events()) batches.push(entries);
+  return { entries: batches.flat(), unread: unreadMessages(fetched.unread) };
+}
+
+/** Returns a filter that drops each of some known entries once. */
+export function createKnownEntryFilter(
+  known: readonly StreamEvent[],
+): <Entry extends StreamEvent>(entries: readonly Entry[]) => readonly Entry[] {
+  const filters = new Map(
+    Array.from(
+      groupBy(known, ({ stream }) => stream.name),
+      ([name, entries]) => [name, createKnownEventFilter(entries.map(({ event }) => event))],
+    ),
+  );
+  return (entries) =>
+    entries.filter(({ stream, event }) => filters.get(stream.name)?.([event]).length !== 0);
+}
+
+/** For a tail that has nothing to show so far: says when the last event was, and how to see earlier ones. */
+export async function describeQuiet(request: BacklogRequest): Promise<string> {
+  const { range, args } = request;
+  const format = (ms: number): string => formatSecond(ms * 1000, args.values.local === true);
+  const nothing = l10n.t('Nothing to show since {0}.', format(range.from));
+  const advice =
+    args.values.since === undefined
+      ? l10n.t('To begin with the last 10 events that match, add --tail 10.')
+      : l10n.t('To begin with the last 10 events that match, use --tail 10 instead of --since.');
+  try {
+    const { entries, unread } = await fetchLast(request, { ...range, from: 0 }, { count: 1 });
+    const last = entries.at(-1)?.event.timestamp;
+    if (unread.length > 0) return `${nothing} ${advice}`;
+    if (last === undefined) return l10n.t('There are no events yet.');
+    const fact =
+      last < range.from
+        ? l10n.t('The last event was at {0}.', format(last))
+        : l10n.t('The last event, at {0}, does not match.', format(last));
+    return `${nothing} ${fact} ${advice}`;
+  } catch (error) {
+    // The tail reports its own problems.
+    if (!(error instanceof HumanError) && !request.signal.aborted) throw error;
+    return `${nothing} ${advice}`;
+  }
+}

@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { openLog } from '../../../../src/sources/files/openLog';
+import { loginText } from '../../../fixtures/loginText';
+import { runCommand } from '../fakeIo';
+
+const prefix = '2026-03-12T00:00:01.000000+00:00 hsm-aaaaaaaaaaa ';
+const login = loginText({ sequence: 1 });
+const keyPair = loginText({ sequence: 2 })
+  .replace('CN_LOGIN (0xd)', 'CN_GENERATE_KEY_PAIR (0x19)')
+  .replace(
+    /MGMT_USER_DETAILS_LOG[^]*/,
+    'MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 262155\nPublic Key Handle : 262156\n',
+  );
+const forms = { raw: `${login}\n${keyPair}`, prefixed: prefix + login + prefix + keyPair };
+
+/** Decodes a pipe that stalls once for longer than a second, or not at all. */
+async function decode(text: string, stallAt: number | undefined, ...words: readonly string[]) {
+  let written = '';
+  let early = '';
+  async function* pipe(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from(text.slice(0, stallAt));
+    if (stallAt === undefined) return;
+    // The second wait lets a preview finish, however busy the machine is.
+    for (const ms of [1100, 100, 100, 100, 100]) await sleep(ms);
+    early = written;
+    yield Buffer.from(text.slice(stallAt));
+  }
+  const outcome = await runCommand(
+    ['decode', '-', ...words],
+    {},
+    {
+      open: (file, options) => openLog(file, { ...options, standardInput: pipe() }),
+      onWrite: (piece) => (written += piece),
+    },
+  );
+  return { ...outcome, early };
+}
+
+const rowsOf = (table: string): string[] =>
+  table
+    .split('\n')
+    .slice(1, -1)
+    .map((row) => row.replace(/ +/g, ' '));
+
+/** Stalls at every `step`-th byte, many pipes at a time. */
+async function* decodeWithStalls(text: string, step: number, ...words: readonly string[]) {
+  const places = Array.from({ length: Math.ceil(text.length / step) }, (_, at) => at * step);
+  while (places.length > 0) {
+    yield* await Promise.all(
+      places.splice(0, 250).map(async (at) => ({ at, ...(await decode(text, at, ...words)) })),
+    );
+  }
+}
+
+describe('decode on a pipe that stalls', function () {
+  this.timeout(300_000);
+
+  it('shows the newest event with its sender, and only once', async () => {
+    const many = Array.from({ length: 200 }, () => prefix + login).join('') + prefix + keyPair;
+    const texts = [forms.raw, forms.prefixed, login, prefix + login, login.trimEnd(), many];
+    await Promise.all(
+      texts.map(async (text) => {
+        const whole = await decode(text, undefined);
+        const { early, output } = await decode(text, text.length);
+        assert.deepEqual(rowsOf(early), rowsOf(whole.output));
+        assert.equal(output, early);
+      }),
+    );
+    assert.match((await decode(forms.raw, undefined)).output, /signer \(inferred\)/);
+  });
+
+  it('applies --where and --limit to that event', async () => {
+    const early = async (...words: string[]) =>
+      rowsOf((await decode(forms.prefixed, Infinity, '--columns', 'sequence', ...words)).early);
+    assert.deepEqual(
+      await Promise.all([
+        early('--where', 'key:262155 by:signer'),
+        early('--where', 'opcode:login'),
+        early('--limit', '2'),
+      ]),
+      [['0x2'], ['0x1'], ['0x1', '0x2']],
+    );
+  });
+
+  // The output of “aws logs tail” stalls at every byte.
+  for (const [form, text, step] of [
+    ['prefixed', forms.prefixed, 1],
+    ['raw', forms.raw, 11],
+  ] as const) {
+    it(`adds a row to the table of ${form} text only for a key pair without its last line`, async () => {
+      const whole = await decode(text, undefined);
+      const repeated: number[] = [];
+      for await (const { at, output, code, complaints } of decodeWithStalls(text, step)) {
+        const rows = rowsOf(output);
+        if (rows.length === 3) {
+          assert.match(rows.splice(1, 1).join(), /\b262155\b/);
+          repeated.push(at);
+        }
+        assert.deepEqual([rows, code, complaints], [rowsOf(whole.output), 0, ''], `byte ${at}`);
+      }
+      assert.ok(repeated.length > 0);
+      assert.ok(repeated.every((at) => at >= text.indexOf('Public Key') && at < text.length));
+    });
+
+    it(`writes the same JSON lines of ${form} text wherever it stalls`, async () => {
+      const whole = await decode(text, undefined, '--format', 'ndjson', '--who');
+      for await (const { at, ...outcome } of decodeWithStalls(
+        text,
+        step,
+        '--format',
+        'ndjson',
+        '--who',
+      ))
+        assert.deepEqual({ ...outcome, early: '' }, whole, `byte ${at}`);
+    });
+  }
+});
