@@ -1,5 +1,5 @@
 import { withColours } from './terminal/colours';
-import { parseCommandLine } from './parsing/commandLine';
+import { type CommandLine, parseCommandLine, usageError } from './parsing/commandLine';
 import {
   type CliCommand,
   type CommandArgs,
@@ -7,8 +7,9 @@ import {
   stringValue,
   UnusableOption,
 } from './command';
-import type { Io } from './io';
+import { type Io, printNote } from './io';
 import { OutOfMemory } from '../answers/input/memory';
+import { chooseFormatByName } from './parsing/outputFormat';
 import { expandPatterns } from './parsing/patternArguments';
 import { version } from './version';
 import { suggestSearch } from './parsing/searchHint';
@@ -28,7 +29,8 @@ export async function runProgram(
   const meant = await expandPatterns(piped ?? typed, io.platform);
   onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.args) === true);
   // An empty standard input does not replace a missing operand, so that a broken script still fails.
-  const commandLine = piped === undefined || (await io.hasPipedInput?.()) === true ? meant : typed;
+  const isMeant = piped === undefined || (await io.hasPipedInput?.()) === true;
+  const commandLine = await refuseMistakenGroup(isMeant ? meant : typed, io);
   switch (commandLine.kind) {
     case 'help':
       await io.write(commandLine.text);
@@ -40,16 +42,27 @@ export async function runProgram(
       io.complain(`cloudhsm-logs: ${commandLine.message}\n${commandLine.usage}`);
       return exitCodes.failed;
     case 'run': {
-      const run = (to: Io): Promise<number> =>
-        runCommand(commandLine.command, commandLine.args, to);
+      const { command } = commandLine;
       const file = stringValue(commandLine.args, 'output') ?? '-';
-      if (file === '-' || file === '/dev/stdout') return run(io);
+      if (file === '-' || file === '/dev/stdout') return runCommand(command, commandLine.args, io);
       const { runWithOutputFile } = await import(
         /* webpackMode: "eager" */ './process/outputFile.js'
       );
-      return runWithOutputFile(file, commandLine, io, run);
+      const { args: chosen, note } = chooseFormatByName(file, command, commandLine.args);
+      if (note !== undefined) printNote(io, note);
+      return runWithOutputFile(file, commandLine, io, (to) => runCommand(command, chosen, to));
     }
   }
+}
+
+async function refuseMistakenGroup(line: CommandLine, io: Io): Promise<CommandLine> {
+  const typed = line.kind === 'run' ? line : line.kind === 'mistake' ? line.typed : undefined;
+  if (typed === undefined) return line;
+  const { suggestGroupCommand } = await import(
+    /* webpackMode: "eager" */ './connection/meantGroup.js'
+  );
+  const advice = await suggestGroupCommand(typed.command, typed.args, io);
+  return advice === undefined ? line : usageError(typed.command, advice);
 }
 
 async function runCommand(command: CliCommand, args: CommandArgs, io: Io): Promise<number> {

@@ -21,7 +21,10 @@ const output: CliOption = {
   short: 'o',
   value: 'FILE',
   selects: true,
-  about: () => l10n.t('write to this file, completely or not at all'),
+  about: () =>
+    l10n.t(
+      'write to this file, completely or not at all; an ending such as .csv replaces a default format of text or table',
+    ),
   validate: (file) =>
     formats.test(file) || file.startsWith('--')
       ? l10n.t('takes the name of a file, not {0}. To choose a format, use --format', quoted(file))

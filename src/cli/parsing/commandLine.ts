@@ -11,6 +11,7 @@ import {
   type CliOption,
 } from '../command';
 import { formatCommandHelp, formatUsage } from './help';
+import { answerOtherCommand, answerOtherOption } from './otherTools';
 import { suggestionStart } from '../terminal/suggestion';
 
 export type CommandLine =
@@ -21,6 +22,8 @@ export type CommandLine =
       readonly kind: 'mistake';
       readonly message: string;
       readonly usage: string;
+      /** What was typed, if only its operands or a combination of options are wrong. */
+      readonly typed?: { readonly command: CliCommand; readonly args: CommandArgs };
       /** The command line to use instead if there is no operand, but standard input has data. */
       readonly piped?: CommandLine;
     };
@@ -53,6 +56,8 @@ function explainUnknownCommand(name: string, commands: readonly CliCommand[]): s
   if (name === '-' || /^[^-].*[./]/.test(name)) {
     return l10n.t('the command comes first: cloudhsm-logs decode {0}', quoted(name));
   }
+  const answer = answerOtherCommand(name);
+  if (answer !== undefined) return `${l10n.t('there is no command {0}', quoted(name))}. ${answer}`;
   return name.startsWith('-')
     ? l10n.t('the command comes first, not {0}', quoted(name)) + suggestClosest(name, builtIn)
     : l10n.t('there is no command {0}', quoted(name)) +
@@ -67,9 +72,13 @@ function suggestClosest(typed: string, known: readonly string[]): string {
   const own = bare(typed);
   const typosIn = (word: string): number =>
     own.length > 2 && word !== own && word.startsWith(own) ? 1 : editDistance(own, word);
+  const sorted = (word: string): string => Array.from(word).sort().join('');
+  const isShuffled = (word: string): boolean => sorted(bare(word)) === sorted(own);
   const [closest] = known
     .map((word) => ({ word, typos: typosIn(bare(word)) }))
-    .filter(({ typos }) => typos <= Math.min(2, own.length / 2))
+    // In a short word, two changes make another word, unless they only swap letters.
+    .filter(({ word, typos }) => typos <= (own.length > 5 || isShuffled(word) ? 2 : 1))
+    .filter(({ typos }) => typos <= own.length / 2)
     .sort((one, other) => one.typos - other.typos);
   return closest === undefined ? '' : `. ${l10n.t('Did you mean {0}?', quoted(closest.word))}`;
 }
@@ -83,7 +92,8 @@ function parseCommandArgs(
   const parsed: ParsedArgs = { values: {}, operands: [] };
   const { values, operands } = parsed;
   let wrong: string | undefined;
-  for (const token of tokenize(args, known)) {
+  const tokens = tokenize(args, known);
+  for (const token of tokens) {
     if (token.kind === 'positional') operands.push(token.value);
     if (token.kind !== 'option') continue;
     const word = args[token.index] ?? '';
@@ -92,17 +102,20 @@ function parseCommandArgs(
       operands.push(word);
       continue;
     }
-    if (/^-[^-]./.test(word) && token.value === undefined) {
-      wrong ??=
-        l10n.t(
-          'there is no option {0}; a file whose name begins with - goes after --',
-          quoted(word),
-        ) + suggestOption(word, known);
+    const isKnown = (one: (typeof tokens)[number]): boolean =>
+      one.index !== token.index || (one.kind === 'option' && Object.hasOwn(known, one.name));
+    // Short options may be joined, as in `-fn 20`.
+    if (/^-[^-]./.test(word) && !tokens.every(isKnown)) {
+      wrong ??= explainUnknownOption(word, args[token.index + 1], known);
       continue;
     }
     if (token.name === 'help') return { kind: 'help', text: formatCommandHelp(command, width) };
     if (token.name === 'version') return { kind: 'version' };
-    wrong ??= addOption(parsed, token, known);
+    const option = Object.hasOwn(known, token.name) ? known[token.name] : undefined;
+    wrong ??=
+      option === undefined
+        ? explainUnknownOption(token.rawName, token.value ?? args[token.index + 1], known)
+        : addOption(parsed, token, option);
   }
   if (wrong !== undefined) return usageError(command, wrong);
   const asked = validateCommand(command, { values, operands });
@@ -141,13 +154,10 @@ interface ParsedArgs {
 function addOption(
   parsed: ParsedArgs,
   token: { name: string; rawName: string; value: string | undefined },
-  known: CliCommand['options'],
+  option: CliOption,
 ): string | undefined {
   const { values, operands } = parsed;
   const { name, rawName, value = '' } = token;
-  const option = Object.hasOwn(known, name) ? known[name] : undefined;
-  if (option === undefined)
-    return l10n.t('there is no option {0}', quoted(rawName)) + suggestOption(rawName, known);
   if (isSwitch(option)) {
     if (option.operand !== undefined && !(name in values)) operands.push(option.operand);
     values[name] = true;
@@ -162,20 +172,36 @@ function addOption(
   return l10n.t(sentence, rawName, quoted(before), quoted(value));
 }
 
-function suggestOption(typed: string, known: CliCommand['options']): string {
+/** @param next the word after it */
+function explainUnknownOption(
+  typed: string,
+  next: string | undefined,
+  known: CliCommand['options'],
+): string {
+  const fact = l10n.t('there is no option {0}', quoted(typed));
+  const answer = answerOtherOption(typed, next, known);
+  if (answer !== undefined) return `${fact}. ${answer}`;
   const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
     `--${name}`,
     ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
   ]);
-  return suggestClosest(typed, [...spellings, ...builtIn]);
+  const hint = /^-[^-]./.test(typed)
+    ? l10n.t('; a file whose name begins with - goes after --')
+    : '';
+  return fact + hint + suggestClosest(typed, [...spellings, ...builtIn]);
 }
 
 function validateCommand(command: CliCommand, args: CommandArgs): CommandLine {
   const wrong = command.validate(args);
-  return wrong === undefined ? { kind: 'run', command, args } : usageError(command, wrong);
+  return wrong === undefined
+    ? { kind: 'run', command, args }
+    : { ...usageError(command, wrong), typed: { command, args } };
 }
 
-export function usageError({ name }: CliCommand, message: string): CommandLine {
+export function usageError(
+  { name }: CliCommand,
+  message: string,
+): CommandLine & { kind: 'mistake' } {
   return {
     kind: 'mistake',
     message: `${name}: ${message}`,
