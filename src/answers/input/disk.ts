@@ -38,8 +38,13 @@ export interface Disk {
   /**
    * Expands an operand: a file to itself, a folder or archive to its files, recursively and sorted by name.
    * @param beside all file operands
+   * @param onCachedStream receives the folder of each stream in a cache, whose files are left out
    */
-  filesOf(operand: string, beside?: readonly string[]): Promise<readonly string[]>;
+  filesOf(
+    operand: string,
+    beside?: readonly string[],
+    onCachedStream?: (folder: string) => void,
+  ): Promise<readonly string[]>;
   /**
    * Returns undefined if the path is inaccessible. Without this method, every path counts as a
    * different file.
@@ -111,9 +116,10 @@ export function createNodeDisk({ standardInput, ...abortable }: DiskOptions = {}
     firehoseObjects,
     close: () => archives.close(),
     read: (file) => (file === '-' && standardInput ? standardInput() : read(file)),
-    async filesOf(operand, beside) {
+    async filesOf(operand, beside, onCachedStream) {
       const files: string[] = [];
-      for await (const file of listLogFiles(operand, beside, archives, noteFirehoseObject)) {
+      const found = listLogFiles(operand, beside, archives, noteFirehoseObject, onCachedStream);
+      for await (const file of found) {
         if (files.push(file) % filesPerPause === 0) await hostSlicing.pause();
         abortable.signal?.throwIfAborted();
       }

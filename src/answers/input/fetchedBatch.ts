@@ -2,11 +2,22 @@ import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import type { LogStream } from '../../sources/model/logGroup';
-import { EventBatch } from './eventBatch';
+import { ClientBatch } from './clientBatch';
+import type { ClientLineSplitter } from './clientLineSplitter';
+import { type Batch, EventBatch } from './eventBatch';
 
 export interface PrintedEvent extends StreamEvent {
   /** The event arrived late, so newer ones may have been printed already. */
   readonly isLate?: boolean;
+}
+
+/** @param clients reads client logs; without it their lines are stray text */
+export function* toFetchedBatches(
+  entries: readonly StreamEvent[],
+  clients: ClientLineSplitter | undefined,
+): Iterable<Batch> {
+  for (const run of clients?.split(entries) ?? [entries])
+    yield run instanceof ClientBatch ? run : indexFetchedEvents(run);
 }
 
 /** Fetched entries as a batch. Those that are not audit events become stray text. */
@@ -14,8 +25,9 @@ export function indexFetchedEvents(entries: readonly PrintedEvent[]): EventBatch
   const events = entries.map(({ event: { message }, stream: { name, cluster } }, record) => ({
     kind: 'audit' as const,
     message,
-    stream: name,
-    cluster: cluster.name,
+    // The oldest caches name neither.
+    stream: name || undefined,
+    cluster: cluster.name || undefined,
     source: undefined,
     record,
   }));
@@ -23,7 +35,7 @@ export function indexFetchedEvents(entries: readonly PrintedEvent[]): EventBatch
   const entryOf = (row: number): number => part.locationOf(row).record ?? 0;
   const texts: StrayText[] = [];
   let row = 0;
-  for (const { message, stream, record } of events) {
+  for (const { message, stream = '', record } of events) {
     const before = row;
     while (row < part.log.length && entryOf(row) === record) row++;
     if (row > before) continue;

@@ -1,4 +1,4 @@
-import type { Lapse } from '../../sources/archive/lapses';
+import type { ExpiredTime } from '../../cluster/record/recordLog';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from './namedLog';
@@ -23,6 +23,8 @@ export interface LogFile {
   batches(maxKept?: number): Batches;
   /** Whether it can be read only once, like standard input or a pipe. */
   readonly isSingleUse: boolean;
+  /** For a cache: equal for all paths to it. */
+  readonly id?: string;
   /** Undefined if it is not a file on a disk. */
   readonly version?: FileVersion;
   /** For a pipe: hashes it as it is read from now on. The function gives the checksum so far. */
@@ -38,8 +40,8 @@ export interface LogFile {
   readonly isPartial?: boolean;
   /** For a log group: when its reading begins, Unix ms. */
   readonly readAt?: number;
-  /** For a log group that was read through a cache: what expired before it was fetched. */
-  readonly lapses?: () => readonly Lapse[];
+  /** For a cache that was read: what was gone before it could be fetched. */
+  readonly expired?: () => readonly ExpiredTime[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
@@ -65,11 +67,13 @@ interface OtherInputs {
   readonly hasOthers?: boolean;
   /** For a caller that prints a pipe's lines as they arrive. */
   readonly isStreamed?: boolean;
+  /** Whether a cached stream's folder is in use for a log group, and so is no input of its own. */
+  readonly isInUse?: (folder: string) => boolean;
 }
 
 /**
- * Resolves operands to logs. A folder expands to its files, or to itself if empty. A file reached
- * by several paths is read once. A file in a folder is skipped when it is read, if it turns out to
+ * Resolves operands to logs. A folder expands to its files, or to itself if empty, and to its cache if it has no logs.
+ * A file reached by several paths is read once. A file in a folder is skipped when it is read, if it turns out to
  * be no log. One that is given itself is skipped only if it is a checkpoint.
  * A listing of keys or users goes to the notes, and is returned too only if it is also a client log.
  * @param defaultStream the stream name to use if neither the content nor the file name gives one
@@ -87,6 +91,7 @@ export async function resolveLogFiles(
     showsLists = false,
     hasOthers = false,
     isStreamed = false,
+    isInUse,
   }: OtherInputs = {},
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
@@ -109,7 +114,9 @@ export async function resolveLogFiles(
     isStreamed && isOnlyInput
       ? undefined
       : (file: string, listing: Listing) => take(file, listing, isOnlyInput);
-  for (const { file, identity } of await findDistinctFiles(operands, disk, notes)) {
+  const { files, cached } = await findDistinctFiles(operands, disk, notes, isInUse);
+  const caches = await openCaches(cached, hasClients, notes);
+  for (const { file, identity } of files) {
     const isInFolder = !given.has(file);
     const options = { otherwise: defaultStream, identity, clients, isInFolder, onPiped };
     const log = createLogFile(file, disk, options);
@@ -118,12 +125,42 @@ export async function resolveLogFiles(
     if (listing !== undefined) listings.set(log, listing);
   }
   const isAlone =
-    !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
+    !hasOthers &&
+    caches.length === 0 &&
+    [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
   const read = logs.filter((log) => {
     const listing = listings.get(log);
     return listing === undefined || take(log.name, listing, isAlone);
   });
-  return withGuessedHsms(read, defaultStream);
+  return [...caches, ...withGuessedHsms(read, defaultStream)];
+}
+
+/** @param cached maps the folders of cached streams to their operands */
+async function openCaches(
+  cached: ReadonlyMap<string, string>,
+  hasClients: boolean,
+  notes: OperandNotes,
+): Promise<readonly LogFile[]> {
+  if (cached.size === 0) return [];
+  const { openCacheLogs } = await import(/* webpackMode: "eager" */ './cacheLog.js');
+  const logs = await openCacheLogs([...cached.keys()], hasClients);
+  for (const { name, folder } of logs) notes.foundIn(cached.get(folder) ?? folder, name);
+  return logs;
+}
+
+/** Lists an operand's files and, if none of them is a log, the folders of the cached streams in it. */
+export async function expandOperand(
+  operand: string,
+  disk: Disk,
+  beside?: readonly string[],
+): Promise<Record<'files' | 'cachedStreams', readonly string[]>> {
+  const cachedStreams: string[] = [];
+  const files = await disk.filesOf(operand, beside, (folder) => cachedStreams.push(folder));
+  if (cachedStreams.length === 0) return { files, cachedStreams };
+  const others = files.filter((file) => file !== operand);
+  for (const file of others)
+    if ((await probeFile(file, disk)).endsWith('-log')) return { files, cachedStreams: [] };
+  return { files: others, cachedStreams };
 }
 
 /** Expands the operands, without files that were already found by another path or in an archive. */
@@ -131,11 +168,15 @@ async function findDistinctFiles(
   operands: readonly string[],
   disk: Disk,
   notes: OperandNotes,
-): Promise<readonly FoundFile[]> {
+  isInUse: OtherInputs['isInUse'],
+): Promise<{ files: readonly FoundFile[]; cached: ReadonlyMap<string, string> }> {
+  const cached = new Map<string, string>();
   const seen = new Set<string>();
   const found: FoundFile[] = [];
   for (const operand of operands) {
-    for (const file of await disk.filesOf(operand, operands)) {
+    const { files, cachedStreams } = await expandOperand(operand, disk, operands);
+    for (const folder of cachedStreams) if (isInUse?.(folder) !== true) cached.set(folder, operand);
+    for (const file of files) {
       const identity = file === '-' ? undefined : disk.identify?.(file);
       const { id } = identity ?? { id: file };
       if (id !== undefined && seen.has(id)) {
@@ -150,7 +191,7 @@ async function findDistinctFiles(
   const copies = await findArchiveCopies(found, disk, (file) => probeFile(file, disk));
   for (const [copy, file] of copies) notes.copies.set(copy, file);
   if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));
-  return found.filter(({ file }) => !copies.has(file));
+  return { files: found.filter(({ file }) => !copies.has(file)), cached };
 }
 
 /** Reads as much of a regular file as shows what it is. */

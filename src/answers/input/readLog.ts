@@ -72,7 +72,7 @@ export async function readLog(
 function createNamedLog(
   parts: PartJoiner,
   { context }: EventBatch,
-  { name: fileName, readAt, lapses }: LogFile,
+  { name: fileName, readAt, expired }: LogFile,
   input: LogInput,
 ): NamedLog {
   const { log, clusters, locationOf } = parts;
@@ -86,10 +86,7 @@ function createNamedLog(
     clusters,
     input,
     readAt,
-    expired: lapses?.().map(({ stream, from, to }) => ({
-      hsm: stream,
-      time: ((from + to) / 2) * 1000,
-    })),
+    expired: expired?.(),
     isOnDisk: true,
     locationOf,
     pages: undefined,

@@ -88,8 +88,8 @@ export function assertNotItself(
   logs: readonly LogFile[],
   disk: Pick<Disk, 'identify'>,
 ): void {
-  const idOf = ({ name }: LogFile): string =>
-    disk.identify?.(name)?.id ?? name.replace(/^\/aws\/cloudhsm\//, '');
+  const idOf = ({ name, id }: LogFile): string =>
+    id ?? disk.identify?.(name)?.id ?? name.replace(/^\/aws\/cloudhsm\//, '');
   const copies = new Set('files' in reference ? reference.files.map(idOf) : []);
   const own = logs.find((log) => copies.has(idOf(log)));
   if (own === undefined) return;

@@ -1,14 +1,18 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { parseAmount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { ArchivedStreams } from '../../sources/archive/archivedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import { awsCauseOf } from '../../sources/cloudwatch/errors/awsErrorKind';
+import { cacheFolder } from '../../sources/files/pathNames';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
 import { allTime } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
-import { ClientBatch } from '../../answers/input/clientBatch';
+import { archiveNotes, findExpiredTimes } from '../../answers/input/archiveNotes';
 import type { Note } from '../../answers/input/note';
 import { type ExpiringLog, fetchGroupRetention } from '../../answers/input/groupLog';
 import { UnfetchedParts } from '../../answers/input/inputErrors';
@@ -22,9 +26,10 @@ import {
   connectToCloudWatch,
 } from '../connection/connectionOptions';
 import { parseGroupOperand, validateGroups } from '../connection/groupOperands';
-import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
-import { ClientLineSplitter } from './clientLineSplitter';
+import { toFetchedBatches } from '../../answers/input/fetchedBatch';
+import { ClientLineSplitter } from '../../answers/input/clientLineSplitter';
 import { PeriodFetch } from './periodFetch';
+import type { LastEvents } from '../../sources/fetch/newestEvents';
 import { OrderedFetch } from '../../sources/fetch/orderedFetch';
 
 type GroupFetch = OrderedFetch | PeriodFetch | ArchivedStreams;
@@ -36,6 +41,8 @@ interface GroupOptions {
   readonly since?: number | undefined;
   /** The printed times that are needed, if not all are. */
   readonly period?: MsRange | undefined;
+  /** The last events, if no others are needed. */
+  readonly last?: LastEvents | undefined;
   readonly onFetched?: ((events: number) => void) | undefined;
 }
 
@@ -56,11 +63,11 @@ export function openGroupLog(
   return {
     name,
     isSingleUse: true,
-    isPartial: options.period !== undefined,
+    isPartial: (options.period ?? options.last) !== undefined,
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
     },
-    lapses: () => (fetched instanceof ArchivedStreams ? fetched.lapses : []),
+    expired: () => (fetched instanceof ArchivedStreams ? findExpiredTimes(fetched.report) : []),
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     async hsms() {
       const health = await source?.health?.();
@@ -90,8 +97,7 @@ export function openGroupLog(
           mayBePath = false;
           if (omissionNotes(name, fetched).length > 0) io.requireExitCode?.();
           options.onFetched?.(events.length);
-          for (const run of clients?.split(events) ?? [events])
-            yield run instanceof ClientBatch ? run : indexFetchedEvents(run);
+          yield* toFetchedBatches(events, clients);
         }
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
       } catch (error) {
@@ -114,13 +120,9 @@ export function openGroupLog(
 
 /** Says what is missing among the events that have been yielded so far. */
 function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
-  const { deleted = [], damage = [] } = fetched instanceof ArchivedStreams ? fetched : {};
   return [
     ...unreadMessages(fetched.unread).map((sentence): Note => ({ code: 'unread', file, sentence })),
-    ...deleted.map(({ stream: hsm, sentence, hasExpired }): Note => {
-      return { code: hasExpired ? 'skipped' : 'deleted-stream', file: undefined, hsm, sentence };
-    }),
-    ...damage.map((one): Note => ({ code: 'damaged-cache', file: undefined, ...one })),
+    ...(fetched instanceof ArchivedStreams ? archiveNotes(fetched.report) : []),
   ];
 }
 
@@ -130,7 +132,7 @@ async function createGroupFetch(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  { since = allTime.from, period }: GroupOptions,
+  { since = allTime.from, period, last }: GroupOptions,
 ): Promise<GroupFetch> {
   const cluster = parseGroupOperand(args.operands[0] ?? '');
   const folder = stringValue(args, 'cache');
@@ -138,16 +140,22 @@ async function createGroupFetch(
   if (folder === undefined) {
     if (refetch !== undefined) printNote(io, l10n.t('--refetch has no effect without --cache.'));
     const streams = await listRequestedStreams(args, source, cluster, signal);
-    const request = { source, streams, signal, onRetry: retryReporter(io) };
+    const request = { source, streams, signal, last, onRetry: retryReporter(io) };
     return period === undefined
       ? new OrderedFetch({ ...request, range: { ...allTime, from: since } })
       : new PeriodFetch({ ...request, range: period });
   }
   // Always list the streams: the cache needs their ARNs and their creation and ingestion times.
-  const listed = await listAllStreams(source, cluster, signal);
-  const streams = namedStreams(args)?.map(
-    (name) => listed.find((stream) => stream.name === name) ?? { cluster, name },
-  );
+  const listed = await listAllStreams(source, cluster, signal).catch((error: unknown) => {
+    const isGone = awsCauseOf(error).name === 'ResourceNotFoundException';
+    if (!isGone || !(error instanceof HumanError) || !existsSync(join(folder, cacheFolder)))
+      throw error;
+    const advice = l10n.t(
+      'To read the cached events without AWS, pass {0} instead of the log group.',
+      join(folder, cacheFolder),
+    );
+    throw new HumanError(`${error.message} ${advice}`, undefined, { cause: error });
+  });
   const { region, endpoint = '' } = await resolveConnection(args);
   const redirected = (await source.endpoints?.()) ?? [];
   return new ArchivedStreams({
@@ -155,8 +163,8 @@ async function createGroupFetch(
     folder,
     key: [region, endpoint, ...redirected.map(({ url }) => url)],
     cluster,
-    streams: streams ?? listed,
     listed,
+    names: namedStreams(args),
     refetchMs: refetch === undefined ? undefined : Math.ceil(parseAmount(refetch) / 1000),
     clock: systemClock,
     random: () => Math.random(),

@@ -5,7 +5,8 @@ import { connectionOptions } from '../connection/connectionOptions';
 import { parseGroupOperand } from '../connection/groupOperands';
 import { type CommandArgs, stringValue } from '../command';
 import type { InputProblems } from './inputProblems';
-import type { Io } from '../io';
+import { type Io, printNote } from '../io';
+import { expandOperand } from '../../answers/input/logFile';
 
 /**
  * A cluster id, an ARN, `/aws/…`, `/ecs/…` or a centralised `…/aws/cloudhsm/cluster-…`. Any other path is
@@ -27,22 +28,50 @@ export function isGroupOperand(
 
 function holdsCache(operand: string, args: CommandArgs): boolean {
   const cache = stringValue(args, 'cache');
-  return (
-    cache !== undefined &&
-    (path.resolve(cache) + path.sep).startsWith(path.resolve(operand) + path.sep)
+  return cache !== undefined && isWithin(cache, operand);
+}
+
+export function isWithin(inner: string, folder: string): boolean {
+  return (path.resolve(inner) + path.sep).startsWith(path.resolve(folder) + path.sep);
+}
+
+/** Whether an operand that exists locally was probably meant as a log group. */
+function isAmbiguous(operand: string, { values }: CommandArgs): boolean {
+  const asksAws = ['cache', ...Object.keys(connectionOptions)].some(
+    (name) => values[name] !== undefined,
   );
+  return (asksAws ? logGroupPattern : clusterId).test(operand);
+}
+
+/** Replaces a cluster's id by its log group if the folder of that name is a cache, whose events may be stale. */
+export async function withoutCachesNamedAsClusters(
+  args: CommandArgs,
+  io: Io,
+): Promise<CommandArgs> {
+  const operands: string[] = [];
+  for (const operand of args.operands) {
+    const { logGroup } = parseGroupOperand(operand);
+    const isLocal =
+      logGroup !== operand && isAmbiguous(operand, args) && !isGroupOperand(operand, args, io);
+    const isCache = isLocal && (await expandOperand(operand, io)).cachedStreams.length > 0;
+    if (isCache)
+      printNote(
+        io,
+        l10n.t('{0}: reading CloudWatch, not the cache of this name. For that, use ./{0}', operand),
+      );
+    operands.push(isCache ? logGroup : operand);
+  }
+  return { ...args, operands };
 }
 
 /** Splits the operands into log groups and files, and prints a note on each ambiguous one. */
 export async function splitOperands(
-  args: CommandArgs,
+  typed: CommandArgs,
   io: Io,
   problems: InputProblems,
 ): Promise<Record<'groups' | 'files', readonly string[]>> {
+  const args = await withoutCachesNamedAsClusters(typed, io);
   const groups = new Set(args.operands.filter((operand) => isGroupOperand(operand, args, io)));
-  const asksAws = ['cache', ...Object.keys(connectionOptions)].some(
-    (name) => args.values[name] !== undefined,
-  );
   const files: string[] = [];
   for (const operand of args.operands) {
     if (groups.size > 0 && holdsCache(operand, args)) {
@@ -59,7 +88,7 @@ export async function splitOperands(
     }
     if (groups.has(operand)) continue;
     files.push(operand);
-    if ((asksAws ? logGroupPattern : clusterId).test(operand) && io.identify !== undefined)
+    if (isAmbiguous(operand, args) && io.identify !== undefined)
       problems.add('skipped', operand, localMessage(operand));
   }
   return { groups: [...groups], files };

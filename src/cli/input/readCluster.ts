@@ -11,7 +11,7 @@ import { trackReading, runWithStatus } from '../terminal/progress';
 import { cacheOption, connectionOptions, refetchOption } from '../connection/connectionOptions';
 import { openGroupLog } from './groupLog';
 import { parseGroupOperand } from '../connection/groupOperands';
-import { splitOperands } from './operands';
+import { isWithin, splitOperands } from './operands';
 import { allTime, toMsRange } from '../../sources/model/timeRange';
 import { formatOption, sampleOption, validateFiles } from '../options/inputOptions';
 import type { LogSet } from '../../answers/logSet/logSet';
@@ -19,6 +19,7 @@ import { listedAtOption, buildListedSet } from './listings';
 import type { NamedLog } from '../../answers/input/namedLog';
 import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
+import type { LastEvents } from '../../sources/fetch/newestEvents';
 import { TextSpill } from '../../sources/files/textSpill';
 import { periodOptions, resolvePeriod } from './periodOptions';
 import { atOnce } from '../../log/collections/slices';
@@ -48,6 +49,8 @@ interface ReadingOptions {
   readonly isStreamed?: boolean;
   /** Whether events outside the period can affect the output. By default they can. */
   readonly needsHistory?: boolean;
+  /** The last events of a log group, if only those are printed. */
+  readonly last?: LastEvents | undefined;
 }
 
 /** Resolves operands to a cluster's logs. */
@@ -55,7 +58,7 @@ export async function openOperands(
   args: CommandArgs,
   io: Io,
   problems: InputProblems,
-  { hasClients = false, isStreamed = false, needsHistory = true }: ReadingOptions = {},
+  { hasClients = false, isStreamed = false, needsHistory = true, last }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
   const { groups, files } = await splitOperands(args, io, problems);
   const { cache, checkpoint } = args.values;
@@ -69,12 +72,15 @@ export async function openOperands(
   const logOf = (group: string): LogFile => {
     // The lines of a client log are numbered from the start of their stream.
     const isOfHsms = parseGroupOperand(group).name.startsWith('cluster-');
-    const isPartial = hasPeriod && isOfHsms && cache === undefined && !needsHistory;
+    const isPartial =
+      (hasPeriod || last !== undefined) && isOfHsms && cache === undefined && !needsHistory;
     return openGroupLog(
       group,
       own,
       io,
-      isPartial ? { hasClients, period: range } : { hasClients, onFetched },
+      isPartial
+        ? { hasClients, period: hasPeriod ? range : undefined, last }
+        : { hasClients, onFetched },
     );
   };
   return [
@@ -82,6 +88,8 @@ export async function openOperands(
     ...(await resolveLogFiles(files, io, stringValue(args, 'stream'), problems, hasClients, {
       hasOthers: groups.length > 0,
       isStreamed,
+      isInUse: (folder) =>
+        groups.length > 0 && typeof cache === 'string' && isWithin(folder, cache),
     })),
   ];
 }

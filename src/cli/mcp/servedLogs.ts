@@ -144,12 +144,16 @@ export class ServedLogs {
   private async fileVersions(): Promise<string> {
     const { args, io } = this;
     const operands = [...args.operands, stringValue(args, 'rules') ?? []].flat();
-    const files = await Promise.all(operands.map((word) => io.filesOf(word)));
+    const cached: string[] = [];
+    const note = (folder: string) => cached.push(`${folder} ${io.identify?.(folder)?.touched}`);
+    // With a log group, each reading changes the cache.
+    const onCachedStream = 'cache' in args.values ? undefined : note;
+    const files = await Promise.all(operands.map((word) => io.filesOf(word, [], onCachedStream)));
     const versions = files.flat().map((file) => {
       const { id, size, touched } = io.identify?.(file) ?? {};
       return id === undefined ? file : [file, id, size, touched].join(' ');
     });
-    return versions.join('\n');
+    return [...versions, ...cached.sort()].join('\n');
   }
 
   private failure(sentence: string): HumanError {

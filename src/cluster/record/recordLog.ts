@@ -1,3 +1,4 @@
+import type { UsecsRange } from '../../log/time/units';
 import type { EventTable } from '../../log/table/eventTable';
 import type { Float64ArrayOf } from '../../log/collections/typedArrays';
 
@@ -16,8 +17,14 @@ export interface RecordLog {
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
   /** The present, with a day to spare for clocks that differ. Unix µs. */
   readonly now?: number;
-  /** A time (Unix µs) within each gap whose events are known to have expired. */
-  readonly expired?: readonly { readonly hsm: string; readonly time: number }[] | undefined;
+  readonly expired?: readonly ExpiredTime[] | undefined;
+}
+
+/** A time in which an HSM's events, if it had any, are known to be gone before they could be read. */
+export interface ExpiredTime extends UsecsRange {
+  readonly hsm: string;
+  /** A moment within the gap that those events have left, if there is one. Unix µs. */
+  readonly inGap?: number | undefined;
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */

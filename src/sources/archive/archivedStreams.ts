@@ -1,22 +1,20 @@
 import { mkdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { printable } from '../../log/text/printable';
-import { formatEventCount } from '../../log/text/quantities';
-import { isoTime } from '../../log/time/moments';
 import { mergeCachedStreams, type StreamEvent } from '../fetch/streamMerge';
 import type { FetchTarget } from '../fetch/lanePlan';
 import { planRefetch, maxLateMs } from '../fetch/refetchPlan';
 import { type FetchOptions, RangeFetch, type UnreadRange } from '../fetch/rangeFetch';
-import { type DeletedStream, identityOf, StreamFolders } from '../fetch/streamFolders';
-import type { Cluster, KnownStream, LogStream, StoredEvent } from '../model/logGroup';
+import { identityOf, type LabelledFolder, StreamFolders } from '../fetch/streamFolders';
+import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
 import { type DirectoryOptions, diskDirectory } from '../cache/cacheDirectory';
 import { durableCacheFiles, type CacheFiles } from '../cache/cacheFiles';
 import { allTime, endOfTime } from '../model/timeRange';
-import { EventArchive, explainArchiveError } from './eventArchive';
-import { findLapses, findLastSeen, type Lapse, markExpired } from './lapses';
-import { checkLeftovers, findLoss } from './losses';
-import { listTallies, renewTally } from './tallies';
+import { ArchiveReport } from './archiveReport';
+import { forgetDeletion, recordDeletion } from './deletions';
+import { type ArchivedStream, EventArchive, explainArchiveError } from './eventArchive';
+import { type Expiry, findOldestKept, renewExpiry } from './expiry';
+import { findUnreadTimes, recordLapses } from './lapses';
 import { cacheFolder } from '../files/pathNames';
 
 export interface ArchivedStreamsOptions extends Pick<
@@ -29,37 +27,23 @@ export interface ArchivedStreamsOptions extends Pick<
   /** The region and every endpoint that is set, which begin each stream's `alias` in the cache. */
   readonly key: readonly string[];
   readonly cluster: Cluster;
-  /** The streams to read, and all that the log group has. */
-  readonly streams: readonly KnownStream[];
+  /** All streams that the log group has. */
   readonly listed: readonly LogStream[];
+  /** The streams to read; by default all, including deleted ones that the cache has. */
+  readonly names?: readonly string[] | undefined;
   /** How far back cached events are fetched again; by default as far as events can be late. */
   readonly refetchMs?: number | undefined;
   /** Receives warnings about problems that do not stop the read. */
   readonly tell: (sentence: string) => void;
 }
 
-/** Damage to the archive that fetching could not repair. */
-export interface ArchiveDamage {
-  /** The stream, if it is known. */
-  readonly hsm?: string;
-  readonly sentence: string;
-  readonly sha256?: string;
-}
-
-interface ArchivedTarget extends FetchTarget {
-  /** The tallies that its folder had when it was opened. */
-  readonly tallies: readonly string[];
-}
-
 /**
- * Reads whole streams through an archive, and fetches only what it lacks. `unread`, `deleted`, `lapses` and `damage`
- * are set before the first event is yielded, because the caller may stop early.
+ * Reads whole streams through an archive, and fetches only what it lacks. `unread` and `report` are set before the
+ * first event is yielded, because the caller may stop early.
  */
 export class ArchivedStreams {
   unread: readonly UnreadRange[] = [];
-  deleted: readonly DeletedStream[] = [];
-  readonly lapses: Lapse[] = [];
-  readonly damage: ArchiveDamage[] = [];
+  readonly report = new ArchiveReport();
   private readonly directory: DirectoryOptions;
   private readonly archive: EventArchive;
 
@@ -82,61 +66,120 @@ export class ArchivedStreams {
   }
 
   private async update(): Promise<readonly FetchTarget[]> {
-    const { source, cluster, clock, key, streams, listed, tell } = this.options;
-    const { archive } = this;
+    const { source, cluster, key, listed, names, tell } = this.options;
+    const { archive, directory, report } = this;
     // Logs name users, and a client's may hold a password.
-    await mkdir(this.directory.folder, { recursive: true, mode: 0o700 });
+    await mkdir(directory.folder, { recursive: true, mode: 0o700 });
     const alias = (stream: KnownStream) => [...key, cluster.logGroup, ...identityOf(stream)];
     const folders = await StreamFolders.of(archive, { source, cluster, alias });
-    if (streams.some((stream) => folders.isElsewhere(stream)))
+    if (listed.some((stream) => this.isWanted(stream) && folders.isElsewhere(stream)))
       tell(
         l10n.t(
           'This log group was cached through another endpoint of CloudWatch Logs, so it is fetched again. To read its expired events, use that endpoint.',
         ),
       );
-    // First, so that a run which fails still names the folders that must be kept.
-    this.deleted = await folders.findDeleted(listed, clock.now());
-    const targets: ArchivedTarget[] = [];
-    for (const stream of streams) targets.push(await this.open(stream, folders));
+    const expiry = await this.renewExpiry(folders);
+    // First, so that a run which fails still reports them.
+    const deleted = await this.openDeleted(folders.findUnlisted(listed), expiry);
+    const known = [...listed, ...deleted.map(({ stream }) => stream)].map(({ name }) => name);
+    const unknown = (names ?? []).flatMap((name) =>
+      known.includes(name) ? [] : { cluster, name },
+    );
+    const targets: (ArchivedStream & FetchTarget)[] = [];
+    for (const stream of [...listed.filter((one) => this.isWanted(one)), ...unknown])
+      targets.push(await this.open(stream, folders));
     if (archive.hasNewDamage)
       tell(
         l10n.t(
           'Part of the cache is damaged, so it is fetched again. The old files are kept as *.damaged.',
         ),
       );
+    await this.recordLapses(targets, expiry);
     await this.fetchNew(targets);
-    for (const target of targets) {
+    const all = [...deleted, ...targets];
+    for (const target of all) {
       await archive.consolidate(target.cache);
-      if (this.unread.some(({ stream }) => stream === target.stream)) continue;
-      await renewTally(this.directory.files, target.cache, target.tallies);
-      await this.reportLapses(target, folders);
-      await this.reportLosses(target);
+      await report.addLapses(directory, target);
+      if (!this.unread.some(({ stream }) => stream === target.stream))
+        await report.addLosses(directory, target);
     }
-    for (const folder of archive.unidentified) {
-      const sentence = l10n.t(
-        'The file stream.json in {0} is damaged, so that folder may hold a deleted log stream. Restore the file from a backup, or move the folder out of the cache.',
-        printable(folder, 1024),
-      );
-      this.damage.push({ sentence });
-    }
-    return targets;
+    report.unidentified.push(...archive.unidentified);
+    return all;
   }
 
-  private async open(stream: KnownStream, folders: StreamFolders): Promise<ArchivedTarget> {
+  private isWanted({ name }: KnownStream): boolean {
+    return this.options.names?.includes(name) ?? true;
+  }
+
+  /** By the service's clock, Unix ms. */
+  private get now(): number {
+    return this.options.clock.now() + (this.options.source.clockAhead ?? 0);
+  }
+
+  private async renewExpiry(folders: StreamFolders): Promise<Expiry> {
+    const { folder, files } = this.directory;
+    const { id, names } = folders.identifyGroup(this.options.listed);
+    const retentionMs = await folders.readRetentionMs();
+    const findFirstReading = async (): Promise<number> => {
+      let first = Infinity;
+      for (const name of names)
+        for (const { readAt } of (await this.archive.peek(name)).listSegments())
+          first = Math.min(first, readAt);
+      return first;
+    };
+    const file = path.join(folder, `retention-${id}.json`);
+    return renewExpiry(files, file, { now: this.now, retentionMs, findFirstReading });
+  }
+
+  /** Reports all deleted streams, and returns those that are to be read. */
+  private async openDeleted(
+    unlisted: readonly LabelledFolder[],
+    expiry: Expiry,
+  ): Promise<readonly ArchivedStream[]> {
+    const { cluster } = this.options;
+    const deleted: ArchivedStream[] = [];
+    for (const [folder, { name, arn, creationTime = 0, lapses }] of unlisted) {
+      const archived = await this.archive.open(
+        folder,
+        { cluster, name, arn, creationTime },
+        lapses,
+      );
+      await recordDeletion(this.directory.files, archived, expiry, this.now);
+      await this.report.addDeletion(this.directory, archived);
+      if (this.isWanted(archived.stream)) deleted.push(archived);
+    }
+    return deleted;
+  }
+
+  private async open(
+    stream: KnownStream,
+    folders: StreamFolders,
+  ): Promise<ArchivedStream & FetchTarget> {
     const { refetchMs } = this.options;
-    const { files } = this.directory;
     const folder = await folders.findFolder(stream);
     // Write the label before any event. Without it, a later run could not report that the stream was deleted.
     await folders.writeLabel(folder, stream);
-    const tallies = await listTallies(files, path.join(this.directory.folder, folder));
-    const cache = await this.archive.openVerified(folder);
+    const archived = await this.archive.open(folder, stream, folders.labelledLapses(folder));
+    const { cache } = archived;
+    await forgetDeletion(this.directory.files, cache.folder);
     const late = await planRefetch(stream, cache, allTime, { refetchMs, isThorough: true });
-    const lastSeen = await findLastSeen(cache);
-    const onExpired = async (events: readonly StoredEvent[]): Promise<void> => {
-      for (const { timestamp } of events)
-        if (lastSeen.has(timestamp)) await markExpired(files, cache, timestamp);
-    };
-    return { stream, cache, ...late, onExpired, tallies };
+    return { ...archived, ...late };
+  }
+
+  private async recordLapses(targets: readonly ArchivedStream[], expiry: Expiry): Promise<void> {
+    const { source, listed, signal } = this.options;
+    let { expiredBefore } = expiry;
+    if (expiry.retentionMs === undefined) {
+      const unreadFrom = targets
+        .flatMap(findUnreadTimes)
+        .map(({ from }) => (from === 0 ? expiry.firstKept : from))
+        .reduce((least, time) => Math.min(least, time), Infinity);
+      const oldest = await findOldestKept(source, listed, { now: this.now, unreadFrom }, signal);
+      expiredBefore = Math.max(expiredBefore, oldest);
+    }
+    // A stream that is named but not listed has no folder.
+    for (const target of targets.filter(({ stream }) => 'kind' in stream))
+      await recordLapses(this.directory.files, target, { ...expiry, expiredBefore });
   }
 
   /**
@@ -166,47 +209,6 @@ export class ArchivedStreams {
     this.unread = fetching.unread;
     // The cache covers the part that failed, but may lack its late events.
     if (fetching.failure !== undefined && this.unread.length === 0) throw fetching.failure;
-  }
-
-  private async reportLapses(
-    { stream, cache }: FetchTarget,
-    folders: StreamFolders,
-  ): Promise<void> {
-    const labelled = folders.labelledLapses(path.basename(cache.folder));
-    for (const { from, to } of await findLapses(this.directory.files, cache, labelled)) {
-      this.lapses.push({ stream: stream.name, from, to });
-      this.options.tell(
-        l10n.t(
-          'The events of {0} between {1} and {2} expired before they were cached. Fill the cache more often than events expire.',
-          printable(stream.name, 64),
-          isoTime(from),
-          isoTime(to),
-        ),
-      );
-    }
-  }
-
-  private async reportLosses({ stream, cache }: FetchTarget): Promise<void> {
-    const name = printable(stream.name, 64);
-    const loss = await findLoss(this.directory.files, cache);
-    if (loss !== undefined) {
-      const sentence = l10n.t(
-        'The cache is damaged, and up to {0} of {1} could not be fetched again. Restore {2} from a backup, or move its *.damaged files elsewhere to accept the loss.',
-        formatEventCount(loss.events),
-        name,
-        printable(cache.folder, 1024),
-      );
-      this.damage.push({ hsm: stream.name, sentence, sha256: loss.sha256 });
-    }
-    for (const file of await checkLeftovers(this.directory, cache)) {
-      this.options.tell(
-        l10n.t(
-          'Some expired events of {0} are left out, because their file has no index: {1}. Keep it elsewhere as evidence.',
-          name,
-          printable(file, 1024),
-        ),
-      );
-    }
   }
 }
 

@@ -10,13 +10,24 @@ import {
   textFileName,
 } from '../cache/segment';
 import { inUseMs, CacheDirectory } from '../cache/cacheDirectory';
-import { ifMissing, isDiskFull } from '../cache/cacheFiles';
+import { createMarker, ifMissing, isDiskFull } from '../cache/cacheFiles';
 import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../cache/streamLabel';
 import type { StreamCache } from '../cache/streamCache';
+import type { KnownStream } from '../model/logGroup';
+import type { MsRange } from '../../log/time/units';
+import { readTallies, type Tallies } from './tallies';
+
+/** A stream's folder in an archive, with the tallies that it had when it was opened. */
+export interface ArchivedStream extends Tallies {
+  readonly stream: KnownStream;
+  readonly cache: StreamCache;
+  /** The lapses in its label, where releases up to 0.5.0 recorded them. */
+  readonly labelledLapses: readonly MsRange[];
+}
 
 /**
  * The folder of `--cache`. It never evicts, because it has the only copy of expired events: a segment is deleted only
- * after all its events are found in others, and a file that cannot be opened is an error. Losses and lapses are
+ * after all its events are found in others, and a file that cannot be opened is an error. Losses are
  * derived from the files in every run, so a killed run forgets none.
  */
 export class EventArchive extends CacheDirectory {
@@ -26,10 +37,20 @@ export class EventArchive extends CacheDirectory {
   hasNewDamage = false;
 
   /** Opens a stream's folder, after setting aside the segments that fail their checksum. */
-  async openVerified(name: string): Promise<StreamCache> {
+  async open(
+    name: string,
+    stream: KnownStream,
+    labelledLapses: readonly MsRange[] = [],
+  ): Promise<ArchivedStream> {
     const { files } = this.options;
     const folder = path.join(this.options.folder, name);
+    const tallies = await readTallies(files, folder);
     const names = await files.list(folder);
+    // The markers of 0.6.0 are empty, and some tools leave empty files out of a copy.
+    for (const marker of names.filter((file) => /^(?:held|expired)-/.test(file))) {
+      const size = await files.size(path.join(folder, marker)).catch(ifMissing(undefined));
+      if (size === 0) await createMarker(files, folder, marker);
+    }
     for (const segment of names.flatMap((file) => parseIndexFileName(file) ?? [])) {
       const state = await checkSegment(files, folder, segment);
       if (state === 'intact' || state === 'removed') continue;
@@ -38,7 +59,7 @@ export class EventArchive extends CacheDirectory {
       await this.setAside(path.join(folder, textFileName(segment)));
       await this.setAside(path.join(folder, indexFileName(segment)));
     }
-    return this.peek(name);
+    return { stream, cache: await this.peek(name), labelledLapses, ...tallies };
   }
 
   /** Makes every stored event readable, and then removes the segments that hold only duplicates. */

@@ -1,72 +1,115 @@
 /**
- * Finds the events that expired between two runs, so that an audit does not take them for removed.
- *
- * If the last event that an earlier run saw has expired, its successors may have expired too. That is
- * recorded at once, as an empty file named after its time, so no failure or second run can lose it.
+ * A lapse is time that left the retention period before any reading covered it. An audit must not take its events for
+ * removed. It is recorded before the stream is fetched, because afterwards the time looks like any other without events.
  */
+import * as path from 'node:path';
 import { rebootCounterOf, sequenceOf } from '../model/storedEvents';
 import type { StoredEvent } from '../model/logGroup';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
-import type { StreamCache } from '../cache/streamCache';
-import { allTime, endOfTime } from '../model/timeRange';
+import { settleMs, type StreamCache } from '../cache/streamCache';
+import { allTime, endOfTime, subtractRanges } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
+import type { ArchivedStream } from './eventArchive';
+import type { Expiry } from './expiry';
 
-/** A time in which a stream's events expired before the cache could fetch them. Unix ms. */
+/** A lapse in which a stream has, or may have, events. Unix ms. */
 export interface Lapse extends MsRange {
   readonly stream: string;
+  /** The times of the events on either side, if their sequence numbers show that others are missing. */
+  readonly gap?: MsRange;
 }
 
-const markerName = /^expired-(\d+)$/;
+const markerName = /^lapse-(\d+)-(\d+)$/;
+/** 0.6.0 named its marker after the last event before the lapse. */
+const formerMarkerName = /^expired-(\d+)$/;
 
-/**
- * Returns the times of the events at which earlier runs ended. There are several if a run failed
- * after it had fetched the newest events.
- */
-export async function findLastSeen(cache: StreamCache): Promise<Set<number>> {
-  // A time that no segment covers was damaged or deleted, and must not pass for a lapse.
-  const outdated = cache
-    .rangesToFetch(allTime, () => 0)
-    .flatMap((part) => cache.cachedRanges(part));
-  const times = new Set<number>();
-  for (const { to } of outdated) {
-    const time = await cache.lastTime(to);
-    if (time !== undefined) times.add(time);
+/** The times that no reading has covered, oldest first. What a tally has counted was read, even if its file is lost. */
+export function findUnreadTimes({ cache, countedBefore }: ArchivedStream): readonly MsRange[] {
+  const unread = cache.rangesToFetch(allTime, () => 0);
+  return unread.flatMap((part) => subtractRanges(part, [{ from: 0, to: countedBefore }]));
+}
+
+export async function recordLapses(
+  files: CacheFiles,
+  archived: ArchivedStream,
+  { firstKept, expiredBefore }: Expiry,
+): Promise<void> {
+  const { cache, stream } = archived;
+  // If a failed first run is repeated at once, the log only begins a little later.
+  const start = Math.max(firstKept + settleMs, stream.creationTime ?? 0);
+  for (const unread of findUnreadTimes(archived)) {
+    const isBeginning = (await cache.lastTime(unread.from)) === undefined;
+    const from = isBeginning ? Math.max(unread.from, start) : unread.from;
+    const to = Math.min(unread.to, expiredBefore);
+    if (from >= to) continue;
+    const known = parseMarkers(await files.list(cache.folder)).filter((one) => one.from === from);
+    if (known.some((one) => one.to >= to)) continue;
+    await createMarker(files, cache.folder, `lapse-${from}-${to}`);
+    for (const one of known) await files.remove(path.join(cache.folder, `lapse-${from}-${one.to}`));
   }
-  return times;
 }
 
-/** @param time of an expired event that `findLastSeen` returned, in Unix ms */
-export function markExpired(files: CacheFiles, cache: StreamCache, time: number): Promise<void> {
-  return createMarker(files, cache.folder, `expired-${time}`);
-}
-
-/** @param labelled the lapses in the stream's label, where releases up to 0.5.0 recorded them */
+/** Returns the recorded lapses of a stream, except those in which it provably had no events. */
 export async function findLapses(
   files: CacheFiles,
-  cache: StreamCache,
-  labelled: readonly MsRange[],
-): Promise<readonly MsRange[]> {
+  { stream: { name: stream }, cache, labelledLapses }: ArchivedStream,
+): Promise<readonly Lapse[]> {
   const names = await files.list(cache.folder);
-  const marked = names.flatMap((name) => markerName.exec(name)?.[1] ?? []).map(Number);
-  const lapses: MsRange[] = [];
-  for (const from of new Set([...labelled.map((lapse) => lapse.from), ...marked])) {
-    const last = (await cache.collect({ from, to: from + 1 })).at(-1);
-    const next = await firstEventAfter(cache, from);
-    if (last && next && !isSuccessor(last, next)) lapses.push({ from, to: next.timestamp });
+  /** By the last event before them, because one gap can hold several lapses. */
+  const lapses = new Map<number | undefined, Lapse>();
+  const marked = names.flatMap((name) => formerMarkerName.exec(name)?.[1] ?? []).map(Number);
+  for (const time of [...labelledLapses.map(({ from }) => from), ...marked]) {
+    const { last, next } = await findEventsAround(cache, time + 1);
+    const gap = findGap(last, next);
+    if (gap !== undefined) lapses.set(gap.from, { stream, ...gap, gap });
   }
-  return lapses;
+  for (const { from, to } of parseMarkers(names)) {
+    const { last, next } = await findEventsAround(cache, from);
+    if (last === undefined ? isFirstEvent(next, from) : isComplete(last, next)) continue;
+    const gap = findGap(last, next);
+    const earlier = lapses.get(last?.timestamp)?.from ?? from;
+    lapses.set(last?.timestamp, { stream, from: earlier, to, ...(gap && { gap }) });
+  }
+  return [...lapses.values()];
 }
 
-async function firstEventAfter(cache: StreamCache, time: number): Promise<StoredEvent | undefined> {
-  for await (const [event] of cache.events({ from: time + 1, to: endOfTime })) return event;
-  return undefined;
+/** Oldest first. */
+function parseMarkers(names: readonly string[]): readonly MsRange[] {
+  const ranges = names.flatMap((name) => {
+    const [, from, to] = markerName.exec(name) ?? [];
+    return from === undefined ? [] : { from: Number(from), to: Number(to) };
+  });
+  return ranges.sort((one, other) => one.from - other.from || one.to - other.to);
 }
 
-/** Whether two events have consecutive sequence numbers. Each boot starts at 0. */
-function isSuccessor(event: StoredEvent, next: StoredEvent): boolean {
-  const sequence = sequenceOf(event);
-  if (sequence === undefined) return true;
-  const reboots = (rebootCounterOf(next) ?? 0) - (rebootCounterOf(event) ?? 0);
-  if (sequenceOf(next) === 0n) return reboots <= 1;
-  return reboots === 0 && sequenceOf(next) === sequence + 1n;
+/** Events expire oldest first, so only those between these two can have expired unseen. */
+async function findEventsAround(
+  cache: StreamCache,
+  time: number,
+): Promise<{ readonly last: StoredEvent | undefined; readonly next?: StoredEvent | undefined }> {
+  const from = (await cache.lastTime(time)) ?? time;
+  const last = (await cache.collect({ from, to: time })).at(-1);
+  for await (const [next] of cache.events({ from: time, to: endOfTime })) return { last, next };
+  return { last };
+}
+
+/** Whether a stream begins with this event, just as its lapse does. */
+function isFirstEvent(event: StoredEvent | undefined, lapsedFrom: number): boolean {
+  return event !== undefined && sequenceOf(event) === 0n && event.timestamp < lapsedFrom + settleMs;
+}
+
+/** Whether nothing can lie between two events, or after the last. */
+function isComplete(last: StoredEvent, next: StoredEvent | undefined): boolean {
+  if (next === undefined) return /^Opcode\s*:\s*END_MARKER_OPCODE\b/m.test(last.message);
+  const sequence = sequenceOf(last);
+  const isSameBoot = rebootCounterOf(last) === rebootCounterOf(next);
+  return sequence !== undefined && isSameBoot && sequenceOf(next) === sequence + 1n;
+}
+
+/** The times of two events, if others are surely missing between them. Each boot starts at 0. */
+function findGap(last?: StoredEvent, next?: StoredEvent): MsRange | undefined {
+  if (!last || !next || sequenceOf(last) === undefined || isComplete(last, next)) return undefined;
+  const reboots = (rebootCounterOf(next) ?? 0) - (rebootCounterOf(last) ?? 0);
+  if (sequenceOf(next) === 0n && reboots <= 1) return undefined;
+  return { from: last.timestamp, to: next.timestamp };
 }

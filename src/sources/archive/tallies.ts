@@ -1,7 +1,7 @@
 /**
  * Finds events whose files have vanished, which no checksum can show.
  *
- * A tally is an empty file whose name says how many events a stream's folder held before a time. An archive only
+ * A tally is a marker whose name says how many events a stream's folder held before a time. An archive only
  * grows, so a lower count in a later run is a loss.
  */
 import * as path from 'node:path';
@@ -12,10 +12,20 @@ import { allTime, endOfTime } from '../model/timeRange';
 
 const tallyName = /^held-(\d+)-before-(\d+)/;
 
+export interface Tallies {
+  /** The names of those that have not shown a loss. */
+  readonly tallies: readonly string[];
+  /** All events before this time were counted once, Unix ms. 0 without a tally. */
+  readonly countedBefore: number;
+}
+
 /** Call before the segments are listed, or the tally of a concurrent run could count some that this one has not seen. */
-export async function listTallies(files: CacheFiles, folder: string): Promise<readonly string[]> {
-  const names = await files.list(folder);
-  return names.filter((name) => tallyName.test(name) && !name.endsWith(setAsideSuffix));
+export async function readTallies(files: CacheFiles, folder: string): Promise<Tallies> {
+  const names = (await files.list(folder)).filter((name) => tallyName.test(name));
+  return {
+    tallies: names.filter((name) => !name.endsWith(setAsideSuffix)),
+    countedBefore: Math.max(0, ...names.map((name) => Number(tallyName.exec(name)?.[2]))),
+  };
 }
 
 /** How many of the events that a tally counted are missing. 0 for any other file. */

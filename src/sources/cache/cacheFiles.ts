@@ -3,6 +3,7 @@ import { constants } from 'node:fs';
 import {
   access,
   appendFile,
+  chmod,
   mkdir,
   open,
   readdir,
@@ -72,12 +73,37 @@ export const nodeCacheFiles: CacheFiles = {
   remove: (file) => rm(file, { recursive: true, force: true, maxRetries: 3 }),
 };
 
-/** Flushes each write, so that a power failure cannot lose both a segment and its replacement. */
+/**
+ * For an archive. Flushes each write, so that a power failure cannot lose both a segment and its replacement. Nothing
+ * is evicted from it, so no use is recorded.
+ */
 export const durableCacheFiles: CacheFiles = {
   ...nodeCacheFiles,
-  append: (file, bytes) => appendFile(file, bytes, { flush: true }),
-  write: (file, bytes) => writeByRenaming(file, bytes, { flush: true }),
+  async makeFolder(folder) {
+    if ((await mkdir(folder, { recursive: true })) !== undefined) await share(folder, 0o7);
+  },
+  async append(file, bytes) {
+    await appendFile(file, bytes, { flush: true });
+    await share(file, 0o6);
+  },
+  async write(file, bytes) {
+    await writeByRenaming(file, bytes, { flush: true });
+    await share(file, 0o6);
+  },
+  touch: () => Promise.resolve(),
 };
+
+/** Whoever may write to a folder gets these permissions on what is created in it, whatever the umask. */
+async function share(file: string, permissions: number): Promise<void> {
+  const { mode } = await stat(path.dirname(file));
+  const added = (mode & 0o020 ? permissions << 3 : 0) | (mode & 0o002 ? permissions : 0);
+  if (added === 0) return;
+  try {
+    await chmod(file, (await stat(file)).mode | added);
+  } catch {
+    // Not every file system has permissions.
+  }
+}
 
 async function writeByRenaming(
   file: string,
@@ -98,9 +124,9 @@ export async function readWholeText(files: CacheFiles, file: string): Promise<st
   return String(await files.read(file, 0, await files.size(file)));
 }
 
-/** Creates an empty file whose name is the record, so that it cannot be half written. */
+/** Creates a file whose name is the record. It has content, because some tools leave empty files out of a copy. */
 export function createMarker(files: CacheFiles, folder: string, name: string): Promise<void> {
-  return files.append(path.join(folder, name), new Uint8Array());
+  return files.write(path.join(folder, name), Buffer.from(`${name}\n`));
 }
 
 const maxOpenFiles = 32;

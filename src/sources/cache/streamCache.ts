@@ -11,7 +11,6 @@ import {
   readIndex,
   textFileName,
   type SegmentName,
-  setAsideSuffix,
   segmentSize,
   readSegmentEvents,
 } from './segment';
@@ -88,7 +87,7 @@ export class StreamCache {
     const before = new Set(this.segments.map(({ id }) => id));
     const names = await this.files.list(this.folder);
     const found: SegmentName[] = [];
-    this.hasDamage = names.some((name) => name.endsWith(setAsideSuffix));
+    this.hasDamage = false;
     for (const segment of names.flatMap((name) => parseIndexFileName(name) ?? [])) {
       // Segments are immutable, so one check is enough.
       if (before.has(segment.id) || (await this.isWhole(segment))) found.push(segment);

@@ -2,7 +2,7 @@ import type { Clock } from '../clock';
 import { countCharacters } from '../model/storedEvents';
 import type { HumanError } from '../humanError';
 import type { EventPage } from '../model/logSource';
-import type { KnownStream, StoredEvent } from '../model/logGroup';
+import type { KnownStream } from '../model/logGroup';
 import type { SegmentWriter } from '../cache/segmentWriter';
 import type { StreamCache } from '../cache/streamCache';
 import type { MsRange } from '../../log/time/units';
@@ -31,10 +31,9 @@ export interface FetchTarget {
   readonly cache: StreamCache;
   /**
    * The ranges to fetch, in place of the uncached ones. Cached events that the service no longer has stay in the
-   * cache, and are passed to `onExpired` before they are rewritten.
+   * cache.
    */
   readonly topUps?: readonly TopUp[] | undefined;
-  readonly onExpired?: (events: readonly StoredEvent[]) => Promise<void>;
   /** When the stream was cached, AWS no longer accepted events from before this time (Unix ms). */
   readonly finalBefore?: number;
   /** An earlier failure, after which the stream is not asked again. */

@@ -287,7 +287,6 @@ export class RangeFetch {
     expired: readonly StoredEvent[] = [],
   ): Promise<void> {
     await this.guardWrite(async () => {
-      await lane.fetch.onExpired?.(expired);
       // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
       lane.writer ??= lane.fetch.cache.createWriter(lane.askedAt + clockAhead);

@@ -28,7 +28,7 @@ export interface DeletedStream {
   readonly hasExpired: boolean;
 }
 
-type LabelledFolder = readonly [folder: string, label: StreamLabel];
+export type LabelledFolder = readonly [folder: string, label: StreamLabel];
 
 /**
  * Finds the cached streams of a log group, in the window and with `--cache`. A stream is known by
@@ -99,25 +99,39 @@ export class StreamFolders {
     return own.length > 0 && !own.some(([, label]) => this.isOfGroup(label));
   }
 
-  /**
-   * Finds the cached streams that the log group no longer has, even if a new stream has taken their name.
-   * @param now Unix ms
-   */
-  async findDeleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
-    const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
+  /** Returns a hash of the log group, with its account, and the names of its folders. */
+  identifyGroup(listed: readonly LogStream[]): { id: string; names: readonly string[] } {
+    const own = this.listFoldersOfGroup(listed);
+    const account = accountOf(listed[0]?.arn ?? own[0]?.[1].arn ?? '') ?? '';
+    return { id: folderName([...this.group, account]), names: own.map(([folder]) => folder) };
+  }
+
+  /** Finds the cached streams that the log group no longer has, even if a new stream has taken their name. */
+  findUnlisted(listed: readonly LogStream[]): readonly LabelledFolder[] {
     const streams = new Map(listed.map((stream) => [stream.name, stream]));
-    const deleted: DeletedStream[] = [];
-    let keptSince: number | undefined;
-    for (const one of [...this.byStream.values()].flat()) {
-      const [folder, label] = one;
+    return this.listFoldersOfGroup(listed).filter((one) => {
+      const [, label] = one;
       const stream = streams.get(label.name);
-      if (!this.isOfGroup(label) || (stream !== undefined && holdsStream(one, stream))) continue;
-      if (accounts.size > 0 && !accounts.has(accountOf(label.arn))) continue;
+      if (stream !== undefined && holdsStream(one, stream)) return false;
       // An old label with several endpoints does not say whether one was that of CloudWatch Logs.
       const key = groupKey(label);
       const alias = this.options.alias({ cluster: this.options.cluster, name: label.name });
       const isUnclear = this.group[1] === '' && key.length > this.group.length;
-      if (isUnclear && key.some((part, at) => part !== alias[at])) continue;
+      return !isUnclear || key.every((part, at) => part === alias[at]);
+    });
+  }
+
+  /**
+   * For the window, which leaves the unlisted streams out.
+   * @param now Unix ms
+   */
+  async findDeleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
+    const unlisted = this.findUnlisted(listed);
+    if (unlisted.length === 0) return [];
+    const retentionMs = (await this.readRetentionMs()) ?? Infinity;
+    const keptSince = now + (this.options.source.clockAhead ?? 0) - retentionMs;
+    const deleted: DeletedStream[] = [];
+    for (const [folder, label] of unlisted) {
       const cache = await this.directory.peek(folder);
       const sentence = l10n.t(
         'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
@@ -126,20 +140,28 @@ export class StreamFolders {
       );
       // A damaged folder cannot prove that its events had expired. It is evidence, so it is not repaired.
       const last = await cache.lastTime(endOfTime).catch(() => Infinity);
-      keptSince ??= await this.readRetentionStart(now);
       const hasExpired = !cache.hasDamage && (last === undefined || last < keptSince);
       deleted.push({ stream: label.name, sentence, hasExpired });
     }
     return deleted;
   }
 
-  /** Where the retention period begins, in Unix ms. An unknown one counts as unlimited. */
-  private async readRetentionStart(now: number): Promise<number> {
+  /** Returns `endOfTime` if events never expire, and undefined if the setting cannot be read. */
+  async readRetentionMs(): Promise<number | undefined> {
     const { source, cluster } = this.options;
     const settings = await source.settings?.(cluster).catch((error: unknown) => {
       if (!(error instanceof HumanError)) throw error;
+      return undefined;
     });
-    return now + (source.clockAhead ?? 0) - (settings?.retentionDays ?? Infinity) * dayMs;
+    return settings && Math.min(endOfTime, (settings.retentionDays ?? Infinity) * dayMs);
+  }
+
+  private listFoldersOfGroup(listed: readonly LogStream[]): readonly LabelledFolder[] {
+    const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
+    const isOfAccount = ({ arn }: StreamLabel) =>
+      accounts.size === 0 || accounts.has(accountOf(arn));
+    const all = [...this.byStream.values()].flat();
+    return all.filter(([, label]) => this.isOfGroup(label) && isOfAccount(label));
   }
 
   private isOfGroup(label: StreamLabel): boolean {

@@ -12,11 +12,9 @@ const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUM
 /** Includes the optional files. */
 const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html', 'checkpoint.json'];
 
-/** The entries that show a folder to be Git's repository, or a stream in our cache. */
-const stores = [
-  ['HEAD', 'objects', 'refs'],
-  ['stream.json', 'used'],
-];
+const gitEntries = ['HEAD', 'objects', 'refs'];
+/** A file that a stream in our cache has beside its label. */
+const cachedFileName = /^used$|^held-\d|^\d[\d_]+_[\w-]+\.index/;
 
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([
@@ -38,16 +36,18 @@ const maxManifestBytes = 1 << 26;
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
  * @param isKnownLog spares a file in a folder the tests for archives and rules
+ * @param onCachedStream receives the folder of each stream in a cache
  */
 export async function* listLogFiles(
   given: string,
   beside: readonly string[] = [],
   archives = new Archives(),
   isKnownLog: (file: string) => boolean = () => false,
+  onCachedStream?: (folder: string) => void,
 ): AsyncGenerator<string, void, undefined> {
   if (await isBesideEvidence(given, beside, archives)) return;
   let isEmpty = true;
-  for await (const file of walkPath(given, new Set(), archives, isKnownLog)) {
+  for await (const file of walkPath(given, new Set(), archives, isKnownLog, onCachedStream)) {
     isEmpty = false;
     yield file;
   }
@@ -60,6 +60,7 @@ async function* walkPath(
   seen: Set<string>,
   archives: Archives,
   isKnownLog: (file: string) => boolean,
+  onCachedStream: ((folder: string) => void) | undefined,
 ): AsyncGenerator<string, void, undefined> {
   const names = given === '-' ? undefined : await listEntries(given, archives);
   if (names === undefined) {
@@ -68,16 +69,41 @@ async function* walkPath(
   }
   if ((archives.at(given)?.faults.length ?? 0) > 0) yield given;
   const real = await realpath(given).catch(() => given);
-  if (seen.has(real) || stores.some((store) => store.every((name) => names.includes(name)))) return;
-  if (path.basename(given) === cacheFolder) return;
+  if (seen.has(real) || gitEntries.every((name) => names.includes(name))) return;
   seen.add(real);
+  const streams = await findCachedStreams(given, names, archives);
+  if (streams !== undefined) {
+    // A cache is read in place, so not from an archive.
+    if (archives.at(given) === undefined) for (const folder of streams) onCachedStream?.(folder);
+    return;
+  }
   const besides = (await isEvidence(given, names, archives)) ? besidesEvidence : [];
   for (const name of names.sort()) {
     if (besides.includes(name)) continue;
     const file = path.join(given, name);
     if (isKnownLog(file)) yield file;
-    else yield* walkPath(file, seen, archives, isKnownLog);
+    else yield* walkPath(file, seen, archives, isKnownLog, onCachedStream);
   }
+}
+
+/** Lists the streams of a folder that is our cache, or one stream of it; undefined for any other folder. */
+async function findCachedStreams(
+  folder: string,
+  names: readonly string[],
+  archives: Archives,
+): Promise<readonly string[] | undefined> {
+  const isLabelled = (entries: readonly string[]): boolean =>
+    entries.includes('stream.json') && entries.some((name) => cachedFileName.test(name));
+  if (isLabelled(names)) return [folder];
+  if (path.basename(path.resolve(folder)) !== cacheFolder) return undefined;
+  const streams: string[] = [];
+  for (const name of names.toSorted()) {
+    const inner = path.join(folder, name);
+    // The oldest caches have no labels.
+    if (/^[\da-f]{32}$/.test(name) || isLabelled((await listEntries(inner, archives)) ?? []))
+      streams.push(inner);
+  }
+  return streams;
 }
 
 /** Whether a file holds audit rules and nothing else. */

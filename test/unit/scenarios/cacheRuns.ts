@@ -70,12 +70,13 @@ export class CacheRuns {
         if (step.exitsEarly) break;
       }
       if (mayFail && cache.unread.length > 0) return;
-      assert.deepEqual([cache.unread, cache.damage], [[], []]);
+      assert.deepEqual([cache.unread, cache.report.losses], [[], []]);
     } catch (error) {
       if (mayFail && error instanceof HumanError) return;
       throw error;
     }
-    const archived = this.group.expired.filter((event) => this.everCached.includes(event));
+    const { expired, deleted } = this.group;
+    const archived = [...expired, ...deleted].filter((event) => this.everCached.includes(event));
     assert.deepEqual(printed.sort(), [...this.group.holds(), ...archived].sort());
   }
 
@@ -86,7 +87,7 @@ export class CacheRuns {
     const source = new CloudWatchSource(connection, { rates: eagerRates(), onListRetry: ignore });
     const listed = await listAllStreams(source, cluster);
     return new ArchivedStreams({
-      ...{ source, cluster, clock, listed, streams: listed, folder: this.folder, tell: ignore },
+      ...{ source, cluster, clock, listed, folder: this.folder, tell: ignore },
       files: disk === null ? nodeCacheFiles : faultyDisk(disk, after),
       key: [connection.region, connection.endpoint],
       random: () => 0.5,

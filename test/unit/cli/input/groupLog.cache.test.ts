@@ -8,7 +8,7 @@ import type { SeedEvent } from '../../../endpoint/store';
 import { clusterStory, work } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
-import { runCommand } from '../fakeIo';
+import { runCommand, runOnDisk } from '../fakeIo';
 import { program } from '../program';
 
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
@@ -120,27 +120,45 @@ describe('--cache @slow', () => {
     assert.match(complaints, /logs:GetLogEvents/);
   });
 
-  it('does not take the events of a deleted stream for those of its successor @slow', async () => {
+  it('reads a deleted stream beside its successor of the same name @slow', async () => {
     arrive(busiest.events);
+    const whole = await plain();
+    endpoint.store.deleteStream(group, busiest.name);
+    arrive(busiest.events.slice(0, -50));
     await cached();
     endpoint.store.deleteStream(group, busiest.name);
+    endpoint.store.createStream(endpoint.store.group(group), busiest.name, Date.now());
     arrive(busiest.events.slice(-50));
-    assert.equal((await cached()).output, (await plain()).output);
+    assert.equal((await cached()).output, whole.output);
   });
 
-  it('reports a deleted stream, unless all its events had expired', async () => {
-    arrive(busiest.events);
+  for (const [what, extraDays, isReported] of [
+    ['reports a stream that was deleted before its events expired', 1, true],
+    ['does not report a stream that was deleted after its events expired', -1, false],
+  ] as const) {
+    it(`${what}, also later and without AWS`, async () => {
+      arrive(busiest.events);
+      await cached();
+      endpoint.store.deleteStream(group, busiest.name);
+      const age = Math.floor((Date.now() - busiest.events.at(-1)!.timestamp) / 86_400_000);
+      const audit = ['audit', '--format', 'sarif'];
+      const outcomes = [];
+      for (const days of [age + extraDays, 1]) {
+        endpoint.store.group(group).retentionInDays = days;
+        outcomes.push(await cached(audit));
+      }
+      outcomes.push(await runOnDisk([...audit, folder.path]));
+      for (const { output } of outcomes)
+        assert.equal(output.includes('the log stream was deleted'), isReported);
+    });
+  }
+
+  it('names the cache as an input if the log group is gone', async () => {
     await cached();
-    endpoint.store.deleteStream(group, busiest.name);
-    const age = Math.floor((Date.now() - busiest.events.at(-1)!.timestamp) / 86_400_000);
-    const areReported = [];
-    for (const days of [undefined, age + 1, age - 1]) {
-      endpoint.store.group(group).retentionInDays = days;
-      const { output, complaints } = await cached(['audit', '--format', 'sarif']);
-      assert.match(complaints, /was deleted after it was cached/);
-      areReported.push(output.includes('the log stream was deleted'));
-    }
-    assert.deepEqual(areReported, [true, true, false]);
+    const gone = ['state', ...asked().with(0, `${group}x`), '--cache', folder.path];
+    const { code, complaints } = await runOnDisk(gone);
+    assert.equal(code, 2);
+    assert.match(complaints, /To read the cached events without AWS, pass .* instead/);
   });
 
   it('keeps log groups of the same name in two accounts apart @slow', async () => {

@@ -60,6 +60,20 @@ describe('a name that could be a folder or a cluster @slow', () => {
     });
   }
 
+  it('is the cluster if the folder is only a cache, which needs ./', async () => {
+    await run('summary', group, '--cache', id);
+    for (const [operand, asksAws] of [
+      [id, true],
+      [`./${id}`, false],
+    ] as const) {
+      const before = endpoint.requests.length;
+      const { code } = await run('summary', operand);
+      assert.deepEqual([code, endpoint.requests.length > before], [0, asksAws]);
+    }
+    await save(id);
+    assert.match((await run('summary', id)).complaints, /^[^\n]*reading the local folder[^\n]*\n$/);
+  });
+
   it('is read without the cache, whether that is an operand or inside one', async () => {
     await save('logs');
     const words = ['summary', id, 'logs', '--cache', 'logs/cache'];

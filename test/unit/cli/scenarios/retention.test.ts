@@ -186,28 +186,22 @@ describe('a log group whose events expire @slow', () => {
       assert.equal(await count(), 5);
     });
 
-    it('notes what expired before it was cached, which is no incident, unlike a later gap', async () => {
+    it('does not excuse a gap as expired if no time has passed since the last run', async () => {
       holds(days(80, 50), 30);
       await count();
       holds(days(30), 30);
-      for (const _night of [1, 2]) {
-        const { code, output, complaints } = await cached('audit', '--fail-on', 'medium');
-        assert.equal(code, 0, output);
-        assert.equal(complaints.match(/expired before they were cached/g)?.length, 1);
-      }
-      holds([...days(30), event(105, now)], 30);
-      assert.match((await cached('audit')).output, /^high: 5 events are missing/m);
+      assert.match((await cached('audit')).output, /^high: 20 events are missing/m);
     });
 
     it('says that a cached stream was deleted or created again, until its folder is gone', async () => {
-      holds(days(20));
+      holds(days(20, 10));
       await count();
       holds(days(10), undefined, now - 10 * day);
       const { complaints } = await cached('state');
       const [, old = ''] =
-        /hsm-a+ was deleted after it was cached.* still in (.*): keep/.exec(complaints) ??
+        /hsm-a+ was deleted after it was cached.* read from (.*)\./.exec(complaints) ??
         assert.fail(complaints);
-      assert.equal(await count(), 10);
+      assert.equal(await count(), 20);
       fs.rmSync(old, { recursive: true });
       assert.doesNotMatch((await cached('state')).complaints, /was deleted/);
     });

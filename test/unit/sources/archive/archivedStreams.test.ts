@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
+import { archiveNotes } from '../../../../src/answers/input/archiveNotes';
 import { ArchivedStreams } from '../../../../src/sources/archive/archivedStreams';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
 import { listAllStreams } from '../../../../src/sources/model/logSource';
-import { nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
+import { durableCacheFiles, nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
 import type { Endpoint } from '../../../endpoint/server';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
 import { EagerClock } from '../../../fixtures/eagerClock';
@@ -49,14 +50,18 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     const listed = await listAllStreams(source, cluster);
     const said: string[] = [];
     const cache = new ArchivedStreams({
-      ...{ source, cluster, clock, files, listed, streams: listed, folder: folder.path },
+      ...{ source, cluster, clock, files, listed, folder: folder.path },
       key: [connection.region, url],
       random: () => 0.5,
       tell: (sentence) => said.push(sentence),
     });
     let count = 0;
     for await (const events of cache.events()) count += events.length;
-    const { unread, lapses, damage, deleted } = cache;
+    const { unread, report } = cache;
+    const notes = archiveNotes(report);
+    const damage = notes.filter(({ code }) => code === 'damaged-cache');
+    said.push(...notes.map(({ sentence }) => sentence));
+    const { lapses, deleted } = report;
     return { count, said: said.join('\n'), unread, lapses, damage, deleted };
   }
 
@@ -79,12 +84,12 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
   it('keeps them when another cluster fills the disk', async () => {
     const logGroup = '/aws/cloudhsm/cluster-b';
     endpoint.store.seed(logGroup, 'hsm-b', numberedEvents(30, clock.time, 1000));
-    const { unread } = await read(faultyDisk('full', 1), { logGroup });
+    const { unread } = await read(faultyDisk('full', 2), { logGroup });
     assert.match(unread[0]!.reason!.message, /The disk is full/);
     assert.equal((await read()).count, 30);
   });
 
-  for (const [after, file] of ['stream.json', '.index', '.text'].entries()) {
+  for (const [after, file] of ['stream.json', 'retention-', '.index', '.text'].entries()) {
     it(`names a denied ${file} file, and leaves it alone`, async () => {
       const before = filesEnding('');
       const message = new RegExp(`\\(EACCES\\).* permission .*${file}`);
@@ -186,20 +191,90 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual([count, damage, filesEnding('.damaged').length], [30, [], 1]);
   });
 
-  for (const [what, sequence, boot, lapses] of [
-    ['the next event', 30, 1, 0],
-    ['a restart', 0, 2, 0],
-    ['a later event', 31, 1, 1],
-    ['a later event of the next boot', 30, 2, 1],
-    ['a second restart', 0, 3, 1],
+  const retain = (days: number | undefined): void =>
+    void (endpoint.store.group(group).retentionInDays = days);
+  const denyRetention = () =>
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+
+  for (const [what, sequence, boot, message] of [
+    ['the next event', 30, 1, /^$/],
+    ['a restart', 0, 2, /^Events of hsm-a between .* may have expired before/],
+    ['a later event', 31, 1, /^The events of hsm-a between .* expired before/],
+    ['a later event of the next boot', 30, 2, /^The events of hsm-a/],
+    ['a second restart', 0, 3, /^The events of hsm-a/],
   ] as const) {
-    it(`has ${lapses === 0 ? 'no' : 'a'} lapse before ${what}`, async () => {
+    it(`says what a lapse before ${what} has cost`, async () => {
+      retain(7);
       append(sequence, 3, boot);
-      assert.equal((await read()).lapses.length, lapses);
+      for (const { said } of [await read(), await read()]) assert.match(said, message);
     });
   }
 
+  it('says that an idle stream may have lost events, until its next event adjoins', async () => {
+    retain(7);
+    assert.match((await read()).said, /may have expired before they were cached/);
+    append(30, 1);
+    assert.equal((await read()).said, '');
+  });
+
+  it('finds no lapse if no time has left the retention period, whatever has vanished', async () => {
+    retain(14);
+    append(70, 3);
+    assert.deepEqual((await read()).lapses, []);
+  });
+
+  it('takes vanished events for expired only while the retention period is unknown', async () => {
+    denyRetention();
+    append(70, 3);
+    assert.equal((await read()).lapses.length, 1);
+  });
+
+  it('finds no lapse without the retention period if another stream has older events', async () => {
+    denyRetention();
+    endpoint.store.seed(group, 'hsm-b', numberedEvents(1, clock.time - 11 * dayMs, 0));
+    append(70, 3);
+    assert.deepEqual((await read()).lapses, []);
+  });
+
+  it('judges a deletion once, and forgets it if the stream is listed again', async () => {
+    retain(14);
+    const { streams } = endpoint.store.group(group);
+    const stream = streams.get('hsm-a')!;
+    streams.delete('hsm-a');
+    for (const _night of [1, 2]) {
+      const { count, deleted } = await read();
+      assert.deepEqual([count, deleted[0]!.hasExpired], [30, false]);
+      clock.time += 10 * dayMs;
+    }
+    streams.set('hsm-a', stream);
+    await read();
+    assert.deepEqual(filesEnding('expired'), []);
+  });
+
+  it('counts events as expired after the retention period was raised', async () => {
+    retain(7);
+    await read();
+    retain(365);
+    await read();
+    endpoint.store.deleteStream(group, 'hsm-a');
+    assert.equal((await read()).deleted[0]!.hasExpired, true);
+  });
+
+  it('lets all who may write to the cache use what a run adds to it', async function () {
+    if (process.platform === 'win32') this.skip();
+    const before = filesEnding('');
+    for (const file of before) fs.chmodSync(file, 0o770);
+    endpoint.store.seed(group, 'hsm-b', numberedEvents(3, clock.time, 1000));
+    await read(durableCacheFiles);
+    const added = filesEnding('').filter((file) => !before.includes(file));
+    assert.deepEqual(
+      new Set(added.map((file) => fs.statSync(file).mode & 0o062)),
+      new Set([0o060]),
+    );
+  });
+
   it('remembers a lapse, wherever the run that met it failed', async () => {
+    retain(7);
     append(70, 25);
     endpoint.store.seed(group, 'hsm-b', numberedEvents(30, clock.time, 1000));
     for (let after = 0; after < 10; after++) {
@@ -210,7 +285,8 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
         await read(faultyDisk('killed', isKilled ? after : Infinity)).catch(() => undefined);
         endpoint.faults.clear();
         const { count, lapses } = await read();
-        assert.deepEqual([count, lapses.length], [85, 1], `after ${after}`);
+        const gaps = lapses.filter(({ gap }) => gap !== undefined);
+        assert.deepEqual([count, gaps.length], [85, 1], `after ${after}`);
       }
     }
   });
@@ -225,9 +301,26 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
       logGroup,
       url: 'http://127.0.0.1:42635',
     });
-    assert.deepEqual(
-      [count, lapses],
-      [4, [{ stream: 'hsm-b', from: created + 2000, to: created + dayMs }]],
-    );
+    assert.deepEqual([count, lapses[0]!.gap], [4, { from: created + 2000, to: created + dayMs }]);
+  });
+
+  it('opens as 0.6.0 wrote it, and from then on needs none of its empty files', async () => {
+    const released = path.join(projectRoot, 'test/fixtures/released/cache-0.6.0');
+    fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
+    const where = { logGroup: '/aws/cloudhsm/cluster-abcdefghijk', url: 'http://127.0.0.1:41049' };
+    const created = Date.UTC(2024, 2, 1);
+    const own = endpoint.store.createGroup(where.logGroup);
+    own.retentionInDays = 7;
+    // The other stream, whose damage was repaired, has expired and is tidied away.
+    endpoint.store.createStream(own, 'hsm-aaaaaaaaaaa', created);
+    clock.time = created + 12 * dayMs;
+    for (const _night of [1, 2]) {
+      const { count, lapses, damage, deleted } = await read(nodeCacheFiles, where);
+      assert.deepEqual(
+        [count, lapses.map(({ gap }) => gap), damage, deleted[0]!.hasExpired],
+        [11, [{ from: created + dayMs, to: created + 5 * dayMs }], [], true],
+      );
+      for (const file of filesEnding('')) if (fs.statSync(file).size === 0) fs.rmSync(file);
+    }
   });
 });

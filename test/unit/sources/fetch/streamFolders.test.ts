@@ -3,6 +3,7 @@ import { cp } from 'node:fs/promises';
 import * as path from 'node:path';
 import { systemClock } from '../../../../src/sources/clock';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
+import { archiveNotes } from '../../../../src/answers/input/archiveNotes';
 import { ArchivedStreams } from '../../../../src/sources/archive/archivedStreams';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import { listAllStreams } from '../../../../src/sources/model/logSource';
@@ -51,7 +52,6 @@ describe('the folder of a cached stream', () => {
         cluster,
         folder: scratch.folder,
         key: [region, ...endpoints],
-        streams: listed,
         listed,
         clock: systemClock,
         random: () => 0.5,
@@ -59,7 +59,10 @@ describe('the folder of a cached stream', () => {
       });
       let count = 0;
       for await (const events of cache.events()) count += events.length;
-      return { count, said: said.concat(cache.deleted.map(({ sentence }) => sentence)).join() };
+      return {
+        count,
+        said: said.concat(archiveNotes(cache.report).map(({ sentence }) => sentence)).join(),
+      };
     }
 
     for (const [what, endpoints] of [

@@ -44,7 +44,9 @@ export const gapsInLogs: Detector<GapRow> = {
     const expired = record.logs.flatMap((log) => log.expired ?? []);
     const hasExpired = (gap: HsmGap): boolean =>
       gap.isBeginning ||
-      expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
+      expired.some(
+        ({ hsm, inGap = NaN }) => hsm === gap.hsm && gap.from <= inGap && inGap <= gap.to,
+      );
     const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
     const isOfExcerpt = (gap: HsmGap): boolean =>
       gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));

@@ -71,13 +71,18 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
   const found: Silence[] = [];
   for (const member of record.hsms) {
     const { name: hsm, ended, restarts, pauses } = member;
+    const expired = record.logs.flatMap(
+      (log) => log.expired?.filter((one) => one.hsm === hsm) ?? [],
+    );
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const time = before.time;
       const last = after?.time ?? end;
       const from = firstAtLeast(loginTimes, time + copyDelayUsecs);
-      const to =
-        after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - copyDelayUsecs);
+      // Expired events may have ended the silence, or the HSM.
+      const unknownFrom = expired.filter((one) => one.to > time).map((one) => one.from);
+      const until = Math.min(after?.time ?? Infinity, ...unknownFrom);
+      const to = firstAtLeast(loginTimes, until - copyDelayUsecs);
       if (to - from < thresholds.silenceLogins) return;
       // Running clients log in to an HSM that has just joined, and to no other.
       const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));

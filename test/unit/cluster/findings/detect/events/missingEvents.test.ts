@@ -116,8 +116,8 @@ describe('missing events', () => {
     'do not include a gap whose events are known to have expired',
     ([hsm, at]: readonly [string, number]) => {
       const expired = [
-        { hsm: nameOf('c'), time: 0 },
-        { hsm: nameOf(hsm), time: second(at) },
+        { hsm: nameOf('c'), from: 0, to: 1, inGap: 0 },
+        { hsm: nameOf(hsm), from: 0, to: Infinity, inGap: second(at) },
       ];
       const logs = logsOf([missing('a', 100)]).map((log) => ({ ...log, expired }));
       return worded(gapsInLogs, contextOn(logs)).length;

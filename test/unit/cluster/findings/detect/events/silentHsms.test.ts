@@ -4,7 +4,7 @@ import {
   stillSilentHsms,
 } from '../../../../../../src/cluster/findings/detect/events/silentHsms';
 import { aDay } from '../../scenarios/scenario';
-import { second, secondOf } from '../contexts';
+import { contextOn, second, secondOf } from '../contexts';
 import { outcomes, worded } from '../departures/departures';
 import {
   cited,
@@ -12,6 +12,7 @@ import {
   contextInOrder,
   findingsOf,
   hsmDeletion,
+  logsOf,
   nameOf,
   onEach,
   untested,
@@ -232,4 +233,21 @@ describe('a silence before an HSM was deleted', () => {
   it('is not found in a part of the log', () => {
     assert.deepEqual(past(script, { listings: [hsmDeletion('b', 7300)], isPart: true }), []);
   });
+});
+
+describe('a silence in which events may have expired unseen', () => {
+  outcomes(
+    'is a finding only if it had become one before that',
+    ([hsm, from]: readonly [string, number]) => {
+      const expired = [{ hsm: nameOf(hsm), from: second(from), to: second(from + 10) }];
+      const logs = logsOf(begins).map((log) => ({ ...log, expired }));
+      return worded(stillSilentHsms, contextOn(logs)).length;
+    },
+    [
+      [['b', 50], 1],
+      [['b', 2000], 0],
+      [['b', 6000], 1],
+      [['a', 2000], 1],
+    ],
+  );
 });

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { EventPrinter } from '../../../../src/cli/cloudwatch/eventPrinter';
-import { bufferUntilRecognised } from '../../../../src/cli/input/clientLineSplitter';
+import { bufferUntilRecognised } from '../../../../src/answers/input/clientLineSplitter';
 import type { PrintedEvent } from '../../../../src/answers/input/fetchedBatch';
 import type { Io } from '../../../../src/cli/io';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 import { clientRecord, connecting } from '../../../fixtures/clientLines';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
-import { runCommand } from '../fakeIo';
+import { runCommand } from '../../cli/fakeIo';
 
 const group = '/aws/lambda/signer';
 const auditEvent =

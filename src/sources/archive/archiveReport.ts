@@ -1,0 +1,56 @@
+import type { DirectoryOptions } from '../cache/cacheDirectory';
+import { endOfTime } from '../model/timeRange';
+import { type Deletion, readDeletion } from './deletions';
+import type { ArchivedStream } from './eventArchive';
+import { findLapses, type Lapse } from './lapses';
+import { type ArchiveLoss, checkLeftovers, findLoss } from './losses';
+import { renewTally } from './tallies';
+
+interface StreamFolder {
+  readonly stream: string;
+  readonly folder: string;
+}
+
+/** What an archive lacks, found in the same way with and without the service. */
+export class ArchiveReport {
+  readonly lapses: Lapse[] = [];
+  /** `lastEventTime` is in Unix ms. */
+  readonly deleted: (StreamFolder & Deletion & { readonly lastEventTime: number })[] = [];
+  readonly losses: (StreamFolder & ArchiveLoss)[] = [];
+  /** Texts whose events are left out, because they have no index. */
+  readonly leftovers: { readonly stream: string; readonly file: string }[] = [];
+  /** The folders whose label is damaged. */
+  readonly unidentified: string[] = [];
+
+  /** @returns whether the stream is recorded as deleted */
+  async addDeletion(
+    { files }: DirectoryOptions,
+    { stream, cache }: ArchivedStream,
+  ): Promise<boolean> {
+    const deletion = await readDeletion(files, cache.folder);
+    if (deletion === undefined) return false;
+    const lastEventTime = (await cache.lastTime(endOfTime)) ?? 0;
+    this.deleted.push({ stream: stream.name, folder: cache.folder, lastEventTime, ...deletion });
+    return true;
+  }
+
+  async addLapses({ files }: DirectoryOptions, archived: ArchivedStream): Promise<void> {
+    this.lapses.push(...(await findLapses(files, archived)));
+  }
+
+  /**
+   * Call once all that can be fetched has been.
+   * @returns whether the stream has lost events
+   */
+  async addLosses(
+    directory: DirectoryOptions,
+    { stream: { name: stream }, cache, tallies }: ArchivedStream,
+  ): Promise<boolean> {
+    await renewTally(directory.files, cache, tallies);
+    const loss = await findLoss(directory.files, cache);
+    if (loss !== undefined) this.losses.push({ stream, folder: cache.folder, ...loss });
+    for (const file of await checkLeftovers(directory, cache))
+      this.leftovers.push({ stream, file });
+    return loss !== undefined;
+  }
+}

@@ -1,0 +1,51 @@
+/** Records that a cached stream was deleted. That is judged once, because sooner or later all its events have expired. */
+import * as path from 'node:path';
+import { type CacheFiles, createMarker } from '../cache/cacheFiles';
+import { endOfTime } from '../model/timeRange';
+import type { ArchivedStream } from './eventArchive';
+import type { Expiry } from './expiry';
+import { recordLapses } from './lapses';
+import { findLoss } from './losses';
+
+export interface Deletion {
+  /** When a run first saw it, Unix ms. */
+  readonly seenAt: number;
+  /** Whether all cached events of the stream had expired by then. */
+  readonly hasExpired: boolean;
+}
+
+const markerName = /^deleted-(\d+)-(expired|unexpired)$/;
+
+export async function readDeletion(
+  files: CacheFiles,
+  folder: string,
+): Promise<Deletion | undefined> {
+  const [first = ''] = (await files.list(folder)).filter((name) => markerName.test(name)).sort();
+  const [, seenAt, state] = markerName.exec(first) ?? [];
+  return state === undefined
+    ? undefined
+    : { seenAt: Number(seenAt), hasExpired: state === 'expired' };
+}
+
+/** @param now Unix ms */
+export async function recordDeletion(
+  files: CacheFiles,
+  archived: ArchivedStream,
+  expiry: Expiry,
+  now: number,
+): Promise<void> {
+  const { cache, countedBefore } = archived;
+  if ((await readDeletion(files, cache.folder)) !== undefined) return;
+  await recordLapses(files, archived, expiry);
+  const last = Math.max((await cache.lastTime(endOfTime)) ?? -1, countedBefore - 1);
+  // Without a tally, nothing shows how recent the events of a damaged file were.
+  const isKnown = countedBefore > 0 || (await findLoss(files, cache)) === undefined;
+  const state = isKnown && last < expiry.expiredBefore ? 'expired' : 'unexpired';
+  await createMarker(files, cache.folder, `deleted-${Math.floor(now)}-${state}`);
+}
+
+/** For a stream that is listed. Another run may have listed the streams just before this one was created. */
+export async function forgetDeletion(files: CacheFiles, folder: string): Promise<void> {
+  for (const name of await files.list(folder))
+    if (markerName.test(name)) await files.remove(path.join(folder, name));
+}

@@ -1,0 +1,82 @@
+/** Follows a log group's retention from reading to reading, to know which events have expired. */
+import * as path from 'node:path';
+import { dayMs } from '../../log/time/units';
+import { type CacheFiles, ifMissing, readWholeText } from '../cache/cacheFiles';
+import { HumanError } from '../humanError';
+import type { KnownStream } from '../model/logGroup';
+import { type LogSource, readFirstPage } from '../model/logSource';
+import { endOfTime } from '../model/timeRange';
+
+/** What the latest reading of a log group knew. Times are Unix ms. */
+export interface Expiry {
+  /** Where the retention period began at the first reading. Earlier events were never there to be cached. */
+  readonly firstKept: number;
+  /** It never goes back, because a longer retention period brings no event back. */
+  readonly expiredBefore: number;
+  /** `endOfTime` if events never expire, and undefined if the setting could not be read. */
+  readonly retentionMs?: number | undefined;
+}
+
+interface Reading extends Pick<Expiry, 'retentionMs'> {
+  readonly now: number;
+  /** Finds when the log group was first read, for a cache that has not stored its expiry. */
+  readonly findFirstReading: () => Promise<number>;
+}
+
+/** Judges the time since the previous reading by the shorter of the two retention periods, and stores the result. */
+export async function renewExpiry(
+  files: CacheFiles,
+  file: string,
+  { now, retentionMs, findFirstReading }: Reading,
+): Promise<Expiry> {
+  const previous = parseExpiry(await readWholeText(files, file).catch(ifMissing('')));
+  const shorterMs = Math.min(retentionMs ?? Infinity, previous?.retentionMs ?? Infinity);
+  const firstKept =
+    previous?.firstKept ?? Math.min(now, await findFirstReading()) - (retentionMs ?? 0);
+  const expiredBefore = Math.max(previous?.expiredBefore ?? 0, Math.floor(now - shorterMs));
+  const expiry = { firstKept: Math.max(0, Math.floor(firstKept)), expiredBefore, retentionMs };
+  await files.makeFolder(path.dirname(file));
+  await files.write(file, Buffer.from(JSON.stringify(expiry)));
+  return expiry;
+}
+
+/** A damaged file counts as missing, which can only make fewer events count as expired. */
+function parseExpiry(text: string): Expiry | undefined {
+  try {
+    const expiry = JSON.parse(text) as Expiry;
+    const { firstKept, expiredBefore, retentionMs = endOfTime } = expiry;
+    return [firstKept, expiredBefore, retentionMs].every(Number.isSafeInteger) ? expiry : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Stands in for a retention period that cannot be read: what is older than every event that the service still returns
+ * counts as expired. Returns 0 if a request fails.
+ * @param unreadFrom the search ends at an event before this time, since then nothing has lapsed
+ */
+export async function findOldestKept(
+  source: LogSource,
+  streams: readonly KnownStream[],
+  { now, unreadFrom }: { readonly now: number; readonly unreadFrom: number },
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  // No retention period is shorter than a day. Source: CloudWatch Logs API Reference, PutRetentionPolicy.
+  let oldest = Math.floor(now - dayMs);
+  try {
+    for (const stream of streams) {
+      if (oldest <= unreadFrom) break;
+      const options = {
+        direction: 'newer',
+        range: { from: 0, to: oldest },
+        pageEvents: 1,
+      } as const;
+      oldest = (await readFirstPage(source, stream, signal, options))[0]?.timestamp ?? oldest;
+    }
+    return oldest;
+  } catch (error) {
+    if (!(error instanceof HumanError)) throw error;
+    return 0;
+  }
+}

@@ -1,0 +1,83 @@
+/** Reads the folder of `--cache` without the service, and changes nothing in it. */
+import * as path from 'node:path';
+import { getOrAdd } from '../../log/collections/maps';
+import type { MsRange } from '../../log/time/units';
+import { diskDirectory } from '../cache/cacheDirectory';
+import { nodeCacheFiles } from '../cache/cacheFiles';
+import { DamagedLabel, groupKey, readLabel, type StreamLabel } from '../cache/streamLabel';
+import { mergeCachedStreams, type StreamEvent } from '../fetch/streamMerge';
+import { type Cluster, clusterFromLogGroup } from '../model/logGroup';
+import { allTime, subtractRanges } from '../model/timeRange';
+import { ArchiveReport } from './archiveReport';
+import { type ArchivedStream, EventArchive } from './eventArchive';
+import { findUnreadTimes } from './lapses';
+import { createOverlayFiles } from './overlayFiles';
+
+/** The cached streams of one log group. The other members are set before the first event is yielded. */
+export class OfflineArchive {
+  readonly report = new ArchiveReport();
+  /** When each stream was last read, Unix ms. Deleted streams are left out. */
+  readonly filledUntil: { readonly stream: string; readonly time: number }[] = [];
+  /** The times before that which an interrupted run did not fetch. */
+  readonly unfetched: { readonly stream: string; readonly range: MsRange }[] = [];
+  private readonly labels = new Map<string, StreamLabel | undefined>();
+
+  /**
+   * @param name a path for messages, which need not exist
+   * @param folder that of its first stream
+   */
+  private constructor(
+    readonly name: string,
+    readonly folder: string,
+  ) {}
+
+  /** Sorts the folders of streams by their log group. One without a label, as 0.1.0 wrote it, stands alone. */
+  static async of(folders: readonly string[]): Promise<readonly OfflineArchive[]> {
+    const archives = new Map<string, OfflineArchive>();
+    for (const folder of folders) {
+      // Any other error comes again when the events are read.
+      const found: unknown = await readLabel(nodeCacheFiles, folder).catch(
+        (error: unknown) => error,
+      );
+      const label = found instanceof Error ? undefined : (found as StreamLabel | undefined);
+      const name = label ? path.join(folder, '..', clusterOf(label).name) : folder;
+      const archive = getOrAdd(archives, name, () => new OfflineArchive(name, folder));
+      archive.labels.set(folder, label);
+      if (found instanceof DamagedLabel) archive.report.unidentified.push(folder);
+    }
+    return [...archives.values()];
+  }
+
+  /** Yields all events, oldest first. A stream without a label has an empty name. */
+  async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const streams: ArchivedStream[] = [];
+    for (const [folder, label] of this.labels) streams.push(await this.open(folder, label));
+    streams.sort((one, other) => one.stream.name.localeCompare(other.stream.name, 'en'));
+    yield* mergeCachedStreams(streams, allTime);
+  }
+
+  private async open(folder: string, label: StreamLabel | undefined): Promise<ArchivedStream> {
+    const { report } = this;
+    const directory = { ...diskDirectory(path.join(folder, '..')), files: createOverlayFiles() };
+    const stream = { cluster: clusterOf(label), name: label?.name ?? '', arn: label?.arn };
+    const name = path.basename(path.resolve(folder));
+    const archived = await new EventArchive(directory).open(name, stream, label?.lapses);
+    await archived.cache.restoreSuperseded();
+    await report.addLapses(directory, archived);
+    const hasLoss = await report.addLosses(directory, archived);
+    if (await report.addDeletion(directory, archived)) return archived;
+    const unread = findUnreadTimes(archived);
+    const time = unread.at(-1)?.from ?? 0;
+    if (time > 0) this.filledUntil.push({ stream: stream.name, time });
+    const lapsed = report.lapses.filter((lapse) => lapse.stream === stream.name);
+    const holes = (time > 0 ? unread.slice(0, -1) : unread).flatMap((part) =>
+      subtractRanges(part, lapsed),
+    );
+    if (!hasLoss) for (const range of holes) this.unfetched.push({ stream: stream.name, range });
+    return archived;
+  }
+}
+
+function clusterOf(label: StreamLabel | undefined): Cluster {
+  return clusterFromLogGroup((label && groupKey(label).at(-1)) ?? '');
+}

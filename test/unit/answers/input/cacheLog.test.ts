@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict';
+import * as fs from 'node:fs';
+import * as path from 'node:path';
+import { FileReading } from '../../../../src/answers/loaders/fileReading';
+import { cacheFolder } from '../../../../src/sources/files/pathNames';
+import { numberedEvent } from '../../../fixtures/clusterTab';
+import { projectRoot } from '../../../host/projectPaths';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runOnDisk } from '../../cli/fakeIo';
+
+describe('a cache as an input', () => {
+  let folder: TemporaryFolder;
+  beforeEach(async () => (folder = await temporaryFolder('cache-input')));
+  afterEach(() => folder.remove());
+
+  /** Copies a fixture into the cache. That of 0.1.0 is the folder of one stream. */
+  function add(fixture: string): void {
+    const own = path.join(folder.path, cacheFolder, fixture === 'cache' ? 'a'.repeat(32) : '');
+    fs.cpSync(path.join(projectRoot, 'test/fixtures/released', fixture), own, { recursive: true });
+  }
+  const files = (pattern = /./): string[] =>
+    fs
+      .readdirSync(folder.path, { recursive: true, encoding: 'utf8' })
+      .filter((name) => pattern.test(name))
+      .map((name) => path.join(folder.path, name));
+  const diskState = () => files().map((file) => [file, fs.statSync(file).ctimeMs]);
+  async function count(operand = folder.path) {
+    const { output, ...rest } = await runOnDisk(['decode', operand, '--format', 'ndjson']);
+    return { events: output.split('\n').length - 1, ...rest };
+  }
+
+  for (const [fixture, expected] of [
+    ['cache', 3],
+    ['cache-0.4.0', 5],
+    ['cache-0.5.0', 4],
+    ['cache-0.6.0', 11],
+  ] as const) {
+    it(`reads the released ${fixture}, says when it was filled, and changes nothing`, async () => {
+      add(fixture);
+      const before = diskState();
+      for (const operand of [folder.path, path.join(folder.path, cacheFolder)]) {
+        const { events, code, complaints } = await count(operand);
+        assert.deepEqual([events, code], [expected, 0]);
+        assert.match(complaints, /this cache was filled up to 20\d\d-/);
+      }
+      assert.deepEqual(diskState(), before);
+    });
+  }
+
+  it('says a lapse, which is no finding', async () => {
+    add('cache-0.6.0');
+    const { output, complaints } = await runOnDisk(['audit', folder.path]);
+    assert.match(complaints, /hsm-a+ between 2024-03-02.* expired before they were cached/);
+    assert.doesNotMatch(output, /events-missing/);
+  });
+
+  for (const [what, spoil] of [
+    ['a changed text', (file: string) => fs.writeFileSync(file, fs.readFileSync(file).fill('x'))],
+    ['a missing text', (file: string) => fs.rmSync(file)],
+  ] as const) {
+    it(`reports ${what}, reads the rest, and renames nothing`, async () => {
+      add('cache-0.6.0');
+      files(/70894972.*text$/).forEach(spoil);
+      const before = diskState();
+      const { events, code, complaints } = await count();
+      assert.deepEqual([events, code, diskState()], [5, 2, before]);
+      assert.match(complaints, /The cache is damaged, and lacks up to 6 events of hsm-a+\./);
+    });
+  }
+
+  it('finds by their count that the files of some events are gone', async () => {
+    add('cache-0.6.0');
+    for (const file of files(/70894972/)) fs.rmSync(file);
+    assert.match((await runOnDisk(['audit', folder.path])).output, /part of the cache is damaged/);
+  });
+
+  it('fails for a time that an interrupted run did not fetch', async () => {
+    add('cache-0.4.0');
+    for (const file of files(/801d5408/)) fs.rmSync(file);
+    const { code, complaints } = await count();
+    assert.equal(code, 2);
+    assert.match(complaints, /hsm-a from the start to 2024-03-01\S+ were never fetched/);
+  });
+
+  it('decodes several clusters, and refuses to audit them together', async () => {
+    add('cache-0.4.0');
+    add('cache-0.5.0');
+    assert.equal((await count()).events, 9);
+    assert.match((await runOnDisk(['audit', folder.path])).complaints, /from several clusters/);
+  });
+
+  it('is read beside other files, but not beside a log', async () => {
+    add('cache-0.4.0');
+    fs.writeFileSync(path.join(folder.path, 'notes.txt'), 'Kept for the audit of 2024.\n');
+    assert.deepEqual([(await count()).events, (await count()).code], [5, 0]);
+    fs.writeFileSync(path.join(folder.path, 'hsm-b.log'), numberedEvent(1e12, 0).message);
+    assert.equal((await count()).events, 1);
+  });
+
+  it('is not verified against itself by another path', async () => {
+    add('cache-0.4.0');
+    const other = path.relative(process.cwd(), folder.path);
+    const { complaints } = await runOnDisk(['verify', folder.path, '--against', other]);
+    assert.match(complaints, /compared with itself/);
+  });
+
+  it('opens in the explorer, with its notes', async () => {
+    add('cache-0.6.0');
+    const reading = new FileReading(new AbortController().signal);
+    const release = reading.hold();
+    await reading.read([folder.path]);
+    assert.equal(reading.logs[0]!.log.length, 11);
+    assert.match(JSON.stringify(reading.pageNotes), /filled up to .* expired before/);
+    release();
+  });
+});
