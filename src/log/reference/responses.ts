@@ -118,7 +118,7 @@ export const responses: readonly HsmResponse[] = freezeRows<HsmResponse>([
       'Azure gives a second cause for the same firmware family: a user who is missing on one of the HSMs.',
     usualCause: 'A mistyped password, or an application that still has an old one.',
     whatToDo:
-      'Correct the password at the client. Five wrong passwords lock the user until an admin runs “user change-password”.',
+      'Correct the password at the client. More than five wrong passwords lock the user until an admin runs “user change-password”.',
     note: 'Clusters created before February 2018 allow 20 attempts. If only one HSM refuses the password, the user may be missing there.',
     seenIn: ['audit log'],
     ...fromInterpretingPage,
