@@ -90,7 +90,7 @@ function describeStrain(reading: MetricReading): Omit<Status, 'level'> {
       : [],
   );
   return {
-    reason: vscode.l10n.t('Near the limit: {0}', vscode.l10n.t(metric.title)),
+    reason: vscode.l10n.t('Warning level: {0}', vscode.l10n.t(metric.title)),
     detail: worst === undefined ? '' : formatWithLimit(reading, worst.value),
     tooltip: [
       ...values,

@@ -124,7 +124,7 @@ describe('the health of a cluster in the tree', () => {
       'Unhealthy: hsm-d',
       'Degraded: hsm-c',
       'No recent data: hsm-b',
-      'Near the limit: Temperature: 95 °C, limit 110 °C',
+      'Warning level: Temperature: 95 °C, limit 110 °C',
     ]);
   });
 

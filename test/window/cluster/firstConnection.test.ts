@@ -125,6 +125,59 @@ describe('connecting to AWS in the sidebar', () => {
     await window.treeRow('cluster-east');
   });
 
+  it('drops the row of a failed test once Health is read, and lists only what needs attention', async () => {
+    const clusters = { 'cluster-calm': 0, 'cluster-troubled': 1 };
+    for (const [ClusterId, unhealthy] of Object.entries(clusters)) {
+      seed('us-east-1', ClusterId);
+      const Hsms = [{ HsmId: 'hsm-a', State: 'ACTIVE' }];
+      const { surroundings } = endpoint;
+      surroundings.clusters.push({
+        ClusterId,
+        State: 'ACTIVE',
+        HsmType: 'hsm2m.medium',
+        CreateTimestamp: new Date(0),
+        Hsms,
+      });
+      for (const [name, value] of Object.entries({
+        HsmUnhealthy: unhealthy,
+        HsmKeysTokenOccupied: 3000 * unhealthy,
+      })) {
+        const dimensions = { ClusterId, HsmId: 'hsm-a' };
+        surroundings.metrics.push({
+          namespace: 'AWS/CloudHSM',
+          name,
+          dimensions,
+          points: [[Date.now() - 120_000, value]],
+        });
+      }
+    }
+    endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
+    await clickRow('Connect to AWS…');
+    await window.pick('prod');
+    await window.pick('us-east-1');
+    await shown('The name to show in the sidebar');
+    await window.page.keyboard.press('Enter');
+    const failure = await window.treeRow('Keys expired');
+    endpoint.faults.clear();
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
+    await window.expandTreeRow('cluster-troubled');
+    await failure.waitFor({ state: 'detached' });
+    await window.expandTreeRow('Health');
+    await window.treeRow('Unhealthy');
+    await window.expandTreeRow('cluster-calm');
+    await window.expandTreeRow('Health');
+    await window.expandTreeRow('All is well');
+    await window.treeRow('Allow cloudwatch:DescribeAlarms');
+    const rows = (await window.treeRows()).filter(({ level }) => level === 4);
+    assert.deepEqual(
+      rows.map(({ label }) => label),
+      ['All is well', 'Unhealthy', 'Warning level: Persistent keys', 'Incomplete'],
+    );
+    await clickRow('Unhealthy');
+    await window.page.locator('.tab.active', { hasText: 'Health of cluster-troubled' }).waitFor();
+    await picture(window, 'health-rows');
+  });
+
   it('names each cause and its remedy in words that fit', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { region: 'eu-west-1' });
     endpoint.faults.add({ kind: 'expiredToken' }, { region: 'eu-west-2' });
