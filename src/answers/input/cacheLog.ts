@@ -16,6 +16,7 @@ import type { Note } from './note';
  */
 export async function openCacheLogs(
   folders: readonly string[],
+  defaultStream: string | undefined,
   hasClients: boolean,
 ): Promise<readonly (LogFile & { readonly folder: string })[]> {
   return (await OfflineArchive.of(folders)).map((archive) => ({
@@ -23,11 +24,20 @@ export async function openCacheLogs(
     folder: archive.folder,
     id: existsSync(archive.folder) ? realpathSync(archive.folder) : archive.name,
     isSingleUse: true,
-    expired: () => findExpiredTimes(archive.report),
+    expired: () => [
+      ...findExpiredTimes(archive.report),
+      // A stream that was last read before the others has not fallen silent.
+      ...archive.filledUntil.map(({ stream, time }) => ({
+        hsm: stream,
+        from: time * 1000,
+        to: Infinity,
+      })),
+    ],
     notes: () => [...fillingNotes(archive), ...archiveNotes(archive.report, true)],
     async *batches() {
       const clients = hasClients ? new ClientLineSplitter() : undefined;
-      for await (const events of archive.events()) yield* toFetchedBatches(events, clients);
+      for await (const events of archive.events(defaultStream))
+        yield* toFetchedBatches(events, clients);
     },
   }));
 }

@@ -115,7 +115,7 @@ export async function resolveLogFiles(
       ? undefined
       : (file: string, listing: Listing) => take(file, listing, isOnlyInput);
   const { files, cached } = await findDistinctFiles(operands, disk, notes, isInUse);
-  const caches = await openCaches(cached, hasClients, notes);
+  const caches = await openCaches(cached, defaultStream, hasClients, notes);
   for (const { file, identity } of files) {
     const isInFolder = !given.has(file);
     const options = { otherwise: defaultStream, identity, clients, isInFolder, onPiped };
@@ -138,12 +138,13 @@ export async function resolveLogFiles(
 /** @param cached maps the folders of cached streams to their operands */
 async function openCaches(
   cached: ReadonlyMap<string, string>,
+  defaultStream: string | undefined,
   hasClients: boolean,
   notes: OperandNotes,
 ): Promise<readonly LogFile[]> {
   if (cached.size === 0) return [];
   const { openCacheLogs } = await import(/* webpackMode: "eager" */ './cacheLog.js');
-  const logs = await openCacheLogs([...cached.keys()], hasClients);
+  const logs = await openCacheLogs([...cached.keys()], defaultStream, hasClients);
   for (const { name, folder } of logs) notes.foundIn(cached.get(folder) ?? folder, name);
   return logs;
 }

@@ -20,7 +20,7 @@ export interface RecordLog {
   readonly expired?: readonly ExpiredTime[] | undefined;
 }
 
-/** A time in which an HSM's events, if it had any, are known to be gone before they could be read. */
+/** A time in which an HSM's events, if it had any, are known not to have been read. */
 export interface ExpiredTime extends UsecsRange {
   readonly hsm: string;
   /** A moment within the gap that those events have left, if there is one. Unix µs. */

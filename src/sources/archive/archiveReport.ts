@@ -34,8 +34,14 @@ export class ArchiveReport {
     return true;
   }
 
-  async addLapses({ files }: DirectoryOptions, archived: ArchivedStream): Promise<void> {
-    this.lapses.push(...(await findLapses(files, archived)));
+  /** @returns those of this stream */
+  async addLapses(
+    { files }: DirectoryOptions,
+    archived: ArchivedStream,
+  ): Promise<readonly Lapse[]> {
+    const lapses = await findLapses(files, archived);
+    this.lapses.push(...lapses);
+    return lapses;
   }
 
   /**

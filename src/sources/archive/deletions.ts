@@ -14,7 +14,7 @@ export interface Deletion {
   readonly hasExpired: boolean;
 }
 
-const markerName = /^deleted-(\d+)-(expired|unexpired)$/;
+const markerName = /^deleted-(\d{1,15})-(expired|unexpired)$/;
 
 export async function readDeletion(
   files: CacheFiles,

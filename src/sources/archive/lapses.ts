@@ -19,7 +19,7 @@ export interface Lapse extends MsRange {
   readonly gap?: MsRange;
 }
 
-const markerName = /^lapse-(\d+)-(\d+)$/;
+const markerName = /^lapse-(\d{1,15})-(\d{1,15})$/;
 /** 0.6.0 named its marker after the last event before the lapse. */
 const formerMarkerName = /^expired-(\d+)$/;
 

@@ -48,28 +48,35 @@ export class OfflineArchive {
     return [...archives.values()];
   }
 
-  /** Yields all events, oldest first. A stream without a label has an empty name. */
-  async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+  /**
+   * Yields all events, oldest first.
+   * @param unlabelled the name for a stream without a label
+   */
+  async *events(unlabelled = ''): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const streams: ArchivedStream[] = [];
-    for (const [folder, label] of this.labels) streams.push(await this.open(folder, label));
+    for (const [folder, label] of this.labels)
+      streams.push(await this.open(folder, label, label?.name ?? unlabelled));
     streams.sort((one, other) => one.stream.name.localeCompare(other.stream.name, 'en'));
     yield* mergeCachedStreams(streams, allTime);
   }
 
-  private async open(folder: string, label: StreamLabel | undefined): Promise<ArchivedStream> {
+  private async open(
+    folder: string,
+    label: StreamLabel | undefined,
+    name: string,
+  ): Promise<ArchivedStream> {
     const { report } = this;
     const directory = { ...diskDirectory(path.join(folder, '..')), files: createOverlayFiles() };
-    const stream = { cluster: clusterOf(label), name: label?.name ?? '', arn: label?.arn };
-    const name = path.basename(path.resolve(folder));
-    const archived = await new EventArchive(directory).open(name, stream, label?.lapses);
+    const stream = { cluster: clusterOf(label), name, arn: label?.arn };
+    const own = path.basename(path.resolve(folder));
+    const archived = await new EventArchive(directory).open(own, stream, label?.lapses);
     await archived.cache.restoreSuperseded();
-    await report.addLapses(directory, archived);
+    const lapsed = await report.addLapses(directory, archived);
     const hasLoss = await report.addLosses(directory, archived);
     if (await report.addDeletion(directory, archived)) return archived;
     const unread = findUnreadTimes(archived);
     const time = unread.at(-1)?.from ?? 0;
     if (time > 0) this.filledUntil.push({ stream: stream.name, time });
-    const lapsed = report.lapses.filter((lapse) => lapse.stream === stream.name);
     const holes = (time > 0 ? unread.slice(0, -1) : unread).flatMap((part) =>
       subtractRanges(part, lapsed),
     );

@@ -1,7 +1,12 @@
-import { readdirSync, readlinkSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { cpSync, readdirSync, readlinkSync } from 'node:fs';
+import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { zipOf } from '../../fixtures/archives';
 import { skip } from '../../host/skips';
+import { projectRoot } from '../../host/projectPaths';
+import { runOnDisk } from '../../unit/cli/fakeIo';
+import { answer, stopAnswering } from '../answers';
 import { auditLog, auditText } from '../auditTexts';
 import { closeEditors, file, until } from '../openDocuments';
 
@@ -33,5 +38,29 @@ describe('an archive in the explorer', () => {
     await until('only a new file is left', () => own().length === 1 && own()[0] !== first);
     await closeEditors();
     await until('no file is left', () => own().length === 0);
+  });
+});
+
+describe('a cache in the explorer', () => {
+  afterEach(stopAnswering);
+  afterEach(closeEditors);
+
+  it('can be exported as evidence, against which it verifies', async () => {
+    const parent = vscode.Uri.joinPath(await file('cached/kept/.keep', ''), '..');
+    const cache = vscode.Uri.joinPath(parent, '../cloudhsm-logs-cache');
+    const released = path.join(projectRoot, 'test/fixtures/released/cache-0.6.0');
+    cpSync(released, cache.fsPath, { recursive: true });
+    await vscode.commands.executeCommand('cloudhsm.exploreFiles', cache);
+    answer('showErrorMessage', () => undefined); // until it is read
+    answer('showInformationMessage', () => undefined);
+    answer('showOpenDialog', () => [parent]);
+    await until('it is exported', async () => {
+      await vscode.commands.executeCommand('cloudhsm.exportEvidence');
+      return readdirSync(parent.fsPath).length > 1;
+    });
+    const evidence = path.join(parent.fsPath, readdirSync(parent.fsPath).sort().at(-1)!);
+    assert.equal((await runOnDisk(['verify', cache.fsPath, '--against', evidence])).code, 0);
+    const { output } = await runOnDisk(['count', evidence, '--by', 'hsm']);
+    assert.match(output, /hsm-a+ +9 .*\nhsm-b+ +2 /);
   });
 });

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import * as vscode from 'vscode';
 import { createNodeDisk } from '../../../answers/input/disk';
-import type { NamedLog } from '../../../answers/input/namedLog';
+import { type NamedLog, streamOfRow } from '../../../answers/input/namedLog';
 import { formatSearchQuery } from '../../../log/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../../log/time/moments';
 import {
@@ -63,6 +63,7 @@ export async function readRawSource(
 ): Promise<RawSource> {
   const stream = parseStreamUri(uri);
   if (stream !== undefined) return readRawStream(context, uri, stream, signal, explored);
+  if (explored?.input?.isFile === false) return serialiseCachedLog(uri, explored);
   const isMember = uri.scheme === 'file' && findEnclosingArchive(uri.fsPath) !== undefined;
   const bytes = await (isMember
     ? buffer(disk.read(uri.fsPath))
@@ -81,6 +82,15 @@ export async function readRawSource(
     excerpt: 'time range',
     range: { ...(from && { from }), ...(to && { to }) },
   };
+}
+
+/** A cache has no one file to copy, so its events are written as JSON lines, which keep their streams. */
+function serialiseCachedLog(uri: vscode.Uri, cached: NamedLog): RawSource {
+  const lines = Array.from({ length: cached.log.length }, (_, row) => {
+    const record = { logStreamName: streamOfRow(cached, row), message: cached.log.eventText(row) };
+    return Buffer.from(`${JSON.stringify(record)}\n`);
+  });
+  return { uri, bytes: Buffer.concat(lines), complete: cached.input?.unread.length === 0 };
 }
 
 /** @param explored the stream as the explorer read it */

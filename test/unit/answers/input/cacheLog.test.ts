@@ -47,6 +47,12 @@ describe('a cache as an input', () => {
     });
   }
 
+  it('takes the name of a stream without a label from --stream', async () => {
+    add('cache');
+    const { output } = await runOnDisk(['count', folder.path, '--by', 'hsm', '--stream', 'hsm-z']);
+    assert.match(output, /^hsm-z +3 /m);
+  });
+
   it('says a lapse, which is no finding', async () => {
     add('cache-0.6.0');
     const { output, complaints } = await runOnDisk(['audit', folder.path]);
