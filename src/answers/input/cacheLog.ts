@@ -1,6 +1,8 @@
 /** The folder of `--cache` as an input. */
 import { existsSync, realpathSync } from 'node:fs';
+import { basename } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
 import { OfflineArchive } from '../../sources/archive/offlineArchive';
 import { settleMs } from '../../sources/cache/streamCache';
 import { formatIsoRange } from '../../sources/model/timeRange';
@@ -58,15 +60,17 @@ function fillingNotes({ name: file, filledUntil, unfetched, report }: OfflineArc
   ];
   const latest = times.reduce((one, other) => Math.max(one, other), 0);
   if (latest === 0) return notes;
+  const group = printable(basename(file), 64);
   const behind = filledUntil.filter(({ time }) => time < latest - settleMs);
   const sentence =
     behind.length === 0
-      ? l10n.t('this cache was filled up to {0}.', formatSecond(latest))
+      ? l10n.t('The cache of {0} was filled up to {1}.', group, formatSecond(latest))
       : l10n.t(
-          'this cache was filled up to {0}, but for {1} only up to {2}.',
+          'The cache of {0} was filled up to {1}, but for {2} only up to {3}.',
+          group,
           formatSecond(latest),
           formatStreams(behind.map(({ stream }) => stream)),
           formatSecond(behind.reduce((least, { time }) => Math.min(least, time), latest)),
         );
-  return [{ code: 'skipped', file, sentence }, ...notes];
+  return [{ code: 'skipped', file: undefined, sentence }, ...notes];
 }

@@ -143,7 +143,7 @@ async function auditCache(folder: string) {
     .filter(({ rule }) => rule.id === 'events-missing')
     .flatMap(({ plain }) => plain.rows.map(({ time }) => time / 1000));
   spill.close();
-  const said = notes.all.filter(({ file: name }) => name === undefined);
+  const said = notes.all.filter(({ sentence }) => !sentence.includes('was filled up to'));
   return { gaps, said: said.map(({ sentence }) => sentence), faults: notes.faults };
 }
 

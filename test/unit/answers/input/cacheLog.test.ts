@@ -41,7 +41,7 @@ describe('a cache as an input', () => {
       for (const operand of [folder.path, path.join(folder.path, cacheFolder)]) {
         const { events, code, complaints } = await count(operand);
         assert.deepEqual([events, code], [expected, 0]);
-        assert.match(complaints, /this cache was filled up to 20\d\d-/);
+        assert.match(complaints, /The cache of \S+ was filled up to 20\d\d-/);
       }
       assert.deepEqual(diskState(), before);
     });
