@@ -35,27 +35,24 @@ export interface Lifetime {
 
 /** Whether an HSM holds a user or a key at a time, as far as the log shows. */
 export function isOnHsm(lifetime: Lifetime, hsm: Hsm, time: number): boolean {
-  if (hsm.ended !== undefined && hsm.ended <= time) return false;
-  const { ended } = lifetime;
-  const mark = lastMark(lifetime.marks, hsm, time);
-  const restore = lastRestore(hsm, time);
-  const since = Math.max(mark?.time ?? -Infinity, restore?.at ?? -Infinity);
-  // A deletion applies here too, unless the HSM was later restored from an older backup.
-  if (
-    ended !== undefined &&
-    ended.time <= time &&
-    ended.time >= since &&
-    !lifetime.keptOn.includes(hsm)
-  ) {
-    return false;
+  const { ended, marks, keptOn } = lifetime;
+  // Each turn goes back to the backup that the HSM was restored from.
+  while (hsm.ended === undefined || hsm.ended > time) {
+    const mark = lastMark(marks, hsm, time);
+    const restore = lastRestore(hsm, time);
+    const since = Math.max(mark?.time ?? -Infinity, restore?.at ?? -Infinity);
+    // A deletion applies here too, unless the HSM was later restored from an older backup.
+    if (ended !== undefined && ended.time <= time && ended.time >= since && !keptOn.includes(hsm))
+      return false;
+    if (mark?.time === since) return mark.isThere;
+    if (restore === undefined || restore.backup === 'nothing' || !lifetime.isBackedUp) return false;
+    // In a log with a wrong name or clock, the last backup may be later than the restore.
+    if (restore.backup === 'cluster' || restore.backup.at >= restore.at)
+      return isAlive(lifetime, restore.at);
+    ({ hsm, at: time } = restore.backup);
+    if (predatesLog(lifetime, time)) return true;
   }
-  if (mark !== undefined && (restore === undefined || mark.time >= restore.at)) return mark.isThere;
-  if (restore === undefined || restore.backup === 'nothing' || !lifetime.isBackedUp) return false;
-  if (restore.backup === 'cluster') return isAlive(lifetime, restore.at);
-  return (
-    isOnHsm(lifetime, restore.backup.hsm, restore.backup.at) ||
-    predatesLog(lifetime, restore.backup.at)
-  );
+  return false;
 }
 
 /** An HSM's last mark at or before a time. A plain loop, because this runs for every login. */
