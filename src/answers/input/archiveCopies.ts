@@ -5,7 +5,7 @@ import * as l10n from '@vscode/l10n';
 import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
 import { defaultGunzipLimits } from '../../sources/files/gunzip';
-import { namesInPath } from '../../sources/files/pathNames';
+import { streamOfFileName } from '../../sources/files/pathNames';
 import type { Disk, FileIdentity } from './disk';
 import { hashChunks } from './fileVersion';
 import type { FileRole } from './folderFiles';
@@ -119,7 +119,7 @@ function comparableName({ file }: Candidate): string {
   const name = basename(file, '.gz')
     .normalize()
     .replace(/[^a-z\d]/gi, '');
-  return `${namesInPath(file).stream ?? ''}/${name}`;
+  return `${streamOfFileName(file) ?? ''}/${name}`;
 }
 
 /** Whether the other file may have been unpacked from this one's archive, or that was saved twice. */

@@ -1,11 +1,11 @@
 /** Decides by its name whether a file without events should have been a log. */
-import { basename } from 'node:path';
+import { basename, sep } from 'node:path';
 import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { dayInName } from '../../log/listings/listing';
 import { groupBy } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
 import type { InclusiveUsecsRange } from '../../log/time/units';
-import { exportedObjectName, hsmInPath, namesInPath } from '../../sources/files/pathNames';
+import { exportedObjectName, hsmInPath, streamOfFileName } from '../../sources/files/pathNames';
 import type { EventlessContent } from './inputErrors';
 import { joinSequenceSpans, runsThrough, type SequenceSpan } from './sequenceSpans';
 
@@ -43,7 +43,7 @@ function isOfDownload(pattern: string): boolean {
 
 /** The HSM that a file is named after. */
 export function hsmOfFileName(file: string): string | undefined {
-  return hsmIdIn(namesInPath(file).stream ?? basename(file));
+  return hsmIdIn(streamOfFileName(file) ?? basename(file));
 }
 
 export interface ReadFile {
@@ -72,7 +72,7 @@ export class ExpectedLogs {
     this.lastYear = new Date((all.at(-1)?.to ?? NaN) / 1000).getUTCFullYear();
     this.runs = joinSequenceSpans(logs.flatMap(({ spans }) => spans));
     this.hsms = new Set(this.runs.map(({ hsm = '' }) => hsmIdIn(hsm)));
-    this.idsInPaths = new Set(all.map(({ file }) => hsmInPath(file)));
+    this.idsInPaths = new Set(all.flatMap(({ file }) => file.split(sep).map(hsmIdIn)));
     this.files = new Set(all.map(({ file }) => file));
     all.sort((one, other) => this.order.compare(one.file, other.file));
     for (const [pattern, spans] of groupBy(all, ({ file }) => patternOf(file)))
@@ -89,13 +89,7 @@ export class ExpectedLogs {
   isMissingLog(file: string, name: string, content: EventlessContent): boolean {
     // Exported objects never change, so a later download has finished what this one began.
     if (this.files.has(file.replace(/(?<=0\d{5}\.gz)\.\w+$/, ''))) return false;
-    const id = hsmInPath(file);
-    // A word has no digit between its letters, and no objects of an export task.
-    const isHsm =
-      !!id && (isUsualHsmId(id) || /[a-z]\d[a-z]/.test(id) || exportedObjectName.test(file));
-    const isAllOfHsm = isHsm && !this.hsms.has(id) && !this.idsInPaths.has(id);
-    // A downloader may call its temporary file anything.
-    if (isAllOfHsm && content === 'failure') return true;
+    if (content === 'failure' && this.isAllOfHsm(file)) return true;
     const [hsm, pattern] = [this.ownerOf(file), patternOf(file)];
     const runs = this.runs.filter((run) => hsm === undefined || run.hsm === hsm);
     const isBare = isOfDownload(pattern) || /^hsm-#\.\w+$/.test(pattern);
@@ -108,6 +102,16 @@ export class ExpectedLogs {
       (isInSeries && (content !== 'known' || hsmOfFileName(file) !== undefined));
     if (!isExpected) return false;
     return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(runs, one));
+  }
+
+  /** Whether a file is all that has arrived of an HSM. A downloader may call its temporary file anything. */
+  private isAllOfHsm(file: string): boolean {
+    const id = hsmInPath(file);
+    if (id === undefined || this.hsms.has(id)) return false;
+    if (exportedObjectName.test(file)) return true;
+    // A word has no letters between digits, and a file such as `.gitkeep` is empty on purpose.
+    const isHsm = isUsualHsmId(id) || /\d[a-z]+\d/.test(id);
+    return isHsm && !this.idsInPaths.has(id) && !/^[._][a-z_]+$/i.test(basename(file));
   }
 
   /** The HSM that a file belongs to. The id of its folder counts only if events carry that id. */

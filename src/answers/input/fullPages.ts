@@ -1,8 +1,8 @@
 /** `get-log-events` does not page by itself, and always has tokens. Only its size shows that more may follow. */
+import { fitOneHsm, sampleEvents } from '../../cluster/record/replay/hsmSamples';
 import { utf8Length } from '../../log/syntax/byteText';
 import { exportedObjectName } from '../../sources/files/pathNames';
 import type { Page } from '../../log/table/logPart';
-import { mayBeOfOneHsm } from './hsmGuesses';
 import type { NamedLog } from './namedLog';
 
 /** Source: CloudWatch Logs API reference, GetLogEvents; PutLogEvents for how bytes are counted. */
@@ -19,7 +19,9 @@ export function markFullPages(named: NamedLog): readonly Page[] {
     if (page.stop || page.tokens === undefined) return page;
     const isFull = hasTokens
       ? page.rows === pageLimits.events || fillsPage(named, page)
-      : mayHaveLostTokens(named) && fillsPage(named, page) && mayBeOfOneHsm(log.table);
+      : mayHaveLostTokens(named) &&
+        fillsPage(named, page) &&
+        fitOneHsm([...sampleEvents(log.table)]);
     return isFull ? { ...page, stop: 'full' } : page;
   });
 }

@@ -1,5 +1,4 @@
-import { basename } from 'node:path';
-import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
+import { hsmInPath, namesInPath, streamOfFileName } from '../../sources/files/pathNames';
 import { type Batch, EventBatch } from './eventBatch';
 import { type FileNames, HsmGuesses } from './hsmGuesses';
 
@@ -24,7 +23,7 @@ export function withGuessedHsms<File extends BatchedFile>(
   const named = files.map((file): readonly [File, FileNames] => {
     const known = namesInPath(file.name).stream ?? given;
     const inPath = hsmInPath(file.name);
-    return [file, { known, inPath, isOwn: !!inPath && basename(file.name).includes(inPath) }];
+    return [file, { known, inPath, isOwn: !!inPath && inPath === streamOfFileName(file.name) }];
   });
   let tested: Promise<HsmGuesses> | undefined;
   async function* read(file: File, names: FileNames, maxKept?: number): AsyncIterable<Batch> {

@@ -1,10 +1,13 @@
 /** An id that is found by its form is a guess, since `hsm-investigation` has that form too. */
-import { maxClockSetbackUsecs } from '../../cluster/record/replay/singleHsm';
+import {
+  fitOneHsm,
+  hasOtherPartition,
+  type SampledEvent,
+  sampleEvents,
+} from '../../cluster/record/replay/hsmSamples';
 import { enterStreams } from '../../log/containers/unwrappedPart';
 import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
-import { partitionOf } from '../../log/event/sessionHandle';
 import { addTo, getOrAdd } from '../../log/collections/maps';
-import type { EventTable } from '../../log/table/eventTable';
 import type { LogPart } from '../../log/table/logPart';
 
 /** What names the events of a file, besides their records. The object identifies the file. */
@@ -12,17 +15,8 @@ export interface FileNames {
   /** A name that is no guess: that of a saved log stream, or the one that the user gave. */
   readonly known?: string | undefined;
   readonly inPath?: string | undefined;
-  /** Whether `inPath` is from the file's own name, not from a folder or an archive. */
+  /** Whether the file itself is named after `inPath`, and not only its folder or archive. */
   readonly isOwn?: boolean;
-}
-
-interface SampledEvent {
-  /** As its record has it. */
-  readonly stream: string | undefined;
-  readonly boot: number;
-  readonly sequence: number;
-  readonly partition: number;
-  readonly timeUsecs: number;
 }
 
 interface SampledFile {
@@ -78,12 +72,11 @@ export class HsmGuesses {
     const byId = new Map<string, SampledEvent[]>();
     const firstIds = new Map<string, string>();
     for (const [file, { events, guesses }] of this.files) {
-      // The replay would give a file's only remaining id to the events that have lost theirs.
+      // The replay gives a file's only id to the events that have none.
       const [left, other] = [...guesses].filter((id) => !this.refuted.has(id));
-      const hasUnnamed = guesses.size > 1 && this.defaultName(file) === undefined;
-      if (hasUnnamed && left !== undefined && other === undefined) yield left;
+      const otherwise = this.defaultName(file) ?? (other === undefined ? left : undefined);
       for (const event of events) {
-        const id = hsmIdIn(this.keptStream(file, event.stream) ?? this.defaultName(file) ?? '');
+        const id = hsmIdIn(this.keptStream(file, event.stream) ?? otherwise ?? '');
         if (id === undefined) continue;
         addTo(byId, id, event);
         // A folder is not one HSM's if it also holds the events of another, whatever their name.
@@ -94,48 +87,7 @@ export class HsmGuesses {
         if (idOfCopy !== id) yield* [id, idOfCopy].filter((one) => !isUsualHsmId(one));
       }
     }
-    for (const [id, events] of byId) if (!fitOneHsm(events)) yield id;
+    for (const [id, events] of byId)
+      if (hasOtherPartition(events) || (!isUsualHsmId(id) && !fitOneHsm(events))) yield id;
   }
-}
-
-/** Every HSM is sampled at the same sequence numbers, so that a number that is used twice shows. */
-const samplingInterval = 64;
-/** This many events are also taken from the beginning of each boot and partition in a piece. */
-const leadingSamples = 16;
-
-function* sampleEvents(table: EventTable): Iterable<SampledEvent> {
-  let row = 0;
-  for (const { piece, rows } of table.parts()) {
-    const counts = new Map<number, number>();
-    for (let at = 0; at < rows; at++, row++) {
-      const sequence = piece.sequences[at] ?? 0;
-      const partition = partitionOf(piece.sessions[at] ?? 0);
-      const key = (piece.reboots[at] ?? 0) * 256 + partition;
-      const count = counts.get(key) ?? 0;
-      if (count < leadingSamples) counts.set(key, count + 1);
-      else if (sequence % samplingInterval !== 0 && at < rows - 1) continue;
-      const [boot, timeUsecs] = [Number(table.rebootCounter(row)), table.time(row)];
-      // An event that is cut before its response may have lost digits.
-      const isWhole = table.sequence(row) !== undefined && table.responseCode(row) !== undefined;
-      if (isWhole && !Number.isNaN(boot + timeUsecs))
-        yield { stream: table.stream(row), boot, sequence, partition, timeUsecs };
-    }
-  }
-}
-
-export function mayBeOfOneHsm(table: EventTable): boolean {
-  return fitOneHsm([...sampleEvents(table)]);
-}
-
-/** An HSM's boots follow each other, and each has one partition and uses each number once. */
-function fitOneHsm(events: SampledEvent[]): boolean {
-  events.sort((one, other) => one.boot - other.boot || one.sequence - other.sequence);
-  return events.every(({ boot, sequence, partition, timeUsecs }, at) => {
-    const before = events[at - 1];
-    if (before === undefined) return true;
-    if (before.boot !== boot) return before.timeUsecs <= timeUsecs;
-    if (partition !== 0 && before.partition !== 0 && partition !== before.partition) return false;
-    if (before.sequence === sequence) return before.timeUsecs === timeUsecs;
-    return before.timeUsecs <= timeUsecs + maxClockSetbackUsecs;
-  });
 }

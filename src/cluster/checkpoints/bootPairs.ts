@@ -1,4 +1,4 @@
-import { hsmIdIn } from '../../log/syntax/hsmId';
+import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { getOrAdd } from '../../log/collections/maps';
 import { dayUsecs } from '../../log/time/units';
 import { type CheckpointBoot, bootNameKey, type BootName, byBoot } from './checkpoint';
@@ -78,7 +78,11 @@ export function pairBoots(
     if (reference !== undefined) join(reference, boot);
     else for (const one of candidates) pair(one).isUnsure = true;
   }
-  for (const boot of found) if (!paired.has(boot)) join(boot, boot);
+  for (const boot of found.filter((one) => !paired.has(one))) {
+    const isFormer = (one: ReferenceBoot): boolean =>
+      mayBeRenamed(one, boot) && pair(one).found.length === 0 && shareTime(one, boot);
+    join(references.find(isFormer) ?? boot, boot);
+  }
   return [...pairs.values()].sort((one, other) => byBoot(one.name, other.name));
 }
 
@@ -99,6 +103,13 @@ function findMergedBoots(
 
 function mayBeSameBoot(one: BootName, other: BootName): boolean {
   return one.kind === other.kind && one.rebootCounter === other.rebootCounter;
+}
+
+/** Of two ids in a record, an earlier version may have taken the other. Two ids from AWS are two HSMs. */
+function mayBeRenamed(one: BootName, other: BootName): boolean {
+  const ids = [one, other].flatMap(({ hsm = '' }) => hsmIdIn(hsm) ?? []);
+  const areFromAws = ids.every((id) => isUsualHsmId(id) && /^hsm-[2-7a-z]+$/.test(id));
+  return ids.length === 2 && !areFromAws && mayBeSameBoot(one, other);
 }
 
 function pickUnambiguous<Item>(

@@ -34,15 +34,19 @@ export function hsmInPath(file: string): string | undefined {
   return hsmIdIn(namingPart(file));
 }
 
-/**
- * The names that need no test, because the file is saved as a log stream is: under the stream's
- * name, or under a number in the stream's folder, as by an export task.
- */
-export function namesInPath(file: string): PathNames {
+/** The stream that a file is named after: by its own name, or by a number in the stream's folder. */
+export function streamOfFileName(file: string): string | undefined {
   const [base, part] = [path.basename(file), namingPart(file)];
-  const id = hsmIdIn(part);
-  const name = id ?? findClusterId(part);
-  const isStream = part === base || (part === name && /^\d+(?:\.\w+)*$/.test(base));
-  const stream = isStream && (id === undefined || isUsualHsmId(id)) ? name : undefined;
-  return { stream, cluster: clusterInPath(file) };
+  const name = hsmIdIn(part) ?? findClusterId(part);
+  const isNumbered =
+    part === name && (isUsualHsmId(name) || !hasHsmId(name)) && /^\d+(?:\.\w+)*$/.test(base);
+  return part === base || isNumbered ? name : undefined;
+}
+
+/** The names that need no test, because the file is saved as a log stream is, or by an export task. */
+export function namesInPath(file: string): PathNames {
+  const name = streamOfFileName(file) ?? '';
+  const isSaved = path.basename(file).includes(name) || exportedObjectName.test(file);
+  const isKnown = hasHsmId(name) ? isUsualHsmId(name) && isSaved : name !== '';
+  return { stream: isKnown ? name : undefined, cluster: clusterInPath(file) };
 }

@@ -60,15 +60,11 @@ export function* areOfOneHsmInSteps(table: EventTable, rows: Uint32Array): Steps
 }
 
 /**
- * Whether the events are consistent with a log name that says one HSM wrote them. Gaps are allowed.
+ * Whether the events fit a log name that says one HSM wrote them. Only another partition contradicts it.
  * @param rows from one boot, sorted by sequence number
  */
-export function* fitNamedHsm(table: EventTable, rows: Uint32Array): Steps<boolean> {
-  const numbering = new NumberingTest();
-  return (
-    (yield* allFit(table, rows, numbering)) &&
-    (numbering.isOnePartition || numbering.partitionsAlternate)
-  );
+export function fitNamedHsm(table: EventTable, rows: Uint32Array): Steps<boolean> {
+  return allFit(table, rows, new NumberingTest(true));
 }
 
 /** Tests each event against those before it. */
@@ -109,6 +105,9 @@ class NumberingTest implements RowTest {
   private number: ExactNumber | undefined;
   private latest = -Infinity;
 
+  /** @param allowsDamage whether the test applies only between events of different partitions */
+  constructor(private readonly allowsDamage = false) {}
+
   /** Whether all session handles are of one partition. */
   get isOnePartition(): boolean {
     return this.changes === 0;
@@ -123,7 +122,8 @@ class NumberingTest implements RowTest {
     if (sequence > this.next) this.isWhole = false;
     if (sequence > (this.next === Infinity ? 0 : this.next)) this.gaps++;
     const partition = partitionOf(session) || this.partition;
-    if (this.partition !== 0 && partition !== this.partition) {
+    const isOther = this.partition !== 0 && partition !== this.partition;
+    if (isOther) {
       this.changes++;
       if (sequence === this.next) this.alternations++;
     }
@@ -133,6 +133,7 @@ class NumberingTest implements RowTest {
     const { number, latest } = this;
     this.number = sequence <= Number.MAX_SAFE_INTEGER ? sequence : table.exactSequence(row);
     this.latest = time;
+    if (this.allowsDamage && !isOther) return true;
     return time >= latest - maxClockSetbackUsecs && (this.number !== number || time === latest);
   }
 }

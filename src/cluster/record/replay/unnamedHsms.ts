@@ -1,5 +1,6 @@
 import { guessedHsm, hsmIdIn } from '../../../log/syntax/hsmId';
 import { partitionOf } from '../../../log/event/sessionHandle';
+import { hasOtherPartition, sampleEvents } from './hsmSamples';
 import { areOfOneHsm } from './singleHsm';
 import { RowKind, type EventTable } from '../../../log/table/eventTable';
 import { tallyOf } from '../../../log/table/pieceTally';
@@ -62,7 +63,8 @@ export class UnnamedHsms {
     if (this.seen.size < 2 || (!this.isInterleaved && !this.hasOverlap(table))) return log;
     const { rows, bytes } = this.lastCheck;
     if (hasUnknown || bytes !== this.seen.size || this.rows >= 2 * rows) {
-      const areAll = areHsms(table, this.partitions);
+      const keepsName = hsmIdIn(name) === name && !hasOtherPartition([...sampleEvents(table)]);
+      const areAll = !keepsName && areHsms(table, this.partitions);
       this.lastCheck = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
     }
     if (!this.lastCheck.areHsms) return log;

@@ -33,8 +33,11 @@ const clusterName =
 const sourceName =
   /(?:stream|source(?:name|host|category)?|host(?:name)?|tags?|labels?|path|file(?:name)?|(?:pod|container)\.?(?:name|id)?|(?:s3|object).*key|^key|arn|ur[il]|resource(?:\.?(?:name|id))?)$/;
 
-/** Members that must not name an HSM: a host may be called anything, and users choose parts of an event. */
-const untrustedName = /host|computer|^(?:agent|beat)\.name|user|(?:^|\.)(?:message|by)$/;
+/** Users choose parts of an event, and these members hold them. */
+const eventPartName = /user|(?:^|\.)(?:message|by)$/;
+
+/** The collector's own machine. It counts only under one of the names of a source. */
+const hostName = /host|computer|^(?:agent|beat)\.name/;
 
 /** Forwarders join a log group and its stream: `region:group:stream`. */
 const groupAndStream = /\/aws\/cloudhsm\/cluster-\w+[:/](?:log-stream:)?hsm-\w+$/;
@@ -57,7 +60,7 @@ function mayNameHsm(name: string, text: string): boolean {
   const field = fieldForName(name)?.label.id;
   // S3 and Kafka have keys too, and a key handle is a number.
   const isField = field !== undefined && field !== 'key';
-  return !isField && !untrustedName.test(plainPath(name)) && !/usecs:|User Name/.test(text);
+  return !isField && !eventPartName.test(plainPath(name)) && !/usecs:|User Name/.test(text);
 }
 
 /** The origin in a text that has exactly one HSM id. */
@@ -71,19 +74,24 @@ const syslogHost = /\d\d:\d\d:\d\d\S{0,16} +\S+(?= +\S+:(?: |$))|^<\d+>1 \S+ \S+
 
 /** The origin in the text that a tool put before a line. */
 export function findOriginInPrefix(prefix: string): RecordOrigin {
-  return { ...guessOrigin(prefix.replace(syslogHost, '')), cluster: findClusterId(prefix) };
+  const tag = prefix.replace(syslogHost, '');
+  return { ...guessOrigin(hasHsmId(tag) ? tag : prefix), cluster: findClusterId(prefix) };
 }
 
 /** Finds a record's stream and cluster. An explicit stream name wins over an id in any other value. */
 export function findRecordOrigin(values: Iterable<RecordEntry>): RecordOrigin {
   let stream: string | undefined;
   let group: string | undefined;
-  const withIds: string[] = [];
+  const sources: string[] = [];
+  const others: string[] = [];
   let groupOfPlace: string | undefined;
   const places: string[] = [];
   for (const [name, value] of values) {
     if (value === undefined) continue;
-    if (hasHsmId(value) && mayNameHsm(name, value)) withIds.push(value);
+    if (hasHsmId(value) && mayNameHsm(name, value)) {
+      if (sourceName.test(plainPath(name))) sources.push(value);
+      else if (!hostName.test(plainPath(name))) others.push(value);
+    }
     if (!mayNameOrigin(name)) continue;
     const text = value.trim();
     if (text === '') continue;
@@ -97,13 +105,12 @@ export function findRecordOrigin(values: Iterable<RecordEntry>): RecordOrigin {
       places.push(text);
     }
   }
-  stream ??= hsmIdIn(withIds.filter((text) => groupAndStream.test(text)).join());
-  // A word such as `hsm-investigation` in another field does not contradict the id in a source's name.
-  const likely = withIds.filter((text) => isUsualHsmId(hsmIdIn(text)));
-  const candidates = likely.some((text) => places.includes(text)) ? likely : withIds;
+  stream ??= hsmIdIn([...sources, ...others].filter((text) => groupAndStream.test(text)).join());
+  // The first source decides between two ids, unless it has a word such as `hsm-investigation`.
+  const ids = [...sources, others.join()].flatMap((text) => hsmIdIn(text) ?? []);
   return {
     stream,
-    ...(stream === undefined && guessOrigin(candidates.join())),
+    ...(stream === undefined && guessOrigin(ids.find(isUsualHsmId) ?? ids[0] ?? '')),
     cluster: group ?? findClusterId(stream) ?? groupOfPlace,
     places: places.join('\n'),
   };

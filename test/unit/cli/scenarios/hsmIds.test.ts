@@ -65,6 +65,7 @@ describe('an HSM id that is known by its form', () => {
     hsm: second,
     text: text.replace(/(usecs:\d+)\d/, '$17'),
   }));
+  const ofThird = twin.map(({ text }) => ({ text: text.replace(/(Handle\s*: 0x)\w/, '$1f') }));
   for (const [title, files] of Object.entries({
     'a folder of several HSMs': inFolder(events),
     'a folder of HSMs that only their sequence numbers tell apart': inFolder([...ofFirst, ...twin]),
@@ -73,11 +74,12 @@ describe('an HSM id that is known by its form', () => {
     'the last of a file, beside one that is refuted': oneFile('logs/all.json', ({ hsm, text }) => ({
       from: hsm,
       text,
-    }))([...events, ...twin.map(({ text }) => ({ hsm: first, text }))]),
+    }))([...events, ...ofThird.map(({ text }) => ({ hsm: first, text }))]),
     'a member that several HSMs share': beside({ index: 'hsm-investigation' })(events),
     'one of two in a record': beside({ from: first, to: second })(ofFirst),
     'one of two in a folder’s name': beside({}, `logs/${first}_${second}/all.json`)(ofFirst),
-    'a host name': beside({ host: { name: first } })(ofFirst),
+    'a host that forwards several HSMs': beside({ host: 'hsm-relayprd02a' })(events),
+    'a name below a host': beside({ host: { name: first } })(ofFirst),
     'a user name': beside({ fields: { userName: first } })(ofFirst),
   }))
     it(`names nothing as ${title}`, () => assertStreams(files, [null]));
@@ -93,6 +95,14 @@ describe('an HSM id that is known by its form', () => {
 
   it('is kept in the name of a source, beside a word in another member', () =>
     assertStreams(beside({ source: first, index: 'hsm-investigation' })(ofFirst), [first]));
+
+  it('is taken from the first source of a record that has two', async () => {
+    await assertStreams(beside({ index: 'hsm-prd01useast', source: first })(ofFirst), [first]);
+    await assertStreams(beside({ host: first, tag: 'hsm-prd01useast' })(ofFirst), [first]);
+  });
+
+  it('is taken from a source, not from a host that is named with a word', () =>
+    assertStreams(beside({ host: 'hsm-bastionhost', source: first })(ofFirst), [first]));
 
   it('is read from JSON rows that have no list around them', async () => {
     for (const time of [[], [1780390620000]]) {
@@ -154,6 +164,17 @@ describe('an HSM id that is known by its form', () => {
       if (!name.startsWith('0')) assert.doesNotMatch(await audit(first), /failed download/);
     });
   }
+
+  it('makes no failed download of an empty file that keeps a folder or is beside a log', async () => {
+    for (const folder of ['hsm-soc2evidence', 'hsm-prd01useast']) {
+      const logs = filePerHsm((hsm) => `logs/${folder}/${hsm}.log`)(ofFirst);
+      for (const file of [`${folder}/.gitkeep`, `${folder}/notes.md`, `${second}/.gitkeep`]) {
+        const { output } = await runCommand(['audit', 'logs'], { ...logs, [`logs/${file}`]: '' });
+        assert.match(output, /Findings: /);
+        assert.doesNotMatch(output, /failed download/, file);
+      }
+    }
+  });
 
   it('makes no fault of an empty temporary file whose object was downloaded later', async () => {
     const audit = async (leftover: string) =>

@@ -1,0 +1,186 @@
+import assert from 'node:assert/strict';
+import { filePerHsm, formsWithIds, oneFile, type SavedEvent } from '../../../fixtures/savedForms';
+import { seededRandom } from '../../../fixtures/sample/random';
+import { caseCount } from '../../../host/caseCount';
+import { runCommand } from '../fakeIo';
+
+const [first, second] = ['hsm-a4tzqk7wnme', 'hsm-b6jx3rfdhyu'];
+
+interface Entry {
+  readonly hsm: string;
+  readonly minute: number;
+  readonly sequence: number;
+  readonly boot: number;
+  readonly partition: number;
+  readonly opcode: string;
+}
+
+const endMarker = 'END_MARKER_OPCODE (0xffff)';
+
+function logOf(hsm: string, own: Partial<Entry> = {}, length = 100): readonly Entry[] {
+  return Array.from({ length }, (_, sequence) => ({
+    ...{ hsm, sequence, boot: 35, partition: 3, ...own },
+    minute: (own.minute ?? 0) + sequence,
+    opcode: sequence % 2 === 0 ? 'CN_LOGIN (0xd)' : 'CN_LOGOUT (0xe)',
+  }));
+}
+
+function print({ hsm, minute, sequence, boot, partition, opcode }: Entry): SavedEvent {
+  const ms = Date.UTC(2026, 2, 2, 9) + 60_000 * minute + partition;
+  const [, year, month, day, clock] = /20(..)-(..)-(..)T(.*)Z/.exec(new Date(ms).toISOString())!;
+  const session = opcode === endMarker ? 0 : partition * 2 ** 24 + 0x4001;
+  const text = `Time: ${month}/${day}/${year} ${clock}000, usecs:${ms}000
+Sequence No : 0x${sequence.toString(16)}
+Reboot counter : 0x${boot.toString(16)}
+Command Type(hex) : CN_MGMT_CMD (0x0)
+Opcode : ${opcode}
+Session Handle : 0x${session.toString(16)}
+Response : 0:HSM Return: SUCCESS
+Log type : MGMT_USER_DETAILS_LOG (2)
+User Name : app
+User Type : CN_CRYPTO_USER (1)`;
+  return { hsm, text };
+}
+
+type Damage = (log: readonly Entry[], at: number) => readonly Entry[];
+
+function fromThere(change: (entry: Entry, at: number) => Partial<Entry>): Damage {
+  return (log, at) => log.map((one, row) => (row < at ? one : { ...one, ...change(one, at) }));
+}
+
+function onlyThere(change: (entry: Entry) => Partial<Entry>): Damage {
+  return (log, at) => log.with(at, { ...log[at]!, ...change(log[at]!) });
+}
+
+const damages: Readonly<Record<string, Damage>> = {
+  'no other damage': (log) => log,
+  'a clock that is set back five minutes': fromThere(({ minute }) => ({ minute: minute - 5 })),
+  'a clock that is set back a day': fromThere(({ minute }) => ({ minute: minute - 1440 })),
+  'one event with a wrong time': onlyThere(({ minute }) => ({ minute: minute + 9000 })),
+  'a number that is used twice': fromThere(({ sequence }) => ({ sequence: sequence - 1 })),
+  'numbers that begin again': fromThere(({ sequence }, at) => ({ sequence: sequence - at })),
+  'a reboot counter that falls': fromThere(({ sequence }, at) => ({
+    boot: 7,
+    sequence: sequence - at,
+  })),
+  'a restart into another partition': fromThere(({ sequence }, at) => ({
+    boot: 36,
+    partition: 9,
+    sequence: sequence - at,
+  })),
+  'a damaged session handle': onlyThere(() => ({ partition: 9 })),
+  'events after an end marker': onlyThere(() => ({ opcode: endMarker })),
+  'events that are repeated': (log, at) => log.toSpliced(at, 0, ...log.slice(at - 5, at)),
+  'the newest event first': (log) => log.toReversed(),
+};
+
+const asLines = (texts: string[]): string =>
+  texts.map((message) => `${JSON.stringify({ timestamp: 1, message })}\n`).join('');
+
+const forms = {
+  ...formsWithIds,
+  stream: oneFile('logs/all.json', ({ hsm, text }) => ({ stream: hsm, message: text })),
+  host: oneFile('logs/all.json', ({ hsm, text }) => ({ host: hsm, message: text })),
+  twoIds: oneFile('logs/all.json', ({ hsm, text }) => ({
+    index: 'hsm-prd01useast',
+    source: `us-east-1:${hsm}`,
+    _raw: text,
+  })),
+  syslogHost: oneFile('logs/all.txt', ({ hsm, text }) =>
+    text.replace(/^/gm, `Mar  2 10:00:00 ${hsm} audit: `),
+  ),
+  fileNames: filePerHsm((hsm) => `logs/${hsm}.log`),
+  jsonFileNames: filePerHsm((hsm) => `logs/${hsm}.json`, asLines),
+  numbered: filePerHsm((hsm) => `logs/${hsm}/1.log`),
+  numberedJson: filePerHsm((hsm) => `logs/${hsm}/1.json`, asLines),
+  exported: filePerHsm((hsm) => `logs/${hsm}/000000`),
+};
+
+const underStreamName = oneFile('logs/all.json', ({ hsm, text }) => ({
+  logStreamName: hsm,
+  message: text,
+}));
+
+async function audit(files: Record<string, string>, ...options: string[]) {
+  const { code, output } = await runCommand(['audit', 'logs', ...options], files);
+  return { code, output };
+}
+
+describe('a damaged log that names its HSMs @slow', () => {
+  for (const [title, damage] of Object.entries(damages)) {
+    for (let seed = 1; seed <= caseCount(2); seed++) {
+      it(`has the verdict of logStreamName in every form, with a gap and ${title} (${seed})`, async () => {
+        const at = seededRandom(seed).integer(40, 90);
+        const damaged = damage(logOf(first), at).toSpliced(15, 10);
+        const other = seed % 2 === 0 ? logOf(second, { partition: 5 }) : [];
+        const events = [...damaged, ...other].map(print);
+        const expected = await audit(underStreamName(events), '--fail-on', 'high');
+        assert.match(expected.output, /events are missing/);
+        for (const [name, form] of Object.entries(forms))
+          assert.deepEqual(await audit(form(events), '--fail-on', 'high'), expected, name);
+      });
+    }
+  }
+});
+
+describe('an id that several HSMs share', () => {
+  const ended = onlyThere(() => ({ opcode: endMarker }))(logOf(first), 99);
+  const successor = { minute: 200, partition: 5 };
+  const clusters = {
+    'logs at the same time': [logOf(first), logOf(second, { partition: 5 })],
+    'begins just before the first ends': [
+      logOf(first),
+      logOf(second, { minute: 95, boot: 36, partition: 5 }),
+    ],
+    'follows an end marker': [ended, logOf(second, { ...successor, boot: 36 })],
+    'has a lower reboot counter': [logOf(first), logOf(second, { ...successor, boot: 34 })],
+  };
+  for (const [title, logs] of Object.entries(clusters)) {
+    it(`names nothing if another partition ${title}`, async () => {
+      for (const folder of [first, 'hsm-replacement']) {
+        for (const name of ['part#.log', '#.log']) {
+          const form = filePerHsm((_, at) => `logs/${folder}/${name.replace('#', String(at))}`);
+          const files = form(logs.flat().map(print));
+          const { output } = await runCommand(['count', 'logs', '--by=hsm'], files);
+          assert.equal(output.match(/\.log +100 /g)?.length, 2, output);
+        }
+      }
+    });
+  }
+});
+
+describe('a wrong --stream', () => {
+  it('does not overflow the stack where the last backup is later than a restore', async () => {
+    const commands = (log: readonly Entry[], ...opcodes: string[]) =>
+      log.map((one, row) => ({ ...one, opcode: opcodes[row - 10] ?? one.opcode }));
+    const events = [
+      ...commands(logOf(first, { minute: 50 }), 'CN_BACKUP_BEGIN (0x76)', 'CN_BACKUP_END (0x78)'),
+      ...commands(logOf(first, { minute: 50, boot: 36 }), 'CN_RESTORE_BEGIN (0x79)'),
+    ];
+    const files = oneFile('logs/all.log', ({ text }) => text)(events.map(print));
+    const { output } = await audit(files, '--stream', first);
+    assert.match(output, /Findings: /);
+  });
+});
+
+describe('a checkpoint that has the other id of a record', () => {
+  it('verifies the same events, and reports one that is removed', async () => {
+    const events = logOf(first).map(print);
+    const former = underStreamName(events.map(({ text }) => ({ hsm: 'hsm-prd01useast', text })));
+    const { output: checkpoint } = await runCommand(['checkpoint', 'logs'], former);
+    const verify = (some: readonly SavedEvent[]) =>
+      runCommand(['verify', '--against', 'checkpoint', 'logs'], {
+        ...forms.twoIds(some),
+        checkpoint,
+      });
+    assert.equal((await verify(events)).code, 0);
+    assert.equal((await verify(events.toSpliced(3, 1))).code, 1);
+  });
+
+  it('does not accept the events of one HSM under the id of another', async () => {
+    const saved = (hsm: string) => underStreamName(logOf(hsm).map(print));
+    const { output: checkpoint } = await runCommand(['checkpoint', 'logs'], saved(first));
+    const words = ['verify', '--against', 'checkpoint', 'logs'];
+    assert.equal((await runCommand(words, { ...saved(second), checkpoint })).code, 1);
+  });
+});
