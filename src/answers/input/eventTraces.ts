@@ -90,6 +90,7 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
     const slice = text.slice(at, Math.min(to, at + sliceLength + 1024));
     if (hasSeveral(eventFragments, slice) || standIn.test(slice) || callCell.test(slice))
       return true;
+    if (awsCliError.test(slice)) return true;
     if (encodedEvents.test(slice) || (!isCertificate && base64.test(slice)) || isBinary(slice))
       return true;
   }
@@ -106,7 +107,8 @@ export function findStrayFaults(batch: EventBatch, isOfGroup: boolean): readonly
   const isSuspect = (text: LogText, stream = '', from = 0, to = text.length): boolean => {
     const head = text.slice(from, Math.min(to, from + 1024));
     // The error after a page makes the download incomplete instead.
-    if (rest.pages && !stream && !head.includes('\n') && awsCliError.test(head)) return false;
+    const isOneError = !head.includes('\n') || !hasSeveral(eventFragments, head);
+    if (rest.pages && !stream && isOneError && awsCliError.test(head)) return false;
     const isRecord = isOfGroup || hsmIdIn(stream) ? head !== '' : /^\{\s*"/.test(head);
     return (isRecord || mayHideEvents(text, from, to)) && !looksLikeClientLog(head);
   };

@@ -14,6 +14,9 @@ import { type Listing, noListing } from './listing';
 const noCalls =
   /^.{0,512}"Events"\s*:\s*\[\s*\]|^\s*\{\s*"(?:Records"\s*:\s*\[\s*\]\s*\}\s*$|awsAccountId".{0,64}"digestStartTime")|"AwsCloudTrailInsight"/s;
 
+/** The end of an answer that has a next page. PowerShell and boto3 add metadata after the token. */
+const pageToken = /"NextToken":\s*"[^"]+"\s*(?:\}\s*$|,\s*"ResponseMetadata")/i;
+
 export function mayBeTrail(text: string): boolean {
   return looksLikeTrail(text) || noCalls.test(text) || text.includes('cloudhsm.amazonaws.com');
 }
@@ -50,7 +53,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
     isClientLog,
     looksLikeClientLog: isClientLog,
     ...(problems.length > 0 && { fault: isCut ? 'damaged' : 'partial-calls' }),
-    ...(/"NextToken":\s*"[^"]+"\s*\}\s*$/.test(text.slice(-4096)) && { hasNextPage: true }),
+    ...(pageToken.test(text.slice(-4096)) && { hasNextPage: true }),
     ...(text.includes(kmsEventSource) && {
       keyStoreCalls: events.flatMap(({ keyStore }) => keyStore ?? []),
     }),

@@ -16,8 +16,8 @@ export type JsonPiece =
   | { readonly kind: 'text' | 'lost'; readonly start: number; readonly end: number };
 
 /** Response arrays that are streamed element by element: concatenated pages can reach gigabytes. */
-const streamed = /"(?:events|results)"\s*:\s*\[/y;
-const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/y;
+const streamed = /"(?:events|results)"\s*:\s*\[/iy;
+const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/iy;
 
 const maxEnvelopeLength = 1 << 16;
 

@@ -3,8 +3,13 @@ import { ByteText, appendBytes } from '../../syntax/byteText';
 import type { ContainerNote } from '../unwrapper';
 import type { Locate, SourceLocation } from '../sourceLocation';
 
-/** UTF-8 needs at most three bytes per UTF-16 code unit. */
-const maxHeadLength = 3 * strayLength;
+const maxHeadLength = 4096;
+
+/** The start of a stray text. Long padding is shortened, or it would be all that is left of a wide table. */
+export function strayStart(text: string): string {
+  const head = text.slice(0, maxHeadLength);
+  return head.replace(/([- ])\1{48,}/g, (padding) => padding.slice(0, 32)).slice(0, strayLength);
+}
 
 const blank = /[\t-\r ]/;
 
@@ -55,7 +60,7 @@ export class ForeignTextBuffer {
     this.head = new Uint8Array(0);
     this.total = this.trimmedLength = 0;
     if (length === 0) return undefined;
-    const text = new ByteText(head.subarray(0, length)).decode().slice(0, strayLength);
+    const text = strayStart(new ByteText(head.subarray(0, length)).decode());
     return { kind: 'foreign', location: location && { ...location, length }, bytes: length, text };
   }
 }

@@ -6,7 +6,7 @@ import type { JsonValue } from '../json/jsonValue';
 const token = /"next_?token"\s*:\s*"[^"]/i;
 const streamTokens = /"next_?(?:forward|backward)_?token"\s*:\s*"([^"]*)/gi;
 const unfinished =
-  /"[sS]tatus"\s*:\s*"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"|"(?:timed_out|terminated_early)"\s*:\s*true|"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]/;
+  /"[sS]tatus"\s*:\s*(?:\{\s*"Value"\s*:\s*)?"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"|"(?:timed_out|terminated_early)"\s*:\s*true|"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]/;
 const matches =
   /"(?:recordsMatched|numFound|total_results|hits\.total)"\s*:\s*(?:\{[^}]{0,99}"value"\s*:\s*)?"?([\d.e+]+)/i;
 
@@ -21,7 +21,7 @@ export function parsePageClaims(envelope: string, rows: number): PageClaims {
   if (unfinished.test(envelope)) return { stop: 'query', rows, total };
   const tokens = Array.from(envelope.matchAll(streamTokens), ([, value = '']) => value);
   const stop = token.test(envelope) ? 'token' : undefined;
-  const hasOnlyEvents = /^\{\s*(?:"events":""\})?$/.test(envelope);
+  const hasOnlyEvents = /^\{\s*(?:"events":""\})?$/i.test(envelope);
   return { stop, rows, total, ...((tokens.length > 0 || hasOnlyEvents) && { tokens }) };
 }
 
@@ -40,8 +40,27 @@ export function parseSearchClaims({ members }: JsonValue): PageClaims | undefine
 }
 
 /** A line with which the AWS CLI gives up. Source: botocore, exceptions.py. */
-export const awsCliError =
+const errorLine =
   /^(?:aws: \[ERROR\]: |(?:aws(?:\.exe)? : |botocore\.[\w.]+: )?(?:An error occurred (?:\(|while reading)|An HTTP Client |(?:Read|Connect) timeout on endpoint|Could not connect to the endpoint|Connection was closed before|Failed to connect to proxy|SSL validation failed|Unable to locate credentials|Error when retrieving (?:token|credentials)|Error loading SSO Token|The SSO session associated|Your session has expired|Credentials were refreshed, but|\(?['"]Connection (?:broken|aborted)))/m;
+
+/** The code of an error: a service's, an HTTP status, or the AWS CLI's own. */
+const errorCode =
+  /[A-Z]\w*(?:Exception|Error|Failure|Unavailable|Denied|Expired|Timeout|Token(?:Id)?)|Throttling|[45]\d\d|No(?:Credentials|Region)|Configuration|ParamValidation/;
+
+/** Also in the `--cli-error-format` json, yaml, text or table. Source: aws-cli, awscli/errorhandler.py. */
+export const awsCliError = new RegExp(
+  [
+    errorLine,
+    // The start of a stray text may end within a long message.
+    /^\{\s*(?:"Message": "(?:.*",\s*"Code": "|.{150,}(?![^]))|"Code": "\w+",\s*"Message": )/,
+    /^Code: '?\w+'?\r?\nMessage: /,
+    new RegExp(String.raw`^(?:${errorCode.source})\t[A-Za-z][^\t\n]*$`),
+    /^(?:-+\r?\n)?\| +error +\|\r?$/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'm',
+);
 
 /** Whether a text has an error of the AWS CLI after its last event. */
 export function endsInError(text: LogText): boolean {
@@ -49,7 +68,7 @@ export function endsInError(text: LogText): boolean {
 }
 
 function tailOf(text: LogText): string {
-  const end = text.slice(Math.max(0, text.length - 4096), text.length);
+  const end = text.slice(Math.max(0, text.length - 8192), text.length);
   return end.slice(end.lastIndexOf('usecs:') + 1);
 }
 

@@ -6,7 +6,7 @@ import type { SourceLocation } from '../sourceLocation';
 import type { Damage } from '../notes/describeDamage';
 import { readPrefix } from '../../syntax/linePrefix';
 import { mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
-import { strayLength } from '../../table/logPart';
+import { strayStart } from '../notes/foreignTextBuffer';
 import { utf8Length } from '../../syntax/byteText';
 import { expandRuns, type RecordRun } from './recordRun';
 import { unescapeEvent } from './escapedEvents';
@@ -90,7 +90,7 @@ export class RecordOutput {
       kind: 'foreign',
       location,
       bytes: bytes ?? Math.min(utf8Length(text), most),
-      text: text.slice(0, strayLength),
+      text: strayStart(text),
       ...(stream !== undefined && { stream }),
     });
   }

@@ -6,6 +6,7 @@ import {
   insightsResult,
   readTimeout,
   searchResult,
+  textPage,
 } from '../../../fixtures/downloads';
 import { runCommand } from '../../cli/fakeIo';
 import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
@@ -77,6 +78,46 @@ describe('a download', () => {
   };
   for (const [name, files] of Object.entries(complete))
     it(`is complete with ${name}`, () => assertAudit(files, true));
+
+  const denied = `User: ${'arn:aws:sts::123456789012:assumed-role/auditor '.repeat(9)}is not authorized`;
+  for (const [Code, Message] of [
+    ['ExpiredTokenException', 'The security token included in the request is expired'],
+    ['AccessDeniedException', denied],
+    ['502', 'Bad Gateway'],
+  ] as const) {
+    const rule = '-'.repeat(Message.length + 16);
+    const title = 'error'.padStart(rule.length / 2).padEnd(rule.length - 2);
+    /** As AWS CLI 2.36 prints them. */
+    const errors = {
+      json: JSON.stringify({ Message, Code }, null, 4),
+      yaml: `Code: ${Code}\nMessage: ${Message}`,
+      text: `${Code}\t${Message}`,
+      table: `${rule}\n|${title}|\n+${rule}+\n|  Code   |  ${Code}  |\n|  Message|  ${Message}   |\n+${rule}+`,
+    };
+    for (const [format, error] of Object.entries(errors)) {
+      it(`is incomplete with the error ${Code} as ${format}, until another file continues it`, async () => {
+        for (const start of [textPage(saved), filterPage(saved)]) {
+          const files = { first: `${start}\n${error}\n` };
+          await assertAudit(files, false);
+          await assertAudit({ ...files, second: filterPage(lost) }, true);
+        }
+        await assertAudit({ ...rawB, [`${hsmA}.log`]: `${raw(ofA)}${error}\n` }, false);
+      });
+    }
+  }
+
+  it('is incomplete with a token in any letter case', async () => {
+    for (const rename of [
+      (key: string) => key.replace(/\w/, (letter) => letter.toUpperCase()),
+      (key: string) => key.toUpperCase(),
+      (key: string) => key.toLowerCase(),
+    ]) {
+      const page = (...own: Parameters<typeof filterPage>) =>
+        filterPage(...own).replace(/"\w+":/g, rename);
+      await assertAudit({ first: page(saved, 'Bx') }, false);
+      await assertAudit({ first: page(saved, 'Bx'), second: page(lost) }, true);
+    }
+  });
 
   const asText = (status: string, total: number) => {
     const rows = ofA.map(({ text }) => `RESULTS\t@message\t${text}\n\n`).join('');
