@@ -36,6 +36,11 @@ const benches = [
     bundles: true,
   },
   {
+    name: 'firehose',
+    what: 'records of Firehose, Lambda and Kinesis beside gunzip and jq',
+    bundles: true,
+  },
+  {
     name: 'smallFiles',
     what: '30,000 files from Firehose beside the same records in three',
     bundles: true,

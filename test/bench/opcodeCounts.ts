@@ -23,12 +23,12 @@ const rivals = [
   },
 ] as const;
 
-function countsInLines(output: string): Counts {
-  const lines = output.matchAll(/^(\d+) Opcode\s*: (\w+)/gm);
+export function countsInLines(output: string): Counts {
+  const lines = output.matchAll(/^ *(\d+) Opcode\s*: (\w+)/gm);
   return Object.fromEntries(Array.from(lines, ([, count, opcode = '']) => [opcode, Number(count)]));
 }
 
-function countsInSummary(output: string): Counts {
+export function countsInSummary(output: string): Counts {
   const { opcodes } = JSON.parse(output) as { opcodes: { name: string; events: number }[] };
   return Object.fromEntries(opcodes.map(({ name, events }) => [name, events]));
 }

@@ -8,6 +8,7 @@ import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';
 import { escapedAfterCertificate, escapedLines } from './lines/escapedLines';
 import { json } from './json/jsonRecords';
+import { startsSubscriptionRecord } from './json/subscriptionRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
 import { bareRows } from './text/bareRows';
 import { copiedTable } from './text/copiedTable';
@@ -116,8 +117,10 @@ class DetectingUnwrapper implements Unwrapper {
 
   private begin(hasMore: boolean): void {
     const { text } = new ByteText(this.head.subarray(0, headLength));
-    const container =
-      detectContainer(text, hasMore) ?? (hasMore ? undefined : fallbackContainer(text));
+    // Lambda and Kinesis pack each record alone, and trying every container takes longer than reading it.
+    const container = startsSubscriptionRecord(text)
+      ? json
+      : (detectContainer(text, hasMore) ?? (hasMore ? undefined : fallbackContainer(text)));
     if (container === undefined) return;
     this.inner = this.unwrap(container);
     this.inner.push(this.head);

@@ -14,6 +14,7 @@ import { HumanError } from '../humanError';
 import { streamClientLog } from './clientPieces';
 import { openBytes, type StoredFile } from './fileBytes';
 import { openLog, type OpenedLog } from './openLog';
+import { hasEventClue } from './packedClue';
 import { VerifiedFile } from './verifiedFile';
 
 /**
@@ -79,6 +80,8 @@ export async function isClientLog(
   let text = decodeLineBytes(head, 0, headLength);
   if (beginsClientLog(text)) return true;
   if (io === undefined || hasAuditEvents(text)) return false;
+  // Lambda and Kinesis pack their events.
+  if (text.includes('H4sI') && hasEventClue(text)) return false;
   const again = await io.open(path);
   try {
     for await (const chunk of again.text()) {

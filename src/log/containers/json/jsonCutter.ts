@@ -310,7 +310,7 @@ export function findJsonValueEnd(
     if (code === undefined) return undefined;
     if (code === '"') {
       if (open.length === 1 && key(at) !== undefined) return at;
-      const end = stringEnd(text, at);
+      const end = findStringEnd(text, at);
       if (typeof end !== 'number') return end;
       at = end;
     } else if (code === '{' || code === '[') {
@@ -343,7 +343,7 @@ export function findJsonValueEnd(
 }
 
 /** Finds the end of the string at `start`; undefined if more input is needed. */
-function stringEnd(text: string, start: number): number | Fault | undefined {
+export function findStringEnd(text: string, start: number): number | Fault | undefined {
   for (let from = start + 1; ;) {
     const quote = text.indexOf('"', from);
     // A raw newline means the string was truncated or lost its quote.

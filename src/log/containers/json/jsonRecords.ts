@@ -10,6 +10,7 @@ import { JsonCutter, type JsonPiece } from './jsonCutter';
 import { holdsEvent, type Payload } from './jsonForms';
 import { JsonValue } from './jsonValue';
 import { tryParseJson } from './parsedJson';
+import { findPlainEvent, readSubscriptionRecord } from './subscriptionRecords';
 
 /** JSON in any mix of the forms in `jsonForms.ts`. */
 export const json: Container = {
@@ -76,11 +77,26 @@ class JsonRecords extends RecordReader {
     const follows = last !== undefined && /^[\s,]*$/.test(this.window.text.slice(last.end, at));
     this.last = undefined;
     this.reportLost();
+    const behind = this.emitSubscriptionRecord(at);
+    if (behind > at) return behind;
     const templates = this.cutter.isOpen ? this.elementTemplates : this.topLevelTemplates;
     const { record } = this.output;
     const end = this.emitMatching(templates, at, follows ? last.start : at);
     this.rows += this.output.record - record;
     return end;
+  }
+
+  /** Emits a sound subscription record, if one is there, and returns the offset after it. */
+  private emitSubscriptionRecord(at: number): number {
+    const record = readSubscriptionRecord(this.window, at);
+    if (record === undefined) return at;
+    for (const { text, start, end } of record.messages) {
+      const event = this.messages.isIdle ? findPlainEvent(text) : undefined;
+      if (event === undefined) this.messages.message(text, this.locate(start, end), record.origin);
+      else this.output.event('audit', event, this.locate(start, end), record.origin);
+    }
+    this.rows++;
+    return record.end;
   }
 
   /** What the members before a list say about its events: `{"stream": …, "events": […]}`. */
