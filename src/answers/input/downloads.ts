@@ -62,7 +62,59 @@ export function tokenMessage(): string {
   return l10n.t('it has a token for the next page, and no file continues it. Get all pages.');
 }
 
+/** A way in which a part with messages can be incomplete. */
+interface Lack {
+  readonly shows: (part: DownloadPart) => boolean;
+  /** Whether other parts have what it lacks. */
+  readonly isMadeUp: (part: DownloadPart) => boolean;
+  readonly describe: (part: DownloadPart) => string;
+}
+
 class Downloads {
+  /** Only the first that applies is reported. */
+  private readonly lacks: readonly Lack[] = [
+    {
+      shows: ({ stop }) => stop === 'query',
+      isMadeUp: (part) => this.isFinished(part),
+      describe: () =>
+        l10n.t('its query was still running, or did not finish. Get the result again.'),
+    },
+    {
+      shows: isShort,
+      isMadeUp: (part) => this.hasAllRows(part),
+      describe: ({ rows = 0, total = 0 }) =>
+        l10n.t(
+          'it has only {0} of at least {1} matching rows. Raise the limit, or query shorter periods.',
+          formatInteger(rows),
+          formatInteger(total),
+        ),
+    },
+    {
+      shows: ({ stop }) => stop === 'token',
+      isMadeUp: (part) => this.isContinued(part),
+      describe: tokenMessage,
+    },
+    {
+      shows: ({ stop }) => stop === 'full',
+      isMadeUp: (part) => !(this.openPages ??= this.findOpenPages()).has(part),
+      describe: () =>
+        l10n.t(
+          'it is as large as one page of get-log-events, and no file has the last page. Get all pages, or use filter-log-events.',
+        ),
+    },
+    {
+      shows: ({ stop }) => stop === 'error',
+      isMadeUp: (part) => this.isContinued(part),
+      describe: () =>
+        l10n.t('the AWS CLI stopped with an error, and no file continues it. Get it again.'),
+    },
+    {
+      shows: ({ rows }) => rows === 0,
+      isMadeUp: ({ hsms }) => hsms.every((hsm) => this.times.has(hsm)),
+      describe: () =>
+        l10n.t('it is an empty page, and no file has events of its HSM. Get all pages.'),
+    },
+  ];
   private readonly parts: DownloadPart[] = [];
   /** The first answer in each file, by `pageName`. */
   private readonly numbered = new Map<string, DownloadPart>();
@@ -107,31 +159,14 @@ class Downloads {
 
   /** What a part lacks; undefined if it is complete, or other parts make up for it. */
   describeLack(part: DownloadPart): string | undefined {
-    const { stop, rows = 0, total = 0, times, hsms } = part;
+    const { total = 0, times, hsms } = part;
     if (times !== undefined) {
       const named = hsms.length > 0 ? hsms : this.times.keys();
       const count = this.count(named, times.first - maxSkewUsecs, times.last + maxSkewUsecs);
       if (count >= total) return undefined;
       return l10n.t('its rows have no messages. Run the query again with the field @message.');
     }
-    if (stop === 'query' && !this.isFinished(part))
-      return l10n.t('its query was still running, or did not finish. Get the result again.');
-    if (isShort(part) && !this.hasAllRows(part)) {
-      return l10n.t(
-        'it has only {0} of at least {1} matching rows. Raise the limit, or query shorter periods.',
-        formatInteger(rows),
-        formatInteger(total),
-      );
-    }
-    if (stop === 'token' && !this.isContinued(part)) return tokenMessage();
-    if (stop === 'full' && (this.openPages ??= this.findOpenPages()).has(part))
-      return l10n.t(
-        'it is as large as one page of get-log-events, and no file has the last page. Get all pages, or use filter-log-events.',
-      );
-    if (stop === 'error' && !this.isContinued(part))
-      return l10n.t('the AWS CLI stopped with an error, and no file continues it. Get it again.');
-    if (part.rows !== 0 || hsms.every((hsm) => this.times.has(hsm))) return undefined;
-    return l10n.t('it is an empty page, and no file has events of its HSM. Get all pages.');
+    return this.lacks.find(({ shows, isMadeUp }) => shows(part) && !isMadeUp(part))?.describe(part);
   }
 
   /** The full pages from which no run of adjoining pages leads to one that is not full. */
