@@ -88,7 +88,8 @@ export class ExpectedLogs {
    */
   isMissingLog(file: string, name: string, content: EventlessContent): boolean {
     // Exported objects never change, so a later download has finished what this one began.
-    if (this.files.has(file.replace(/(?<=0\d{5}\.gz)\.\w+$/, ''))) return false;
+    const added = exportedObjectName.exec(file)?.[1] ?? '';
+    if (this.files.has(file.slice(0, file.length - added.length))) return false;
     if (content === 'failure' && this.isAllOfHsm(file)) return true;
     const [hsm, pattern] = [this.ownerOf(file), patternOf(file)];
     const runs = this.runs.filter((run) => hsm === undefined || run.hsm === hsm);

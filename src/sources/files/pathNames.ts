@@ -5,8 +5,8 @@ import { hasHsmId, hsmIdIn, isUsualHsmId, isWordLikeHsmId } from '../../log/synt
 /** The subfolder that `--cache` creates, so that removing leftover files never touches the user's own. */
 export const cacheFolder = 'cloudhsm-logs-cache';
 
-/** An object of an export task, also with what a downloader adds to its name. */
-export const exportedObjectName = /(?:^|[\\/])\.?0\d{5}(?:\.gz[^\\/]*)?$/;
+/** An object of an export task. The group is what a downloader has added to its name. */
+export const exportedObjectName = /(?:^|[\\/])\.?0\d{5}(?:\.gz([^\\/]*))?$/;
 
 export interface PathNames {
   readonly stream: string | undefined;
