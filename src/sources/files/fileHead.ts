@@ -35,11 +35,15 @@ export async function readFileHead(path: string): Promise<FileHead> {
   }
 }
 
-/** Unpacks the start of a gzip file. Empty if it is damaged, which reading it as a log reports. */
+/** Unpacks the start of a gzip file, up to about where it is damaged. Reading it as a log reports that. */
 export function unpackHead(head: Buffer): Buffer {
-  try {
-    return gunzipSync(head.subarray(0, headBytes), { finishFlush: constants.Z_SYNC_FLUSH });
-  } catch {
-    return Buffer.alloc(0);
+  // zlib returns nothing after an error, such as other bytes behind a short file's compressed data.
+  for (let end = Math.min(head.length, headBytes); end > 0; end -= Math.max(64, end >> 4)) {
+    try {
+      return gunzipSync(head.subarray(0, end), { finishFlush: constants.Z_SYNC_FLUSH });
+    } catch {
+      continue;
+    }
   }
+  return Buffer.alloc(0);
 }

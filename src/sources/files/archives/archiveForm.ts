@@ -10,16 +10,10 @@ const headBytes = 768;
 /** How Info-ZIP, WinZip and 7-Zip name the parts of a split zip. */
 export const splitZipName = /(?:^|[\\/])(?!\._)[^\\/]*\.(?:z\d{2,3}|zip\.\d{3})$/i;
 
-/** zlib returns nothing if other bytes follow a short file's compressed data. */
-function unpackSoundStart(head: Buffer): Buffer {
-  const bytes = unpackHead(head);
-  return bytes.length > 0 || head.length === 0 ? bytes : unpackSoundStart(head.subarray(0, -64));
-}
-
 /** Detects an archive by its first bytes, or by its name if the content is in no other supported format. */
 export function detectArchiveForm(path: string, bytes: SizedBytes): 'zip' | 'tar' | undefined {
   const head = readBytesAt(bytes, 0, headBytes);
-  const text = (isGzip(head) ? unpackSoundStart(head) : head).toString('latin1', 0, headBytes);
+  const text = (isGzip(head) ? unpackHead(head) : head).toString('latin1', 0, headBytes);
   // The magic word, or the checksum of a header without it. Log text cannot fake the NUL byte.
   if (/^(?:.{257}ustar {0,2}\0|.{148}[0-7]{6}\0 )/s.test(text)) return 'tar';
   if (isGzip(head)) return undefined;
