@@ -3,7 +3,7 @@ import { formatBytes, formatInteger } from '../../../log/text/quantities';
 import { defaultGunzipLimits } from '../gunzip';
 
 /** A simulated year of three HSMs is 1 GB. A file every five minutes makes 105,000 a year, in 9,000 folders. */
-const archiveLimits = { members: 120_000, bytes: 32e9, depth: 3 };
+const archiveLimits = { members: 250_000, bytes: 32e9, depth: 3 };
 
 /** What an archive holds, together with the archives in it. */
 type ArchiveSize = typeof archiveLimits & {

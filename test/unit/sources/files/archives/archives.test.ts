@@ -326,8 +326,8 @@ describe('An archive', () => {
 
   it('is read up to the limits that the manual states', async () => {
     assert.deepEqual(await contents(saved(nested(3))), { 'in.zip/in.zip/a': 'a' });
-    assertWithinLimits({ members: 120_000, bytes: 32e9 }, 1e9);
-    assert.throws(() => assertWithinLimits({ members: 120_001 }, 1e9), /120,000 members/);
+    assertWithinLimits({ members: 250_000, bytes: 32e9 }, 1e9);
+    assert.throws(() => assertWithinLimits({ members: 250_001 }, 1e9), /250,000 members/);
     assert.throws(() => assertWithinLimits({ bytes: 32e9 + 1 }, 1e9), /32 GB/);
   });
 

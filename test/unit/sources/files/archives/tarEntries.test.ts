@@ -20,7 +20,7 @@ describe('a tar file of many members @slow', () => {
 
   it('is refused beyond the limit before most of it is unpacked', async () => {
     const names: string[] = [];
-    await assert.rejects(list(120_001, names), /more than 120,000 members/);
+    await assert.rejects(list(250_001, names), /more than 250,000 members/);
     assert.ok(names.length < 10_000);
   });
 });
