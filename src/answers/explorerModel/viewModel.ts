@@ -155,6 +155,8 @@ export interface Overview {
     readonly to: number;
     readonly sentence: string;
   }[];
+  /** The terms that match nothing, and a search that works. It follows a moment after the result. */
+  readonly diagnosis?: RichText | undefined;
   readonly findings: readonly Banner[];
   readonly coverage: Coverage;
   readonly chart: EventChart | undefined;

@@ -12,11 +12,13 @@ import {
 } from '../../log/search/search';
 import { hasWildcard, type TypedValue } from '../../log/search/searchTokens';
 import { allTimes } from '../../log/search/searchTimes';
-import { findCorrection, type KnownValue } from '../../log/search/suggestions';
+import type { KnownValue } from '../../log/search/suggestions';
 import { parseTypedNumber, wholeNameTest } from '../../log/search/valueMatching';
 import { quoted } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { noteText } from '../input/note';
+import { findNearValues } from '../../log/search/corrections';
+import type { Listing } from '../../log/listings/listing';
 
 /** The keys with a label, and what the user must know about them. */
 export interface FoundLabel {
@@ -91,7 +93,7 @@ export function labelSearch(label: TypedValue, labelled: readonly LabelledKey[])
 
 function unknownMessage(label: TypedValue, names: ClusterNames): string {
   const fact = l10n.t('No listed key has the label {0}.', quoted(label.text, 64));
-  const near = findCorrection(labelSearch(label, []), knownLabels(names));
+  const [near] = hasWildcard(label) ? [] : findNearValues(label.text, knownLabels(names));
   if (near !== undefined)
     return `${fact} ${l10n.t('Did you mean {0}?', quoted(near.known.value, 64))}`;
   const unused = names.notes.find(({ kind }) => kind === 'unmatched');
@@ -117,6 +119,19 @@ export function knownLabels(
     value: kmsKeyId(label) ?? label,
     count: eventsOf(label),
     handles: formatHandles(keys),
+  }));
+}
+
+/** The labels that listings have, whether or not their keys are in the log. */
+export function listedLabels(listings: readonly Pick<Listing, 'keys'>[]): readonly KnownValue[] {
+  const labels = new Set(
+    listings.flatMap(({ keys }) => keys.flatMap(({ facts }) => facts.label ?? [])),
+  );
+  return Array.from(labels, (label) => ({
+    field: 'key',
+    value: kmsKeyId(label) ?? label,
+    count: 0,
+    handles: '',
   }));
 }
 

@@ -21,7 +21,6 @@ import type { LogSet } from '../logSet/logSet';
 import type { NamedLog } from '../input/namedLog';
 import { faultOfNote } from '../input/note';
 import { findDifferingCopies, findRepeatedLogs } from './differingCopies';
-import { whyNoEvents } from './events';
 import { RecordMatches } from './recordMatches';
 import { observeLogSafety } from './logSafety';
 import { withLookedUpCalls } from './lookedUpCalls';
@@ -100,7 +99,7 @@ export function* filterVerdict(
 ): Steps<Verdict> {
   if (where === undefined) return verdict;
   const found = new RecordMatches(set, yield* set.record(), where);
-  const isUnmatched = (yield* whyNoEvents(set, where)) !== undefined;
+  const isUnmatched = found.isEmpty;
   return { ...narrowVerdict(verdict, (event) => found.has(event)), isUnmatched };
 }
 

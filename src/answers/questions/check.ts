@@ -25,6 +25,8 @@ export interface CheckRequest extends CheckOptions {
     period: UsecsRange | undefined;
   };
   readonly onBatch?: (batch: Batch) => void;
+  /** Receives the log of each stream while its text can be read, if there is a search. */
+  readonly onSearched?: (sets: readonly LogSet[], search: Search) => void;
   readonly onChecked?: (events: number, all: number) => void;
   readonly run?: RunAtOnce;
 }
@@ -41,7 +43,15 @@ export interface CheckAnswer {
 export async function checkFiles(
   files: readonly LogFile[],
   notes: InputNotes,
-  { stream: given, select, onBatch, onChecked, run = atOnce, ...options }: CheckRequest = {},
+  {
+    stream: given,
+    select,
+    onBatch,
+    onChecked,
+    onSearched,
+    run = atOnce,
+    ...options
+  }: CheckRequest = {},
 ): Promise<CheckAnswer> {
   const streams = new Map<string, CheckedStream>();
   const streamOf = (stream: string | undefined, file: string): CheckedStream => {
@@ -66,8 +76,13 @@ export async function checkFiles(
   }
   const { search, period } = select?.(times) ?? {};
   let matches = 0;
+  const searched: LogSet[] = [];
   const isReported =
-    (search ?? period) && createFindingFilter(search, period, (count) => (matches += count));
+    (search ?? period) &&
+    createFindingFilter(search, period, (count, set) => {
+      matches += count;
+      searched.push(set);
+    });
   const series = new LogSeries();
   const { events } = notes;
   let checked = 0;
@@ -82,6 +97,7 @@ export async function checkFiles(
     }
   };
   const found = new Map(Array.from(streams.values(), (stream) => [stream, check(stream)]));
+  if (search !== undefined) onSearched?.([...searched], limitToPeriod(search, period));
   const findings = recheckArchiveAsOne(found, check);
   spill.close();
   notes.reportDuplicates(distinct.repeats);
@@ -145,14 +161,16 @@ function addToStreams(
 function createFindingFilter(
   search: Search | undefined,
   period: UsecsRange | undefined,
-  onMatches: (count: number) => void,
+  onMatches: (count: number, set: LogSet) => void,
 ): CheckFindingFilter {
   return (log, name) => {
+    const set = new LogSet([{ log, name }]);
     const found = (wanted: Search): Uint32Array | undefined =>
-      atOnce(new LogSet([{ log, name }]).findRows({ search: wanted, duplicates: 'keep' }))[0];
+      atOnce(set.findRows({ search: wanted, duplicates: 'keep' }))[0];
     const rows = search && new Set(found(search));
     onMatches(
       (period ? found(limitToPeriod(search ?? noSearch, period))?.length : rows?.size) ?? 0,
+      set,
     );
     return ({ row, related = row }) => {
       // A finding without a time may belong to any period.

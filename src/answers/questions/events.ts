@@ -2,14 +2,13 @@ import { readCommandKeys } from '../../cluster/record/commands';
 import { logOf, toEventRef, rowOf, type EventRef } from '../../cluster/record/recordLog';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { LazyList } from '../../log/collections/lazyList';
-import { NoMatchExplainer, withLogEnd } from '../../log/search/noMatchExplainer';
 import type { Search } from '../../log/search/search';
 import { formatTerm } from '../../log/search/searchTerms';
 import type { Steps } from '../../log/collections/slices';
 import { formatHex } from '../../log/text/exactNumber';
 import { isoMicroseconds } from '../../log/time/moments';
 import type { LogSet } from '../logSet/logSet';
-import { toRecordLog, streamOfRow } from '../input/namedLog';
+import { streamOfRow } from '../input/namedLog';
 import { appendTerms } from '../../log/search/searchEdits';
 
 /** The facts of one event. Null means unknown; names are untrusted. */
@@ -76,21 +75,4 @@ export function searchTextForEvent({ logs }: LogSet, event: EventRef): string {
   return appendTerms(
     ...values.flatMap(([field, value]) => (value ? formatTerm(field, value) : [])),
   );
-}
-
-/** Why a search matches no event, with a correction if there is one; undefined if it matches some. */
-export function* whyNoEvents(set: LogSet, search: Search): Steps<string | undefined> {
-  const found = yield* set.findRows({ search, duplicates: 'keep' });
-  if (found.some(({ length }) => length > 0)) return undefined;
-  const senders = yield* set.senders();
-  const noMatches = new NoMatchExplainer(search);
-  for (const [number, named] of set.logs.entries()) {
-    noMatches.add({
-      ...toRecordLog(named, number),
-      textOf: (row) => named.log.eventText(row),
-      by: (row) => senders.senderAt(number, row, false).name,
-    });
-    yield;
-  }
-  return withLogEnd(noMatches.message, search.time, set.times.last);
 }

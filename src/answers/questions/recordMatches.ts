@@ -40,6 +40,10 @@ export class RecordMatches {
     });
   }
 
+  get isEmpty(): boolean {
+    return !this.found.some((rows) => rows.includes(1));
+  }
+
   has(event: EventRef): boolean {
     return this.found[logOf(event)]?.[rowOf(event)] === 1;
   }

@@ -10,7 +10,7 @@ import { type Io, printNote } from '../io';
 import { runWithStatus, statusRunner } from '../terminal/progress';
 import { clusterOptions, readCluster, validateReading } from '../input/readCluster';
 import { periodOptions, resolvePeriod } from '../input/periodOptions';
-import { warnIfNothingMatches, resolveSearch } from '../options/whereOption';
+import { diagnoseWhere, resolveSearch } from '../options/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
 import type { Baseline } from './sarifBaseline';
@@ -68,7 +68,7 @@ export async function auditCluster(
   problems.reportIrregularities();
   try {
     const where = resolveSearch(search, record.names, io);
-    warnIfNothingMatches(set, where, io);
+    diagnoseWhere(set, where, io);
     const checkpoint = await verifying.tester?.result(problems, statusRunner(io), now);
     const safety = await fetchLogSafety(set);
     const steps = auditLogs(set, rules, { ...period, where, checkpoint, safety });

@@ -13,7 +13,7 @@ import {
   runWithStatus,
   statusRunner,
 } from '../terminal/progress';
-import { whereOption, resolveSearch } from '../options/whereOption';
+import { whereOption, resolveSearch, isScript, printDiagnosis } from '../options/whereOption';
 import { renderCheckJson, renderCheckSarif, renderCheckText } from './checkFormats';
 import { checkFiles } from '../../answers/questions/check';
 import { describeShapes } from '../../answers/questions/shapes';
@@ -29,6 +29,8 @@ import {
 import { periodOptions, resolveAndPrintPeriod } from '../input/periodOptions';
 import { withLogEnd } from '../../log/search/noMatchExplainer';
 import type { LogTimes } from '../../log/time/timeInput';
+import { diagnoseLogs } from '../../answers/questions/diagnosis';
+import { atOnce } from '../../log/collections/slices';
 
 export const checkCommand: CliCommand = {
   name: 'check',
@@ -78,11 +80,11 @@ export const checkCommand: CliCommand = {
     const { files: logs, names } = await preloadNames(given, args, io, problems);
     const checking = new Progress(io, systemClock, formatEventProgress);
     const { where, since, until } = args.values;
-    let none = l10n.t(
-      where === undefined ? 'there are no events in this period.' : 'No event matches.',
-    );
+    let none = l10n.t('there are no events in this period.');
+    let endUsecs = NaN;
     const select = (times: LogTimes) => {
       const { search, given: period, time } = resolveAndPrintPeriod(args, io, times);
+      endUsecs = times.last;
       none = withLogEnd(none, time, times.last);
       return { search: resolveSearch(search, names, io), period };
     };
@@ -92,12 +94,17 @@ export const checkCommand: CliCommand = {
       ...((where ?? since ?? until) !== undefined && { select }),
       onBatch: await trackReading(io, logs),
       onChecked: (done, all) => checking.update(done, done / all),
+      onSearched(sets, search) {
+        if (sets.length === 0) return;
+        const diagnosis = atOnce(diagnoseLogs(sets, search, { isScript: isScript(io), names }));
+        printDiagnosis(diagnosis, search, endUsecs, io);
+      },
       run: statusRunner(io),
     });
     const { findings, events, matches } = checked;
-    if (matches === 0 && events > 0) {
+    if (matches === 0 && events > 0 && where === undefined) {
       printNote(io, none);
-      if (where === undefined) problems.raise(exitCodes.found);
+      problems.raise(exitCodes.found);
     }
     const files = problems.fileResults;
     const format = stringValue(args, 'format');

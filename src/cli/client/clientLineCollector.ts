@@ -10,6 +10,8 @@ import { ClientReport } from './clientReport';
 import { resolvePeriod } from '../input/periodOptions';
 import { dependsOnLog } from '../options/period';
 import type { Io } from '../io';
+import type { ClientBatch } from '../../answers/input/clientBatch';
+import { maxKeptRows } from '../input/batchDiagnosis';
 
 type Selection = Pick<Search, 'terms' | 'time'>;
 
@@ -24,6 +26,8 @@ export class ClientLineCollector {
   private readonly deferred = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
   private readonly report: ClientReport;
   private readonly span = new BatchTimes();
+  /** The first lines, for the diagnosis of `--where`. */
+  readonly searched = { batches: [] as ClientBatch[], lines: 0, isWhole: true };
 
   constructor(
     private readonly args: CommandArgs,
@@ -41,6 +45,12 @@ export class ClientLineCollector {
   }
 
   add(file: LogFile, batch: Batch): void {
+    const { searched } = this;
+    if (batch.client !== undefined && this.args.values.where !== undefined) {
+      searched.isWhole = searched.lines < maxKeptRows;
+      searched.lines += batch.length;
+      if (searched.isWhole) searched.batches.push(batch);
+    }
     if (this.known !== undefined) {
       this.count(batch, this.known);
       return;

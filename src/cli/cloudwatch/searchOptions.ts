@@ -12,7 +12,12 @@ import {
 import { quoted } from '../../log/text/printable';
 import { defaultLogGroupPrefix } from '../../sources/model/connection';
 import { parseGroupOperand } from '../connection/groupOperands';
-import { parseWhere, validateNoLabels, whereOption } from '../options/whereOption';
+import {
+  parseWhere,
+  validateNoLabels,
+  whereOption,
+  formatWhereDiagnosis,
+} from '../options/whereOption';
 import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
 import {
   unknownOpcodeMessage,
@@ -21,6 +26,7 @@ import {
   opcodeNames,
 } from '../../log/search/opcodeInput';
 import { appendTerms } from '../../log/search/searchEdits';
+import { diagnoseWithoutEvents } from '../../log/search/searchDiagnosis';
 
 /** The event filters that `search` and `tail` share. */
 export const filterOptions: Readonly<Record<string, CliOption>> = {
@@ -124,9 +130,11 @@ export function searchWarnings(args: CommandArgs): readonly string[] {
   const notes = [...opcodes, ...clientLogNotes(args, query)];
   if (where === undefined) return notes;
   const pattern = buildFilterPattern(query);
+  const diagnosis = formatWhereDiagnosis(diagnoseWithoutEvents(where));
   return [
     ...notes,
     ...where.faults.map(({ sentence }) => sentence),
+    ...(diagnosis === '' ? [] : [diagnosis]),
     ...(usesField(where, 'by', 'user')
       ? [
           l10n.t(

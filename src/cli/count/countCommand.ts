@@ -12,7 +12,7 @@ import { InputProblems } from '../input/inputProblems';
 import { printNote, writeAll } from '../io';
 import { runWithStatus } from '../terminal/progress';
 import { clusterOperands, clusterOptions, readLogSet, validateReading } from '../input/readCluster';
-import { whereOption, resolveSearch } from '../options/whereOption';
+import { whereOption, resolveSearch, diagnoseWhere } from '../options/whereOption';
 import { renderCountCsv, renderCountJson, renderCountTable } from './countFormats';
 import { periodOptions, resolveAndPrintPeriod } from '../input/periodOptions';
 import { needsLabels, noSearch, limitToPeriod } from '../../log/search/search';
@@ -95,7 +95,8 @@ export const countCommand: CliCommand = {
           io,
           format === 'csv' ? renderCountCsv(counted) : renderCountTable(counted, io),
         );
-      if (rows.length === 0 && problems.events > 0)
+      if (search !== undefined && problems.events > 0) diagnoseWhere(set, where, io);
+      else if (rows.length === 0 && problems.events > 0)
         printNote(io, withLogEnd(l10n.t('No event matches.'), time, set.times.last));
     } catch (error) {
       problems.reportChangedFile(error);

@@ -4,7 +4,12 @@ import { readColumnsOnly, withReadAhead } from '../../answers/input/readAhead';
 import { LogSet } from '../../answers/logSet/logSet';
 import { type NamedLog, withListings } from '../../answers/input/namedLog';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
-import { parseListingTime, withListingTime, namesKeys } from '../../log/listings/listing';
+import {
+  parseListingTime,
+  withListingTime,
+  namesKeys,
+  type Listing,
+} from '../../log/listings/listing';
 import { needsLabels } from '../../log/search/search';
 import { atOnce } from '../../log/collections/slices';
 import { quoted } from '../../log/text/printable';
@@ -54,6 +59,10 @@ export interface NamedFiles {
   /** Read these instead of the original files, because a pipe may already be partly consumed. */
   readonly files: readonly LogFile[];
   readonly names?: ClusterNames | undefined;
+  /** The listings among the operands, as far as they have been read. */
+  listings(): readonly Listing[];
+  /** Finds `names` later and silently, at the cost of another pass over these files. */
+  lookUpNames(files: readonly LogFile[]): Promise<ClusterNames | undefined>;
 }
 
 /**
@@ -68,13 +77,19 @@ export async function preloadNames(
   showsLabels = false,
 ): Promise<NamedFiles> {
   const search = parseWhere(args, Date.now());
-  if (!showsLabels && !(search && needsLabels(search))) return { files: given };
+  const readSet = async (logs: readonly LogFile[]) =>
+    buildListedSet(await readColumnsOnly(logs), args, problems);
+  const named: NamedFiles = {
+    files: given,
+    listings: () => problems.listings,
+    lookUpNames: async (logs) => atOnce((await readSet(logs)).names()),
+  };
+  if (!showsLabels && !(search && needsLabels(search))) return named;
   const hasKeys = (): boolean => problems.listings.some(namesKeys);
-  if (given.length < 2 && !hasKeys()) return { files: given };
+  if (given.length < 2 && !hasKeys()) return named;
   // Any of the files may be a pipe that carries a listing.
   const files = given.map(withReadAhead);
   for (const file of files) await file.readAhead?.(1);
-  if (!hasKeys()) return { files };
-  const set = buildListedSet(await readColumnsOnly(files), args, problems);
-  return { files, names: joinListings(set, io, problems) };
+  if (!hasKeys()) return { ...named, files };
+  return { ...named, files, names: joinListings(await readSet(files), io, problems) };
 }

@@ -1,6 +1,4 @@
-import * as l10n from '@vscode/l10n';
 import { findMatchingRows } from '../../log/search/matchingRows';
-import { NoMatchExplainer, withLogEnd } from '../../log/search/noMatchExplainer';
 import { type Search, limitToPeriod, noSearch, leavesOf } from '../../log/search/search';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import { mayBeGuessedName } from '../../log/search/valueMatching';
@@ -8,16 +6,18 @@ import type { CommandArgs } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
-import { printNote, type Io } from '../io';
+import type { Io } from '../io';
 import { type ReplayedFile, withSenders } from '../../answers/logSet/senderAttribution';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
-import { resolveSearch, parseWhere } from '../options/whereOption';
+import { resolveSearch, parseWhere, isScript, printDiagnosis } from '../options/whereOption';
 import { statusRunner } from '../terminal/progress';
 import type { NamedFiles } from './listings';
 import { resolveAndPrintPeriod } from './periodOptions';
 import { dependsOnLog, isRecent } from '../options/period';
 import { type ReadAheadFile, withReadAhead } from '../../answers/input/readAhead';
 import type { LogTimes } from '../../log/time/timeInput';
+import { BatchDiagnosis } from './batchDiagnosis';
+import { matchesOfRows } from '../../answers/questions/diagnosis';
 
 /** The events and client lines that `--where`, `--since` and `--until` select. */
 export class SearchedFiles {
@@ -25,30 +25,45 @@ export class SearchedFiles {
   readonly files: readonly LogFile[];
   /** Whether any event or client line was found. */
   hasFound = false;
-  private clientLines = 0;
+  /** The files that have not been read to their ends. */
+  private readonly unfinished: Set<LogFile>;
   private readonly times = new BatchTimes();
-  private readonly noMatches: NoMatchExplainer;
+  private readonly diagnosis: BatchDiagnosis<ReplayedFile>;
 
   private constructor(
     private readonly search: Search,
     files: readonly ReplayedFile[],
+    named: NamedFiles,
     private readonly io: Pick<Io, 'complain' | 'status'>,
     private readonly names: SearchedNames,
     private readonly showsWho: boolean,
   ) {
-    this.noMatches = new NoMatchExplainer(search);
+    this.unfinished = new Set(files);
+    this.diagnosis = new BatchDiagnosis(search, files, named, (asked, batch, file, first) => {
+      if (batch.client !== undefined) return { count: batch.select(asked).length };
+      const log = replayedLog(asked, batch, file, first, true);
+      return matchesOfRows(batch.table, findMatchingRows(asked, log));
+    });
     this.files = files.map((file) => ({ ...file, batches: () => this.read(file) }));
   }
 
   private async *read(file: ReplayedFile): AsyncIterable<Batch> {
     let first = 0;
-    const hsmOf = (row: number) => file.hsmOf?.(first + row);
-    for await (const batch of file.batches()) {
-      const replayed = asksForGuess(this.search)
-        ? { hsmOf, formerNames: file.formerNames?.() }
-        : {};
-      yield this.select(batch, replayed);
-      first += batch.length;
+    let isStopped = false;
+    try {
+      for await (const batch of file.batches()) {
+        if (!this.hasFound) this.times.add(batch);
+        const selected = this.select(batch, file, first);
+        this.hasFound ||= selected.length > 0;
+        this.diagnosis.observe(batch, file, first, selected.length);
+        first += batch.length;
+        isStopped = true;
+        yield selected;
+        isStopped = false;
+      }
+    } finally {
+      // A file that fails is reported as such.
+      if (!isStopped) this.unfinished.delete(file);
     }
   }
 
@@ -58,12 +73,13 @@ export class SearchedFiles {
    */
   static async of(
     args: CommandArgs,
-    { files: named, names: keyNames }: NamedFiles,
+    given: NamedFiles,
     io: Io,
     showsWho = false,
   ): Promise<SearchedFiles | undefined> {
     const { where, since, until } = args.values;
     if ((where ?? since ?? until) === undefined) return undefined;
+    const { files: named, names: keyNames } = given;
     const asked = parseWhere(args, Date.now()) ?? noSearch;
     const names = new SearchedNames(asked);
     const asksWho = showsWho || asksForNames(asked) || asksForGuess(asked);
@@ -78,21 +94,14 @@ export class SearchedFiles {
       resolveSearch(period.search, keyNames, io) ?? noSearch,
       period.time,
     );
-    return new SearchedFiles(search, files, io, names, showsWho);
+    return new SearchedFiles(search, files, given, io, names, showsWho);
   }
 
-  private select(batch: Batch, replayed: Partial<SearchedLog>): Batch {
-    if (!this.hasFound) this.times.add(batch);
-    if (batch.client !== undefined) {
-      const selected = batch.select(this.search);
-      this.clientLines += batch.length;
-      this.hasFound ||= selected.length > 0;
-      return selected;
-    }
-    const log = { ...searchedLog(batch, this.names.areIn(batch.table)), ...replayed };
-    const rows = findMatchingRows(this.search, log);
-    if (rows.length > 0) this.hasFound = true;
-    else if (!this.hasFound) this.noMatches.add(log);
+  private select(batch: Batch, file: ReplayedFile, first: number): Batch {
+    const { search } = this;
+    if (batch.client !== undefined) return batch.select(search);
+    const log = replayedLog(search, batch, file, first, this.names.areIn(batch.table));
+    const rows = findMatchingRows(search, log);
     return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
   }
 
@@ -102,26 +111,30 @@ export class SearchedFiles {
   }
 
   /** Says what is doubtful about the search. Call it once the files have been read. */
-  finish(): Promise<void> {
-    this.end();
-    return Promise.resolve();
+  async finish(): Promise<void> {
+    const { search, io, times } = this;
+    const { events, clientLines } = this.diagnosis.rows;
+    if (events + clientLines === 0) return;
+    const diagnosis = await this.diagnosis.conclude(this.unfinished.size === 0, isScript(io));
+    printDiagnosis(diagnosis, search, this.hasFound ? Infinity : times.last, io);
   }
 
-  /** Reports an empty result, with suggestions. */
   end(): void {
-    const { noMatches, hasFound, io } = this;
-    if (hasFound) return;
-    // Matches at other times cannot be counted in a part of the log.
-    const isPartial =
-      this.files.some((file) => file.isPartial) && noMatches.correction === undefined;
-    const say = (sentence: string) =>
-      printNote(io, withLogEnd(sentence, this.search.time, this.times.last));
-    if (noMatches.events > 0)
-      say(isPartial ? l10n.t('No event in that time range matches.') : noMatches.message);
-    if (this.clientLines === 0) return;
-    const count = this.clientLines.toLocaleString('en-US');
-    say(l10n.t('No client line matches. {0} were searched.', count));
+    void this.finish();
   }
+}
+
+/** @param first the row of the file at which the batch begins */
+function replayedLog(
+  search: Search,
+  batch: EventBatch,
+  file: ReplayedFile,
+  first: number,
+  asksWho: boolean,
+): SearchedLog {
+  const log = searchedLog(batch, asksWho);
+  if (!asksForGuess(search)) return log;
+  return { ...log, hsmOf: (row) => file.hsmOf?.(first + row), formerNames: file.formerNames?.() };
 }
 
 /** Whether the search may name a guessed HSM, whose events are known only after a replay. */

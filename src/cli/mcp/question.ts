@@ -2,7 +2,6 @@ import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet/logSet';
 import { faultOfNote, noteKinds, noteText } from '../../answers/input/note';
 import { collectInputFaults } from '../../answers/questions/audit';
-import { whyNoEvents } from '../../answers/questions/events';
 import { findEventFaults } from '../../cluster/findings/activity/eventFaults';
 import { formatFaults } from '../../cluster/findings/detect/faultWording';
 import { countMissingEvents } from '../../cluster/record/tables/hsms';
@@ -13,8 +12,9 @@ import { HumanError } from '../../sources/humanError';
 import { formatIsoRange, toMsRange } from '../../sources/model/timeRange';
 import type { ToolAnswer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
-import { withLogEnd } from '../../log/search/noMatchExplainer';
-import { suggestColonSyntax } from '../../log/search/colonSyntax';
+import { withLogEnd, formatDiagnosis } from '../../log/search/noMatchExplainer';
+import { diagnoseLogs } from '../../answers/questions/diagnosis';
+import { diagnoseWithoutEvents } from '../../log/search/searchDiagnosis';
 
 export interface ToolQuestion extends LogSnapshot {
   readonly search: Search | undefined;
@@ -45,14 +45,22 @@ export function askLogs(
     const search = parsed && atOnce(set.withLabels(parsed));
     const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
     if (conflict !== undefined) faults.push(conflict);
-    if (faults.length > 0)
-      throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
+    const quote = (text: string): string => `\`${text}\``;
+    if (faults.length > 0) {
+      // An error is not marked as untrusted, so it must have no name from the logs.
+      const hint =
+        search === undefined ? '' : formatDiagnosis(diagnoseWithoutEvents(search), quote);
+      throw new HumanError(
+        [l10n.t('The search is not understood.'), ...faults, hint].join('\n').trimEnd(),
+      );
+    }
+    const diagnosis = search && atOnce(diagnoseLogs([set], search, { isScript: false }));
+    const sentence = diagnosis ? formatDiagnosis(diagnosis, quote) : '';
+    const why =
+      search && sentence !== '' ? [withLogEnd(sentence, search.time, set.times.last)] : [];
     const { lists, notes = [] } = await find({ ...snapshot, search });
-    const why = search && atOnce(whyNoEvents(set, search));
     const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
-    const meant = suggestColonSyntax(where ?? '');
-    const hint = meant ? l10n.t('To search a field, write a colon: {0}', meant) : [];
-    return { covers, lists, notes: [why ?? [], hint, search?.notes ?? [], notes, onInput].flat() };
+    return { covers, lists, notes: [why, search?.notes ?? [], notes, onInput].flat() };
   });
 }
 

@@ -7,9 +7,12 @@ import { type CommandArgs, type CliOption, stringValue, UnusableOption } from '.
 import { printNote, type Io } from '../io';
 import { withLabels } from '../../answers/logSet/labelSearch';
 import type { LogSet } from '../../answers/logSet/logSet';
-import { whyNoEvents } from '../../answers/questions/events';
 import { atOnce } from '../../log/collections/slices';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
+import { diagnoseLogs, type DiagnosisRequest } from '../../answers/questions/diagnosis';
+import { formatDiagnosis, withLogEnd } from '../../log/search/noMatchExplainer';
+import type { Diagnosis } from '../../log/search/searchDiagnosis';
+import { shellQuote } from '../../log/text/printable';
 
 /**
  * Parses `--where`, if given, with times relative to now.
@@ -47,21 +50,48 @@ export function validateNoLabels(args: CommandArgs): string | undefined {
       );
 }
 
-/** Explains why a search matches no event, so that an empty result is not taken for an all-clear. */
-export function warnIfNothingMatches(
-  set: LogSet,
-  search: Search | undefined,
+/** Without a terminal, what is said beside results ends up in somebody's mail. */
+export function isScript({ status }: Pick<Io, 'status'>): boolean {
+  return status === undefined;
+}
+
+/** The diagnosis with its offer as an option to copy; empty if there is nothing to say. */
+export function formatWhereDiagnosis(diagnosis: Diagnosis): string {
+  // A value that begins with a minus would be taken for an option.
+  return formatDiagnosis(
+    diagnosis,
+    (text) => `--where${text.startsWith('-') ? '=' : ' '}${shellQuote(text)}`,
+  );
+}
+
+/** @param endUsecs the time of the last event */
+export function printDiagnosis(
+  diagnosis: Diagnosis,
+  { time }: Search,
+  endUsecs: number,
   io: Pick<Io, 'complain'>,
 ): void {
-  const why = search && atOnce(whyNoEvents(set, search));
-  if (why !== undefined) printNote(io, why);
+  const sentence = formatWhereDiagnosis(diagnosis);
+  if (sentence !== '') printNote(io, withLogEnd(sentence, time, endUsecs));
+}
+
+/** Names the terms that match nothing, so that an empty result is not taken for an all-clear. */
+export function diagnoseWhere(
+  set: LogSet,
+  search: Search | undefined,
+  io: Pick<Io, 'complain' | 'status'>,
+  clients?: DiagnosisRequest['clients'],
+): void {
+  if (search === undefined) return;
+  const diagnosis = atOnce(diagnoseLogs([set], search, { isScript: isScript(io), clients }));
+  printDiagnosis(diagnosis, search, set.times.last, io);
 }
 
 export const whereOption: CliOption = {
   value: 'SEARCH',
   about: () =>
     l10n.t(
-      'only events that match: words (in a user name, HSM, opcode or response), "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes',
+      'only events that match: words (in a user name, HSM, opcode or response), "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes; combine with OR, AND, NOT and parentheses',
     ),
   prefixes: () =>
     Object.fromEntries(

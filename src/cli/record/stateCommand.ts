@@ -26,7 +26,7 @@ import { ClientLineCollector } from '../client/clientLineCollector';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../input/inputProblems';
 import { RecordMatches } from '../../answers/questions/recordMatches';
-import { warnIfNothingMatches, whereOption, resolveSearch } from '../options/whereOption';
+import { diagnoseWhere, whereOption, resolveSearch } from '../options/whereOption';
 import { momentOption, formatMoment, formatSecond, renderRecordTables } from '../terminal/moments';
 import {
   type ReplayedCluster,
@@ -103,10 +103,12 @@ export const stateCommand: CliCommand = {
     if (asked.compare === undefined) {
       const client = await clients.end(times, problems, search);
       if (log !== undefined) await client.link(record, problems);
+      if (log !== undefined || clients.searched.batches.length > 0)
+        diagnoseWhere(set, search, io, clients.searched);
       output = buildState(request, client, problems);
     } else {
       const [from, to] = [Math.min(moments.at, asked.compare), Math.max(moments.at, asked.compare)];
-      warnIfNothingMatches(set, search, io);
+      diagnoseWhere(set, search, io);
       output = buildChanges(request, from, to);
     }
     const format = stringValue(args, 'format') ?? 'text';
@@ -173,7 +175,6 @@ function buildState(
   const log = Number.isFinite(record.last) ? record : undefined;
   const time = (usecs: number): string => formatSecond(usecs, isLocal);
   const { state: found, version, tables } = atOnce(buildStateAnswer(set, { at, where: search }));
-  if (log !== undefined && client.isEmpty) warnIfNothingMatches(set, search, io);
   const ofClients = client.isEmpty ? [] : client.tables;
   const isClientOnly = log === undefined && !client.isEmpty;
   const head = () => formatStateHeader(found, log, time, isClientOnly ? undefined : tables);

@@ -64,7 +64,7 @@ export const summaryCommand: CliCommand = {
         ? [loneListingsText(loneListings, client, io, isLocal)]
         : renderSummaryText(counted, client, io, isLocal);
     await writeAll(io, isJson ? renderSummaryJson(counted, client) : text);
-    where?.end();
+    await where?.finish();
     problems.reportIrregularities();
     problems.end(true);
     if (isJson) noteLoneListings(problems, io);

@@ -20,6 +20,7 @@ import { formatTerm } from '../../log/search/searchTerms';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import { alarmPeriodSeconds, type AlarmTarget, type AlarmPlan } from './alarmPlan';
+import { isContradictory } from './contradictions';
 
 export interface WatchedSearch {
   readonly logGroup: string;
@@ -58,9 +59,13 @@ export function planSearchAlarm(watched: WatchedSearch): AlarmPlan | string {
     );
   }
   const exact = toExactPattern(terms);
-  return exact === undefined
-    ? planLogAlarm(watched, search)
-    : planMetricAlarm(watched, search, exact);
+  const plan =
+    exact === undefined ? planLogAlarm(watched, search) : planMetricAlarm(watched, search, exact);
+  if (typeof plan === 'string' || !isContradictory(terms)) return plan;
+  return l10n.t(
+    'This alarm could never fire, because no event can match all of {0}. An event has only one opcode, outcome and HSM: to watch several, put OR between them.',
+    printable(search.text, 120),
+  );
 }
 
 /** All conditions but the time, as one search. The word `failed` becomes `is:failed`. */
@@ -117,7 +122,7 @@ function planLogAlarm(watched: WatchedSearch, search: Search): AlarmPlan | strin
   if ('untranslated' in translated) {
     const typed = translated.untranslated.map((term) => term.typed);
     return l10n.t(
-      'An alarm cannot test {0}: CloudWatch knows only what each event prints. Use quoted text or a field with its whole value, such as opcode:CN_LOGIN. by: and -user: work only together with opcode:CN_LOGIN.',
+      'An alarm cannot test {0}: CloudWatch knows only what each event prints, and not the words that describe it. Use quoted text or a field with its whole value, such as opcode:CN_LOGIN. by: and -user: work only together with opcode:CN_LOGIN.',
       printable(typed.join(' '), 120),
     );
   }

@@ -11,7 +11,7 @@ import {
   type Term,
   type TermCondition,
 } from './search';
-import { likelyField, searchFieldOf } from './searchFields';
+import { searchFieldOf } from './searchFields';
 import {
   formatReading,
   leafNodes,
@@ -46,7 +46,7 @@ export function parseSearch(text: string, clock: SearchClock): Search {
   const terms = nodes.flatMap((node) => builder.build(node, true));
   const { times, faults } = builder;
   const time = parseTimeTerms(times, clock, faults);
-  return { text, terms, time, faults, reading: formatReading(text, nodes) };
+  return { text, terms, time, faults, clock, reading: formatReading(text, nodes) };
 }
 
 function allOf(terms: readonly Term[]): Term {
@@ -232,12 +232,5 @@ function onlyInExplorer(): string {
 function unknownFieldMessage(name: string): string {
   if (name.toLowerCase() === 'incident')
     return l10n.t('This is not the id of an incident, so it is searched for as a word.');
-  const likely = likelyField(name);
-  return likely === undefined
-    ? l10n.t('There is no field {0}:, so this is searched for as a word.', name)
-    : l10n.t(
-        'There is no field {0}:, so this is searched for as a word. Did you mean {1}:?',
-        name,
-        likely,
-      );
+  return l10n.t('There is no field {0}:, so this is searched for as a word.', name);
 }

@@ -14,7 +14,7 @@ const month = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}';
 const date = String.raw`\d{4}-\d\d-\d\d|\d\d/\d\d/\d\d|(?:[a-z]{3,6}day, )?(?:\d\d? ${month}|${month} \d\d?)(?:,? 20\d\d)?`;
 const zone = String.raw`Z|[+-]\d\d:?\d\d| UTC(?:[+-]\d\d?(?::\d\d)?)?`;
 const timeOfDay = String.raw`(?:T|,?[ \t]+| at )\d\d:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:${zone})?`;
-const time = String.raw`(?:${date})(?:${timeOfDay})?(?:, usecs:\d+)?|usecs:\d+`;
+const time = String.raw`(?:${date})(?:${timeOfDay})?(?:, usecs:\d+)?|usecs:\d+|\d{4}-\d\d(?:-\d\dT\d\dZ?)?|\d{8}T\d{6}Z?`;
 const word = String.raw`[^\s|()"“”]+`;
 
 const toPattern = (source: string): RegExp =>

@@ -1,6 +1,6 @@
 import type { Outcome } from '../event/outcome';
 import type { UsecsRange } from '../time/units';
-import { allTimes } from './searchTimes';
+import { allTimes, type SearchClock } from './searchTimes';
 import type { FieldLabel } from '../syntax/labels';
 import type { Offsets, TypedValue } from './searchTokens';
 import type { EventTable } from '../table/eventTable';
@@ -95,6 +95,8 @@ export interface Search {
   readonly terms: readonly Term[];
   readonly time: UsecsRange;
   readonly faults: readonly SearchFault[];
+  /** What its times are relative to. */
+  readonly clock?: SearchClock;
   /** The text with parentheses, if it mixes blanks and OR without them. */
   readonly reading?: string | undefined;
   /** Sentences that say which keys its labels matched. */

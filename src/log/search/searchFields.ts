@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { editDistance } from '../text/editDistance';
 
 /** The search fields and their descriptions. */
 export const searchFields = {
@@ -43,6 +44,9 @@ const otherNames: Readonly<Record<string, SearchField>> = {
   status: 'is',
   category: 'what',
   stream: 'hsm',
+  logstream: 'hsm',
+  host: 'hsm',
+  action: 'opcode',
   command: 'opcode',
   op: 'opcode',
   code: 'response',
@@ -72,7 +76,10 @@ export function likelyField(name: string): string | undefined {
   return (
     namedField(name) ??
     [...fieldsByName.keys()].find(
-      (field) => lower.startsWith(field) || (lower.length > 1 && field.startsWith(lower)),
+      (field) =>
+        lower.startsWith(field) ||
+        (lower.length > 1 && field.startsWith(lower)) ||
+        (field.length > 3 && lower.length < 12 && editDistance(lower, field) === 1),
     )
   );
 }

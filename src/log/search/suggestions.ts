@@ -1,9 +1,8 @@
-import { editDistance } from '../text/editDistance';
+import * as l10n from '@vscode/l10n';
 import { printable } from '../text/printable';
 import { formatEventCount } from '../text/quantities';
-import type { Search, TermCondition } from './search';
 import { fieldsByName, searchFieldOf, searchFields, type SearchField } from './searchFields';
-import { hasWildcard, tokenizeSearchStart, wordToken, type TermToken } from './searchTokens';
+import { tokenizeSearchStart, wordToken, type TermToken } from './searchTokens';
 import { formatTerm } from './searchTerms';
 import { fragmentTest, outcomeNamed, wordValue } from './valueMatching';
 
@@ -41,7 +40,7 @@ export function suggestCompletions(
   if (isWord && token.kind !== 'term') return completeTerm(wordToken(text, token), text, values);
   return token?.kind === 'term' && token.to === caret
     ? completeTerm(token, text, values)
-    : { from: caret, items: suggestFields('') };
+    : { from: caret, items: [...suggestFields(''), ...suggestOperators('', text.slice(0, caret))] };
 }
 
 function completeTerm(token: TermToken, text: string, values: readonly KnownValue[]): Suggestions {
@@ -73,7 +72,10 @@ function completeTerm(token: TermToken, text: string, values: readonly KnownValu
       insert: `${term}${end}`,
     };
   });
-  const fields = token.field === undefined ? suggestFields(typed) : [];
+  const fields =
+    token.field === undefined
+      ? [...suggestOperators(last.typed, text.slice(0, from)), ...suggestFields(typed)]
+      : [];
   return { from, items: [...fields, ...items].slice(0, maxSuggestions) };
 }
 
@@ -89,86 +91,21 @@ function suggestFields(typed: string): readonly Suggestion[] {
   }));
 }
 
+/** Suggests the operators that start with a text, in capitals, and can follow what stands before it. */
+function suggestOperators(typed: string, before: string): readonly Suggestion[] {
+  const last = tokenizeSearchStart(before).at(-1)?.kind;
+  const operators = [
+    ['OR', l10n.t('either of two terms'), last === 'term' || last === 'close'],
+    ['NOT', l10n.t('without the next term or (group)'), last !== 'not'],
+  ] as const;
+  return operators.flatMap(([label, detail, fits]) =>
+    fits && label.startsWith(typed) ? { label, detail, insert: `${label} ` } : [],
+  );
+}
+
 /** The filter says Succeeded where the search says `ok`. */
 function isOutcome({ value }: KnownValue, typed: string): boolean {
   return outcomeNamed(value) === 'success' && 'succeeded'.startsWith(typed);
-}
-
-/** A term that matches nothing, and the closest known value. */
-export interface Correction {
-  readonly typed: string;
-  readonly known: KnownValue;
-  /** The corrected search. */
-  readonly search: string;
-}
-
-/** The text of a correction. A label keeps its `key:`, because a bare word does not find it. */
-export function formatCorrection({ known: { field, value, handles } }: Correction): string {
-  return printable(handles === undefined ? value : formatTerm(field, value), 64);
-}
-
-/** Allows one typo per this many letters. */
-const lettersPerTypo = 3;
-
-/** Corrects the first term that matches no known value but is close to one. */
-export function findCorrection(
-  search: Search,
-  values: readonly KnownValue[],
-): Correction | undefined {
-  for (const { isNot, wanted, from, to } of search.terms) {
-    const typed = typedIn(wanted);
-    if (isNot || typed === undefined) continue;
-    const lower = typed.toLowerCase();
-    const ofField = values.filter(
-      ({ field }) =>
-        wanted.kind === 'word' ||
-        field === wanted.kind ||
-        (wanted.kind === 'by' && field === 'user'),
-    );
-    const isThere = ofField.some(({ value, handles }) =>
-      wanted.kind === 'word' ? !handles && value.toLowerCase().includes(lower) : value === typed,
-    );
-    if (isThere) continue;
-    const rated = ofField
-      .map((known) => ({ known, letters: countTypos(lower, known) }))
-      .filter(({ letters }) => letters * lettersPerTypo <= lower.length)
-      .sort((one, other) => one.letters - other.letters || other.known.count - one.known.count);
-    const [nearest] = rated;
-    if (nearest === undefined) continue;
-    const { known } = nearest;
-    const { text } = search;
-    const term = formatTerm(wanted.kind === 'by' ? 'by' : known.field, known.value);
-    return { typed, known, search: `${text.slice(0, from)}${term}${text.slice(to)}` };
-  }
-  return undefined;
-}
-
-/** A part of a label counts as half a typo: it was more likely meant than another label. */
-function countTypos(lower: string, { value, handles }: KnownValue): number {
-  const known = value.toLowerCase();
-  if (handles !== undefined && known !== lower && known.includes(lower)) return 0.5;
-  const least = Math.abs(known.length - lower.length);
-  return least * lettersPerTypo > lower.length ? least : editDistance(lower, known);
-}
-
-/** Undefined for a value with a wildcard, which is not a misspelt name. */
-function typedIn(wanted: TermCondition): string | undefined {
-  switch (wanted.kind) {
-    case 'word':
-      return hasWildcard(wordValue(wanted.word)) ? undefined : wanted.word;
-    case 'user':
-    case 'by':
-    case 'hsm':
-    case 'what':
-    case 'opcode':
-      return wanted.values.some(hasWildcard) ? undefined : wanted.values[0]?.text;
-    case 'key': {
-      const [label] = wanted.labelled?.length === 0 ? (wanted.labels ?? []) : [];
-      return label === undefined || hasWildcard(label) ? undefined : label.text;
-    }
-    default:
-      return undefined;
-  }
 }
 
 export interface Suggestion {

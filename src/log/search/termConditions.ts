@@ -9,6 +9,7 @@ import type { SearchField } from './searchFields';
 import { parsePastedPeriod, type SearchClock } from './searchTimes';
 import type { TermToken } from './searchTokens';
 import { outcomeNamed, parseTypedNumber } from './valueMatching';
+import { normaliseOpcode } from './opcodeInput';
 
 /** `20260417-183124-9f2c`, `log-changed-5d41402a` */
 const incidentId = /^[\w.-]+-[\da-f]{4,8}(?:-\d+)?$/;
@@ -129,11 +130,13 @@ function findInIndex(
     case 'response':
       return [{ kind: 'response', numbers, values: [] }, true];
     case 'opcode':
-      return [{ kind: 'opcode', numbers, values: exactly(name) }, true];
+      return [{ kind: 'opcode', numbers, values: exactly(normaliseOpcode(name)) }, true];
     case 'privateKey':
     case 'publicKey':
-    case 'key':
       return [{ kind: 'key', numbers }, false];
+    // This is also the end of the other two labels.
+    case 'key':
+      return [{ kind: 'key', numbers }, true];
     case 'userName':
     case 'targetUserName':
       return [{ kind: 'user', values: exactly(value) }, false];

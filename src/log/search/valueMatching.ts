@@ -113,7 +113,7 @@ function lineTest(label: FieldLabel, value: string): TextTest {
   const name = labelPattern([label], String.raw`\s+`);
   const escaped = value.slice(0, maxValueLength).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const end = label.form === 'text' ? String.raw`[ \t\r]*$` : String.raw`(?![^\s(,])`;
-  const start = String.raw`(?<!\S|(?:Target|Public|Secret) )`;
+  const start = String.raw`(?<!\S|Target )`;
   const line = new RegExp(String.raw`${start}(?:${name})[ \t]*:[ \t]*${escaped}${end}`, 'im');
   return (raw) => line.test(raw);
 }

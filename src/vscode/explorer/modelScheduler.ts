@@ -37,6 +37,9 @@ const hostPause = {
     setTimeout(50, undefined, { signal }).catch(() => undefined),
 };
 
+/** A search is diagnosed once it has not changed for this long, so that nothing flashes while a word is typed. */
+const diagnosisDelayMs = 900;
+
 /** The lines sent with an overview, and searched for the default selection. */
 export const firstScreenLines = 60;
 
@@ -59,6 +62,8 @@ export class ModelScheduler {
   private readonly lifetime = new AbortController();
   /** When the model last took events. */
   private appliedAt = -Infinity;
+  /** Runs while the user may still be typing. */
+  private typing: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly model: ExplorerModel,
@@ -70,6 +75,11 @@ export class ModelScheduler {
   search(text: string): void {
     this.wantedSearch = text;
     this.searching.abort();
+    clearTimeout(this.typing);
+    this.typing = globalThis.setTimeout(() => {
+      this.typing = undefined;
+      this.proceed();
+    }, diagnosisDelayMs);
     this.proceed();
   }
 
@@ -104,6 +114,7 @@ export class ModelScheduler {
 
   dispose(): void {
     this.wantedSearch = undefined;
+    clearTimeout(this.typing);
     this.releaseApplied?.();
     this.lifetime.abort();
     this.searching.abort();
@@ -208,7 +219,9 @@ export class ModelScheduler {
       isReading &&
       !canFetch &&
       this.slicing.foreground.now() < this.appliedAt + minUpdateIntervalMs;
-    return due.update && !isEarly ? () => this.applyLogs() : undefined;
+    if (due.update) return isEarly ? undefined : () => this.applyLogs();
+    if (this.typing !== undefined || !model.needsDiagnosis) return undefined;
+    return async () => void (await this.inBackground(model.diagnose()));
   }
 
   private hasOtherUnread({ unread }: LoadedLogs): boolean {

@@ -25,7 +25,7 @@ import searchStyle from './searchLine.css';
 import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
-import type { LinkHost } from './richText';
+import { type LinkHost, renderRichText } from './richText';
 import { withoutLastTerm } from '../../log/search/searchEdits';
 
 declare function acquireVsCodeApi(): {
@@ -47,6 +47,8 @@ class Page {
   private readonly heading = element('h1', { class: 'said' });
   private readonly tabs: Tabs<ViewId>;
   private readonly coverage: CoverageLine;
+  private readonly diagnosis = element('div', { class: 'diagnosis' });
+  private readonly links: LinkHost;
   private readonly faults = element('div', { class: 'faults' });
   private readonly failure = element('p', { class: 'failure', role: 'alert' });
   private readonly events: EventsView;
@@ -71,6 +73,7 @@ class Page {
       act: (id) => send({ type: 'action', id }),
     };
     this.scope = new ScopeChip(links);
+    this.links = links;
     this.search = new SearchLine({
       strings,
       search: (text, caret) => send({ type: 'search', text, caret }),
@@ -122,6 +125,7 @@ class Page {
         element('div', { class: 'tabBar' }, this.tabs.root, this.coverage.root),
         this.failure,
         this.faults,
+        this.diagnosis,
         ...views.map(({ root }) => root),
       ),
       ...this.announcer.roots,
@@ -204,6 +208,14 @@ class Page {
     for (const [id, { tools }] of this.views) tools?.toggleAttribute('hidden', id !== this.view);
     this.times.root.hidden = this.views.get(this.view)?.replacesTime === true;
     this.showBack();
+    this.placeDiagnosis();
+  }
+
+  /** An empty table shows the diagnosis itself, and users and keys are not found by events alone. */
+  private placeDiagnosis(): void {
+    const { view, overview } = this;
+    const isHere = view === 'events' ? overview?.empty === undefined : view === 'findings';
+    this.diagnosis.hidden = !isHere || overview?.diagnosis === undefined;
   }
 
   /** The link that led to the Events view, as long as the user has only added terms to its search. */
@@ -229,7 +241,7 @@ class Page {
 
   private show(overview: Overview): void {
     const before = this.overview;
-    const { search, faults, coverage, live, empty } = overview;
+    const { search, faults, coverage, live, empty, diagnosis } = overview;
     this.overview = overview;
     this.search.show(overview);
     if (hasChangedParts(before, overview, 'scope')) this.scope.show(overview.scope);
@@ -238,16 +250,20 @@ class Page {
     if (hasChangedParts(before, overview, 'coverage')) this.coverage.show(coverage);
     if (hasChangedParts(before, overview, 'faults'))
       this.faults.replaceChildren(...faults.map(({ sentence }) => element('p', {}, sentence)));
+    if (hasChangedParts(before, overview, 'diagnosis'))
+      this.diagnosis.replaceChildren(...renderRichText(diagnosis ?? [], this.links));
+    this.placeDiagnosis();
     for (const view of this.views.values()) view.showOverview?.(overview);
     this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
     this.showBack();
     if (this.view !== 'events') return;
     const counts = [
       coverage.count,
+      ...(diagnosis === undefined ? [] : [toPlainText(diagnosis)]),
       ...coverage.notes.map(({ content }) => toPlainText(content)),
     ].join('. ');
     this.announcer.announce(
-      empty === undefined ? counts : toPlainText(empty.content),
+      empty === undefined ? counts : toPlainText(diagnosis ?? empty.content),
       live === 'on',
     );
   }

@@ -3,6 +3,7 @@ import type { Overview } from '../../answers/explorerModel/viewModel';
 import { element } from '../rendering';
 import { svgIcon, iconButton } from './icon';
 import type { ExplorerStrings } from './messages';
+import { splitForColours } from '../../log/search/searchColours';
 
 export interface SearchHost {
   readonly strings: ExplorerStrings;
@@ -237,18 +238,19 @@ export class SearchLine {
     event.stopPropagation();
   }
 
-  /** Colours field names and underlines errors. */
+  /** Colours field names and operators, and underlines errors. */
   private paint(): void {
     const { value } = this.input;
     const faults = value === this.parsedText ? this.faults : [];
-    const parts: HTMLElement[] = [];
-    for (const { 0: text, index } of value.matchAll(/-?[a-z]+:(?=\S)|"[^"]*"?|[^\s"]+|\s+/gi)) {
-      const part = element('span', {}, text);
-      if (/^-?[a-z]+:$/i.test(text)) part.className = 'field';
-      const end = index + text.length;
-      if (faults.some(({ from, to }) => from < end && to > index)) part.classList.add('fault');
-      parts.push(part);
-    }
+    const parts = splitForColours(value).map(({ from, to, role }) => {
+      const part = element(
+        'span',
+        role === undefined ? {} : { class: role },
+        value.slice(from, to),
+      );
+      if (faults.some((fault) => fault.from < to && fault.to > from)) part.classList.add('fault');
+      return part;
+    });
     this.highlighted.replaceChildren(...parts);
     this.highlighted.style.transform = `translateX(${-this.input.scrollLeft}px)`;
     this.clear.hidden = this.save.hidden = value === '';

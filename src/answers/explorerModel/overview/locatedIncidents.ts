@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Incident } from '../../../cluster/findings/wording/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import type { Search } from '../../../log/search/search';
+import { type Search, decideTerms } from '../../../log/search/search';
 import { formatTerm, incidentTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/collections/slices';
 import type { TimeFormatter } from '../timeFormatter';
@@ -67,7 +67,7 @@ export function matchesFinding(
   { incident, positions, from, to }: LocatedFinding,
 ): boolean {
   const isInTime = to >= time.from && from < time.to;
-  if (terms.length === 0) return isInTime;
+  if (decideTerms(terms, () => undefined) === true) return isInTime;
   if (positions.length > 0) return positions.some((position) => found.has(position));
   const named = [
     ...incident.users.map((name) => formatTerm('user', name)),

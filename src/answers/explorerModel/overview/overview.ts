@@ -39,12 +39,11 @@ export type OverviewContent = Omit<
 export function* buildOverview(
   facts: ExplorerFacts,
   selection: SearchSelection,
-  values: () => readonly KnownValue[],
 ): Steps<OverviewContent> {
   const { format } = facts;
   const { search, facets } = selection;
   return {
-    ...buildLoadStatus(facts, selection, values),
+    ...buildLoadStatus(facts, selection),
     search: search.text,
     scope: facts.scope && buildScopeChip(facts.scope),
     hasHsmColumn: !hasOneHsm(facts),
@@ -62,14 +61,13 @@ export function* buildOverview(
 export function buildLoadStatus(
   facts: ExplorerFacts,
   selection: SearchSelection,
-  values: () => readonly KnownValue[],
 ): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
   const { state } = facts;
   const coverage = describeCoverage(facts, selection);
   const isEmpty = coverage.shown === 0 && !state.isReading;
   return {
     coverage,
-    empty: isEmpty ? buildEmptyState(facts, selection.typed, values()) : undefined,
+    empty: isEmpty ? buildEmptyState(facts, selection.typed) : undefined,
     live: state.live,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),

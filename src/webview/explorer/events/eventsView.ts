@@ -133,7 +133,7 @@ export class EventsView implements PageView<EventsMessage> {
     const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
     this.newEventsButton.hidden = top === 0 || count <= 0 || !isFollowed;
     this.newEventsButton.textContent = `↑ ${fillPlaceholders(this.host.strings.newEvents, count)}`;
-    this.showEmpty(empty);
+    this.showEmpty(empty && { ...empty, content: overview.diagnosis ?? empty.content });
   }
 
   private closeDetails(): void {

@@ -198,11 +198,11 @@ describe('the server for assistants', () => {
       /cannot stand in an OR/,
     );
     const { untrusted } = await assistant.page('findings', { where: 'user:paymnts_app' });
-    assert.match(untrusted.notes.join(), /Did you mean payments_app/);
+    assert.match(untrusted.notes.join(), /Did you mean `user:payments_app`/);
     const sender = await assistant.page('count', { where: 'by:paymnts_app' });
-    assert.match(sender.untrusted.notes.join(), /Did you mean payments_app/);
+    assert.match(sender.untrusted.notes.join(), /Did you mean `by:payments_app`/);
     const equals = await assistant.page('count', { where: 'opcode=login' });
-    assert.match(equals.untrusted.notes.join(), /write a colon: opcode:login/);
+    assert.match(equals.untrusted.notes.join(), /Did you mean `opcode:login` \(\d+ found\)/);
     assert.match(await assistant.error('events', { file: '/etc/hosts' }), /file/);
     assert.match(await assistant.error('history'), /either a key/);
     assert.match(await assistant.error('state', { at: '2001-01-01' }), /within the log/);

@@ -115,7 +115,10 @@ describe('--where', () => {
     const name = user?.name ?? '';
     const { complaints, code, output } = await where(`user:${name}x`);
     assert.deepEqual([output, code], ['', 0]);
-    assert.ok(complaints.includes(`No event matches ${name}x. Did you mean ${name} (`), complaints);
+    assert.ok(
+      complaints.includes(`No event matches “${name}x”. Did you mean --where user:${name} (`),
+      complaints,
+    );
     const late = await where('login since:2040-01-01');
     assert.match(
       late.complaints,

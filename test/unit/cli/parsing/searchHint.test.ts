@@ -10,11 +10,15 @@ describe('a first guess at the arguments', () => {
   };
 
   it('is answered with the search for a field, and still finds the word', async () => {
-    for (const words of [['--where', 'user=bob'], ['user=bob']]) {
-      const { output, complaints } = await runCommand(['decode', 'a.log', ...words], files);
-      assert.match(complaints, /^ {2}cloudhsm-logs decode a.log --where user:bob$/m);
-      assert.match(output, /user=bob/);
-    }
+    const { output, complaints } = await runCommand(['decode', 'a.log', 'user=bob'], files);
+    assert.match(complaints, /^ {2}cloudhsm-logs decode a.log --where user:bob$/m);
+    assert.match(output, /user=bob/);
+  });
+
+  it('is left alone in --where if the log has that word', async () => {
+    const { output, complaints } = await runCommand(['decode', 'a.log', '--where=user=bob'], files);
+    assert.match(output, /user=bob/);
+    assert.equal(complaints, '');
   });
 
   it('may be tail -f', () => {

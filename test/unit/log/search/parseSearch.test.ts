@@ -34,7 +34,7 @@ describe('the language of searches', () => {
     assert.deepEqual(faults('outcome:bad who: -x outcomes:ok'), [
       'outcome:bad | outcome: takes failed, ok or unknown, not "bad".',
       'who: | who: needs a value after the colon.',
-      'outcomes:ok | There is no field outcomes:, so this is searched for as a word. Did you mean outcome:?',
+      'outcomes:ok | There is no field outcomes:, so this is searched for as a word.',
     ]);
   });
 
@@ -52,13 +52,13 @@ describe('the language of searches', () => {
     ]);
   });
 
-  it('searches for an unknown field as a word, and reports it with a suggestion', () => {
+  it('searches for an unknown field as a word, and reports it', () => {
     assert.deepEqual(wanted('x usr:bob'), [
       { kind: 'word', word: 'x' },
       { kind: 'word', word: 'usr:bob' },
     ]);
     assert.deepEqual(faults('x category:login nothing:1'), [
-      'category:login | There is no field category:, so this is searched for as a word. Did you mean what:?',
+      'category:login | There is no field category:, so this is searched for as a word.',
       'nothing:1 | There is no field nothing:, so this is searched for as a word.',
     ]);
   });

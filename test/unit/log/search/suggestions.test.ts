@@ -1,11 +1,5 @@
 import assert from 'node:assert/strict';
-import { parseSearch } from '../../../../src/log/search/parseSearch';
-import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import {
-  findCorrection,
-  suggestCompletions,
-  type KnownValue,
-} from '../../../../src/log/search/suggestions';
+import { suggestCompletions, type KnownValue } from '../../../../src/log/search/suggestions';
 
 const values: readonly KnownValue[] = [
   { field: 'user', value: 'payments_app', count: 83 },
@@ -19,8 +13,6 @@ const offered = (text: string, caret = text.length) => {
   const { from, items } = suggestCompletions(text, caret, values);
   return items.map(({ insert }) => text.slice(0, from) + insert + text.slice(caret));
 };
-const corrected = (text: string) =>
-  findCorrection(parseSearch(text, clockOfNow(0)), values)?.search;
 
 describe('the suggestions for a search', () => {
   it('are the fields if nothing is typed yet', () => {
@@ -38,6 +30,20 @@ describe('the suggestions for a search', () => {
     assert.deepEqual(offered('since:2'), ['since:24h ']);
   });
 
+  it('complete one value of a list or a group, and keep the others', () => {
+    assert.deepEqual(offered('user:x,ad'), ['user:x,admin ']);
+    assert.deepEqual(offered('user:x|ad'), ['user:x|admin ']);
+    assert.deepEqual(offered('user:(x OR ad)', 13), ['user:(x OR admin)']);
+    assert.deepEqual(offered('(failed OR !user:ad'), ['(failed OR !user:admin ']);
+  });
+
+  it('include an operator where one can stand', () => {
+    assert.equal(offered('failed O')[0], 'failed OR ');
+    assert.ok(offered('(a b) ').includes('(a b) OR '));
+    assert.ok(!offered('').includes('OR '));
+    assert.ok(offered('').includes('NOT '));
+  });
+
   it('have one name per field, accept filter headings and expand wildcards', () => {
     assert.deepEqual(
       offered('').filter((one) => /^(?:by|who|is|outcome):/.test(one)),
@@ -47,16 +53,5 @@ describe('the suggestions for a search', () => {
     assert.deepEqual(offered('who:au'), ['who:auditor ']);
     assert.deepEqual(offered('outcome:succ'), ['outcome:ok ']);
     assert.deepEqual(offered('user:p*app'), ['user:payments_app ']);
-  });
-});
-
-describe('a search that finds nothing', () => {
-  it('gets a spelling correction', () => {
-    assert.equal(corrected('failed paymets_app'), 'failed user:payments_app');
-    assert.equal(corrected('paymets_app is:failed'), 'user:payments_app is:failed');
-    assert.equal(corrected('user:Admin'), 'user:admin');
-    assert.equal(corrected('user:admin'), undefined);
-    assert.equal(corrected('user:admin*'), undefined);
-    assert.equal(corrected('something'), undefined);
   });
 });

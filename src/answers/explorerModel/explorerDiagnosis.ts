@@ -1,0 +1,49 @@
+import type { Steps } from '../../log/collections/slices';
+import type { Search } from '../../log/search/search';
+import {
+  diagnoseSearch,
+  formatOffer,
+  type Diagnosis,
+  type Matches,
+} from '../../log/search/searchDiagnosis';
+import type { KnownValue } from '../../log/search/suggestions';
+import { printable } from '../../log/text/printable';
+import { withLabels } from '../logSet/labelSearch';
+import { findClientRows } from './client/clientSelection';
+import { findMatchingEvents } from './columns/foundEvents';
+import { unreadTimesOfSearch, type ExplorerFacts } from './explorerFacts';
+import { resolveIncidentTerms } from './incidentSearch';
+import { searchAction } from './overview/emptyState';
+import type { RichText } from './viewModel';
+
+/** Says why a search may not find what was meant in the explorer's logs. */
+export function diagnoseExplorerSearch(
+  search: Search,
+  found: number,
+  facts: ExplorerFacts,
+  values: () => readonly KnownValue[],
+): Steps<Diagnosis> {
+  const { logs, events, clients, names } = facts;
+  function* count(asked: Search): Steps<Matches> {
+    const resolved = withLabels(resolveIncidentTerms(asked, facts), names);
+    const { counts } = yield* findClientRows(clients, resolved);
+    const ofEvents = (yield* findMatchingEvents(resolved, logs, events)).count();
+    return { count: counts.reduce((sum, more) => sum + more, ofEvents) };
+  }
+  return diagnoseSearch(search, found, count, values, {
+    isScript: false,
+    tested: unreadTimesOfSearch(facts, search).length > 0 ? 'fetched' : 'all',
+    content: clients.rows.length === 0 ? 'events' : events.length > 0 ? 'both' : 'client lines',
+  });
+}
+
+/** The diagnosis with its offer as a link; undefined if there is nothing to say. */
+export function renderDiagnosis({ sentences, offer }: Diagnosis): RichText | undefined {
+  if (sentences.length === 0) return undefined;
+  const text = sentences.join(' ');
+  if (offer === undefined) return [{ text }];
+  // No text of a search has this character, because it is printed escaped.
+  const [before = '', after = ''] = formatOffer(offer, '\0').split('\0');
+  const { id, label } = searchAction(offer.text, printable(offer.text, 80));
+  return [{ text: `${text} ${before}` }, { text: label, action: id }, { text: after }];
+}
