@@ -17,7 +17,7 @@ import {
 } from './searchProposals';
 import { allTimes, clockOfNow } from './searchTimes';
 import type { KnownValue } from './suggestions';
-import { fragmentTest } from './valueMatching';
+import { fragmentTest, outcomeNamed } from './valueMatching';
 
 export interface Matches {
   readonly count: number;
@@ -120,7 +120,9 @@ export class SearchDiagnoser {
   /** Without events, only a word or an opcode that the reference lacks is in doubt. */
   observeReference(): void {
     const opcodes = referenceValues().map(({ value }) => value);
-    this.unmatched = this.unmatched.filter(({ value }) => !opcodes.some(fragmentTest(value)));
+    this.unmatched = this.unmatched.filter(
+      ({ value }) => !opcodes.some(fragmentTest(value)) && !outcomeNamed(value.text),
+    );
     this.found = 1;
   }
 
@@ -203,7 +205,13 @@ export class SearchDiagnoser {
       const isTold =
         (found === 0 && !isUnsure) || offer?.isSlip === true || !(context.isScript || isUnsure);
       if (!isTold) return { sentences: readings };
-      return { sentences: [...readings, unmatchedMessage(unmatched, found, context)], offer };
+      // Without events, only what the offer changes is suspect.
+      const kept = new Set(
+        listSearchParts(isUnsure ? (offer?.text ?? '') : '').map(({ typed }) => typed),
+      );
+      const named = unmatched.filter(({ typed }) => !kept.has(typed));
+      const sentence = this.unmatchedMessage(named.length > 0 ? named : unmatched, context);
+      return { sentences: [...readings, sentence], offer };
     }
     if (found > 0 || isUnsure) {
       const words = offer === undefined ? [] : findOutcomeWords(this.parts);
@@ -220,7 +228,25 @@ export class SearchDiagnoser {
     }
     const typed = `“${printable(this.search.text, 80)}”`;
     const together = this.parts.length > 1 ? l10n.t('all of {0}', typed) : typed;
-    return { sentences: [...readings, noMatchMessage(together, context)], offer };
+    return { sentences: [...readings, noMatchMessage(this.withScope(together), context)], offer };
+  }
+
+  /** Other streams may have what the stream of a tab lacks. */
+  private withScope(terms: string): string {
+    const isScoped = this.search.terms.some(({ isScope }) => isScope);
+    return isScoped ? l10n.t('{0} in this stream', terms) : terms;
+  }
+
+  private unmatchedMessage(parts: readonly SearchPart[], context: DiagnosisContext): string {
+    const names = this.withScope(nameParts(parts));
+    if (context.tested === 'too little') return l10n.t('Perhaps nothing matches {0}.', names);
+    const areExcluded = parts.every(({ node }) => node.isNot);
+    if (this.found === 0 && !areExcluded) return noMatchMessage(names, context);
+    const sentence =
+      context.tested === 'all'
+        ? l10n.t('Nothing matches {0}', names)
+        : l10n.t('Nothing that was fetched matches {0}', names);
+    return areExcluded ? l10n.t('{0}, so that excludes nothing.', sentence) : `${sentence}.`;
   }
 
   private chooseOffer(
@@ -249,22 +275,6 @@ function nameParts(parts: readonly SearchPart[]): string {
     others > 1 ? [...names.slice(0, maxNamed), l10n.t('{0} more terms', others)] : names;
   const last = named.pop() ?? '';
   return named.length === 0 ? last : l10n.t('{0} or {1}', named.join(', '), last);
-}
-
-function unmatchedMessage(
-  parts: readonly SearchPart[],
-  found: number,
-  context: DiagnosisContext,
-): string {
-  const names = nameParts(parts);
-  if (context.tested === 'too little') return l10n.t('Perhaps nothing matches {0}.', names);
-  const isIdle = parts.every(({ node }) => node.isNot);
-  if (found === 0 && !isIdle) return noMatchMessage(names, context);
-  const sentence =
-    context.tested === 'all'
-      ? l10n.t('Nothing matches {0}', names)
-      : l10n.t('Nothing that was fetched matches {0}', names);
-  return isIdle ? l10n.t('{0}, so that excludes nothing.', sentence) : `${sentence}.`;
 }
 
 function noMatchMessage(terms: string, { tested, content }: DiagnosisContext): string {

@@ -2,10 +2,11 @@ import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
 import type { UsecsRange } from '../time/units';
 import type { Search } from './search';
-import { appendTerms } from './searchEdits';
+import { appendTerms, applyEdits } from './searchEdits';
 import type { SearchField } from './searchFields';
 import { formatTerm } from './searchTerms';
-import { quoteSearchValue } from './searchTokens';
+import { quoteSearchValue, type Offsets } from './searchTokens';
+import { parseSyntax } from './searchSyntax';
 
 /** The values of `is:`. */
 export const outcomeValues: Readonly<Record<Outcome, string>> = {
@@ -29,11 +30,19 @@ export function searchOfTime({ from, to }: UsecsRange): string {
   return appendTerms(term('since', from), term('until', to));
 }
 
-/** Prints the tree of a search, with its scope. That leaves out `since:`, `until:` and what is not understood. */
-export function formatTerms({ terms }: Pick<Search, 'terms'>): string {
-  const print = (isScope: boolean): string =>
-    terms.flatMap((term) => ((term.isScope ?? false) === isScope ? term.typed : [])).join(' ');
-  return appendTerms(print(false), print(true));
+/** The text of a search with its scope, but without `since:`, `until:` and the terms that are left out. */
+export function formatTerms({ text, terms }: Search): string {
+  const scope = terms.flatMap(({ isScope, typed }) => (isScope ? typed : []));
+  const isUsed = ({ from, to }: Offsets): boolean =>
+    terms.some((term) => !term.isScope && term.from >= from && term.from < to);
+  const unused = (parseSyntax(text) ?? []).filter((node) => !isUsed(node));
+  return appendTerms(
+    applyEdits(
+      text,
+      unused.map(({ from, to }) => ({ from, to, text: '' })),
+    ).trim(),
+    ...scope,
+  );
 }
 
 /** Makes relative times such as `since:2h` absolute, for use in a URI. */

@@ -151,10 +151,7 @@ describe('logs of the client', () => {
         runCommand([command, '--exit-code', '--where', search, 'client.log'], files);
       assert.equal((await run('is:failed')).code, 0);
       const { code, complaints } = await run('key:1');
-      assert.deepEqual(
-        [code, complaints],
-        [1, 'cloudhsm-logs: No client line matches. 4 were searched.\n'],
-      );
+      assert.deepEqual([code, complaints], [1, 'cloudhsm-logs: No client line matches “key:1”.\n']);
     }
   });
 

@@ -8,6 +8,7 @@ import { planSearchAlarm } from '../../../../src/cluster/alarms/searchAlarm';
 import { filterByQuery, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
 import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { formatHex } from '../../../../src/log/text/exactNumber';
+import { printSearchTree, searchTrees } from '../../../fixtures/searchTrees';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventRow, eventsIn } from '../../../endpoint/insights/eventRows';
 import { Query } from '../../../endpoint/insights/query';
@@ -105,7 +106,8 @@ describe('what the alarm of a search counts', () => {
         const search = terms.map((term) => term.join('')).join(' ');
         const plan = alarmOf(search);
         if (typeof plan === 'string') {
-          assert.match(plan, /cannot test -user:|every event/);
+          assert.match(plan, /cannot test -user:|every event|never fire/);
+          if (plan.includes('never fire')) assert.deepEqual(found(search), [], search);
           return;
         }
         const expected = found(search);
@@ -115,6 +117,37 @@ describe('what the alarm of a search counts', () => {
       { numRuns: 120 },
     );
     assert.ok(telling > 60, `only ${telling} searches found something`);
+  });
+
+  it('is what the search finds, for any tree of fields @slow', () => {
+    const terms = [
+      'is:failed',
+      'is:ok',
+      'opcode:login',
+      'opcode:logout,CN_WRAP_KEY',
+      'what:login',
+      'hsm:a4',
+      'hsm:b',
+      'seq:0',
+      'user:admin',
+      '"op_code"',
+    ];
+    let [planned, refused] = [0, 0];
+    fc.assert(
+      fc.property(searchTrees(terms), (tree) => {
+        const search = printSearchTree(tree);
+        const plan = alarmOf(search);
+        if (typeof plan !== 'string') {
+          planned++;
+          assert.deepEqual(counted(plan), found(search), search);
+        } else if (plan.includes('never fire')) {
+          refused++;
+          assert.deepEqual(found(search), [], search);
+        } else assert.match(plan, /cannot test .*user:admin|too long/);
+      }),
+      { numRuns: 150 },
+    );
+    assert.ok(planned > 80 && refused > 3, `${planned} were planned, and ${refused} refused`);
   });
 
   it('is the events with exactly the quoted text, blanks included @slow', () => {
@@ -130,6 +163,7 @@ describe('what the alarm of a search counts', () => {
           .map(({ event }) => event.message)
           .filter((text) => text.includes(first))
           .filter((text) => second === null || text.includes(second) === (sign === ''));
+        if (first === second && sign === '-') return;
         const plan = planOf(search);
         patterns += plan.filters.length;
         assert.deepEqual(counted(plan), expected.sort(), search);
@@ -147,6 +181,8 @@ describe('what the alarm of a search counts', () => {
     'opcode:login by:payments_app',
     'outcome:failed user:PAY*_app hsm:h*',
     'opcode:login -who:*_app',
+    '"Opcode : CN_LOGOUT" OR is:failed',
+    'opcode:login AND by:admin OR key:262155',
   ]) {
     it(`is what ${search} finds`, () => {
       const expected = found(search.replace(/^failed/, 'is:failed'));
@@ -180,6 +216,13 @@ describe('the alarm of a search', () => {
       ['is:failed seq:xyz', /Correct the search first\. seq: takes a number/],
       ['is:failed key:7,tls-root', /cannot test key:7,tls-root:/],
       ['since:2026-03-12', /finds every event/],
+      ['*', /finds every event/],
+      ['opcode:login opcode:logout', /could never fire.*put OR between them/],
+      ['what:login opcode:CN_WRAP_KEY', /could never fire/],
+      ['"a" -"a"', /could never fire/],
+      ['is:failed OR backup', /cannot test backup:/],
+      ['-(is:ok OR user:bob)', /cannot test user:bob:/],
+      ['User Name : bob', /cannot test User Name : bob:/],
       [{ pattern: 'a', text: 'b' }, /cannot combine/],
       [`user:${'x'.repeat(6000)}`, /too long/],
     ];

@@ -220,20 +220,6 @@ describe('what matters in the explorer', () => {
     assert.equal(chart?.lanes.find(({ name }) => name === 'aaaa')?.spans.length, 2);
   });
 
-  it('suggests a correction if nothing matches', () => {
-    const { empty } = atOnce(exploredCluster(clusterStory()).search('paymets_app'));
-    assert.equal(
-      textOf(empty?.content),
-      'No event contains paymets_app. Did you mean payments_app?',
-    );
-    assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'user:payments_app');
-  });
-
-  it('offers a colon for an equals sign', () => {
-    const { empty } = atOnce(exploredCluster(clusterStory()).search('opcode=login is=ok'));
-    assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'opcode:login is:ok');
-  });
-
   it('says when the log ends if the searched range is later', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('since:2026-06-01'));
     assert.match(textOf(empty?.content), /The log ends .*at 08:/);

@@ -5,7 +5,13 @@ import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { userNames } from '../../../fixtures/auditLogs';
 import { splitAtWildcards } from '../../../../src/log/search/valueMatching';
-import { findTermState, withTerm } from '../../../../src/log/search/searchEdits';
+import {
+  findTermState,
+  withTerm,
+  appendTerms,
+  withTime,
+  withoutLastTerm,
+} from '../../../../src/log/search/searchEdits';
 
 const names = fc.oneof(userNames, fc.constant('a*'), fc.string({ unit: 'binary', maxLength: 20 }));
 
@@ -51,5 +57,33 @@ describe('a term of a search', () => {
     assert.equal(withTerm('since:2h x', 'since:24h', 'only'), 'since:24h x');
     assert.equal(findTermState('User:a,b', 'user:b'), 'only');
     assert.equal(findTermState('"a"', 'a'), 'none');
+  });
+});
+
+describe('an edit of a search', () => {
+  it('leaves groups and the rest of the text as they were typed', () => {
+    assert.equal(withTerm('user:a  or user:b', 'user:a', 'only'), 'user:a  or user:b user:a');
+    assert.equal(
+      withTerm('(user:a OR x) AND user:b', 'user:c', 'only'),
+      '(user:a OR x) AND user:c',
+    );
+    assert.equal(withTerm('x AND is:failed AND y', 'is:failed', 'none'), 'x y');
+    assert.equal(findTermState('user:a OR x', 'user:a'), 'none');
+    assert.equal(withTime('since:2h a  OR b until:1h', 'since:7d'), 'a  OR b since:7d');
+    assert.equal(withTime('User Name\t: bob since: 2h', ''), 'User Name\t: bob');
+    assert.equal(withoutLastTerm('a  b (c OR "d e")'), 'a  b');
+  });
+
+  it('narrows the whole, however the text ends', () => {
+    const outline = (text: string) =>
+      parseSearch(text, clockOfNow(0))
+        .terms.map(({ typed }) => typed)
+        .sort();
+    for (const text of ['a OR b', 'a OR', 'a not', 'a NOT', 'a "b c', '(a', 'a |', 'User Name :'])
+      assert.deepEqual(
+        outline(appendTerms(text, 'hsm:"x"')),
+        [...outline(text), 'hsm:"x"'].sort(),
+        text,
+      );
   });
 });

@@ -1,0 +1,160 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { parseSearch } from '../../../../src/log/search/parseSearch';
+import { isGroup, narrowSearch, type Term } from '../../../../src/log/search/search';
+import { splitForColours } from '../../../../src/log/search/searchColours';
+import { searchLimits } from '../../../../src/log/search/searchSyntax';
+import { formatTerms } from '../../../../src/log/search/searchText';
+import { clockOfNow } from '../../../../src/log/search/searchTimes';
+import { printSearchTree, searchTrees, type SearchTree } from '../../../fixtures/searchTrees';
+
+const parsed = (text: string) => parseSearch(text, clockOfNow(Date.UTC(2026, 2, 12) * 1000));
+
+/** A tree in one spelling: `[a b]` for AND, `{a b}` for OR. */
+function outline({ wanted, isNot }: Term): string {
+  const sign = isNot ? '-' : '';
+  if (isGroup(wanted)) {
+    const parts = wanted.terms.map(outline).join(' ');
+    return wanted.kind === 'all' ? `${sign}[${parts}]` : `${sign}{${parts}}`;
+  }
+  if (wanted.kind === 'word') return `${sign}${wanted.word}`;
+  if (wanted.kind === 'text') return `${sign}"${wanted.text}"`;
+  if (wanted.kind === 'is') return `${sign}is:${wanted.outcomes.join()}`;
+  const values = 'values' in wanted ? wanted.values.map(({ text }) => text) : [];
+  return `${sign}${wanted.kind}:${values.join()}`;
+}
+
+const read = (text: string): string => parsed(text).terms.map(outline).join(' ');
+
+describe('the operators of a search', () => {
+  for (const [text, tree] of [
+    ['a AND b OR c', '{[a b] c}'],
+    ['failed login or logout', 'failed {login logout}'],
+    ['a|b c||d&&e', '{a b} {c [d e]}'],
+    ['NOT a OR !b', '{-a -b}'],
+    ['NOT(a OR b) -(c d) !"e"', '-{a b} -[c d] -"e"'],
+    ['user:a|b user:c|key:x', 'user:a,b {user:c key:}'],
+    ['-user:(a OR "b c")', '-{user:a user:b c}'],
+    ['opcode: CN_LOGIN', 'opcode:CN_LOGIN'],
+    ['not user:a not CN_LOGIN not (a) not success', '-user:a -CN_LOGIN -a -is:success'],
+    ['not found', 'not found'],
+    ['could not start: timeout', 'could [not start: timeout]'],
+    ['No such file or directory', 'No such {file directory}'],
+    ['CN_LOGIN (0xd)', 'CN_LOGIN 0xd'],
+    ['C_Login() (f(x) OR g(a, b))', 'C_Login() {f(x) g(a,} b)'],
+    ['rv != 0', 'rv != 0'],
+    ['user:or "a OR b"', 'user:or "a OR b"'],
+    ['(a OR b', '{(a b}'],
+    ['a) ()', 'a) ()'],
+    ['or a |', 'or a |'],
+    ['AND', 'AND'],
+    ['a AND', 'a'],
+    ['--help -or', '--help -or'],
+    ['*', '[]'],
+  ] as const) {
+    it(`reads ${text} as ${tree}`, () => assert.equal(read(text), tree));
+  }
+
+  it('shows the reading only where a blank and an OR are mixed', () => {
+    assert.equal(parsed('failed login or logout').reading, 'failed (login or logout)');
+    assert.equal(parsed('-(a b|c) d').reading, '-(a (b|c)) d');
+    for (const text of ['a OR b', 'a (b OR c)', 'a AND b OR c', 'a OR b since:2h', 'a user:b|c'])
+      assert.equal(parsed(text).reading, undefined, text);
+  });
+
+  it('refuses a time inside an OR or a group', () => {
+    for (const text of ['a OR since:2h', '(a until:03:00)', 'since:2h AND a OR b']) {
+      const { faults, time } = parsed(text);
+      assert.match(faults[0]?.sentence ?? '', /applies to the whole search/, text);
+      assert.deepEqual(time, { from: -Infinity, to: Infinity });
+    }
+    assert.deepEqual(parsed('since:2h AND a').faults, []);
+  });
+
+  it('refuses a search beyond its limits, and then matches nothing', () => {
+    const { characters, terms, depth } = searchLimits;
+    const sized = (more: number) => [
+      'x'.repeat(characters + more),
+      'x '.repeat(terms + more),
+      `${'(a '.repeat(depth + more)}${')'.repeat(depth + more)}`,
+    ];
+    for (const text of sized(0)) assert.deepEqual(parsed(text).faults, []);
+    for (const text of sized(1)) {
+      assert.match(parsed(text).faults[0]?.sentence ?? '', /too large.*100,000 characters/);
+      assert.equal(read(text), '{}');
+    }
+    assert.equal(read(`${'NOT '.repeat(20_001)}a`), '-a');
+    assert.deepEqual(parsed('('.repeat(characters)).faults, []);
+  });
+
+  it('colours only real operators and fields', () => {
+    const text = 'not found OR -user:(a|b) f(x) User Name : c';
+    const coloured = splitForColours(text).flatMap(({ from, to, role }) =>
+      role ? `${role} ${text.slice(from, to)}` : [],
+    );
+    assert.deepEqual(coloured, [
+      'operator OR',
+      'operator -',
+      'field user:',
+      'operator (',
+      'operator )',
+      'field User Name :',
+    ]);
+  });
+});
+
+describe('the tree of a search', () => {
+  const trees = searchTrees(['a', 'CN_LOGIN', 'user:b,c', '"d OR (e"', 'f(x)', 'is:failed']);
+
+  /** The outline that a tree should have. An AND within an AND needs no node of its own. */
+  function expected(tree: SearchTree, isNot = false, isInAnd = true): string {
+    const sign = isNot ? '-' : '';
+    if (typeof tree === 'string') return `${sign}${tree.replace('failed', 'failure')}`;
+    if ('not' in tree) return expected(tree.not, !isNot, false);
+    const isOr = tree.operator === 'or';
+    const parts = tree.parts.map((part) => expected(part, false, !isOr)).join(' ');
+    if (isOr) return `${sign}{${parts}}`;
+    return isInAnd ? parts : `${sign}[${parts}]`;
+  }
+
+  it('comes back from any way to write it', () => {
+    fc.assert(
+      fc.property(trees, (tree) => {
+        const text = printSearchTree(tree);
+        assert.equal(read(text), expected(tree), text);
+        assert.equal(read(formatTerms(parsed(`since:1h ${text} is:bad`))), read(text), text);
+      }),
+      { numRuns: 500 },
+    );
+  });
+
+  it('is read from any text, and printed so that it is read the same', () => {
+    const pieces = fc.constantFrom(
+      ...'( ) | && - ! " a b, user: is: OR AND NOT not or ok *'.split(' '),
+      ' ',
+      ' ',
+      ' ',
+    );
+    fc.assert(
+      fc.property(fc.array(pieces, { maxLength: 14 }), (parts) => {
+        const text = parts.join('');
+        const search = parsed(text);
+        assert.equal(
+          splitForColours(text)
+            .map(({ from, to }) => text.slice(from, to))
+            .join(''),
+          text,
+        );
+        if (search.faults.length === 0) assert.equal(read(formatTerms(search)), read(text), text);
+      }),
+      { numRuns: 3000 },
+    );
+  });
+
+  it('is narrowed by a scope as a whole, and printed with it', () => {
+    const narrowed = narrowSearch(parsed('a OR "b'), parsed('hsm:x since:2026-03-01'));
+    assert.equal(narrowed.text, 'a OR "b');
+    assert.equal(narrowed.time.from, Date.UTC(2026, 2, 1) * 1000);
+    assert.equal(formatTerms(narrowed), 'hsm:x a OR "b');
+  });
+});
