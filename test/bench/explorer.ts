@@ -215,6 +215,7 @@ async function measure(
     'user:archive_app',
     `key:${key}`,
     String(key),
+    `(failed OR key:${key}) -backup`,
   ];
   const slowestLength = await watchTableLengths(window);
   const letters = await letterTimes(window, searches.slice(0, amount(searches.length, 1)));

@@ -45,14 +45,17 @@ export class BatchDiagnosis<File extends LogFile> {
   observe(batch: Batch, file: File, first: number, found: number): void {
     const { diagnoser, named, kept } = this;
     this.rows[batch.client === undefined ? 'events' : 'clientLines'] += batch.length;
-    if (!diagnoser.hasDoubts) return;
+    if (!diagnoser.hasDoubts) {
+      kept.clear();
+      return;
+    }
     atOnce(
       diagnoser.observe(found, (search) =>
         asStep(this.count(withLabels(search, named.names), batch, file, first)),
       ),
     );
     if (file.isSingleUse) this.keptRows += batch.length;
-    if (!diagnoser.hasDoubts || this.keptRows > maxKeptRows) kept.clear();
+    if (this.keptRows > maxKeptRows) kept.clear();
     else if (file.isSingleUse) getOrAdd(kept, file, () => []).push(batch);
     if (batch.client === undefined)
       this.tally.add({ table: batch.table, name: batch.context.stream });

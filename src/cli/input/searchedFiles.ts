@@ -118,10 +118,6 @@ export class SearchedFiles {
     const diagnosis = await this.diagnosis.conclude(this.unfinished.size === 0, isScript(io));
     printDiagnosis(diagnosis, search, this.hasFound ? Infinity : times.last, io);
   }
-
-  end(): void {
-    void this.finish();
-  }
 }
 
 /** @param first the row of the file at which the batch begins */

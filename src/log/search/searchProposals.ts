@@ -24,6 +24,13 @@ export interface Proposal {
   readonly dropped?: string;
 }
 
+/** One correction for each of some parts. The lower its rank, the likelier it is. */
+interface Choice {
+  readonly edits: readonly TextEdit[];
+  readonly rank: number;
+  readonly isSlip: boolean;
+}
+
 /** Each one costs a search. */
 const maxProposals = 10;
 
@@ -58,7 +65,6 @@ export function proposeCorrections(
   values: readonly KnownValue[],
   isEmpty: boolean,
 ): readonly Proposal[] {
-  type Choice = { readonly edits: readonly TextEdit[]; rank: number; isSlip: boolean };
   let choices: readonly Choice[] = [{ edits: [], rank: 0, isSlip: false }];
   for (const part of parts.slice(0, maxProposals)) {
     const corrections = listCorrections(part.node, part.value, values).filter(

@@ -221,7 +221,9 @@ export class ModelScheduler {
       this.slicing.foreground.now() < this.appliedAt + minUpdateIntervalMs;
     if (due.update) return isEarly ? undefined : () => this.applyLogs();
     if (this.typing !== undefined || !model.needsDiagnosis) return undefined;
-    return async () => void (await this.inBackground(model.diagnose()));
+    return async () => {
+      await this.inBackground(model.diagnose());
+    };
   }
 
   private hasOtherUnread({ unread }: LoadedLogs): boolean {

@@ -122,9 +122,11 @@ describe('a search for a label', () => {
       [early.faults, toPlainText(early.empty?.content ?? [])],
       [[], 'Matching the key list with the log…'],
     );
-    const { faults, empty } = atOnce(model.replay());
+    const { faults } = atOnce(model.replay());
     assert.match(faults[0]?.sentence ?? '', /No listed key has the label/);
-    assert.equal(empty?.actions[0]?.id, 'search key:tls-root');
+    assert.ok(
+      atOnce(model.diagnose()).diagnosis?.some(({ action }) => action === 'search key:tls-root'),
+    );
     const unlisted = explorer({ events, keys: '' });
     assert.match(atOnce(unlisted.search('key:a')).faults[0]?.sentence ?? '', /key list/);
     const foreign = explorer({ events, keys: keyList([plainKey(99, 'a')]) });
@@ -137,7 +139,8 @@ describe('a search for a label', () => {
       { label: 'key:"ledger master"', detail: '8 · 1 event', insert: 'key:"ledger master" ' },
     ]);
     assert.equal(model.suggest('tls-r', 5).items[0]?.detail, '7 · 2 events');
-    assert.equal(atOnce(model.search('twin')).empty?.actions[0]?.label, 'key:twin');
+    atOnce(model.search('twin'));
+    assert.match(toPlainText(atOnce(model.diagnose()).diagnosis ?? []), /Did you mean key:twin /);
   });
 });
 

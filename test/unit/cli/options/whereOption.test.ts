@@ -116,7 +116,7 @@ describe('--where', () => {
     const { complaints, code, output } = await where(`user:${name}x`);
     assert.deepEqual([output, code], ['', 0]);
     assert.ok(
-      complaints.includes(`No event matches “${name}x”. Did you mean --where user:${name} (`),
+      complaints.includes(`No event matches “user:${name}x”. Did you mean --where user:${name} (`),
       complaints,
     );
     const late = await where('login since:2040-01-01');
