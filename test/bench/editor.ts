@@ -5,6 +5,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { runTests } from '@vscode/test-electron';
+import { subscriptionRecord } from '../fixtures/containers/recordForms';
 import { hermeticAws } from '../host/hermeticAws';
 import { launcherExecutable } from '../host/launcherExecutable';
 import { projectRoot } from '../host/projectPaths';
@@ -41,6 +42,20 @@ const benchSettings = {
 function withGap(text: string): string {
   const start = text.indexOf('\n\nTime:', text.length - 20_000);
   return text.slice(0, start) + text.slice(text.indexOf('\n\nTime:', start + 1));
+}
+
+/** A record on each line, of about 20,000 characters: as much of a line as is coloured. */
+function firehoseLines(messages: readonly string[]): string {
+  const perRecord = 60;
+  const events = messages.map((message) => ({
+    message,
+    timestamp: 1e12,
+    stream: 'hsm-abcdefghij2',
+  }));
+  return Array.from({ length: amount(500, 60) }, (_, line) => {
+    const first = (line * perRecord) % (events.length - perRecord);
+    return subscriptionRecord(events.slice(first, first + perRecord));
+  }).join('\n');
 }
 
 /** Median activation times of the extension and the control. */
@@ -82,6 +97,7 @@ async function timesIn(scratch: string): Promise<Times> {
     ['wrapped.hsmaudit', wrapped],
     ['indented.json', JSON.stringify({ events }, undefined, 4)],
     ['one-line.json', JSON.stringify({ events })],
+    ['firehose.data', firehoseLines(wrapped.split('\n\n'))],
     ['first.data', small.slice(0, 10_000)],
     ['5mb.data', small],
     ['5mb.hsmaudit', small],
@@ -216,6 +232,14 @@ async function editorBench(): Promise<void> {
         shown('Marks of the busiest key', times.highlightsMs),
         shown('Hints for a screen', times.hintsMs),
         shown('Colours for a screen', times.coloursMs),
+        ...Object.entries(times.firehose).map(([move, { blockMs, wholeMs }]) => ({
+          ...under(
+            `Colours for 50 lines of Firehose's JSON after a ${move}: longest block`,
+            blockMs,
+            16,
+          ),
+          beside: ratio(blockMs, 'until all are painted', wholeMs),
+        })),
       ],
     );
   } finally {

@@ -18,6 +18,7 @@ import { References } from '../../../src/vscode/editor/references/references';
 import { ViewportColours } from '../../../src/vscode/editor/colours/viewportColours';
 import { median, milliseconds } from '../measure';
 import { embeddedHoverTimes } from './embeddedHovers';
+import { firehoseColourTimes } from './firehoseColours';
 import { opening } from './opening';
 import { inEditorEnvironment, type EditorTimes } from './times';
 
@@ -160,6 +161,7 @@ async function measured(): Promise<EditorTimes> {
       colours.provideDocumentRangeSemanticTokens(document, screen(document)),
     ),
     embedded: await embeddedHoverTimes(folderFile),
+    firehose: await firehoseColourTimes(folderFile('firehose.data')),
   };
 }
 

@@ -16,6 +16,12 @@ export interface HoverTime {
   readonly askedMs: number;
 }
 
+export interface PaintTime {
+  /** The longest turn of the event loop. */
+  readonly blockMs: number;
+  readonly wholeMs: number;
+}
+
 /** All times are in ms. */
 export interface EditorTimes {
   readonly events: number;
@@ -50,4 +56,5 @@ export interface EditorTimes {
   readonly coloursMs: number;
   /** The raw log comes first. */
   readonly embedded: readonly HoverTime[];
+  readonly firehose: { readonly jump: PaintTime; readonly scroll: PaintTime };
 }

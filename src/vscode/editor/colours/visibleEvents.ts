@@ -30,7 +30,7 @@ export function watchVisibleEvents(
     if (isOn) painted.add(editor);
     else if (!painted.delete(editor)) return;
     const colours = await loadColours();
-    if (window.visibleTextEditors.includes(editor)) colours.paint(editor, isOn);
+    if (window.visibleTextEditors.includes(editor)) await colours.paint(editor, isOn);
   };
   /** Without a document, updates every editor. */
   const schedule = (document?: vscode.TextDocument): void => {
@@ -46,7 +46,9 @@ export function watchVisibleEvents(
     window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => schedule(textEditor.document)),
     workspace.onDidChangeTextDocument(({ document }) => schedule(document)),
     workspace.onDidOpenTextDocument(schedule), // also fires when the language changes
-    enabled.onDidChange(() => schedule()),
+    // Besides our own setting, the theme and the user's colours decide what is painted.
+    workspace.onDidChangeConfiguration(() => schedule()),
+    window.onDidChangeActiveColorTheme(() => schedule()),
     new vscode.Disposable(() => timers.forEach((timer) => clearTimeout(timer))),
   );
 }

@@ -7,6 +7,8 @@ import { rangeBetween } from '../../platform/openTexts';
 /** A part of a document. `start` and `end` mark the requested text, with `eventReach` characters on each side. */
 export interface DocumentPiece extends TextExtent {
   readonly text: string;
+  /** Where `text` starts in the document. */
+  readonly offset: number;
   readonly rangeOf: (extent: TextExtent) => vscode.Range;
 }
 
@@ -55,12 +57,13 @@ export function findVisiblePieces({
     .filter(({ text }) => hasCodes.test(text) && eventClue.test(text));
 }
 
-function cutPiece(document: vscode.TextDocument, { start, end }: TextExtent): DocumentPiece {
+export function cutPiece(document: vscode.TextDocument, { start, end }: TextExtent): DocumentPiece {
   const range = rangeBetween(document, start - eventReach, end + eventReach);
   // A position cannot stand between CR and LF, so the start may have moved.
   const offset = document.offsetAt(range.start);
   return {
     text: document.getText(range),
+    offset,
     start: start - offset,
     end: end - offset,
     rangeOf: (extent) => rangeBetween(document, offset + extent.start, offset + extent.end),
