@@ -1,3 +1,7 @@
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { projectRoot } from './projectPaths';
+
 /** A theme as a webview sees it: its kind, and its colours without the `--vscode-` prefix. */
 interface GivenTheme {
   readonly kind: 'dark' | 'light' | 'high-contrast' | 'high-contrast-light';
@@ -11,12 +15,25 @@ const fonts = {
   'editor-font-family': 'monospace',
 };
 
+/** The defaults of the colours that package.json contributes. */
+function contributedColours(kind: string): Readonly<Record<string, string>> {
+  const { contributes } = JSON.parse(
+    readFileSync(path.join(projectRoot, 'package.json'), 'utf8'),
+  ) as {
+    contributes: { colors: readonly { id: string; defaults: Record<string, string> }[] };
+  };
+  return Object.fromEntries(
+    contributes.colors.map(({ id, defaults }) => [id.replace('.', '-'), defaults[kind]!]),
+  );
+}
+
 /** The colours our pages use from VS Code's built-in themes. */
 export const pageThemes = {
   dark: {
     kind: 'dark',
     variables: {
       ...fonts,
+      ...contributedColours('dark'),
       foreground: '#cccccc',
       'editor-background': '#1f1f1f',
       descriptionForeground: '#9d9d9d',
@@ -57,6 +74,7 @@ export const pageThemes = {
     kind: 'light',
     variables: {
       ...fonts,
+      ...contributedColours('light'),
       foreground: '#3b3b3b',
       'editor-background': '#ffffff',
       descriptionForeground: '#3b3b3b',
@@ -97,6 +115,7 @@ export const pageThemes = {
     kind: 'high-contrast',
     variables: {
       ...fonts,
+      ...contributedColours('highContrast'),
       foreground: '#ffffff',
       'editor-background': '#000000',
       descriptionForeground: '#ffffffb3',

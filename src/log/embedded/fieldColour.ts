@@ -1,4 +1,5 @@
 import { outcomeOf } from '../event/outcome';
+import type { LogEvent } from '../syntax/auditEvent';
 import type { EmbeddedField } from './embeddedFields';
 
 /** package.json declares a colour for each, such as `cloudhsm.opcodeForeground`. */
@@ -18,6 +19,13 @@ export function colourOfField(found: EmbeddedField, piece: string): FieldColour 
     if (isInSentence || !hasCode || !near.includes('(0x') || !/\d:\s?HSM\s/.test(near))
       return undefined;
   }
+  return colourInEvent(field, event);
+}
+
+export function colourInEvent(
+  field: EmbeddedField['field'],
+  event: LogEvent,
+): FieldColour | undefined {
   if (field.id === 'opcode' || field.id === 'opCode') return 'opcode';
   if (field.id === 'commandType') return 'commandType';
   const outcome = field.id === 'response' ? outcomeOf(event) : 'unknown';

@@ -10,6 +10,7 @@ import {
   type CertificateField,
 } from '../../../log/syntax/auditEvent';
 import { decodeEvent, maskEventSecrets } from '../../../log/event/decodeEvent';
+import { colourInEvent } from '../../../log/embedded/fieldColour';
 import { isSameUser } from '../../../log/table/sender';
 import { outcomeOf } from '../../../log/event/outcome';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
@@ -236,7 +237,8 @@ function highlightRawText(kind: LogEvent['kind'], text: string): EventDetails['r
 }
 
 function styleOf(field: AuditField | CertificateField, event: LogEvent): RawStyle {
-  if (field.id === 'response') return outcomeOf(event) === 'failure' ? 'failed' : 'number';
+  const colour = colourInEvent(field, event);
+  if (colour !== undefined) return colour === 'failure' ? 'failed' : colour;
   if (!('form' in field)) return /^[\d-]/.test(field.value) ? 'number' : 'string';
   if (field.form === 'time' || field.form === 'number') return 'number';
   return field.form === 'named' ? 'constant' : 'string';
