@@ -11,20 +11,29 @@ import { termName } from '../../log/reference/terms';
 import { responseOf } from './describeResponse';
 import { userTypeOf } from './describeUser';
 
-/** A hint after a field's value: what an opcode does, why a command failed, which role a user type is. */
+/** A hint after a field's value: what an opcode does, why a command failed, which role a user type is. A hint that only repeats the value is left out. */
 export function describeFieldBriefly(field: AuditField | CertificateField): string | undefined {
   if (!('form' in field)) return undefined;
   switch (field.id) {
     case 'opcode':
-      return opcodeHint(field as NamedField);
+      return unlessRepeated(opcodeHint(field as NamedField), field as NamedField);
     case 'response':
       return failureHint(field as ResponseField);
     case 'userType':
     case 'targetUserType':
-      return roleHint(field as NamedField);
+      return unlessRepeated(roleHint(field as NamedField), field as NamedField);
     default:
       return undefined;
   }
+}
+
+/** These add nothing to a name such as `CN_LOGIN` or `CN_ZEROIZE`. */
+const impliedWords = ['user', 'hsm'];
+
+function unlessRepeated(hint: string | undefined, { name }: NamedField): string | undefined {
+  const known = [...name.toLowerCase().split('_'), ...impliedWords];
+  const words = hint?.toLowerCase().split(' ');
+  return words?.every((word) => known.includes(word)) === true ? undefined : hint;
 }
 
 function opcodeHint({ name }: NamedField): string {

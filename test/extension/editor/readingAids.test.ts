@@ -55,15 +55,25 @@ describe('inlay hints in an audit log', () => {
     await closeEditors();
   });
 
-  it('show an opcode’s meaning, a failure’s reason, a user’s role and the elapsed time', async () => {
+  it('show an opcode’s meaning, a failure’s reason and the elapsed time', async () => {
     const document = await opened('hints/all.hsmaudit', log);
     const hints = await hintsIn(document, whole(document));
-    assert.ok(hints.includes('Opcode: User login'), hints.join('\n'));
     assert.ok(hints.includes('Opcode: Generate symmetric key · by payments_app (inferred)'));
-    assert.ok(hints.includes('User Type: crypto user'));
     assert.ok(hints.includes('Time: +2.1 s'));
     assert.ok(hints.some((hint) => hint.startsWith('Response: ')));
     assert.equal(hints.filter((hint) => hint.startsWith('Response: ')).length, 2, 'failures only');
+  });
+
+  it('leave out what only repeats the value', async () => {
+    const logins = ['CN_CRYPTO_USER (1)', 'CN_CRYPTO_OFFICER (2)'].map((type) =>
+      auditText().replace('CN_CRYPTO_USER (1)', type),
+    );
+    const document = await opened('hints/repeats.hsmaudit', auditLog(...logins));
+    const hints = await hintsIn(document, whole(document));
+    assert.deepEqual(
+      hints.filter((hint) => !hint.startsWith('Time')),
+      ['User Type: admin'],
+    );
   });
 
   it('say who sent a command that does not print it, and lead to the login', async () => {

@@ -295,14 +295,14 @@ describe('reading an audit log with the tools of the editor', () => {
       await changeSettings(window(), { ...colours, 'cloudhsm.inlayHints': 'on' });
       await window().openFile('way.hsmaudit');
       await window().goToLine(1);
-      await window().line('User login');
+      await window().line('Generate symmetric key');
       await window().line('+2.0 s');
       await window().line('the password was wrong'); // VS Code would otherwise truncate it here
       await picture(window(), `hints-${theme.toLowerCase().replaceAll(' ', '-')}`);
       await changeSettings(window(), colours);
       await window()
         .lines()
-        .filter({ hasText: /User.login/ })
+        .filter({ hasText: /Generate.symmetric.key/ })
         .first()
         .waitFor({ state: 'detached' });
     });
