@@ -19,8 +19,8 @@ const actions = new Map([
   ['share', 'shared or unshared'],
   ['modify', 'changed'],
   ['SetAttributeValues', 'changed'],
-  ['insert-key', 'copied in'],
-  ['extract-key', 'copied out'],
+  ['insert-key', 'received as a copy'],
+  ['extract-key', 'copied for another HSM'],
   ['use-key', 'used'],
 ]);
 const otherAction = 'named';

@@ -120,8 +120,10 @@ export function describeEventAt(
   const parts = describeKind(kind, subject, keyEntry, table?.detail(row, 'targetUserType'));
   if (table === undefined || !hasDetails) return parts;
   const isDone = kind.facts.ended === OutcomeCode.success;
-  if (isDone && kind.command === 'extract-key' && !isUnreceivedCopy(folds.events, position))
-    return fillSubject(l10n.t('Synchronised key {0}'), subject);
+  if (isDone && kind.command === 'extract-key')
+    return isUnreceivedCopy(folds.events, position)
+      ? [...parts, ...asDetail([{ text: l10n.t('not seen to arrive') }])]
+      : fillSubject(l10n.t('Synchronised key {0}'), subject);
   const wrapping = findWrappingKey(table, row);
   const ids = table.detail(row, 'userIds');
   if (record && isDone && /\w/.test(ids ?? '') && verbOf(kind.facts.opcode ?? '') === 'share')
@@ -165,7 +167,9 @@ export function describeFold(context: SentenceContext, line: FoldSummary): RichT
   }
   if (line.actions > 1 || !commands.has('extract-key')) return parts;
   if (!isSynchronised)
-    return kind.command === 'extract-key' ? parts : [...parts, ...quiet(l10n.t('copied out'))];
+    return kind.command === 'extract-key'
+      ? parts
+      : [...parts, ...quiet(l10n.t('copied for another HSM, not seen to arrive'))];
   // A search may hide the HSMs that received it.
   const others = line.hsms.filter((name) => name !== kind.hsm).map(shortHsm);
   if (others.length === 0) return parts;

@@ -192,7 +192,9 @@ function formatPredicate(rows: readonly CommandDetails[], isShort: boolean): str
     case 'changeQuorum':
       return l10n.t('changed the quorum');
     case 'extract-key':
-      return l10n.t('copied {0} out of {1}', keys, formatDoer(nameHsms(rows)));
+      return rows.length === 1
+        ? l10n.t('took a masked copy of {0} from {1}', keys, formatDoer(nameHsms(rows)))
+        : l10n.t('took masked copies of {0} from {1}', keys, formatDoer(nameHsms(rows)));
     case 'zeroize':
       return isOneHsm ? l10n.t('was erased') : l10n.t('were erased');
     case 'initialise':

@@ -129,8 +129,8 @@ function formatCounted(activity: Activity, rows: readonly ActionRow[], command?:
     return l10n.t('created {0} persistent keys', formatInteger(count));
   if (verb === 'copy')
     return count === 1
-      ? l10n.t('copied a persistent key out of an HSM')
-      : l10n.t('copied {0} persistent keys out of an HSM', formatInteger(count));
+      ? l10n.t('copied a persistent key for other HSMs')
+      : l10n.t('copied {0} persistent keys for other HSMs', formatInteger(count));
   const halves = arePairs(rows) ? 0 : rows.filter((row) => arePairs([row])).length;
   const [one, many] = arePairs(rows)
     ? ['a session key pair', '{0} session key pairs']

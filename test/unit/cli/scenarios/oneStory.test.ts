@@ -103,17 +103,17 @@ describe('a synchronised key', () => {
       'nobody: Created key pair 7, 6 · copied to bbbb',
     ]);
     assert.deepEqual(rows([pair, copy(1, 7)[0]!, ...copy(2, 6)]), [
-      'nobody: Created key pair 7, 6 · copied out',
+      'nobody: Created key pair 7, 6 · copied for another HSM, not seen to arrive',
     ]);
   });
 
-  it('is not copied out if the search hides the other HSM', () => {
+  it('counts as received if the search hides the other HSM', () => {
     assert.deepEqual(rows(copy(0, 7), 'hsm:aaaa'), ['nobody: Synchronised key 7']);
   });
 
   it('does not hide a repeat that reached no HSM', () => {
     assert.match(rows([...copy(0, 7), ...copy(60, 7)]).join(), /Synchronised key 7 2×/);
-    assert.match(rows([...copy(0, 7), copy(60, 7)[0]!]).join(), /out of the HSM 2×/);
+    assert.match(rows([...copy(0, 7), copy(60, 7)[0]!]).join(), /for another HSM 2×/);
   });
 });
 

@@ -86,9 +86,9 @@ describe("the explorer's rows", () => {
         '40 b 1.3 INSERT_MASKED_OBJECT_USER 9',
       ),
       [
-        'Copied key 7 out of the HSM',
+        'Copied key 7 for another HSM · not seen to arrive',
         'Synchronised key 8 · copied to bbbb',
-        'Copied key 9 into the HSM',
+        'Received a copy of key 9',
       ],
     );
   });

@@ -55,7 +55,7 @@ describe('the headline and the sentence for commands', () => {
     [['TOMBSTONE_OBJECT 7'], 'bob deleted key 7'],
     [['MODIFY_OBJECT 7'], 'bob changed the attributes of key 7'],
     [['SHARE_OBJECT 7'], 'bob changed who can use key 7', 'bob shared or unshared key 7.'],
-    [['EXTRACT_MASKED_OBJECT_USER 7'], `bob copied key 7 out of ${hsmA}`],
+    [['EXTRACT_MASKED_OBJECT_USER 7'], `bob took a masked copy of key 7 from ${hsmA}`],
     [
       ['WRAP_KEY 7', 'WRAP_KEY 8', 'WRAP_KEY 9'],
       'bob exported 3 keys',
@@ -229,8 +229,8 @@ describe('the words for some acts of an activity', () => {
       ['create', lifeOf(101), 'bob created a session key pair'],
       ['create', [101, 102].flatMap(lifeOf), 'bob created 2 session key pairs in 2 minutes'],
       ['create', [101, 7].flatMap(lifeOf), 'bob created 3 session keys in 2 minutes'],
-      ['copy', [copyOf(7)], 'bob copied a persistent key out of an HSM'],
-      ['copy', [7, 8].map(copyOf), 'bob copied 2 persistent keys out of an HSM in 60 seconds'],
+      ['copy', [copyOf(7)], 'bob copied a persistent key for other HSMs'],
+      ['copy', [7, 8].map(copyOf), 'bob copied 2 persistent keys for other HSMs in 60 seconds'],
       ['backup', ['a 0.1 BACKUP_END'], 'AWS backed up the cluster once'],
       ['login', ['a 3.1 LOGIN bob'], 'bob logged in twice in 60 seconds'],
     ];

@@ -115,7 +115,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       cluster.pass(2 * anHour);
       visit(cluster, 'payments_app', (client) => client.takeCopy(key));
     },
-    /^high: payments_app copied key \d+ out of hsm-aaaaaaaaaaa\.$/,
+    /^high: payments_app took a masked copy of key \d+ from hsm-aaaaaaaaaaa\.$/,
   ],
   'key-not-copied': [
     (cluster) =>

@@ -44,8 +44,8 @@ describe('the headline of an incident', () => {
         client.leave();
       }
     });
-    assert.equal(headline, 'payments_app copied 6 keys out of 2 HSMs');
-    assert.equal(steps.filter(({ sentence }) => sentence.includes('copied 3 keys')).length, 2);
+    assert.equal(headline, 'payments_app took masked copies of 6 keys from 2 HSMs');
+    assert.equal(steps.filter(({ sentence }) => sentence.includes('copies of 3 keys')).length, 2);
     assert.match(advice, /replace the 6 keys\.$/);
   });
 
