@@ -11,6 +11,7 @@ import { Definitions } from './editor/references/definitions';
 import { withEmbeddedHovers } from './hovers/embeddedHover';
 import { RawLogLenses } from './streams/rawLogLenses';
 import { markFailures } from './editor/decoded/failureMarks';
+import { FailureLens, markRawFailures } from './editor/rawFailures';
 import { EventFolding } from './editor/symbols/folding';
 import { Highlights } from './editor/references/highlights';
 import { InlayHints } from './editor/inlayHints';
@@ -22,6 +23,7 @@ import {
   trailLanguage,
 } from './platform/languageIds';
 import { Outline, type OutlineSettings } from './editor/symbols/outline';
+import { withFindings } from './problems/findingHover';
 import { FindingProblems } from './problems/findingProblems';
 import { ProblemFixes } from './problems/problemFixes';
 import { CheckProblems, type Excerpts, type ProblemRules } from './problems/problems';
@@ -69,11 +71,12 @@ function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting, labels);
   const lenses = new RawLogLenses((uri) => streams.get(uri), streams.onDidChange);
+  const failureLens = new FailureLens(audit, (uri) => streams.get(uri) !== undefined);
   const hover = withEmbeddedHovers(new AuditHover(audit, locale, labels), locale);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
     labels,
-    languages.registerHoverProvider(auditLanguage, hover),
+    languages.registerHoverProvider(auditLanguage, withFindings(hover)),
     registerOutline(audit, labels),
     languages.registerFoldingRangeProvider(auditLanguage, new EventFolding(audit)),
     languages.registerDefinitionProvider(auditLanguage, new Definitions(audit, decoded)),
@@ -82,6 +85,9 @@ function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
     languages.registerWorkspaceSymbolProvider(new WorkspaceSymbols(audit, decoded)),
     languages.registerInlayHintsProvider(auditLanguage, hints),
     languages.registerCodeLensProvider(auditLanguage, lenses),
+    // The last provider's lens stands first.
+    languages.registerCodeLensProvider(auditLanguage, failureLens),
+    markRawFailures(audit, logError),
     languages.registerDocumentRangeSemanticTokensProvider(auditLanguage, colours, colourLegend),
   );
 }

@@ -1,7 +1,6 @@
 import * as vscode from 'vscode';
 import { callRules } from '../../cluster/findings/detect/calls/callRules';
 import { isRule } from '../../cluster/findings/rules/rule';
-import { formatLevel } from '../../cluster/findings/rules/ruleWording';
 import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
 import type { Incident } from '../../cluster/findings/wording/incident';
@@ -16,7 +15,7 @@ import { findingSource } from './problemSource';
 const maxFindings = 200;
 
 /** An open incident and its position in the verdict, from 1. */
-interface RankedIncident {
+export interface RankedIncident {
   readonly incident: Incident;
   readonly rank: number;
 }
@@ -25,56 +24,29 @@ interface RankedIncident {
 export class FindingDiagnostic extends vscode.Diagnostic {
   readonly finding: DescribedFinding;
   /** Undefined for a change that belongs to no incident. */
-  readonly incident: Incident | undefined;
+  readonly ranked: RankedIncident | undefined;
 
   constructor(range: vscode.Range, finding: DescribedFinding, ranked: RankedIncident | undefined) {
     const { Warning, Information } = vscode.DiagnosticSeverity;
-    const { rule, gaps } = finding;
+    const { rule, gaps, sentence, sure } = finding;
     const { level } = ranked?.incident ?? finding;
-    const message =
-      ranked === undefined ? changeMessage(finding) : incidentMessage(finding, ranked);
+    const stated =
+      sure === 'inferred'
+        ? vscode.l10n.t('{0} (inferred).', sentence.replace(/\.$/, ''))
+        : sentence;
     super(
       range,
       gaps.length === 0
-        ? message
-        : `${message} ${vscode.l10n.t('Missing events could change this.')}`,
+        ? stated
+        : `${stated} ${vscode.l10n.t('Missing events could change this.')}`,
       level === 'high' || level === 'critical' ? Warning : Information,
     );
     this.source = findingSource;
     const page = rule.references.find((reference) => reference.startsWith('https://'));
     this.code = page === undefined ? rule.id : { value: rule.id, target: vscode.Uri.parse(page) };
     this.finding = finding;
-    this.incident = ranked?.incident;
+    this.ranked = ranked;
   }
-}
-
-function changeMessage({ rule, level, sentence, sure }: DescribedFinding): string {
-  return sure === 'inferred'
-    ? vscode.l10n.t('{0} ({1}, inferred): {2}', rule.title, formatLevel(level), sentence)
-    : vscode.l10n.t('{0} ({1}): {2}', rule.title, formatLevel(level), sentence);
-}
-
-/** Problems sorts by severity and position, so the message carries the rank. */
-function incidentMessage(
-  { sentence, sure }: DescribedFinding,
-  { incident, rank }: RankedIncident,
-): string {
-  const { id, headline, findings, isOngoing } = incident;
-  const marks = [
-    formatLevel(incident.level),
-    ...(isOngoing ? [vscode.l10n.t('ongoing')] : []),
-    ...(sure === 'inferred' ? [vscode.l10n.t('inferred')] : []),
-  ].join(', ');
-  return findings.length === 1
-    ? vscode.l10n.t('Incident {0} ({1}): {2} ID: {3}.', rank, marks, sentence, id)
-    : vscode.l10n.t(
-        'Incident {0} ({1}): {2} Part of “{3}”. ID: {4}.',
-        rank,
-        marks,
-        sentence,
-        headline,
-        id,
-      );
 }
 
 /**

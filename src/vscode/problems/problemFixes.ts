@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import { formatLevel } from '../../cluster/findings/rules/ruleWording';
+import { plainLabel } from '../ui/plainLabel';
 import type { FetchedLookup, FetchedDocument } from '../streams/rawLogLenses';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import { FindingDiagnostic } from './findingDiagnostic';
@@ -82,9 +84,14 @@ export class ProblemFixes implements vscode.CodeActionProvider {
 }
 
 function reviewFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
-  const { incident } = problem;
-  if (incident === undefined) return [];
-  const title = vscode.l10n.t('Mark incident {0} as reviewed…', incident.id);
+  if (problem.ranked === undefined) return [];
+  const { incident } = problem.ranked;
+  const title = vscode.l10n.t(
+    'Mark incident {0} as reviewed ({1}: {2})…',
+    incident.id,
+    formatLevel(incident.level),
+    plainLabel(incident.headline),
+  );
   return [quickFix(problem, commandLink(title, 'cloudhsm.addException', [incident]))];
 }
 

@@ -30,7 +30,7 @@ import {
   problemCode,
   excerptCode,
 } from './problemSource';
-import { findOpenDocument, sameUri } from '../platform/openTexts';
+import { findOpenDocument, sameUri, textTabUris } from '../platform/openTexts';
 
 /**
  * Why a document holds only part of its log, so that Problems does not call the rest a gap.
@@ -97,9 +97,13 @@ export class CheckProblems implements vscode.Disposable {
           this.scheduleCheck(document.uri, debounceMs);
       }),
       vscode.workspace.onDidCloseTextDocument((document) => this.onClosed(document)),
+      vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
+        for (const uri of textTabUris([...opened, ...closed]))
+          if (excerpts.isOneStream(uri)) this.scheduleCheck(uri, 0);
+      }),
       views.onDidChangeLog((uri) => {
         // An open document fires its own change event.
-        if (auditDocument(uri) === undefined) this.scheduleCheck(uri, 0);
+        if (this.documentOf(uri) === undefined) this.scheduleCheck(uri, 0);
       }),
       rules.onDidChange(() => this.checkAll()),
       // Wait for the text change that usually comes with it.
@@ -164,9 +168,17 @@ export class CheckProblems implements vscode.Disposable {
 
   /** The log of the open document, or else of a decoded view. */
   private async read(uri: vscode.Uri): Promise<AuditLog | undefined> {
-    const document = auditDocument(uri);
+    const document = this.documentOf(uri);
     const log = document && (await this.documents.read(document));
     return log ?? this.views.logs().find((viewed) => sameUri(viewed.uri, uri))?.log;
+  }
+
+  /** A stream counts only while it has a tab: VS Code keeps its document for minutes after that. */
+  private documentOf(uri: vscode.Uri): vscode.TextDocument | undefined {
+    if (this.excerpts.isOneStream(uri) && !textTabUris().some((tab) => sameUri(tab, uri)))
+      return undefined;
+    const document = findOpenDocument(uri);
+    return document !== undefined && isAudit(document) ? document : undefined;
   }
 
   /** VS Code drops documents without a tab, but a decoded view may still show the log. */
@@ -205,7 +217,7 @@ export class CheckProblems implements vscode.Disposable {
       filtered: excerpt === 'search',
       ...(this.excerpts.isOneStream(uri) && { oneStream: 'known' }),
     });
-    const mayBeExcerpt = excerpt === undefined && (yield* this.mayBeExcerpt(uri, log, findings));
+    const mayBeExcerpt = excerpt !== 'search' && (yield* this.mayBeExcerpt(uri, log, findings));
     if (mayBeExcerpt) this.excerptSizes.set(uri.toString(), log.length);
     else this.excerptSizes.delete(uri.toString());
     const listed = findings
@@ -233,6 +245,8 @@ export class CheckProblems implements vscode.Disposable {
       const message = uncheckedExcerptMessage(log.length);
       problems.unshift(...remark(excerptCode, 'information', firstLineSpan(log, 0), message));
     }
+    // One note is enough, unless a fetch has failed.
+    if (mayBeExcerpt && excerpt !== 'incomplete') return problems;
     if (excerpt === undefined || log.length === 0) return problems;
     const text = vscode.l10n.t(excerptMessages[excerpt]);
     return [...remark(partlyLoadedCode, 'information', firstLineSpan(log, 0), text), ...problems];
@@ -244,7 +258,7 @@ export class CheckProblems implements vscode.Disposable {
     log: AuditLog,
     findings: readonly CheckFinding[],
   ): Steps<boolean> {
-    if (this.rules.isCheckedAsWhole(uri) || this.excerpts.isOneStream(uri)) return false;
+    if (this.rules.isCheckedAsWhole(uri)) return false;
     if (uri.scheme === 'untitled') return true;
     // An intact log need not wait for its replay.
     if (findings.length === 0) return false;
@@ -267,11 +281,6 @@ export class CheckProblems implements vscode.Disposable {
       ? 'off'
       : defaultSeverity;
   }
-}
-
-function auditDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
-  const document = findOpenDocument(uri);
-  return document !== undefined && isAudit(document) ? document : undefined;
 }
 
 const severities: Readonly<Record<Level, vscode.DiagnosticSeverity>> = {

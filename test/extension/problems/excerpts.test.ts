@@ -1,8 +1,18 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { problemCode } from '../../../src/vscode/problems/problemSource';
+import { streamUri } from '../../../src/vscode/addresses/streamAddress';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, auditText, someTime } from '../auditTexts';
-import { languageReady, opened, resetSettings, set, until } from '../openDocuments';
+import {
+  closeEditors,
+  isOpen,
+  languageReady,
+  opened,
+  resetSettings,
+  set,
+  until,
+} from '../openDocuments';
 
 const { executeCommand } = vscode.commands;
 
@@ -85,5 +95,58 @@ describe('the problems of an excerpt', () => {
       .getDiagnostics(document.uri)
       .filter(({ severity }) => severity !== vscode.DiagnosticSeverity.Error);
     assert.deepEqual(milder.map(problemCode), ['excerpt']);
+  });
+});
+
+describe('the problems of a raw stream', () => {
+  const logGroup = '/aws/cloudhsm/cluster-quiet';
+  let endpoint: Endpoint;
+  before(languageReady);
+  before(async () => {
+    endpoint = await startEndpoint();
+    await set('cloudhsm.connections', [
+      { name: 'quiet', region: 'us-east-1', endpoint: endpoint.url },
+    ]);
+  });
+  afterEach(closeEditors);
+  after(async () => {
+    await resetSettings();
+    await endpoint.stop();
+  });
+
+  async function shownStream(stream: string, hsmCount: number): Promise<vscode.TextDocument> {
+    const messages = refusedLogins(12, hsmCount).trim().split('\n\n').slice(1);
+    const start = Number(someTime / 1000n);
+    const stored = messages.map((message, at) => ({ message, timestamp: start + at * 1000 }));
+    endpoint.store.seed(logGroup, stream, stored);
+    const uri = streamUri({ connection: 'quiet', logGroup, stream });
+    return (await vscode.window.showTextDocument(uri)).document;
+  }
+
+  it('are one note if the explorer calls it an excerpt, before and after its start is loaded', async () => {
+    const document = await shownStream('hsm-mixed', 2);
+    await expectCodes(document, 'excerpt');
+    await executeCommand('cloudhsm.openOlderEvents');
+    // A new problem shows that the checks have run again.
+    await set('cloudhsm.check.rules', { 'refused-logins': 'warning' });
+    await expectCodes(document, 'excerpt', 'refused-logins');
+  });
+
+  it('go when its tab closes, and come back with it, except for those that were hidden', async () => {
+    const document = await shownStream('hsm-single', 1);
+    const has = (code: string): boolean => codesIn(document).includes(code);
+    await until(
+      'the gap and the refusals are found',
+      () => has('sequence-gap') && has('refused-logins'),
+    );
+    await executeCommand('cloudhsm.hideProblems', document.uri, 'sequence-gap');
+    await closeEditors();
+    await expectCodes(document);
+    assert.ok(isOpen(document.uri), 'VS Code still has the document');
+    await vscode.window.showTextDocument(document);
+    await until('the refusals are back', () => has('refused-logins'));
+    assert.ok(!has('sequence-gap'));
+    await executeCommand('cloudhsm.showHiddenProblems');
+    await until('the gap is back', () => has('sequence-gap'));
   });
 });

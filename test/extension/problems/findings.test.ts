@@ -56,15 +56,30 @@ describe('the audit of open logs', () => {
     await closeEditors();
   });
 
+  async function incidentHover(): Promise<string> {
+    const { start } = findingOf(first, attack)!.range;
+    const hovers = await executeCommand<vscode.Hover[]>(
+      'vscode.executeHoverProvider',
+      first,
+      start,
+    );
+    const texts = hovers.flatMap(({ contents }) => contents as vscode.MarkdownString[]);
+    return texts.find(({ value }) => value.includes('Incident'))?.value.replaceAll('\\', '') ?? '';
+  }
+
   it('shows a finding at its event, with its evidence', () => {
     const { message, range, relatedInformation } = findingOf(first, attack)!;
-    assert.match(
-      message,
-      /^Incident \d+ \(high\): admin was refused 5 times .* and logged in .* Part of “.*”\. ID: \d{8}-\d{6}-\w+\.$/,
-    );
+    assert.match(message, /^admin was refused 5 times [^.]* and logged in [^.]*\.$/);
     const event = activeEditor().document.getText(range.with({ end: range.end.translate(9) }));
     assert.match(event, /CN_LOGIN[^]*SUCCESS[^]*admin/);
     assert.equal(relatedInformation?.length, 2);
+  });
+
+  it('names the incident, its level and its id in the hover', async () => {
+    assert.match(
+      await incidentHover(),
+      /^\*\*Incident \d+\*\* \(high\): admin .* after 5 refusals · ID `\d{8}-\d{6}-\w+`$/,
+    );
   });
 
   it('compares HSMs while their logs are explored together', async () => {
@@ -253,14 +268,16 @@ describe('the audit of open logs', () => {
   it('writes a review, which closes every finding of the incident', async () => {
     const rules = await file('findings/reviews.json', '{}');
     await set('cloudhsm.rulesFile', rules.fsPath);
-    const { message, range } = findingOf(first, attack)!;
-    const id = /ID: (.*)\.$/.exec(message)?.[1] ?? '';
+    const { range } = findingOf(first, attack)!;
+    const id = /ID `(.*)`$/.exec(await incidentHover())?.[1] ?? '';
     const fixes = await executeCommand<vscode.CodeAction[]>(
       'vscode.executeCodeActionProvider',
       first,
       range,
     );
-    const fix = fixes.find(({ title }) => title === `Mark incident ${id} as reviewed…`)?.command;
+    const fix = fixes.find(({ title }) =>
+      title.startsWith(`Mark incident ${id} as reviewed (high: admin `),
+    )?.command;
     answer('showInputBox', () => 'A planned drill');
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.match(
@@ -271,7 +288,7 @@ describe('the audit of open logs', () => {
       vscode.window.visibleTextEditors.every(({ document }) => document.uri.path !== rules.path),
     );
     await until('the incident is gone', () =>
-      vscode.languages.getDiagnostics(first).every((one) => !one.message.includes(id)),
+      vscode.languages.getDiagnostics(first).every((one) => !one.range.isEqual(range)),
     );
   });
 

@@ -24,7 +24,8 @@ export function isRawAt(document: vscode.TextDocument, position: vscode.Position
   return knownLabel(text, 0) !== undefined || /^[a-z\s]+$/i.test(text.slice(0, at));
 }
 
-function isWrapped(document: vscode.TextDocument): boolean {
+/** Whether a document holds its events in a table or in JSON, which the index does not read. */
+export function isWrapped(document: vscode.TextDocument): boolean {
   let known = detected.get(document);
   if (known?.version !== document.version) {
     const container = detectWrappingContainer(
