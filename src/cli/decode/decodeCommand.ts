@@ -61,7 +61,7 @@ export const decodeCommand: CliCommand = {
       hasClients: true,
       isStreamed: true,
       needsHistory: needsHistory(args, io),
-      ...{ last: lastEventsOfGroup(args, io) },
+      last: lastEventsOfGroup(args, io),
     });
     const format = chooseOutputFormat(stringValue(args, 'format'), args, io, given.length);
     const ahead = await preloadNames(given, args, io, problems, format.showsLabels);

@@ -134,8 +134,8 @@ export class PipePreview {
   }
 }
 
-/** An event's stream and text, without the prefix and blanks that only some readers remove. */
+/** An event's text, without the prefix and blanks that only some readers remove. */
 function contentOf(batch: EventBatch, row: number): string {
   const text = batch.eventText(row).replace(/\s+/g, '');
-  return `${batch.stream(row) ?? ''} ${text.slice(Math.max(0, text.search(/Time:|\{/)))}`;
+  return text.slice(Math.max(0, text.search(/Time:|\{/)));
 }

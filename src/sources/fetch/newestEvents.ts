@@ -30,6 +30,8 @@ export interface WindowReader {
 
 /** Each window is this many times as large as the one before. */
 const growth = 8;
+/** After the first window, requests cost more than events do. About this many fit in a page. */
+const minLaterEvents = 1500;
 /** Half of what one search may return. */
 const maxWindowEvents = 50_000;
 /** Source: CloudWatch Logs API Reference, the `limit` of GetLogEvents and FilterLogEvents. */
@@ -50,8 +52,8 @@ export async function readNewestEvents(
   let unmatched: Entries = [];
   let missing = count;
   let { to } = range;
-  for (let size = count; missing > 0 && to > range.from && !reader.hasFailed(); size *= growth) {
-    const events = Math.min(size, maxWindowEvents);
+  let events = Math.min(count, maxWindowEvents);
+  while (missing > 0 && to > range.from && !reader.hasFailed()) {
     // One more event shows that the sample reaches beyond the window.
     const times = await reader.sample({ ...range, to }, Math.min(events + 1, maxPageEvents));
     const searchedMs = Math.min(range.to, nowMs) - to;
@@ -71,6 +73,7 @@ export async function readNewestEvents(
     found = [...last.chunks, ...found];
     missing -= last.items;
     to = from;
+    events = Math.min(Math.max(events * growth, minLaterEvents), maxWindowEvents);
   }
   return missing < count || unmatched.length === 0 ? found : [unmatched, ...found];
 }

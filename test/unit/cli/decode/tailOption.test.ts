@@ -108,7 +108,7 @@ describe('--tail', () => {
       });
     }
 
-    for (const command of ['fetch']) {
+    for (const command of ['decode', 'fetch']) {
       it(`lets ${command} make one request for each stream`, async () => {
         await run([command, ...ndjson, '-n', '20']);
         const reads = endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents');
