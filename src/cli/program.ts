@@ -1,5 +1,5 @@
 import { withColours } from './terminal/colours';
-import { type CommandLine, parseCommandLine, usageError } from './parsing/commandLine';
+import { parseCommandLine } from './parsing/commandLine';
 import {
   type CliCommand,
   type CommandArgs,
@@ -27,6 +27,9 @@ export async function runProgram(
   const typed = parseCommandLine(args, await loadCommands(args[0]), io.width);
   const piped = typed.kind === 'mistake' ? typed.piped : undefined;
   const meant = await expandPatterns(piped ?? typed, io.platform);
+  const { refuseMistakenGroup } = await import(
+    /* webpackMode: "eager" */ './connection/meantGroup.js'
+  );
   onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.args) === true);
   // An empty standard input does not replace a missing operand, so that a broken script still fails.
   const isMeant = piped === undefined || (await io.hasPipedInput?.()) === true;
@@ -53,16 +56,6 @@ export async function runProgram(
       return runWithOutputFile(file, commandLine, io, (to) => runCommand(command, chosen, to));
     }
   }
-}
-
-async function refuseMistakenGroup(line: CommandLine, io: Io): Promise<CommandLine> {
-  const typed = line.kind === 'run' ? line : line.kind === 'mistake' ? line.typed : undefined;
-  if (typed === undefined) return line;
-  const { suggestGroupCommand } = await import(
-    /* webpackMode: "eager" */ './connection/meantGroup.js'
-  );
-  const advice = await suggestGroupCommand(typed.command, typed.args, io);
-  return advice === undefined ? line : usageError(typed.command, advice);
 }
 
 async function runCommand(command: CliCommand, args: CommandArgs, io: Io): Promise<number> {

@@ -9,6 +9,7 @@ import type { LogSource } from '../../sources/model/logSource';
 import { type CliCommand, type CommandArgs, stringValue, stringValues } from '../command';
 import { isGroupOperand } from '../input/operands';
 import { type Io, printNote } from '../io';
+import { type CommandLine, usageError } from '../parsing/commandLine';
 import { withSuggestion } from '../terminal/suggestion';
 import { connectionOptions, connectToCloudWatch } from './connectionOptions';
 import { parseConsoleAddress } from './consoleAddress';
@@ -18,8 +19,16 @@ const hsmId = /^hsm-[a-z\d]{11,16}$/;
 /** No stream has a `*` in its name, and no HSM a `?` or a comma. */
 const streamPattern = /\*|^hsm-.*[?,]/;
 
+/** Turns such a command line into a mistake that shows the command, and returns any other as it is. */
+export async function refuseMistakenGroup(line: CommandLine, io: Io): Promise<CommandLine> {
+  const typed = line.kind === 'run' ? line : line.kind === 'mistake' ? line.typed : undefined;
+  if (typed === undefined) return line;
+  const advice = await suggestGroupCommand(typed.command, typed.args, io);
+  return advice === undefined ? line : usageError(typed.command, advice);
+}
+
 /** Returns a message that ends with the command to run, or undefined if the arguments can be taken as they are. */
-export async function suggestGroupCommand(
+async function suggestGroupCommand(
   command: CliCommand,
   args: CommandArgs,
   io: Io,
