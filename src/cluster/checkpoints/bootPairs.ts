@@ -1,4 +1,4 @@
-import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
+import { hsmIdIn, isDoubtfulHsmId } from '../../log/syntax/hsmId';
 import { getOrAdd } from '../../log/collections/maps';
 import { dayUsecs } from '../../log/time/units';
 import { type CheckpointBoot, bootNameKey, type BootName, byBoot } from './checkpoint';
@@ -107,9 +107,8 @@ function mayBeSameBoot(one: BootName, other: BootName): boolean {
 
 /** Of two ids in a record, an earlier version may have taken the other. Two ids from AWS are two HSMs. */
 function mayBeRenamed(one: BootName, other: BootName): boolean {
-  const ids = [one, other].flatMap(({ hsm = '' }) => hsmIdIn(hsm) ?? []);
-  const areFromAws = ids.every((id) => isUsualHsmId(id) && /^hsm-[2-7a-z]+$/.test(id));
-  return ids.length === 2 && !areFromAws && mayBeSameBoot(one, other);
+  const names = [one.hsm, other.hsm];
+  return !names.includes(undefined) && names.some(isDoubtfulHsmId) && mayBeSameBoot(one, other);
 }
 
 function pickUnambiguous<Item>(

@@ -31,6 +31,11 @@ export function isUsualHsmId(id = ''): boolean {
   return id.length === 'hsm-'.length + 11 && !isWordLikeHsmId(id);
 }
 
+/** Whether a name has the form of an id, but is a word or leaves AWS's alphabet, as an index or a host may. */
+export function isDoubtfulHsmId(name = ''): boolean {
+  return hsmIdIn(name) === name && !(isUsualHsmId(name) && /^hsm-[2-7a-z]+$/.test(name));
+}
+
 /** The name of an HSM that is only guessed from the first byte of its session handles. */
 export function guessedHsm(partition: string, log?: string): string {
   return log === undefined ? `hsm-${partition}` : `hsm-${partition} (${log})`;

@@ -1,4 +1,5 @@
 import type { Verb } from '../../../log/reference/opcode';
+import { isDoubtfulHsmId } from '../../../log/syntax/hsmId';
 import { opcodesWithVerbs } from '../../record/commands';
 import { parseAmount, type Where } from './values';
 
@@ -143,10 +144,13 @@ export function incidentIdTime(id: string): number {
 }
 
 /** Whether a review applies here. It does unless both name a cluster, or both name HSMs, and no id is shared. */
-export function isOfCluster({ cluster = [] }: Review, ids: readonly string[]): boolean {
-  const kinds = new Set(ids.map((id) => id.startsWith('hsm-')));
-  const comparable = cluster.filter((id) => kinds.has(id.startsWith('hsm-')));
-  return comparable.length === 0 || comparable.some((id) => ids.includes(id));
+export function isOfCluster({ cluster = [], incident }: Review, ids: readonly string[]): boolean {
+  // Of two ids in a record, an earlier version may have taken the other. A dated incident is the same anyway.
+  const counts = (id: string): boolean =>
+    !isDoubtfulHsmId(id) || Number.isNaN(incidentIdTime(incident));
+  const kinds = new Set(ids.filter(counts).map((id) => id.startsWith('hsm-')));
+  const comparable = cluster.filter((id) => counts(id) && kinds.has(id.startsWith('hsm-')));
+  return comparable.length === 0 || cluster.some((id) => ids.includes(id));
 }
 
 export interface RuleThreshold {

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
 import { filePerHsm, formsWithIds, oneFile, type SavedEvent } from '../../../fixtures/savedForms';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { caseCount } from '../../../host/caseCount';
-import { runCommand } from '../fakeIo';
+import { type Content, runCommand } from '../fakeIo';
 
 const [first, second] = ['hsm-a4tzqk7wnme', 'hsm-b6jx3rfdhyu'];
 
@@ -101,7 +102,7 @@ const underStreamName = oneFile('logs/all.json', ({ hsm, text }) => ({
   message: text,
 }));
 
-async function audit(files: Record<string, string>, ...options: string[]) {
+async function audit(files: Record<string, Content>, ...options: string[]) {
   const { code, output } = await runCommand(['audit', 'logs', ...options], files);
   return { code, output };
 }
@@ -151,15 +152,27 @@ describe('an id that several HSMs share', () => {
 
 describe('a wrong --stream', () => {
   it('does not overflow the stack where the last backup is later than a restore', async () => {
-    const commands = (log: readonly Entry[], ...opcodes: string[]) =>
-      log.map((one, row) => ({ ...one, opcode: opcodes[row - 10] ?? one.opcode }));
-    const events = [
-      ...commands(logOf(first, { minute: 50 }), 'CN_BACKUP_BEGIN (0x76)', 'CN_BACKUP_END (0x78)'),
-      ...commands(logOf(first, { minute: 50, boot: 36 }), 'CN_RESTORE_BEGIN (0x79)'),
-    ];
-    const files = oneFile('logs/all.log', ({ text }) => text)(events.map(print));
+    const folder = 'sample/cluster-sampledemo2';
+    const logs = readdirSync(folder).filter((name) => name.startsWith('hsm-'));
+    const files = Object.fromEntries(
+      logs.map((name, at) => [`logs/${at}.log`, readFileSync(`${folder}/${name}`)]),
+    );
     const { output } = await audit(files, '--stream', first);
     assert.match(output, /Findings: /);
+  });
+});
+
+describe('a review that has the other id of a record', () => {
+  it('closes its incident, unless that id is another HSM’s', async () => {
+    const files = forms.twoIds(logOf(first).toSpliced(15, 10).map(print));
+    const [, incident] = /Incident: +(\S+),/.exec((await audit(files)).output) ?? [];
+    const exitCode = async (id: string) => {
+      const rules = JSON.stringify({
+        reviews: [{ incident, cluster: [id], findings: 1, reason: 'Known' }],
+      });
+      return (await audit({ ...files, rules }, '--rules', 'rules', '--fail-on', 'high')).code;
+    };
+    assert.deepEqual([await exitCode('hsm-prd01useast'), await exitCode(second)], [0, 1]);
   });
 });
 
