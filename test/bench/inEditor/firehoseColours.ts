@@ -8,14 +8,21 @@ const screenLines = 50;
 /** One notch of the mouse wheel. */
 const scrolledLines = 3;
 
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
 /** The longest turn of the event loop during some work, and the time of all of it. */
 async function timeTurns(work: () => Promise<void>): Promise<PaintTime> {
-  const start = performance.now();
-  let [last, blockMs] = [start, 0];
+  const turns: number[] = [];
+  let last = { wallMs: performance.now(), cpuMs: cpuMs() };
   let next: NodeJS.Immediate;
   const endTurn = (): void => {
-    blockMs = Math.max(blockMs, performance.now() - last);
-    last = performance.now();
+    const now = { wallMs: performance.now(), cpuMs: cpuMs() };
+    // The clock also counts other programs on a busy machine, and processor time counts other threads.
+    turns.push(Math.min(now.wallMs - last.wallMs, now.cpuMs - last.cpuMs));
+    last = now;
   };
   const tick = (): void => {
     endTurn();
@@ -25,7 +32,7 @@ async function timeTurns(work: () => Promise<void>): Promise<PaintTime> {
   await work();
   clearImmediate(next);
   endTurn();
-  return { blockMs, wholeMs: last - start };
+  return { blockMs: Math.max(...turns), wholeMs: turns.reduce((sum, ms) => sum + ms) };
 }
 
 /** The medians over the file's screens: of a jump to each, and of a scroll from there. */
