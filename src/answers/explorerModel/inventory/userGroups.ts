@@ -15,6 +15,7 @@ import {
   quietText,
   toSearchText,
 } from './inventory';
+import { formatDoer, nameHsm } from '../../../cluster/findings/activity/wording';
 
 export function buildUserGroups(known: InventoryFacts): readonly SummaryGroup[] {
   return [
@@ -118,7 +119,7 @@ function groupHsms({ state, format }: InventoryFacts): SummaryGroup {
     const term = formatTerm('hsm', name);
     const since = first === null ? '' : l10n.t('Events since {0}', format.date(first));
     const describe: SummaryMember['describe'] = () => [
-      { text: printable(name, 64), search: term },
+      { text: formatDoer(nameHsm(name), true), search: term },
       quietText(` ${since}`),
     ];
     return [

@@ -32,6 +32,7 @@ export interface TableContext extends SentenceContext {
   readonly columns: readonly EventColumn[];
   readonly missing: readonly MissingEvents[];
   readonly incidentMarks: IncidentMarks;
+  readonly hasOneHsm: boolean;
 }
 
 export function buildFoldLine(context: TableContext, fold: number, isOpen: boolean): EventLineView {
@@ -69,7 +70,7 @@ function markIncident(line: EventLineView, located: LocatedIncident | undefined)
 }
 
 function buildEventLine(
-  { logs, names, folds, format, locked, columns, missing }: TableContext,
+  { logs, names, folds, format, locked, columns, missing, hasOneHsm }: TableContext,
   position: number,
   kind: EventKind,
   happened: RichText,
@@ -118,7 +119,7 @@ function buildEventLine(
     ...(cells && { cells }),
     isFailed: kind.facts.ended === OutcomeCode.failure,
     terms: [
-      folds.events.kinds.hsmTerm(kind.hsm),
+      ...(hasOneHsm ? [] : [folds.events.kinds.hsmTerm(kind.hsm)]),
       ...(opcode === undefined ? [] : [formatTerm('opcode', opcode)]),
     ],
     around: searchAround(time),

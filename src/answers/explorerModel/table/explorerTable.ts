@@ -16,6 +16,7 @@ import { TableLines, type LineSlot, type InsertedLine } from './tableLines';
 import type { Arrivals } from './arrivals';
 import { partitionPoint } from '../../../log/collections/binarySearch';
 import type { TimeFormatter } from '../timeFormatter';
+import { hasOneHsm } from '../searchedHsms';
 
 /** With more gaps than this, they are only counted and get no lines. */
 const maxGaps = 200;
@@ -51,7 +52,15 @@ export class ExplorerTable {
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
     const missing = filterGaps(facts.missing, search);
     const { columns = [] } = state;
-    this.context = { ...facts, folds, order, locked, missing, columns };
+    this.context = {
+      ...facts,
+      folds,
+      order,
+      locked,
+      missing,
+      columns,
+      hasOneHsm: hasOneHsm(facts),
+    };
     const edges: InsertedLine[] =
       missing.length > maxGaps || this.merged.length === 0
         ? []

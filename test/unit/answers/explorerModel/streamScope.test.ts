@@ -84,7 +84,14 @@ describe('the explorer with a stream as its scope', () => {
   });
 
   it('has no HSM column, filter or lane', () => {
-    assert.deepEqual(hsmPartsOf(explore([second]).overview), noHsmParts);
+    const model = explore([second]);
+    assert.deepEqual(hsmPartsOf(model.overview), noHsmParts);
+    assert.doesNotMatch(
+      eventLinesOf(model)
+        .flatMap(({ terms = [] }) => terms)
+        .join(),
+      /hsm:/,
+    );
   });
 
   it('has a filter and a lane for each of several streams, and for no other', () => {
