@@ -1,8 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import { needsLabels, type Search, searchedIncident } from '../../../log/search/search';
+import {
+  needsLabels,
+  type Search,
+  searchedIncident,
+  isEmptySearch,
+} from '../../../log/search/search';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
 import type { PageAction, Overview } from '../viewModel';
 import { withTime } from '../../../log/search/searchEdits';
+import { leaveScopeAction } from '../streamScope';
 
 /** The message for an empty table. Offers a wider time range; the diagnosis replaces it if a term is to blame. */
 export function buildEmptyState(facts: ExplorerFacts, search: Search): Overview['empty'] {
@@ -10,6 +16,10 @@ export function buildEmptyState(facts: ExplorerFacts, search: Search): Overview[
   const { rows } = facts.clients;
   if (events.length + rows.length === 0) {
     return { content: [{ text: l10n.t('No audit events found.') }], actions: [] };
+  }
+  if (facts.scope !== undefined && isEmptySearch(search)) {
+    const text = l10n.t('No audit events found in this stream.');
+    return { content: [{ text }], actions: [leaveScopeAction()] };
   }
   if (needsLabels(search))
     return { content: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };

@@ -83,6 +83,12 @@ describe('the explorer with a stream as its scope', () => {
     assert.doesNotMatch(notesOf(atOnce(model.search('login'))).join(), /Other streams/);
   });
 
+  it('says that its stream is empty, though the cluster is not', () => {
+    const { coverage, empty } = explore(['hsm-eeeeeeeeeee']).overview;
+    assert.equal(coverage.count, '0 events');
+    assert.equal(textOf(empty?.content), 'No audit events found in this stream.');
+  });
+
   it('has no HSM column, filter or lane', () => {
     const model = explore([second]);
     assert.deepEqual(hsmPartsOf(model.overview), noHsmParts);
