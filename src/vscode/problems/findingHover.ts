@@ -3,6 +3,7 @@ import { formatLevel } from '../../cluster/findings/rules/ruleWording';
 import type { Phrase } from '../../log/text/phrase';
 import { renderHover } from '../hovers/hoverMarkdown';
 import { FindingDiagnostic } from './findingDiagnostic';
+import { formatOngoing } from '../../cluster/findings/incidentGroups';
 
 /** Adds to the hover at a finding what its message in Problems leaves out: the incident, its level and its id. */
 export function withFindings(fields: vscode.HoverProvider): vscode.HoverProvider {
@@ -29,7 +30,7 @@ function describeProblem({ finding, ranked }: FindingDiagnostic): Phrase {
       { text: ` (${formatLevel(finding.level)})` },
     ];
   const { id, headline, level, isOngoing } = ranked.incident;
-  const marks = [formatLevel(level), ...(isOngoing ? [vscode.l10n.t('ongoing')] : [])].join(', ');
+  const marks = [formatLevel(level), ...(isOngoing ? [formatOngoing('log')] : [])].join(', ');
   return [
     { text: vscode.l10n.t('Incident {0}', ranked.rank), look: 'strong' },
     { text: ` (${marks}): ${headline} · ${vscode.l10n.t('ID')} ` },
