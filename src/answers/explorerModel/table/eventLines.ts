@@ -32,7 +32,7 @@ export interface TableContext extends SentenceContext {
   readonly columns: readonly EventColumn[];
   readonly missing: readonly MissingEvents[];
   readonly incidentMarks: IncidentMarks;
-  readonly hasOneHsm: boolean;
+  readonly hasOneHsm?: boolean;
 }
 
 export function buildFoldLine(context: TableContext, fold: number, isOpen: boolean): EventLineView {
