@@ -100,18 +100,27 @@ const foldBlanks = (text: string): string =>
 /** Tests the raw text of an event or a client line. */
 export function rawTextTest({ text, label }: TextCondition): TextTest {
   if (label !== undefined) return lineTest(label, text);
-  const parts = verbatimParts(text);
-  if (parts[0] === text) return (raw) => raw.includes(text);
+  if (verbatimParts(text)[0] === text) return (raw) => raw.includes(text);
   const folded = foldBlanks(text);
-  return (raw) =>
-    raw.includes(text) ||
-    (parts.every((part) => raw.includes(part)) && foldBlanks(raw).includes(folded));
+  if (folded.length > maxPatternLength) return (raw) => foldBlanks(raw).includes(folded);
+  // A run of blanks at the start needs only its last one, which keeps the time linear.
+  const source = escapePattern(folded)
+    .replace(/ /g, (_, at: number) =>
+      at === 0 ? String.raw`[ \t\u00a0]` : String.raw`[ \t\u00a0]+`,
+    )
+    .replaceAll("'", "['‘’]");
+  const pattern = new RegExp(source);
+  return (raw) => pattern.test(raw);
+}
+
+function escapePattern(text: string): string {
+  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
 /** Tests for a line with a whole value. The number after a name may be left out. */
 function lineTest(label: FieldLabel, value: string): TextTest {
   const name = labelPattern([label], String.raw`\s+`);
-  const escaped = value.slice(0, maxValueLength).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const escaped = escapePattern(value.slice(0, maxPatternLength));
   const end = label.form === 'text' ? String.raw`[ \t\r]*$` : String.raw`(?![^\s(,])`;
   const start = String.raw`(?<!\S|Target )`;
   const line = new RegExp(String.raw`${start}(?:${name})[ \t]*:[ \t]*${escaped}${end}`, 'im');
@@ -119,7 +128,7 @@ function lineTest(label: FieldLabel, value: string): TextTest {
 }
 
 /** Longer than any value that an HSM prints, and short enough for a regular expression. */
-const maxValueLength = 4096;
+const maxPatternLength = 1024;
 
 /** A bare word as a value. Asterisks alone stand for themselves: client logs mask text with them. */
 export function wordValue(word: string): Value {
