@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/collections/slices';
 import type { Search } from '../../log/search/search';
 import {
@@ -38,9 +39,15 @@ export function diagnoseExplorerSearch(
 }
 
 /** The diagnosis with its offer as a link; undefined if there is nothing to say. */
-export function renderDiagnosis({ sentences, offer }: Diagnosis): RichText | undefined {
+export function renderDiagnosis({
+  sentences,
+  offer,
+  atOtherTimes,
+}: Diagnosis): RichText | undefined {
   if (sentences.length === 0) return undefined;
-  const text = sentences.join(' ');
+  const outOfTime =
+    atOtherTimes === undefined ? [] : l10n.t('No event matches in this time range.');
+  const text = sentences.concat(outOfTime).join(' ');
   if (offer === undefined) return [{ text }];
   // No text of a search has this character, because it is printed escaped.
   const [before = '', after = ''] = formatOffer(offer, '\0').split('\0');

@@ -195,7 +195,9 @@ export class SearchDiagnoser {
     const isUnsure = context.tested === 'too little';
     const offer = this.chooseOffer(proposals, counts);
     const readings =
-      reading === undefined ? [] : [l10n.t('The search is read as {0}.', printable(reading, 200))];
+      reading === undefined
+        ? []
+        : [l10n.t('The search is read as “{0}”.', printable(reading, 200))];
     // A client's messages have dashes.
     const minus = context.content === 'events' ? explainStrayMinus(this.search.text) : undefined;
     if (minus !== undefined) readings.push(minus);

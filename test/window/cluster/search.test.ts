@@ -20,7 +20,7 @@ describe('a search in the window', () => {
     await openSample();
     await explorer.find('failed login or logout -user:payment_app');
     const diagnosis = explorer.page.locator('.diagnosis');
-    await diagnosis.getByText('read as failed (login or logout)').waitFor();
+    await diagnosis.getByText('read as “failed (login or logout)').waitFor();
     assert.match(await diagnosis.innerText(), /“user:payment_app”, so that excludes nothing/);
     assert.deepEqual(await explorer.page.locator('.below .operator').allInnerTexts(), ['or', '-']);
     await picture(window(), 'search-beside-results');
