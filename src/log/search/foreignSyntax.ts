@@ -152,7 +152,7 @@ const habits: readonly ((text: string) => string)[] = [
       .replace(/(?<![^\s(-])[\w.]*success[:=](true|false)\b/gi, (_, value: string) =>
         /true/i.test(value) ? 'is:ok' : 'is:failed',
       )
-      .replace(/(?<![^\s(-])@?([a-z][\w.]*) *: */gi, (typed, name: string) => {
+      .replace(/(?<![^\s(-]|User |Key |Session )@?([a-z][\w.]*) *: */gi, (typed, name: string) => {
         const field = [name.replaceAll('_', ''), ...name.split(/[._]/)]
           .map(namedField)
           .find(Boolean);
@@ -163,7 +163,7 @@ const habits: readonly ((text: string) => string)[] = [
   // Lists: `user:a, b` and `a, b`.
   (text) =>
     text.replace(/(?<!\S)[^\s,]+(?:, *[^\s,]+)+/g, (list) =>
-      list.replace(/, */g, /^-?[a-z]+:[^:]*$/i.test(list) ? ',' : ' OR '),
+      list.replace(/, */g, /^[-!(]*[a-z]+:/i.test(list) ? ',' : ' OR '),
     ),
   // English.
   (text) =>
@@ -176,7 +176,10 @@ const habits: readonly ((text: string) => string)[] = [
       .replace(/(?<!\S|since |until )yesterday(?!\S)/, 'since:yesterday until:today'),
   (text) =>
     text
-      .replace(/(?<!\S)(?:but )?(?:not|without|except) +(?=\w)(?!found\b)/g, '-')
+      .replace(
+        /(?<!\S)(?:but )?(?:without|except|not(?! +(?:found\b|\w+:|CN_|RET_|ok\b|succe|fail|error\b))) +(?=\w)/g,
+        '-',
+      )
       .replace(
         /(?<!\S)(by|since|until|before|after) +(?=\w)/g,
         (_, name: string) => `${namedField(name) ?? name}:`,

@@ -121,14 +121,22 @@ export class SearchDiagnoser {
   observeReference(): void {
     const opcodes = referenceValues().map(({ value }) => value);
     this.unmatched = this.unmatched.filter(
-      ({ value }) => !opcodes.some(fragmentTest(value)) && !outcomeNamed(value.text),
+      ({ node, value }) =>
+        !node.pasted && !opcodes.some(fragmentTest(value)) && !outcomeNamed(value.text),
     );
     this.found = 1;
   }
 
   private get translation(): Translation | undefined {
     const { text } = this.search;
-    return this.isSuspect && text.length <= maxOfferLength ? translateSearch(text) : undefined;
+    // A pasted line or time that matches nothing beside other results is written as it should be.
+    const isPasted =
+      this.found > 0 &&
+      this.unmatched.length > 0 &&
+      this.unmatched.every(({ node }) => node.pasted);
+    return this.isSuspect && !isPasted && text.length <= maxOfferLength
+      ? translateSearch(text)
+      : undefined;
   }
 
   /** The searches that are worth counting, the likeliest first. */

@@ -61,6 +61,8 @@ describe('the diagnosis of a search in the sample @slow', () => {
     for (const search of [
       'failed -user:backup_app',
       '-backup_app',
+      '-User Name : backup_app',
+      'not user:backup_app',
       'user:admin,nobody',
       'opcode:login,CN_SHUTDOWN',
     ])
@@ -155,7 +157,9 @@ describe('the diagnosis of a search', () => {
       'opcode: CN_LOGIN',
       'user:(a OR b)',
       'what:"key export"',
-      'not ok',
+      'user:bob not ok not key:7',
+      '(user:a,b OR !key:1,2)',
+      'March 2, 2026',
     ])
       assert.equal(said(typed), '', typed);
   });
