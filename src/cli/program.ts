@@ -13,6 +13,8 @@ import { chooseFormatByName } from './parsing/outputFormat';
 import { expandPatterns } from './parsing/patternArguments';
 import { version } from './version';
 import { suggestSearch } from './parsing/searchHint';
+import { withoutCachesNamedAsClusters } from './input/operands';
+import { refuseMistakenGroup } from './connection/meantGroup';
 
 /**
  * Runs the command line and returns the exit code.
@@ -27,9 +29,6 @@ export async function runProgram(
   const typed = parseCommandLine(args, await loadCommands(args[0]), io.width);
   const piped = typed.kind === 'mistake' ? typed.piped : undefined;
   const meant = await expandPatterns(piped ?? typed, io.platform);
-  const { refuseMistakenGroup } = await import(
-    /* webpackMode: "eager" */ './connection/meantGroup.js'
-  );
   onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.args) === true);
   // An empty standard input does not replace a missing operand, so that a broken script still fails.
   const isMeant = piped === undefined || (await io.hasPipedInput?.()) === true;
@@ -58,8 +57,10 @@ export async function runProgram(
   }
 }
 
-async function runCommand(command: CliCommand, args: CommandArgs, io: Io): Promise<number> {
+async function runCommand(command: CliCommand, typed: CommandArgs, io: Io): Promise<number> {
   try {
+    const takesFiles = command.operands?.startsWith('FILE…') === true;
+    const args = takesFiles ? await withoutCachesNamedAsClusters(typed, io) : typed;
     suggestSearch(command, args, io);
     return await command.run(args, withColours(io, args));
   } catch (error) {

@@ -11,7 +11,7 @@ import type { EventBatch } from '../../answers/input/eventBatch';
 import { printNote, type Io } from '../io';
 import { SenderAttribution } from '../../answers/logSet/senderAttribution';
 import { indexFetchedEvents, type PrintedEvent } from '../../answers/input/fetchedBatch';
-import { ClientLineSplitter } from '../input/clientLineSplitter';
+import { ClientLineSplitter } from '../../answers/input/clientLineSplitter';
 import { statusRunner } from '../terminal/progress';
 import { tailCount } from '../decode/tailOption';
 import { LastChunks } from '../../log/collections/lastChunks';

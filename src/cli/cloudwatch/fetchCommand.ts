@@ -21,7 +21,7 @@ import {
   listRequestedStreams,
   retryReporter,
 } from '../connection/connectionOptions';
-import { bufferUntilRecognised } from '../input/clientLineSplitter';
+import { bufferUntilRecognised } from '../../answers/input/clientLineSplitter';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchAndPrint } from './searchCommand';

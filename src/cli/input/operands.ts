@@ -66,11 +66,10 @@ export async function withoutCachesNamedAsClusters(
 
 /** Splits the operands into log groups and files, and prints a note on each ambiguous one. */
 export async function splitOperands(
-  typed: CommandArgs,
+  args: CommandArgs,
   io: Io,
   problems: InputProblems,
 ): Promise<Record<'groups' | 'files', readonly string[]>> {
-  const args = await withoutCachesNamedAsClusters(typed, io);
   const groups = new Set(args.operands.filter((operand) => isGroupOperand(operand, args, io)));
   const files: string[] = [];
   for (const operand of args.operands) {

@@ -100,10 +100,7 @@ export class ServedLogs {
     const { args, io, last } = this;
     const time = this.clock.now();
     const version = await this.fileVersions();
-    // Ask the logs: a cluster's id means its log group even if a cache has that name.
-    const hasGroup =
-      args.operands.some((word) => isGroupOperand(word, args, io)) ||
-      last?.set.logs.some(({ readAt }) => readAt !== undefined) === true;
+    const hasGroup = args.operands.some((word) => isGroupOperand(word, args, io));
     const isRecent = time <= this.endedAtMs + groupAgeMs;
     if (last?.version === version && (isRecent || !hasGroup)) return last;
     // Reuse a snapshot that took too long to read, or every retry on a growing log would time out too.

@@ -1,1 +1,0 @@
-export { bufferUntilRecognised, ClientLineSplitter } from '../../answers/input/clientLineSplitter';
