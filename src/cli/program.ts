@@ -42,7 +42,7 @@ export async function runProgram(
       return exitCodes.done;
     case 'mistake':
       io.complain(`cloudhsm-logs: ${commandLine.message}\n${commandLine.usage}`);
-      return exitCodes.failed;
+      return commandLine.exitCode ?? exitCodes.failed;
     case 'run': {
       const { command } = commandLine;
       const file = stringValue(commandLine.args, 'output') ?? '-';

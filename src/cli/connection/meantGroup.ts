@@ -6,7 +6,13 @@ import { HumanError } from '../../sources/humanError';
 import { defaultLogGroupPrefix } from '../../sources/model/connection';
 import { collectPages, findInPages } from '../../sources/model/listPage';
 import type { LogSource } from '../../sources/model/logSource';
-import { type CliCommand, type CommandArgs, stringValue, stringValues } from '../command';
+import {
+  type CliCommand,
+  type CommandArgs,
+  stringValue,
+  stringValues,
+  exitCodes,
+} from '../command';
 import { isGroupOperand } from '../input/operands';
 import { type Io, printNote } from '../io';
 import { type CommandLine, usageError } from '../parsing/commandLine';
@@ -24,7 +30,16 @@ export async function refuseMistakenGroup(line: CommandLine, io: Io): Promise<Co
   const typed = line.kind === 'run' ? line : line.kind === 'mistake' ? line.typed : undefined;
   if (typed === undefined) return line;
   const advice = await suggestGroupCommand(typed.command, typed.args, io);
-  return advice === undefined ? line : usageError(typed.command, advice);
+  if (advice === undefined) return line;
+  // These commands exit with 1 for a log group or a stream that does not exist.
+  const isUnreadLog =
+    line.kind === 'run' &&
+    typed.command.operands?.startsWith('GROUP') === true &&
+    typed.args.values['exit-code'] !== true;
+  return {
+    ...usageError(typed.command, advice),
+    ...(isUnreadLog && { exitCode: exitCodes.found }),
+  };
 }
 
 /** Returns a message that ends with the command to run, or undefined if the arguments can be taken as they are. */

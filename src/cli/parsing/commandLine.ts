@@ -22,6 +22,8 @@ export type CommandLine =
       readonly kind: 'mistake';
       readonly message: string;
       readonly usage: string;
+      /** By default that of a usage error. */
+      readonly exitCode?: number;
       /** What was typed, if only its operands or a combination of options are wrong. */
       readonly typed?: { readonly command: CliCommand; readonly args: CommandArgs };
       /** The command line to use instead if there is no operand, but standard input has data. */

@@ -84,7 +84,7 @@ describe('the command that was meant', () => {
   ]) {
     it(`reads the right stream for ${what}`, async () => {
       const { code, suggestion = '' } = await run(...words, '--format', 'csv', ...connection());
-      assert.equal(code, 2);
+      assert.equal(code, words[0] === 'fetch' ? 1 : 2);
       const { output } = await run(...suggestion.replaceAll("'", '').split(' '));
       assert.deepEqual(output.match(/hsm-\w+/g), [hsm]);
     });
@@ -92,7 +92,7 @@ describe('the command that was meant', () => {
 
   it('says so if no cluster has the HSM', async () => {
     const { code, complaints } = await run('fetch', 'hsm-zzzzzzzzzzz', ...connection());
-    assert.equal(code, 2);
+    assert.equal(code, 1);
     assert.match(complaints, /No cluster in this account and region has its log/);
   });
 
