@@ -49,7 +49,11 @@ function appendTerm(search: string, term: string): string {
     (at) => `${search.slice(0, at)}${term} ${search.slice(at)}`,
   );
   const places = [last, ...earlier];
-  return places.find((text) => listTerms(text).sort().join('\n') === wanted) ?? last;
+  const apart = places.find((text) => listTerms(text).sort().join('\n') === wanted);
+  if (apart !== undefined) return apart;
+  // A lone `NOT` would claim a term on either side.
+  const grouped = `(${search}) ${term}`;
+  return listTerms(grouped).at(-1) === listTerms(term).at(-1) && starts.length > 0 ? grouped : last;
 }
 
 /** Replaces `since:` and `until:` by other terms, or by none. */

@@ -74,6 +74,10 @@ describe('an edit of a search', () => {
     assert.equal(withoutLastTerm('a  b (c OR "d e")'), 'a  b');
   });
 
+  it('puts a text in parentheses if a term can stand on neither side of it', () => {
+    assert.equal(appendTerms('NOT', 'hsm:x'), '(NOT) hsm:x');
+  });
+
   it('narrows the whole, however the text ends', () => {
     const outline = (text: string) =>
       parseSearch(text, clockOfNow(0))
