@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, searchedStreams } from '../../log/search/search';
-import { appendTerms, withTerm } from '../../log/search/searchEdits';
+import type { Search } from '../../log/search/search';
+import { appendTerms, applyEdits } from '../../log/search/searchEdits';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { clockOfNow } from '../../log/search/searchTimes';
 import type { PageAction } from './viewModel';
+import { parseSyntax, type TermNode } from '../../log/search/searchSyntax';
 
 /** The streams that a tab shows, out of the cluster that it has loaded. Every search is limited to them. */
 export class StreamScope {
@@ -19,8 +20,8 @@ export class StreamScope {
 
   /** The scope that a stored search has as its text; undefined unless it names whole streams. */
   static fromText(text: string): StreamScope | undefined {
-    const streams = searchedStreams(parseSearch(text, clockOfNow(0)));
-    return streams.length === 0 ? undefined : new StreamScope(streams);
+    const term = findStreamTerms(text).at(-1);
+    return term && new StreamScope(term.values.map((value) => value.text));
   }
 
   /** Writes the scope into a search that leaves the tab: for an export, a link or a saved search. */
@@ -30,13 +31,21 @@ export class StreamScope {
 
   /** Undoes `addTo`. A search for other streams, or for only some of these, stays as it is. */
   removeFrom(text: string): string {
-    const named = StreamScope.fromText(text)?.streams ?? [];
-    if (JSON.stringify(named.toSorted()) !== JSON.stringify(this.streams.toSorted())) return text;
-    return named.reduce(
-      (rest, name) => withTerm(rest, formatAnyOfTerm('hsm', [name]), 'none'),
-      text,
+    const own = findStreamTerms(text).findLast(
+      ({ values }) =>
+        values.length === this.streams.length &&
+        values.every((value) => this.streams.includes(value.text)),
     );
+    return own === undefined ? text : applyEdits(text, [{ from: own.from, to: own.to, text: '' }]);
   }
+}
+
+/** The terms that limit a whole search to streams with exactly these names. */
+function findStreamTerms(text: string): readonly TermNode[] {
+  return (parseSyntax(text) ?? [])
+    .filter((node) => node.kind === 'term')
+    .filter(({ field, isNot }) => field === 'hsm' && !isNot)
+    .filter(({ values }) => values.length > 0 && values.every(({ isQuoted }) => isQuoted));
 }
 
 export const leaveScopeId = 'leaveScope';

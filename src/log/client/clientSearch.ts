@@ -32,6 +32,8 @@ type HsmAt = (address: string) => string | undefined;
 export interface ClientLookups {
   /** Resolves an address to an HSM id. */
   readonly hsmAt?: HsmAt | undefined;
+  /** The name of the log's stream. `hsm:` takes it in quotes, as it does that of an audit log. */
+  readonly stream?: string;
   /** By row, 1 if it belongs to the failure with an id. */
   readonly rowsOfFailure?: (id: string) => Uint8Array;
 }
@@ -82,7 +84,7 @@ function withClientWords({ clientWords, ...term }: Term): Term {
 function buildKindTest(
   wanted: LeafCondition,
   log: ClientRows,
-  { hsmAt, rowsOfFailure }: ClientLookups,
+  { hsmAt, stream, rowsOfFailure }: ClientLookups,
 ): (sample: ClientLine, kind: number) => KindMatch {
   // The lines of a pattern have the same address and codes.
   const lineOf = (row: number): ClientLine =>
@@ -130,6 +132,8 @@ function buildKindTest(
         (sample.key !== undefined || log.isMixed(kind)) && ((row) => test(log.line(row)));
     }
     case 'hsm': {
+      if (wanted.values.some(({ text, isQuoted }) => isQuoted && text === stream))
+        return () => true;
       const isNamed = buildAddressTest(wanted.values, hsmAt);
       return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm));
     }

@@ -367,13 +367,13 @@ export class ExplorerTab implements vscode.Disposable {
   private leaveScope(): Promise<void> {
     const { live, table, views } = this;
     const event = views.current === 'events' ? table.detailedId : undefined;
-    const request = {
+    return this.replaceWith(explorerUri(this.document.address), {
       search: this.searchText,
       view: views.current,
       event,
-      live: live.mode === 'paused' ? 'on' : live.mode,
-    };
-    return this.replaceWith(explorerUri(this.document.address), request);
+      // The cluster's tab may be open and live already.
+      ...(live.mode !== 'off' && { live: live.mode === 'paused' ? 'on' : live.mode }),
+    });
   }
 
   private restore(state: PageState): void {

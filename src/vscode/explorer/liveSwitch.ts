@@ -7,9 +7,9 @@ import { liveCost } from '../../sources/tail/livePolicy';
 import type { TabLoading } from './tabLoading';
 import type { LoadedLogs, TailViewer } from '../../answers/loaders/logLoader';
 import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
-import { settleMs } from '../../sources/cache/streamCache';
 import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
+import { ArrivalTracker } from '../../answers/loaders/arrivalTracker';
 
 /**
  * `restored` follows a window reload: it polls, which is free, until the user resumes the live
@@ -25,10 +25,7 @@ export class LiveSwitch {
   mode: LiveMode = 'off';
   private isAsked = false;
   private frozen: LoadedLogs | undefined;
-  /** What Live has added since it was last switched on. It stays marked when Live is off. */
-  arrivals: Arrivals | undefined;
-  /** Whether Live began before the logs were read, so that their newest event was not known. */
-  private awaitsLogs = false;
+  private tracker: ArrivalTracker | undefined;
   /** The state that the context key was set to since the tab became active. */
   private contextKeyState: Overview['live'] | undefined;
   private readonly loading: TabLoading;
@@ -64,24 +61,21 @@ export class LiveSwitch {
 
   /** While paused, the time of the last event shown, Unix µs; otherwise Infinity. */
   get pausedAt(): number {
-    return this.state === 'paused' ? findLastEventUsecs(this.logs.logs) : Infinity;
+    if (this.state !== 'paused') return Infinity;
+    return Math.max(
+      0,
+      ...this.logs.logs.map(({ log }) => log.table.time(log.length - 1)).filter(Number.isFinite),
+    );
+  }
+
+  /** What Live has added since it was last switched on. It stays marked when Live is off. */
+  get arrivals(): Arrivals | undefined {
+    return this.tracker?.arrivals;
   }
 
   /** Call when the logs have changed. */
   update(): void {
-    if (this.awaitsLogs) this.markArrivals(this.arrivals?.sinceUsecs);
-  }
-
-  /** Marks all that is newer than the events that have been read. */
-  private markArrivals(startUsecs = this.document.source.now() * 1000): void {
-    const { isReading, loaded } = this.loading;
-    this.awaitsLogs = isReading || loaded.logs.length === 0;
-    const sinceUsecs = Math.min(startUsecs, (loaded.logs[0]?.readAt ?? Infinity) * 1000);
-    const own = loaded.logs.filter(({ origin }) => this.scope?.streams.includes(origin) !== false);
-    const newest = this.awaitsLogs ? sinceUsecs : findLastEventUsecs(own) + 1;
-    // A tail goes back no further than this, so an older event is no arrival.
-    const fromUsecs = Math.max(Math.min(newest, sinceUsecs), sinceUsecs - settleMs * 1000);
-    this.arrivals = { sinceUsecs, fromUsecs };
+    this.tracker?.update(this.loading.loaded, this.loading.isReading);
   }
 
   get notes(): readonly PageNote[] {
@@ -114,16 +108,14 @@ export class LiveSwitch {
   /** @param mode omit to restart in the same mode after a failure */
   set(mode = this.mode): void {
     if (mode === 'paused' && this.mode === 'off') return;
-    if (this.mode === 'off' && mode !== 'off') this.markArrivals();
+    if (this.mode === 'off' && mode !== 'off') {
+      this.tracker = new ArrivalTracker(this.document.source.now() * 1000, this.scope?.streams);
+      this.update();
+    }
     this.frozen = mode === 'paused' ? this.logs : undefined;
     this.mode = mode;
     if (mode !== 'paused') this.isAsked = mode === 'on';
     if (mode === 'off') this.loading.unfollow(this.viewer);
     else this.loading.follow(this.viewer);
   }
-}
-
-function findLastEventUsecs(logs: LoadedLogs['logs']): number {
-  const times = logs.map(({ log }) => log.table.time(log.length - 1));
-  return Math.max(0, ...times.filter(Number.isFinite));
 }

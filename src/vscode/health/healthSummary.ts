@@ -16,6 +16,8 @@ import type { HealthSummary } from '../../webview/health/messages';
 export interface HealthAssessment {
   /** The HSMs that have published their status recently. */
   readonly reporting: readonly HsmReading[];
+  /** Whether the status of some HSM could not be read. */
+  readonly lacksStatus: boolean;
   readonly unhealthy: readonly HsmReading[];
   /** The ids of the cluster and the HSMs that CloudHSM reports as degraded. */
   readonly degraded: readonly string[];
@@ -40,6 +42,7 @@ export function assessHealth(parts: HealthParts): HealthAssessment {
   const resources = facts ? [facts, ...facts.hsms] : [];
   return {
     reporting,
+    lacksStatus: status?.hsms.some(({ isUnread }) => isUnread) === true,
     unhealthy: reporting.filter(({ value = 0 }) => value > 0),
     degraded: resources.flatMap(({ id, state }) => (state === 'DEGRADED' ? id : [])),
     strained: readings.filter(

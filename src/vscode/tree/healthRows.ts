@@ -112,13 +112,13 @@ function formatWithLimit({ metric, limit }: MetricReading, value: number): strin
 
 /** The last row, which says how much is known about everything else. */
 function describeRest(
-  { reporting, unread }: HealthAssessment,
+  { reporting, lacksStatus, unread }: HealthAssessment,
   health: ClusterHealth,
   hasConcerns: boolean,
 ): Status {
   const { sentence, level } = summariseHealth(health);
   const tooltip = joinSentences(sentence, unread);
-  if (hasConcerns)
+  if (hasConcerns || (lacksStatus && reporting.length > 0))
     return { level: 'low', reason: vscode.l10n.t('Incomplete'), detail: unread, tooltip };
   if (reporting.length > 0)
     return { level, reason: vscode.l10n.t('All is well'), detail: unread || sentence, tooltip };

@@ -132,9 +132,13 @@ export class ClientTimeline {
       if (group !== undefined) this.visit(group, (position) => (own[this.rows[position] ?? 0] = 1));
       return own;
     });
-    for (const [index, { log }] of this.logs.entries()) {
+    for (const [index, { log, name }] of this.logs.entries()) {
       const start = this.starts[index];
-      const lookups = { hsmAt, rowsOfFailure: (id: string) => rowsOfFailure(id).subarray(start) };
+      const lookups = {
+        hsmAt,
+        stream: name,
+        rowsOfFailure: (id: string) => rowsOfFailure(id).subarray(start),
+      };
       found.set(yield* matchClientRows(log, terms, lookups), start);
     }
     return found;

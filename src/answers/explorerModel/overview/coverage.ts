@@ -123,18 +123,20 @@ function verdictNotes({ isPart, notTested }: Verdict, format: TimeFormatter): re
 
 /** `79 of 96 events, 412 client lines` */
 function formatCount(
-  { scopeCounts, clients, format }: ExplorerFacts,
+  { scopeCounts, scope, clients, format }: ExplorerFacts,
   eventCount: number,
   clientRowCount: number,
 ): string {
   const all = scopeCounts.kinds.reduce((sum, count) => sum + count, 0);
-  const { rows } = clients;
+  const rows = clients.rows.logs
+    .filter(({ name }) => scope?.streams.includes(name) !== false)
+    .reduce((sum, { log }) => sum + log.length, 0);
   const events = format.share(eventCount, all);
-  const lines = format.share(clientRowCount, rows.length);
+  const lines = format.share(clientRowCount, rows);
   const ofAudit = all === 1 ? l10n.t('{0} event', events) : l10n.t('{0} events', events);
-  if (rows.length === 0) return ofAudit;
+  if (rows === 0) return ofAudit;
   const ofClients =
-    rows.length === 1 ? l10n.t('{0} client line', lines) : l10n.t('{0} client lines', lines);
+    rows === 1 ? l10n.t('{0} client line', lines) : l10n.t('{0} client lines', lines);
   return all === 0 ? ofClients : `${ofAudit}, ${ofClients}`;
 }
 

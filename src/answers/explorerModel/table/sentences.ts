@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { shortHsm } from '../../../log/syntax/hsmId';
+import { shortHsm, isHsmName } from '../../../log/syntax/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/table/sender';
 import type { ReplayCommand } from '../../../log/reference/opcode';
@@ -27,6 +27,7 @@ import { toEventRef } from '../../../cluster/record/recordLog';
 import { type Sharing, readSharing, formatUnnamedUser } from '../../../cluster/record/sharing';
 import { isUnreceivedCopy } from '../columns/eventActions';
 import type { EventFolds } from './eventFolds';
+import { formatHsm } from '../../../cluster/phrases';
 
 /**
  * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
@@ -171,7 +172,9 @@ export function describeFold(context: SentenceContext, line: FoldSummary): RichT
       ? parts
       : [...parts, ...quiet(l10n.t('copied for another HSM, not seen to arrive'))];
   // A search may hide the HSMs that received it.
-  const others = line.hsms.filter((name) => name !== kind.hsm).map(shortHsm);
+  const others = line.hsms
+    .filter((name) => name !== kind.hsm)
+    .map((name) => (isHsmName(name) ? shortHsm(name) : formatHsm(name)));
   if (others.length === 0) return parts;
   return [...parts, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
 }

@@ -8,6 +8,7 @@ import { hsmFailurePattern, sharedFailurePattern } from '../reference/messages';
 import { reportsError } from './clientCodes';
 import { isErrorText, isStackFrame, isTypedCommand } from './errorForms';
 import { ownFormat, responseFormat } from './looksLikeClientLog';
+import { pkcs11ByName } from '../reference/pkcs11Codes';
 
 export interface OutputLine {
   readonly text: string;
@@ -28,24 +29,39 @@ const standardName = wholeWord(/pkcs ?#?11|pkcs11-tool|p11tool|cryptoki|crypto11
 /** Other things are called HSM too, so this counts only beside a known wording or code. */
 const deviceName = wholeWord(/(?:HSM|[Hh]sm)(?:s|1|(?:[A-Z][a-z]+)*)|(?:Sun)?PKCS11(?:[_-]\w+)?/);
 
-const pkcs11Code = /(?<![A-Za-z\d_+])CKR_(?!OK\b)[A-Z]{3}[A-Z\d_]*\b/;
-/** The HSM's codes, calls of PKCS #11, OpenSSL's engine, and commands of the CloudHSM CLI. */
+/** Anything that looks like a code of PKCS #11. Random tokens have such names too. */
+const codeName = /(?<![A-Za-z\d_+])CKR_[A-Z][A-Z\d_]*\b/g;
+/** A vendor's own code, unless it is part of a token. */
+const vendorCode = /(?<![\w+-])CKR_(?!OK\b)[A-Z]{3}[A-Z\d_]*(?![\w-])/;
+const pkcs11Function =
+  /C_(?:Initialize|Finalize|(?:Get|Set|Init|Generate)[A-Z]\w+|(?:Open|Close|CloseAll)Sessions?|Log(?:in|out)|(?:Create|Copy|Destroy|Find)Object\w*|(?:Encrypt|Decrypt|Digest|Sign|Verify)(?:Init|Update|Final)?|(?:Wrap|Unwrap|Derive)Key)/;
+/** A call of PKCS #11 that has failed. Programs print this even after a file name and a line, as compilers do. */
+const failedCall = new RegExp(
+  String.raw`\b${pkcs11Function.source}(?:\(\))? (?:failed|returned)|\bpkcs11: 0x[\dA-F]+: CKR_`,
+);
+/** The HSM's codes, messages of SDK 3 and of OpenSSL's engine, and commands of the CloudHSM CLI. */
 const knownOutput =
-  /\bRET_(?:USER|MXN)_[A-Z]|\bC_[A-Z][a-z]\w+(?:\(\))? (?:failed|returned)|\bNode id \d+ (?:and err state|status:) *0x|:(?:pkcs11 engine|libp11):|\bcloudhsm-cli(?:\.exe"?)? (?:cluster|crypto|interactive|key|login|quorum|user)\b/;
+  /\bRET_(?:USER|MXN)_[A-Z]|\bNode id \d+ (?:and err state|status:) *0x|:(?:pkcs11 engine|libp11):|\bcloudhsm-cli(?:\.exe"?)? (?:cluster|crypto|interactive|key|login|quorum|user)\b/;
 
 /** The client's files, and the packages and exceptions of its libraries, as errors and stack frames name them. */
 const libraryName =
-  /\/opt\/cloudhsm\/|\\CloudHSM\\|\blibcloudhsm_|\bcom[./](?:amazonaws[./]cloudhsm|cavium)[./]|\bsecurity\.pkcs11\.|(?:CloudH(?:sm|SM)|P(?:kcs|y?KCS)11|Cryptoki)\w{0,64}(?:Exception|Error)\b/;
+  /\/opt\/cloudhsm\/|\\CloudHSM\\|\blibcloudhsm_|\bcloudhsm_(?:jce|pkcs11)\b|\bcom[./](?:amazonaws[./]cloudhsm|cavium)[./]|\bsecurity\.pkcs11\.|(?:CloudH(?:sm|SM)|P(?:kcs|y?KCS)11|Cryptoki)\w{0,64}(?:Exception|Error)\b/;
 const libraryFrame = /[ ./\\](?:pkcs11(?:js|interop)?|pykcs11|cryptoki|crypto11)[./\\]/i;
-const productWord = wholeWord(/CloudH(?:SM|sm)(?:[A-Z][a-z]+)*/);
+const productWord = wholeWord(/CloudH(?:SM|sm)(?:[A-Z][a-z]+)*|cloudhsm/);
 /** What fails when PKCS #11 is used, as opposed to built or installed. */
 const operation = wholeWord(
   /log ?in|sign(?:ing|ature)?|(?:en|de)crypt\w*|(?:un)?wrap\w*|keys?|keystore|sessions?|tokens?|slots?|pin|provider|initiali[sz]\w+|connect\w*|(?<=11 )(?:error|exception|failure|call|operation|module|library)|load/i,
 );
 
-/** A message of a compiler, a linker or `configure`, or the line of source code that it quotes. */
+/** A line of source code as a compiler quotes it. */
+const quotedSource = /^\s*\d+ +\| /;
+/** A message of a compiler, a linker or `configure`. */
 const compilerLine =
-  /\w\.[a-z]{1,4}(?::\d+(?::\d+)?: (?:fatal )?(?:error|warning|note)\b|:\d+:\d+: undefined|:\[\d+,\d+\]|\([\d,]+\) ?: (?:error|warning))|^\s*\d* +\| |^error\[E\d+\]|^configure: |undefined reference to /;
+  /\w\.[a-z]{1,4}(?::\d+(?::\d+)?: (?:fatal )?(?:error|warning|note)\b|:\d+:\d+: undefined|:\[\d+,\d+\]|\([\d,]+\) ?: (?:error|warning))|^error\[E\d+\]|^configure: |undefined reference to /;
+
+/** The output of a build tool. Its errors name libraries and their files without having run them. */
+const buildOutput =
+  /gyp ERR!|\bsetup\.py\b|^CMake Error|\bmeson\.build\b|^make(?:\[\d+\])?: |could not compile|\bbuild fail|Could not resolve dependencies|\bRUN go build/im;
 
 /** Whether some line proves that the output is ours. */
 export function* findClientEvidence(output: readonly OutputLine[]): Steps<boolean> {
@@ -55,8 +71,12 @@ export function* findClientEvidence(output: readonly OutputLine[]): Steps<boolea
     output.some((line) => isTypedCommand(line.text) && hasName(line.text));
   // An answer of the CloudHSM CLI spans lines.
   if (responseFormat.test(text) && (isNamed || hasName(text))) return true;
+  const isBuild = buildOutput.test(text);
   for (const [index, line] of output.entries()) {
-    if (isEvidence(line, isNamed) && !isFromCompiler(line.text)) return true;
+    if (ownFormat.test(line.text)) return true;
+    if (failedCall.test(line.text) && !quotedSource.test(line.text)) return true;
+    const isOurs = isEvidence(line, isNamed) || (!isBuild && isErrorOfLibrary(line.text));
+    if (isOurs && !isFromCompiler(line.text)) return true;
     if (index % linesPerStep === 0) yield;
   }
   return false;
@@ -68,12 +88,17 @@ function hasName(text: string): boolean {
 
 /** @param isNamed whether the text names CloudHSM, or has a command that uses an HSM */
 function isEvidence({ text, isMention }: OutputLine, isNamed: boolean): boolean {
-  if (ownFormat.test(text) || knownOutput.test(text)) return true;
-  if (pkcs11Code.test(text)) return !isMention;
-  if (isNamed || hasName(text)) {
-    if (hsmFailurePattern.test(text) || sharedFailurePattern.test(text)) return true;
-    if (hasName(text) && reportsError(text)) return true;
-  }
+  if (knownOutput.test(text)) return true;
+  const codes = text.match(codeName) ?? [];
+  if (vendorCode.test(text) || codes.some((name) => name !== 'CKR_OK' && pkcs11ByName(name)))
+    return !isMention;
+  if (!isNamed && !hasName(text)) return false;
+  if (hsmFailurePattern.test(text) || sharedFailurePattern.test(text)) return true;
+  return hasName(text) && reportsError(text);
+}
+
+/** Whether a line is an error or a stack frame that names the client, or a library for PKCS #11. */
+function isErrorOfLibrary(text: string): boolean {
   if (libraryFrame.test(text) && isStackFrame(text)) return true;
   if (libraryName.test(text)) return isStackFrame(text) || isErrorText(text);
   const isAboutUse = productWord.test(text) || (standardName.test(text) && operation.test(text));
@@ -81,5 +106,9 @@ function isEvidence({ text, isMention }: OutputLine, isNamed: boolean): boolean 
 }
 
 function isFromCompiler(text: string): boolean {
-  return compilerLine.test(text) || (/^\s/.test(text) && sourceCodeLine.test(text));
+  return (
+    compilerLine.test(text) ||
+    quotedSource.test(text) ||
+    (/^\s/.test(text) && sourceCodeLine.test(text))
+  );
 }

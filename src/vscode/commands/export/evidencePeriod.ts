@@ -2,7 +2,7 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { UsecsRange } from '../../../log/time/units';
-import { clusterUri } from '../../addresses/explorerAddress';
+import { clusterUri, parseStreamScope } from '../../addresses/explorerAddress';
 import { pickItem } from '../../ui/prompts';
 import type { ChosenEvents } from '../activeLog';
 import type { CommandContext } from '../context';
@@ -46,12 +46,16 @@ export async function askForEvidenceEvents(
   const isPart = displayed.logs.some(({ contiguousPart }) => contiguousPart !== undefined);
   if (last === undefined || (last.search === displayed.address.search && !isPart))
     return getContiguousEvents(context);
+  const tab = context.activeExplorer()?.document;
+  const isOfStreams = tab !== undefined && parseStreamScope(tab.uri) !== undefined;
   const reportItem = {
     label: last.search === '' ? vscode.l10n.t('The whole log') : last.name,
-    description: vscode.l10n.t('as in the last report'),
+    description: isOfStreams
+      ? vscode.l10n.t('the whole cluster, as in the last report')
+      : vscode.l10n.t('as in the last report'),
   };
   const items = [reportItem, { label: vscode.l10n.t('What is shown') }];
-  const explored = context.activeExplorer()?.document.address;
+  const explored = tab?.address;
   const choice = await pickItem(items, {
     title: vscode.l10n.t('Export evidence of which period?'),
   });

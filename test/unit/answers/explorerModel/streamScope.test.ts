@@ -7,6 +7,7 @@ import type { Overview } from '../../../../src/answers/explorerModel/viewModel';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { hsmNames, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { eventLinesOf, textOf } from '../../../fixtures/exploredCluster';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 
 const { first, second, third } = hsmNames;
 
@@ -128,6 +129,19 @@ describe('the explorer with a stream as its scope', () => {
   });
 });
 
+describe('the explorer with a stream of client logs as its scope', () => {
+  it('shows and counts the lines of that stream', () => {
+    const line =
+      '2026-04-17T10:00:01.000Z ERROR [123] ThreadId(1) [cloudhsm_pkcs11::login] C_Login failed, returning 0x000000a0\n';
+    const clients = ['task/1', 'task/12'].map((name, at) => ({
+      name,
+      log: atOnce(indexClientLog(line.repeat(2 + at))),
+    }));
+    const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' }, new StreamScope(['task/1']));
+    assert.equal(atOnce(model.setLogs([], false, { clients })).coverage.count, '2 client lines');
+  });
+});
+
 describe('the explorer of one file', () => {
   it('shows the file as no HSM: in no column, filter, lane or summary', () => {
     const { log } = logs[0]!;
@@ -143,7 +157,14 @@ describe('a scope in the text of a search', () => {
   const scope = new StreamScope(['lab/a "b", c']);
 
   it('is found and removed again', () => {
-    for (const typed of ['', 'failed user:a,b', '"wrong password" since:2h']) {
+    for (const typed of [
+      '',
+      'hsm:lab',
+      '-hsm:other',
+      'hsm:"other" failed',
+      'failed user:a,b',
+      '"wrong password" since:2h',
+    ]) {
       const text = scope.addTo(typed);
       assert.deepEqual(StreamScope.fromText(text)?.streams, scope.streams);
       assert.equal(scope.removeFrom(text), typed);

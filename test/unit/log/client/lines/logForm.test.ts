@@ -79,6 +79,13 @@ const foreignLogs = {
   'a build of Java':
     '[ERROR] /src/Signer.java:[3,35] package com.amazonaws.cloudhsm.jce does not exist',
   'a build of Rust': 'error: failed to run custom build command for `cryptoki-sys v0.1.8` (pkcs11)',
+  'a build of a Node.js add-on':
+    'npm error path /app/node_modules/pkcs11js\nnpm error gyp ERR! build error\nnpm error     at ChildProcess.onExit (/app/node_modules/pkcs11js/node_modules/node-gyp/lib/build.js:194:23)',
+  'a build of a Python package':
+    'Traceback (most recent call last):\n  File "/tmp/pip/pkcs11/setup.py", line 3, in <module>\nImportError: Cython',
+  'a build that make ends': 'Error: failed to build pkcs11 provider\nmake: *** [all] Error 1',
+  'CKR_ between the dashes of a token': `${time} INFO token eyJhbGciOiJIUzI1-CKR_QWE4_A-x9 ok`,
+  'a table that is named like a call': `${time} ERROR C_Order failed validation, id=qHSMz`,
   'a failed installation': 'ERROR: Failed building wheel for python-pkcs11',
   'a package that is installed': `${time} Installing cloudhsm-cli x86_64\n${time} ERROR disk full`,
   'a VPN’s banner': `OpenVPN 2.6.3 [LZ4] [PKCS11]\n${time} VERIFY ERROR: depth=1, error=CA certificate key too weak`,
@@ -90,6 +97,10 @@ const foreignLogs = {
 const unknownErrors = {
   'an error that names CloudHSM': `${time} ERROR CloudHSM is unavailable, giving up`,
   'an error in using PKCS #11': `${time} ERROR PKCS#11 login did not work`,
+  'an error that names it in lower case': `${time} ERROR cloudhsm login failed for user app`,
+  'an error after Go’s file and line': `${time} main.go:42: error: pkcs11: 0xB3: CKR_SESSION_HANDLE_INVALID`,
+  'a missing native library':
+    'java.lang.UnsatisfiedLinkError: no cloudhsm_jce in java.library.path',
   'an exception of a library': 'Net.Pkcs11Interop.Common.Pkcs11Exception: Method failed',
   'a frame of the JCE provider':
     'java.lang.NullPointerException\n\tat com.amazonaws.cloudhsm.jce.provider.Aes.init(Aes.java:3)',

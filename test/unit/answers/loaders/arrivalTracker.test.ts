@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { ArrivalTracker } from '../../../../src/answers/loaders/arrivalTracker';
+import type { LoadedLogs } from '../../../../src/answers/loaders/logLoader';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { loginOf } from '../../../extension/auditTexts';
+
+const usecsOf = (minute: number): number => Date.UTC(2026, 2, 2, 5, minute) * 1000;
+
+/** Streams with logins at these minutes after 05:00, read at `readMinute`. */
+function loaded(
+  readMinute: number,
+  streams: Readonly<Record<string, readonly number[]>>,
+): LoadedLogs {
+  const logs = Object.entries(streams).map(([name, minutes]) => {
+    const texts = minutes.map((minute, sequence) =>
+      loginOf('signer', { sequence, usecs: BigInt(usecsOf(minute)) }),
+    );
+    return {
+      name,
+      origin: name,
+      log: AuditLog.of(texts.join('\n\n')),
+      readAt: usecsOf(readMinute) / 1000,
+    };
+  });
+  return { logs, edition: 0, progressText: '' };
+}
+
+/** Starts Live at a minute, and shows it each state of the logs. `undefined` stands for a read in progress. */
+function track(
+  startMinute: number,
+  states: readonly (LoadedLogs | undefined)[],
+  streams?: readonly string[],
+) {
+  const tracker = new ArrivalTracker(usecsOf(startMinute), streams);
+  for (const state of states) tracker.update(state ?? loaded(0, {}), state === undefined);
+  return tracker.arrivals;
+}
+
+describe('the start of what Live adds', () => {
+  it('is after the newest event, and is named by the time of the last reading', () => {
+    assert.deepEqual(track(40, [loaded(24, { a: [0, 20] })]), {
+      sinceUsecs: usecsOf(24),
+      fromUsecs: usecsOf(20) + 1,
+    });
+  });
+
+  it('is after the events of an earlier live session, which are newer than the last reading', () => {
+    assert.deepEqual(track(40, [loaded(24, { a: [20, 30] })]), {
+      sinceUsecs: usecsOf(30),
+      fromUsecs: usecsOf(30) + 1,
+    });
+  });
+
+  it('moves back to an event that a lagging stream delivers late', () => {
+    const states = [loaded(24, { a: [23], b: [10] }), loaded(24, { a: [23], b: [10, 22] })];
+    assert.equal(track(24, states).fromUsecs, usecsOf(22));
+    assert.equal(track(24, states, ['a']).fromUsecs, usecsOf(23) + 1);
+  });
+
+  it('stays if older events are read', () => {
+    const states = [loaded(24, { a: [23] }), loaded(24, { a: [5, 23], b: [10, 22] })];
+    assert.equal(track(24, states).fromUsecs, usecsOf(23) + 1);
+  });
+
+  it('includes what arrives while the logs are first read', () => {
+    assert.equal(track(24, [undefined, loaded(24, { a: [20, 25] })]).fromUsecs, usecsOf(24) + 1);
+  });
+});
