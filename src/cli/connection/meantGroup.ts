@@ -50,7 +50,9 @@ async function suggestGroupCommand(
 ): Promise<string | undefined> {
   if (command.operands?.includes('GROUP') !== true) return undefined;
   const takesFiles = command.operands.startsWith('FILE…');
-  const names = args.operands.filter((word) => !takesFiles || io.identify?.(word) === undefined);
+  const mayBeFile = (word: string): boolean =>
+    takesFiles && (io.identify === undefined || io.identify(word) !== undefined);
+  const names = args.operands.filter((word) => !mayBeFile(word));
   const address = names.find((word) => parseConsoleAddress(word) !== undefined);
   if (address !== undefined) return suggestForAddress(command, args, address);
   const [hsm = ''] = names;
