@@ -16,6 +16,7 @@ import { checkpointOption, readCheckpointOption } from './checkpointOption';
 import type { Baseline } from './sarifBaseline';
 import { overlapsLog } from '../../log/search/searchTimes';
 import { withLogEnd } from '../../log/search/noMatchExplainer';
+import { limitToPeriod } from '../../log/search/search';
 
 export const auditInputs: Readonly<Record<string, CliOption>> = {
   period: {
@@ -68,7 +69,7 @@ export async function auditCluster(
   problems.reportIrregularities();
   try {
     const where = resolveSearch(search, record.names, io);
-    diagnoseWhere(set, where, io);
+    diagnoseWhere(set, where && limitToPeriod(where, period), io);
     const checkpoint = await verifying.tester?.result(problems, statusRunner(io), now);
     const safety = await fetchLogSafety(set);
     const steps = auditLogs(set, rules, { ...period, where, checkpoint, safety });

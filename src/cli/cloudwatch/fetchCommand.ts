@@ -4,7 +4,7 @@ import { systemClock } from '../../sources/clock';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
-import { tailOption, validateTail } from '../decode/tailOption';
+import { tailCount, tailOption, validateTail } from '../decode/tailOption';
 import { filterEntries } from '../../sources/fetch/newestEvents';
 import { exitCodeOption } from '../options/inputOptions';
 import { printNote, type Io } from '../io';
@@ -35,6 +35,7 @@ import {
   validateTimeRange,
   untilOption,
 } from '../options/timeOption';
+import { FetchDiagnosis } from './fetchDiagnosis';
 
 export const fetchCommand: CliCommand = {
   name: 'fetch',
@@ -75,7 +76,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   const query = buildSearchQuery(args);
   // Filtering on the server transfers less.
   if (buildFilterPattern(query) !== '') return searchAndPrint(args, io, signal, Infinity);
-  printNote(io, ...searchWarnings(args));
+  printNote(io, ...searchWarnings(args, { isDiagnosed: true }));
   const { source, cluster, range, printer } = await resolveEventRequest(
     args,
     io,
@@ -96,16 +97,22 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     onProgress: ({ events, pages, pagesLeft }) =>
       progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
   });
+  const diagnosis = query.where && new FetchDiagnosis(query.where);
   await progress.during(async () => {
     for await (const events of bufferUntilRecognised(fetched.events())) {
       if (fetched.unread.length > 0) io.requireExitCode?.();
-      await printer.print(filterEntries(query, events));
+      const found = filterEntries(query, events);
+      diagnosis?.observe(events, found.length);
+      await printer.print(found);
       if (printer.isFull) break;
     }
   });
   const { unread } = fetched;
   await printer.end();
-  if (printer.count === 0 && unread.length === 0) {
+  const isWhole = unread.length === 0 && !printer.isFull && tailCount(args) === undefined;
+  const doubts = diagnosis?.conclude(isWhole, io) ?? '';
+  if (doubts !== '') printNote(io, doubts);
+  if (printer.count === 0 && unread.length === 0 && !(isWhole && doubts !== '')) {
     const { since, until, where } = args.values;
     const isPart = (since ?? until) !== undefined;
     const sentence =

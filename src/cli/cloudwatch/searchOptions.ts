@@ -120,8 +120,11 @@ export function buildSearchQuery(args: CommandArgs): SearchQuery {
   };
 }
 
-/** Notes about a search: unknown opcodes, doubtful terms, and how much CloudWatch can filter. */
-export function searchWarnings(args: CommandArgs): readonly string[] {
+/**
+ * Notes about a search: unknown opcodes, doubtful terms, and how much CloudWatch can filter.
+ * @param isDiagnosed whether its terms will be tested on the events, which says more
+ */
+export function searchWarnings(args: CommandArgs, { isDiagnosed = false } = {}): readonly string[] {
   const opcodes = stringValues(args, 'opcode').flatMap(
     (word) => unknownOpcodeMessage(normaliseOpcode(word)) ?? [],
   );
@@ -130,7 +133,7 @@ export function searchWarnings(args: CommandArgs): readonly string[] {
   const notes = [...opcodes, ...clientLogNotes(args, query)];
   if (where === undefined) return notes;
   const pattern = buildFilterPattern(query);
-  const diagnosis = formatWhereDiagnosis(diagnoseWithoutEvents(where));
+  const diagnosis = isDiagnosed ? '' : formatWhereDiagnosis(diagnoseWithoutEvents(where));
   return [
     ...notes,
     ...where.faults.map(({ sentence }) => sentence),

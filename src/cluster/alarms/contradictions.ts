@@ -1,4 +1,8 @@
-import { categoryOpcodes, opcodesOf } from '../../log/cloudwatchSearch/searchCommands';
+import {
+  categoryOpcodes,
+  opcodesOf,
+  findsOnlyLogins,
+} from '../../log/cloudwatchSearch/searchCommands';
 import { addTo } from '../../log/collections/maps';
 import { sessionBits } from '../../log/event/sessionHandle';
 import {
@@ -27,9 +31,13 @@ const maxSteps = 5000;
 export function isContradictory(terms: readonly Term[]): boolean {
   const choices = new Map<LeafCondition, Choice>();
   const examples = new Map<string, (readonly string[])[]>();
+  const isOfLogins = findsOnlyLogins(terms);
   for (const { wanted } of leavesOf(terms)) {
     if (isGroup(wanted)) continue;
-    const choice = toChoice(wanted);
+    // A login names only the user who sent it.
+    const choice = toChoice(
+      isOfLogins && wanted.kind === 'user' ? { ...wanted, kind: 'by' } : wanted,
+    );
     choices.set(wanted, choice);
     addTo(examples, choice.property, choice.examples);
   }

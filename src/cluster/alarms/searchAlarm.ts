@@ -97,8 +97,9 @@ function combineSearch({ stream, query: { filter, text, where } }: WatchedSearch
 /** Undefined unless a filter pattern matches exactly what the terms find. */
 function toExactPattern(terms: readonly Term[]): string | undefined {
   const parts = terms.map(({ isNot, wanted }) => {
-    // CloudFormation would resolve `{{resolve:…}}`, and has no escape for it.
-    const term = wanted.kind === 'text' && !wanted.text.includes('{{') && patternTerm(wanted.text);
+    // CloudFormation would resolve `{{resolve:…}}`, and has no escape for it. A typographic apostrophe also matches a plain one.
+    const term =
+      wanted.kind === 'text' && !/\{\{|[‘’]/.test(wanted.text) && patternTerm(wanted.text);
     return term ? `${isNot ? '-' : ''}${term}` : undefined;
   });
   if (parts.includes(undefined) || terms.every(({ isNot }) => isNot)) return undefined;

@@ -71,7 +71,7 @@ function translateCondition(
 ): readonly string[] | undefined {
   switch (wanted.kind) {
     case 'text': {
-      const exact = escapeRegex(wanted.text);
+      const exact = wanted.text.split(/[‘’]/).map(escapeRegex).join("('|‘|’)");
       const text = isInGroup ? exact.replace(/(?: |\\x09)+/g, String.raw`[ \t]+`) : exact;
       return [`@message like /${text}/`];
     }

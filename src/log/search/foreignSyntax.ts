@@ -14,13 +14,21 @@ export interface Translation {
 const insightsQuery = /^\s*(?:fields|filter|stats|parse|display)\s[^]*[@|]|@message\s+like\b/i;
 const pipeline =
   /\| *(?:stats|table|head|tail|sort|top|dedup|timechart|where|search|grep|wc|limit|count)\b.*/i;
+/** A command after a pipe that only narrows the search, and `-v` if it has that. */
+const pipedFilter = / *\| *(?:grep|search|where) +(?:-[iEFw]+ +)*(-[iEFw]*v[iEFw]* +)?/gi;
 const jsonPattern = /^\s*\{[\s(]*\$\./;
 const regularExpression =
   /(?<!\S)(?:\/[^/\s]+\/i?|%[^%\s]+%)(?!\S)|\.[*+]|(?<!\S)\^\w|\w\$(?!\S)|\\[bdsw|]|\[\w-\w|\w\([^\s()|]*\|/;
 const quotedText = /("(?:\\.|[^"\\])*"?)/;
 
-/** Explains a minus that matches something, but hardly does what was meant. */
-export function explainStrayMinus(text: string): string | undefined {
+/** An operator at either end, which is taken for a word and found inside others. */
+const danglingOperator = /^\s*(?:or|OR|and)\s+(?=\S)|(?<=\S)\s+(?:or|OR|and)\s*$/;
+
+/** Explains a minus or an operator that matches something, but hardly does what was meant. */
+export function explainStraySign(text: string): string | undefined {
+  const operator = danglingOperator.exec(withoutQuotes(text))?.[0].trim();
+  if (operator !== undefined)
+    return l10n.t('“{0}” has a term on only one side, so it is searched for as a word.', operator);
   const option = /^(?:grep +)?(-[iEFwv]{1,3}) +\S/.exec(text)?.[1];
   if (option !== undefined)
     return l10n.t('“{0}” excludes the events with these letters. A search has no options.', option);
@@ -36,7 +44,7 @@ function withoutQuotes(text: string): string {
     .join('');
 }
 
-/** Changes what/** Changes what is not in quotes. */
+/** Changes what is not in quotes. */
 function outsideQuotes(text: string, change: (part: string) => string): string {
   return text
     .split(quotedText)
@@ -60,7 +68,10 @@ export function translateSearch(text: string): Translation | undefined {
       '{0} looks like a command after a pipe. In a search, | means OR.',
       `“${printable(pipe[0], 40)}”`,
     );
-    const head = text.slice(0, pipe.index).trim();
+    const head = text
+      .replace(pipedFilter, (_, invert?: string) => (invert ? ' -' : ' '))
+      .replace(pipeline, '')
+      .trim();
     return { sentence, text: translateSearch(head)?.text ?? head };
   }
   if (jsonPattern.test(text)) {
@@ -80,7 +91,10 @@ export function translateSearch(text: string): Translation | undefined {
       text: outsideQuotes(text, (part) => part.replace(/\S+/g, simplifyExpression)),
     };
   }
-  const plain = outsideQuotes(text, (part) =>
+  const whole = danglingOperator.test(withoutQuotes(text))
+    ? text.replace(danglingOperator, '')
+    : text;
+  const plain = outsideQuotes(whole, (part) =>
     habits.reduce((changed, habit) => habit(changed), part),
   );
   const meant = balanceParentheses(suggestColonSyntax(plain) ?? plain);

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../collections/slices';
 import { printable } from '../text/printable';
 import { referenceValues } from './corrections';
-import { translateSearch, type Translation, explainStrayMinus } from './foreignSyntax';
+import { translateSearch, type Translation, explainStraySign } from './foreignSyntax';
 import { parseSearch } from './parseSearch';
 import { limitToPeriod, narrowSearch, noSearch, type Search } from './search';
 import { applyEdits } from './searchEdits';
@@ -94,8 +94,18 @@ export class SearchDiagnoser {
     return (
       this.found === 0 ||
       this.unmatched.length > 0 ||
-      explainStrayMinus(this.search.text) !== undefined
+      explainStraySign(this.search.text) !== undefined
     );
+  }
+
+  /** Whether a term that matches nothing explains the result. An idle exclusion or alternative does not empty it. */
+  private get isUnmatchedToBlame(): boolean {
+    const { found, parts, unmatched } = this;
+    const isUnmatched = (part: SearchPart): boolean =>
+      unmatched.some(({ from }) => from === part.from);
+    const emptiesRoot = ({ root }: SearchPart): boolean =>
+      parts.every((part) => part.root !== root || (isUnmatched(part) && !part.node.isNot));
+    return found > 0 ? unmatched.length > 0 : unmatched.some(emptiesRoot);
   }
 
   /** @param found how many of these events the search itself finds */
@@ -152,7 +162,7 @@ export class SearchDiagnoser {
     const isEmpty = found === 0;
     if (
       text.length > maxOfferLength ||
-      (isEmpty && unmatched.length === 0 && this.atOtherTimes.count > 0)
+      (isEmpty && !this.isUnmatchedToBlame && this.atOtherTimes.count > 0)
     )
       return [];
     const translated = this.translation?.text;
@@ -164,7 +174,7 @@ export class SearchDiagnoser {
       ...(unmatched.length > 0
         ? proposeCorrections(text, unmatched, values(), isEmpty)
         : [{ text: applyEdits(text, outcomes), isSlip: true }]),
-      ...(isEmpty && unmatched.length === 0 ? proposeDrops(text) : []),
+      ...(isEmpty && !this.isUnmatchedToBlame ? proposeDrops(text) : []),
     ];
     const works = (proposal: Proposal): boolean =>
       proposal.text !== text &&
@@ -206,12 +216,12 @@ export class SearchDiagnoser {
       reading === undefined
         ? []
         : [l10n.t('The search is read as “{0}”.', printable(reading, 200))];
-    // A client's messages have dashes.
-    const minus = context.content === 'events' ? explainStrayMinus(this.search.text) : undefined;
-    if (minus !== undefined) readings.push(minus);
+    // A client's messages have dashes, and may end in “or”.
+    const stray = context.content === 'events' ? explainStraySign(this.search.text) : undefined;
+    if (stray !== undefined) readings.push(stray);
     const language = unmatched.length > 0 ? this.translation?.sentence : undefined;
     if (language !== undefined) return { sentences: [language], offer };
-    if (unmatched.length > 0) {
+    if (this.isUnmatchedToBlame || (isUnsure && unmatched.length > 0)) {
       const isTold =
         (found === 0 && !isUnsure) || offer?.isSlip === true || !(context.isScript || isUnsure);
       if (!isTold) return { sentences: readings };
@@ -226,9 +236,10 @@ export class SearchDiagnoser {
     if (found > 0 || isUnsure) {
       const words = offer === undefined ? [] : findOutcomeWords(this.parts);
       const outcome = l10n.t('{0} is searched for as a word, not as an outcome.', nameParts(words));
-      const sentences = minus === undefined && words.length > 0 ? [...readings, outcome] : readings;
+      const sentences = stray === undefined && words.length > 0 ? [...readings, outcome] : readings;
       return { sentences, ...(sentences.length > 0 && { offer }) };
     }
+    if (unmatched.length > 0) readings.push(this.unmatchedMessage(unmatched, context));
     if (atOtherTimes.count > 0 || this.parts.length === 0) {
       // What was fetched for a period says nothing about other times.
       return {
@@ -251,7 +262,8 @@ export class SearchDiagnoser {
     const names = this.withScope(nameParts(parts));
     if (context.tested === 'too little') return l10n.t('Perhaps nothing matches {0}.', names);
     const areExcluded = parts.every(({ node }) => node.isNot);
-    if (this.found === 0 && !areExcluded) return noMatchMessage(names, context);
+    if (this.found === 0 && this.isUnmatchedToBlame && !areExcluded)
+      return noMatchMessage(names, context);
     const sentence =
       context.tested === 'all'
         ? l10n.t('Nothing matches {0}', names)

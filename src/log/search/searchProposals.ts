@@ -2,7 +2,7 @@
 import { listCorrections, outcomeTerm, type Correction } from './corrections';
 import { applyEdits, type TextEdit } from './searchEdits';
 import { searchFieldOf } from './searchFields';
-import { isTimeNode, leafNodes, parseSyntax, type TermNode } from './searchSyntax';
+import { isTimeNode, leafNodes, parseSyntax, type SyntaxNode, type TermNode } from './searchSyntax';
 import { quoteSearchValue, type Offsets, type TypedValue } from './searchTokens';
 import type { KnownValue } from './suggestions';
 
@@ -12,6 +12,8 @@ export interface SearchPart extends Offsets {
   readonly typed: string;
   readonly node: TermNode;
   readonly value: TypedValue;
+  /** The outermost group around it, or its own term. */
+  readonly root: SyntaxNode;
   /** Whether it stands outside all groups and lists. */
   readonly isAlone: boolean;
 }
@@ -35,12 +37,13 @@ interface Choice {
 const maxProposals = 10;
 
 export function listSearchParts(text: string): readonly SearchPart[] {
-  const roots = parseSyntax(text) ?? [];
-  return leafNodes(roots).flatMap((node) => {
+  const leaves = (parseSyntax(text) ?? []).flatMap((root) =>
+    leafNodes([root]).map((node) => ({ node, root })),
+  );
+  return leaves.flatMap(({ node, root }) => {
     const { field, start, to, values } = node;
     const [first] = values;
     if (first === undefined || isTimeNode(node)) return [];
-    const isRoot = roots.some((root) => root.kind === 'term' && root.from === node.from);
     const isList = values.length > 1 && searchFieldOf(field ?? '') !== undefined;
     // A shared field, or the `is:` of `not ok`, stands elsewhere or nowhere.
     const hasOwnField = field === undefined || text.startsWith(`${field}:`, start);
@@ -50,7 +53,7 @@ export function listSearchParts(text: string): readonly SearchPart[] {
       at = from + value.typed.length;
       const typed =
         isList || !hasOwnField ? `${field ?? ''}:${value.typed}` : text.slice(start, to);
-      return { from, to: at, typed, node, value, isAlone: isRoot && !isList };
+      return { from, to: at, typed, node, value, root, isAlone: root.kind === 'term' && !isList };
     });
   });
 }
@@ -86,9 +89,10 @@ export function proposeCorrections(
       .slice(0, maxProposals);
   }
   return choices.map(({ edits, isSlip }) => {
-    const isDrop = edits.every((edit) => edit.text === '');
-    const dropped = edits.map(({ from, to }) => text.slice(from, to)).join(' ');
-    return { text: applyEdits(text, edits), isSlip, ...(isDrop && { dropped }) };
+    const dropped = edits
+      .flatMap((edit) => (edit.text === '' ? text.slice(edit.from, edit.to) : []))
+      .join(' ');
+    return { text: applyEdits(text, edits), isSlip, ...(dropped !== '' && { dropped }) };
   });
 }
 

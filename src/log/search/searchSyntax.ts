@@ -9,8 +9,8 @@ import {
 } from './searchTokens';
 import { outcomeNamed } from './valueMatching';
 
-/** Far more than anybody types, and little enough to parse at each letter. */
-export const searchLimits = { characters: 100_000, terms: 500, depth: 20 } as const;
+/** More than a command line can hold, because scripts write long lists of keys. */
+export const searchLimits = { characters: 200_000, terms: 20_000, depth: 20 } as const;
 
 /** Its offsets include a minus or NOT. */
 export interface TermNode extends TermToken {

@@ -218,6 +218,7 @@ describe('the alarm of a search', () => {
       ['since:2026-03-12', /finds every event/],
       ['*', /finds every event/],
       ['opcode:login opcode:logout', /could never fire.*put OR between them/],
+      ['opcode:CN_LOGIN user:admin user:root', /could never fire/],
       ['what:login opcode:CN_WRAP_KEY', /could never fire/],
       ['"a" -"a"', /could never fire/],
       ['is:failed OR backup', /cannot test backup:/],

@@ -44,6 +44,13 @@ describe('the diagnosis of a search in the sample @slow', () => {
       /a Logs Insights query/,
     ],
     ['failed | stats count by user', 'failed', /after a pipe/],
+    ['CN_LOGIN | grep -v admin | head', 'CN_LOGIN -admin', /after a pipe/],
+    ['CN_LOGIN OR', 'CN_LOGIN', /“OR” has a term on only one side/],
+    [
+      'user:root user:admin failed -user:backup_app',
+      'user:root failed -user:backup_app',
+      /“user:backup_app”, so that excludes nothing\. No event matches all of/,
+    ],
     ['user:root user:admin failed', 'user:root failed', /all of .* without “user:admin”/],
   ] as const) {
     it(`offers ${meant} for ${typed}, with its count`, async () => {

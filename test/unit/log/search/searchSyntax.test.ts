@@ -80,7 +80,7 @@ describe('the operators of a search', () => {
     ];
     for (const text of sized(0)) assert.deepEqual(parsed(text).faults, []);
     for (const text of sized(1)) {
-      assert.match(parsed(text).faults[0]?.sentence ?? '', /too large.*100,000 characters/);
+      assert.match(parsed(text).faults[0]?.sentence ?? '', /too large.*200,000 characters/);
       assert.equal(read(text), '{}');
     }
     assert.equal(read(`${'NOT '.repeat(20_001)}a`), '-a');

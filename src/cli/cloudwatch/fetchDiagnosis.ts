@@ -1,0 +1,48 @@
+import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
+import { atOnce, type Steps } from '../../log/collections/slices';
+import type { Search } from '../../log/search/search';
+import {
+  type DiagnosisContext,
+  type Matches,
+  SearchDiagnoser,
+} from '../../log/search/searchDiagnosis';
+import { ValueTally } from '../../log/search/valueTally';
+import { filterEntries } from '../../sources/fetch/newestEvents';
+import type { Io } from '../io';
+import { formatWhereDiagnosis, isScript } from '../options/whereOption';
+
+type Entries = Parameters<typeof filterEntries>[1];
+
+/** Diagnoses a search that CloudWatch has not filtered by. The events are not kept, so an offer has no count. */
+export class FetchDiagnosis {
+  private readonly diagnoser: SearchDiagnoser;
+  private readonly tally = new ValueTally();
+
+  constructor(where: Search) {
+    this.diagnoser = new SearchDiagnoser(where);
+  }
+
+  /** @param found how many of the entries the search finds */
+  observe(entries: Entries, found: number): void {
+    if (!this.diagnoser.hasDoubts) return;
+    function* count(where: Search): Steps<Matches> {
+      yield;
+      return { count: filterEntries({ where }, entries).length };
+    }
+    atOnce(this.diagnoser.observe(found, count));
+    const { table, context } = indexFetchedEvents(entries);
+    this.tally.add({ table, name: context.stream });
+  }
+
+  /**
+   * @param isWhole whether the whole time range was read
+   * @returns empty if there is nothing to say
+   */
+  conclude(isWhole: boolean, io: Pick<Io, 'status'>): string {
+    const { diagnoser, tally } = this;
+    const tested = isWhole ? 'fetched' : 'too little';
+    const context: DiagnosisContext = { tested, content: 'events', isScript: isScript(io) };
+    const proposals = diagnoser.propose(() => tally.values, context);
+    return formatWhereDiagnosis(diagnoser.conclude(proposals, undefined, context));
+  }
+}

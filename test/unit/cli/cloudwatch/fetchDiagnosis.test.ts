@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { useGroupEndpoint } from './groupEndpoint';
+
+describe('the diagnosis of a search that fetch applies itself', () => {
+  const { seed, run } = useGroupEndpoint('/aws/cloudhsm/cluster-a', () => undefined);
+  beforeEach(() => seed(...smallCluster().hsms));
+  const fetch = (search: string) => run(['fetch', `--where=${search}`]);
+
+  it('names a misspelt exclusion beside the results', async () => {
+    const { code, complaints } = await fetch('login -user:payment_app');
+    assert.equal(code, 0);
+    assert.match(
+      complaints,
+      /“user:payment_app”, so that excludes nothing.*'login -user:payments_app'/,
+    );
+  });
+
+  it('names the word that matches nothing', async () => {
+    assert.match((await fetch('login nosuchword')).complaints, /fetched matches “nosuchword”/);
+  });
+
+  it('tells a script nothing about a user who was idle', async () => {
+    assert.doesNotMatch((await fetch('login -user:nobody')).complaints, /nobody/);
+  });
+});
