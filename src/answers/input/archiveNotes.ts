@@ -10,6 +10,7 @@ import type { ArchiveReport } from '../../sources/archive/archiveReport';
 import type { Lapse } from '../../sources/archive/lapses';
 import { intersectRanges, mergeRanges, toUsecsRange } from '../../sources/model/timeRange';
 import type { Note, NoteCode } from './note';
+import type { MsRange } from '../../log/time/units';
 
 /** @param isOffline whether no attempt was made to fetch damaged events again */
 export function archiveNotes(report: ArchiveReport, isOffline = false): readonly Note[] {
@@ -94,16 +95,27 @@ export function formatStreams(names: readonly string[]): string {
 }
 
 /** The times of which the log says nothing about an HSM. A deleted stream may have had more events than were cached. */
-export function findExpiredTimes({ lapses, deleted }: ArchiveReport): readonly ExpiredTime[] {
+export function findExpiredTimes(
+  { lapses, deleted }: ArchiveReport,
+  unfetched: readonly { readonly stream: string; readonly range: MsRange }[],
+): readonly ExpiredTime[] {
   return [
-    ...lapses.map(({ stream: hsm, gap, ...range }) => ({
+    // These fail the command already, and were not removed.
+    ...unfetched.map(({ stream: hsm, range }) => ({
       hsm,
+      ...toUsecsRange(range),
+      inGap: ((range.from + range.to) / 2) * 1000,
+    })),
+    ...lapses.map(({ stream: hsm, gap, lastSequence, ...range }) => ({
+      hsm,
+      lastSequence,
       ...toUsecsRange(range),
       inGap: gap && ((gap.from + gap.to) / 2) * 1000,
     })),
     ...deleted.map(({ stream: hsm, lastEventTime, seenAt }) => ({
       hsm,
       ...toUsecsRange({ from: lastEventTime, to: seenAt }),
+      isDeletion: true,
     })),
   ];
 }

@@ -27,7 +27,7 @@ export async function openCacheLogs(
     id: existsSync(archive.folder) ? realpathSync(archive.folder) : archive.name,
     isSingleUse: true,
     expired: () => [
-      ...findExpiredTimes(archive.report),
+      ...findExpiredTimes(archive.report, archive.unfetched),
       // A stream that was last read before the others has not fallen silent.
       ...archive.filledUntil.map(({ stream, time }) => ({
         hsm: stream,

@@ -117,9 +117,12 @@ function* findWeakSettings({ logGroup: subject, settings }: GroupSafety): Iterab
 /** Finds streams that are newer than their first printed time. CloudWatch's event times can be forged. */
 function* findLateStreams(
   { streams }: GroupSafety,
-  { hsms }: ClusterRecord,
+  { hsms, logs }: ClusterRecord,
 ): Iterable<Observation> {
+  const deletions = logs.flatMap(({ expired = [] }) => expired.filter((one) => one.isDeletion));
   for (const { name: hsm, creationTime = NaN } of streams.value) {
+    // The cache has the events of an earlier stream of that name, whose deletion is judged by itself.
+    if (deletions.some((one) => one.hsm === hsm)) continue;
     const time = creationTime * 1000;
     const first = hsms.find(({ name }) => name === hsm)?.first ?? NaN;
     if (!(time - first > maxDelay)) continue;

@@ -67,7 +67,13 @@ export function openGroupLog(
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
     },
-    expired: () => (fetched instanceof ArchivedStreams ? findExpiredTimes(fetched.report) : []),
+    expired: () =>
+      fetched instanceof ArchivedStreams
+        ? findExpiredTimes(
+            fetched.report,
+            fetched.unread.map(({ stream, range }) => ({ stream: stream.name, range })),
+          )
+        : [],
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     async hsms() {
       const health = await source?.health?.();

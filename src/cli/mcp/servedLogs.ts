@@ -147,7 +147,7 @@ export class ServedLogs {
     const cached: string[] = [];
     const note = (folder: string) => cached.push(`${folder} ${io.identify?.(folder)?.touched}`);
     // With a log group, each reading changes the cache.
-    const onCachedStream = 'cache' in args.values ? undefined : note;
+    const onCachedStream = args.values.cache === undefined ? note : undefined;
     const files = await Promise.all(operands.map((word) => io.filesOf(word, [], onCachedStream)));
     const versions = files.flat().map((file) => {
       const { id, size, touched } = io.identify?.(file) ?? {};

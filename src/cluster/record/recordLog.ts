@@ -25,6 +25,10 @@ export interface ExpiredTime extends UsecsRange {
   readonly hsm: string;
   /** A moment within the gap that those events have left, if there is one. Unix µs. */
   readonly inGap?: number | undefined;
+  /** The sequence number before those events. It finds their gap even if the HSM's clock differs from CloudWatch's. */
+  readonly lastSequence?: bigint | undefined;
+  /** Whether the time ends with the deletion of the HSM's stream. */
+  readonly isDeletion?: boolean;
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */

@@ -11,7 +11,7 @@ import { type DirectoryOptions, diskDirectory } from '../cache/cacheDirectory';
 import { durableCacheFiles, type CacheFiles } from '../cache/cacheFiles';
 import { allTime, endOfTime } from '../model/timeRange';
 import { ArchiveReport } from './archiveReport';
-import { forgetDeletion, recordDeletion } from './deletions';
+import { forgetDeletion, recordDeletion, forgetListedEnd, recordListedEnd } from './deletions';
 import { type ArchivedStream, EventArchive, explainArchiveError } from './eventArchive';
 import { type Expiry, findOldestKept, renewExpiry } from './expiry';
 import { findUnreadTimes, recordLapses } from './lapses';
@@ -95,7 +95,11 @@ export class ArchivedStreams {
         ),
       );
     await this.recordLapses(targets, expiry);
+    for (const target of targets) await recordListedEnd(directory.files, target);
     await this.fetchNew(targets);
+    for (const { stream, cache } of targets)
+      if (!this.unread.some((one) => one.stream === stream))
+        await forgetListedEnd(directory.files, cache.folder);
     const all = [...deleted, ...targets];
     for (const target of all) {
       await archive.consolidate(target.cache);
@@ -175,7 +179,12 @@ export class ArchivedStreams {
         .map(({ from }) => (from === 0 ? expiry.firstKept : from))
         .reduce((least, time) => Math.min(least, time), Infinity);
       const oldest = await findOldestKept(source, listed, { now: this.now, unreadFrom }, signal);
-      expiredBefore = Math.max(expiredBefore, oldest);
+      // An idle stream returns nothing too. Only a cached event that has vanished disproves the last known period.
+      const byLastKnown = Math.floor(this.now - (expiry.lastKnownMs ?? 0));
+      let isShorter = expiry.lastKnownMs === undefined;
+      for (const { cache } of targets)
+        isShorter ||= ((await cache.lastTime(oldest)) ?? -Infinity) >= byLastKnown;
+      expiredBefore = Math.max(expiredBefore, isShorter ? oldest : byLastKnown);
     }
     // A stream that is named but not listed has no folder.
     for (const target of targets.filter(({ stream }) => 'kind' in stream))

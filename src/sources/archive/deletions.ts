@@ -10,11 +10,13 @@ import { findLoss } from './losses';
 export interface Deletion {
   /** When a run first saw it, Unix ms. */
   readonly seenAt: number;
-  /** Whether all cached events of the stream had expired by then. */
+  /** Whether all known events of the stream had expired by then. */
   readonly hasExpired: boolean;
 }
 
 const markerName = /^deleted-(\d{1,15})-(expired|unexpired)$/;
+
+const listedName = /^listed-(\d{1,15})$/;
 
 export async function readDeletion(
   files: CacheFiles,
@@ -37,7 +39,13 @@ export async function recordDeletion(
   const { cache, countedBefore } = archived;
   if ((await readDeletion(files, cache.folder)) !== undefined) return;
   await recordLapses(files, archived, expiry);
-  const last = Math.max((await cache.lastTime(endOfTime)) ?? -1, countedBefore - 1);
+  const listed = (await files.list(cache.folder)).map((name) =>
+    Number(listedName.exec(name)?.[1] ?? -1),
+  );
+  const last = listed.reduce(
+    (one, other) => Math.max(one, other),
+    Math.max((await cache.lastTime(endOfTime)) ?? -1, countedBefore - 1),
+  );
   // Without a tally, nothing shows how recent the events of a damaged file were.
   const isKnown = countedBefore > 0 || (await findLoss(files, cache)) === undefined;
   const state = isKnown && last < expiry.expiredBefore ? 'expired' : 'unexpired';
@@ -46,6 +54,25 @@ export async function recordDeletion(
 
 /** For a stream that is listed. Another run may have listed the streams just before this one was created. */
 export async function forgetDeletion(files: CacheFiles, folder: string): Promise<void> {
+  await removeMarkers(files, folder, markerName);
+}
+
+/** Notes the time of a stream's last event before it is fetched. If that fails, a deletion still counts what was lost. */
+export async function recordListedEnd(
+  files: CacheFiles,
+  { stream, cache }: ArchivedStream,
+): Promise<void> {
+  const { lastEventTime = -1 } = stream;
+  if (lastEventTime > ((await cache.lastTime(endOfTime)) ?? -1))
+    await createMarker(files, cache.folder, `listed-${Math.floor(lastEventTime)}`);
+}
+
+/** For a stream that has been read to its end. */
+export async function forgetListedEnd(files: CacheFiles, folder: string): Promise<void> {
+  await removeMarkers(files, folder, listedName);
+}
+
+async function removeMarkers(files: CacheFiles, folder: string, pattern: RegExp): Promise<void> {
   for (const name of await files.list(folder))
-    if (markerName.test(name)) await files.remove(path.join(folder, name));
+    if (pattern.test(name)) await files.remove(path.join(folder, name));
 }

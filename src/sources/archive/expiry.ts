@@ -15,6 +15,8 @@ export interface Expiry {
   readonly expiredBefore: number;
   /** `endOfTime` if events never expire, and undefined if the setting could not be read. */
   readonly retentionMs?: number | undefined;
+  /** That setting, as of the latest reading that could read it. */
+  readonly lastKnownMs?: number | undefined;
 }
 
 interface Reading extends Pick<Expiry, 'retentionMs'> {
@@ -34,7 +36,13 @@ export async function renewExpiry(
   const firstKept =
     previous?.firstKept ?? Math.min(now, await findFirstReading()) - (retentionMs ?? 0);
   const expiredBefore = Math.max(previous?.expiredBefore ?? 0, Math.floor(now - shorterMs));
-  const expiry = { firstKept: Math.max(0, Math.floor(firstKept)), expiredBefore, retentionMs };
+  const lastKnownMs = retentionMs ?? previous?.lastKnownMs;
+  const expiry = {
+    firstKept: Math.max(0, Math.floor(firstKept)),
+    expiredBefore,
+    retentionMs,
+    lastKnownMs,
+  };
   await files.makeFolder(path.dirname(file));
   await files.write(file, Buffer.from(JSON.stringify(expiry)));
   return expiry;
@@ -44,8 +52,10 @@ export async function renewExpiry(
 function parseExpiry(text: string): Expiry | undefined {
   try {
     const expiry = JSON.parse(text) as Expiry;
-    const { firstKept, expiredBefore, retentionMs = endOfTime } = expiry;
-    return [firstKept, expiredBefore, retentionMs].every(Number.isSafeInteger) ? expiry : undefined;
+    const { firstKept, expiredBefore, retentionMs = endOfTime, lastKnownMs = endOfTime } = expiry;
+    return [firstKept, expiredBefore, retentionMs, lastKnownMs].every(Number.isSafeInteger)
+      ? expiry
+      : undefined;
   } catch {
     return undefined;
   }
@@ -53,7 +63,7 @@ function parseExpiry(text: string): Expiry | undefined {
 
 /**
  * Stands in for a retention period that cannot be read: what is older than every event that the service still returns
- * counts as expired. Returns 0 if a request fails.
+ * counts as expired. Returns 0 if no stream can be read.
  * @param unreadFrom the search ends at an event before this time, since then nothing has lapsed
  */
 export async function findOldestKept(
@@ -64,19 +74,16 @@ export async function findOldestKept(
 ): Promise<number> {
   // No retention period is shorter than a day. Source: CloudWatch Logs API Reference, PutRetentionPolicy.
   let oldest = Math.floor(now - dayMs);
-  try {
-    for (const stream of streams) {
-      if (oldest <= unreadFrom) break;
-      const options = {
-        direction: 'newer',
-        range: { from: 0, to: oldest },
-        pageEvents: 1,
-      } as const;
+  let failures = 0;
+  for (const stream of streams) {
+    if (oldest <= unreadFrom) break;
+    const options = { direction: 'newer', range: { from: 0, to: oldest }, pageEvents: 1 } as const;
+    try {
       oldest = (await readFirstPage(source, stream, signal, options))[0]?.timestamp ?? oldest;
+    } catch (error) {
+      if (!(error instanceof HumanError)) throw error;
+      failures++;
     }
-    return oldest;
-  } catch (error) {
-    if (!(error instanceof HumanError)) throw error;
-    return 0;
   }
+  return failures > 0 && failures === streams.length ? 0 : oldest;
 }

@@ -17,6 +17,8 @@ export interface Lapse extends MsRange {
   readonly stream: string;
   /** The times of the events on either side, if their sequence numbers show that others are missing. */
   readonly gap?: MsRange;
+  /** The sequence number of the last event before it. */
+  readonly lastSequence?: bigint | undefined;
 }
 
 const markerName = /^lapse-(\d{1,15})-(\d{1,15})$/;
@@ -68,7 +70,13 @@ export async function findLapses(
     if (last === undefined ? isFirstEvent(next, from) : isComplete(last, next)) continue;
     const gap = findGap(last, next);
     const earlier = lapses.get(last?.timestamp)?.from ?? from;
-    lapses.set(last?.timestamp, { stream, from: earlier, to, ...(gap && { gap }) });
+    lapses.set(last?.timestamp, {
+      stream,
+      from: earlier,
+      to,
+      lastSequence: last && sequenceOf(last),
+      ...(gap && { gap }),
+    });
   }
   return [...lapses.values()];
 }

@@ -16,9 +16,9 @@ import { createOverlayFiles } from './overlayFiles';
 /** The cached streams of one log group. The other members are set before the first event is yielded. */
 export class OfflineArchive {
   readonly report = new ArchiveReport();
-  /** When each stream was last read, Unix ms. Deleted streams are left out. */
-  readonly filledUntil: { readonly stream: string; readonly time: number }[] = [];
-  /** The times before that which an interrupted run did not fetch. */
+  /** When each stream was last read, through any endpoint. Unix ms. */
+  private readonly lastReadings = new Map<string, number>();
+  /** The times before `filledUntil` that an interrupted run did not fetch. */
   readonly unfetched: { readonly stream: string; readonly range: MsRange }[] = [];
   private readonly labels = new Map<string, StreamLabel | undefined>();
 
@@ -30,6 +30,11 @@ export class OfflineArchive {
     readonly name: string,
     readonly folder: string,
   ) {}
+
+  /** When each stream was last read, Unix ms. Deleted streams are left out. */
+  get filledUntil(): readonly { readonly stream: string; readonly time: number }[] {
+    return Array.from(this.lastReadings, ([stream, time]) => ({ stream, time }));
+  }
 
   /** Sorts the folders of streams by their log group. One without a label, as 0.1.0 wrote it, stands alone. */
   static async of(folders: readonly string[]): Promise<readonly OfflineArchive[]> {
@@ -76,7 +81,7 @@ export class OfflineArchive {
     if (await report.addDeletion(directory, archived)) return archived;
     const unread = findUnreadTimes(archived);
     const time = unread.at(-1)?.from ?? 0;
-    if (time > 0) this.filledUntil.push({ stream: stream.name, time });
+    if (time > (this.lastReadings.get(name) ?? 0)) this.lastReadings.set(name, time);
     const holes = (time > 0 ? unread.slice(0, -1) : unread).flatMap((part) =>
       subtractRanges(part, lapsed),
     );

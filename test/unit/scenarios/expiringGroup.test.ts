@@ -225,6 +225,48 @@ describe('a log group whose events expire between runs', () => {
     }
   });
 
+  /** Runs a test on a new model and cache folder. */
+  async function withModel(
+    retentionDays: number,
+    test: (model: Model, folder: string) => Promise<void>,
+  ) {
+    const [endpoint, folder] = [await startEndpoint(), await temporaryFolder('cloudhsm-expiry')];
+    try {
+      const model = new Model(endpoint);
+      model.passDay({ place: 0, does: 'works' });
+      model.retain(retentionDays);
+      await runJob(model, folder.path);
+      await test(model, folder.path);
+    } finally {
+      await endpoint.stop();
+      await folder.remove();
+    }
+  }
+
+  const denyRetention = ({ endpoint }: Model) =>
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+
+  it('keeps the last known retention if it cannot be read and no cached event has vanished early', () =>
+    withModel(7, async (model, folder) => {
+      for (const night of [1, 2, 3]) {
+        for (const _ of [1, 2, 3, 4]) model.passDay({ place: 0, does: 'idles' });
+        if (night === 3) denyRetention(model);
+        await runJob(model, folder);
+      }
+      model.passDay({ place: 0, does: 'loses events' });
+      assert.deepEqual((await runJob(model, folder)).said, []);
+      assert.equal((await auditCache(folder)).gaps.length, 1);
+    }));
+
+  it('notices from vanished events that an unreadable retention has become shorter', () =>
+    withModel(30, async (model, folder) => {
+      denyRetention(model);
+      model.retain(3);
+      for (const _ of [1, 2, 3, 4, 5, 6]) model.passDay({ place: 0, does: 'works' });
+      assert.match((await runJob(model, folder)).said.join(), /expired before they were cached/);
+      assert.deepEqual((await auditCache(folder)).gaps, []);
+    }));
+
   it('has each missing event either said to have expired, or as a finding @slow', () =>
     fc.assert(isSaidOrFound, { numRuns: caseCount(25) }));
 });

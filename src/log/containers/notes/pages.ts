@@ -45,7 +45,7 @@ const errorLine =
 
 /** The code of an error: a service's, an HTTP status, or the AWS CLI's own. */
 const errorCode =
-  /[A-Z]\w*(?:Exception|Error|Failure|Unavailable|Denied|Expired|Timeout|Token(?:Id)?)|Throttling|[45]\d\d|No(?:Credentials|Region)|Configuration|ParamValidation/;
+  /[A-Z]\w*(?:Exception|Error|Failure|Unavailable|Denied|Expired|Exceeded|DoesNotMatch|Timeout|Token(?:Id)?)|Throttling|[45]\d\d|No(?:Credentials|Region)|Configuration|ParamValidation/;
 
 /** Also in the `--cli-error-format` json, yaml, text or table. Source: aws-cli, awscli/errorhandler.py. */
 export const awsCliError = new RegExp(
@@ -54,7 +54,7 @@ export const awsCliError = new RegExp(
     // The start of a stray text may end within a long message.
     /^\{\s*(?:"Message": "(?:.*",\s*"Code": "|.{150,}(?![^]))|"Code": "\w+",\s*"Message": )/,
     /^Code: '?\w+'?\r?\nMessage: /,
-    new RegExp(String.raw`^(?:${errorCode.source})\t[A-Za-z][^\t\n]*$`),
+    new RegExp(String.raw`^(?:${errorCode.source})\t(?:\d+ )?[A-Za-z][^\t\n]*$`),
     /^(?:-+\r?\n)?\| +error +\|\r?$/,
   ]
     .map(({ source }) => source)

@@ -153,6 +153,30 @@ describe('--cache @slow', () => {
     });
   }
 
+  it('reports a deleted stream whose events were listed, but could not be fetched', async () => {
+    const recent = busiest.events
+      .slice(0, 5)
+      .map((event) => ({ ...event, timestamp: Date.now() - 60_000 }));
+    arrive(recent);
+    endpoint.store.group(group).retentionInDays = 30;
+    const mend = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    assert.equal((await cached()).code, 2);
+    mend();
+    endpoint.store.deleteStream(group, busiest.name);
+    assert.match((await cached()).complaints, new RegExp(`${busiest.name} was deleted`));
+  });
+
+  it('does not call a stream forged because the cache has an earlier one of its name', async () => {
+    arrive(busiest.events.slice(0, -50));
+    await cached();
+    endpoint.store.deleteStream(group, busiest.name);
+    endpoint.store.createStream(endpoint.store.group(group), busiest.name, Date.now());
+    arrive(busiest.events.slice(-50));
+    const { output } = await cached(['audit']);
+    assert.match(output, /the log stream was deleted/);
+    assert.doesNotMatch(output, new RegExp(`${busiest.name} was created`));
+  });
+
   it('names the cache as an input if the log group is gone', async () => {
     await cached();
     const gone = ['state', ...asked().with(0, `${group}x`), '--cache', folder.path];

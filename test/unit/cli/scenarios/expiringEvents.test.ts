@@ -181,7 +181,7 @@ describe('events without a result @slow', () => {
 
   it('at the end of the log are taken neither for a job that has stopped nor for health', async () => {
     const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
-    assert.match(output, /Happening now\n {2}Unknown, because some/);
+    assert.match(output, /Unresolved when the log ends\n {2}Unknown, because some/);
     assert.doesNotMatch(output, /routine-stopped/);
   });
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { EventRef } from '../../../record/recordLog';
+import { type EventRef, type ExpiredTime } from '../../../record/recordLog';
 import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
@@ -10,6 +10,7 @@ import { incidentIdTime, type Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../../series';
 import type { Detector } from '../detector';
 import { isHsmName } from '../../../../log/syntax/hsmId';
+import { hourUsecs } from '../../../../log/time/units';
 
 interface Absence extends Required<Timed> {
   readonly hsm?: string;
@@ -36,6 +37,14 @@ export const filterExplanation =
 
 const lookFiltered = (rows: readonly GapRow[]) => rows.every(({ gap }) => gap.looksFiltered);
 
+/** Whether a gap was left by events that are known not to have been read. */
+function isGapOf({ hsm, from, inGap = NaN, lastSequence }: ExpiredTime, gap: HsmGap): boolean {
+  if (hsm !== gap.hsm) return false;
+  // Sequence numbers recur after a restart, so the times must agree roughly too.
+  const isNear = gap.from - hourUsecs <= from && from <= gap.to + hourUsecs;
+  return (gap.from <= inGap && inGap <= gap.to) || (isNear && lastSequence === gap.first - 1n);
+}
+
 export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'separate HSMs'],
@@ -43,10 +52,7 @@ export const gapsInLogs: Detector<GapRow> = {
     const { record, to: end } = context.facts;
     const expired = record.logs.flatMap((log) => log.expired ?? []);
     const hasExpired = (gap: HsmGap): boolean =>
-      gap.isBeginning ||
-      expired.some(
-        ({ hsm, inGap = NaN }) => hsm === gap.hsm && gap.from <= inGap && inGap <= gap.to,
-      );
+      gap.isBeginning || expired.some((time) => isGapOf(time, gap));
     const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
     const isOfExcerpt = (gap: HsmGap): boolean =>
       gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));
