@@ -87,6 +87,17 @@ export class EventPrinter {
     };
   }
 
+  /** How many rows some entries make: an entry may hold several events, or none. */
+  readonly countRows = (entries: readonly PrintedEvent[]): number => {
+    if (this.format === undefined) return entries.length;
+    return new ClientLineSplitter()
+      .split(entries)
+      .reduce(
+        (sum, run) => sum + (run instanceof ClientBatch ? run : indexFetchedEvents(run)).length,
+        0,
+      );
+  };
+
   async print(fetched: readonly PrintedEvent[]): Promise<void> {
     const inPeriod = fetched.filter((entry) => !this.isJustOutside(entry));
     const events = inPeriod.slice(0, this.limit - this.count);

@@ -20,6 +20,7 @@ import { formatSecond } from '../terminal/moments';
 import type { EventRequest } from './eventRequest';
 import { describeUnsearched } from './searchCommand';
 import { buildSearchQuery } from './searchOptions';
+import type { KnownStream } from '../../sources/model/logGroup';
 
 export interface BacklogRequest extends Omit<EventRequest, 'printer'> {
   readonly args: CommandArgs;
@@ -35,19 +36,19 @@ interface Backlog {
 }
 
 /** Reads the last events that match. */
-export async function readBacklog(request: BacklogRequest, count: number): Promise<Backlog> {
+export async function readBacklog(request: BacklogRequest, last: LastEvents): Promise<Backlog> {
   const { source, cluster, streams, range, signal, io, args } = request;
   const query = buildSearchQuery(args);
   if (buildFilterPattern(query) !== '') {
     const search = { cluster, streams, query, range: searchableRange(range) };
     const context = { clock: systemClock, random: Math.random, signal, onRetry: retryReporter(io) };
-    const result = await searchEntries(source, search, context, { count });
+    const result = await searchEntries(source, search, context, last);
     // A tail does not need the permission to search.
     if (source.isSearchDenied !== true)
       return { entries: result.entries, unread: [...describeUnsearched(result)] };
   }
   const select = (entries: readonly StreamEvent[]) => filterEntries(query, entries);
-  const { entries, unread } = await fetchLast(request, range, { count, select });
+  const { entries, unread } = await fetchLast(request, range, { ...last, select });
   return { entries: select(entries), unread };
 }
 
@@ -94,7 +95,7 @@ export async function describeQuiet(request: BacklogRequest): Promise<string> {
     const { entries, unread } = await fetchLast(request, { ...range, from: 0 }, { count: 1 });
     const last = entries.at(-1)?.event.timestamp;
     if (unread.length > 0) return `${nothing} ${advice}`;
-    if (last === undefined) return l10n.t('There are no events yet.');
+    if (last === undefined) return await describeEmpty(request, format);
     const fact =
       last < range.from
         ? l10n.t('The last event was at {0}.', format(last))
@@ -105,4 +106,17 @@ export async function describeQuiet(request: BacklogRequest): Promise<string> {
     if (!(error instanceof HumanError) && !request.signal.aborted) throw error;
     return `${nothing} ${advice}`;
   }
+}
+
+/** For a log without any event up to the tail's end. The list of streams still has the time of an expired one. */
+async function describeEmpty(
+  { source, cluster, range, signal, args }: BacklogRequest,
+  format: (ms: number) => string,
+): Promise<string> {
+  const streams: readonly KnownStream[] = await listRequestedStreams(args, source, cluster, signal);
+  const last = streams.reduce((most, { lastEventTime = 0 }) => Math.max(most, lastEventTime), 0);
+  if (last >= range.to) return l10n.t('There are no events before {0}.', format(range.to));
+  return last > 0 && last < range.from
+    ? l10n.t('The last event was at {0}, and has expired.', format(last))
+    : l10n.t('There are no events yet.');
 }

@@ -26,6 +26,7 @@ import {
   resolveFetchRange,
   untilOption,
 } from '../options/timeOption';
+import { partitionPoint } from '../../log/collections/binarySearch';
 
 const defaultLookbackMs = 600_000;
 const defaultSince = `${defaultLookbackMs / minuteMs}m`;
@@ -91,9 +92,16 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   else if (count > 0) {
     const range = { from: resolved.range.from, to: request.range.to };
     printRange(args, io, range);
-    const { entries, unread } = await readBacklog({ ...request, range }, count);
+    const { entries, unread } = await readBacklog(
+      { ...request, range },
+      { count, countOf: printer.countRows },
+    );
+    const first = partitionPoint(
+      entries.length,
+      (at) => printer.countRows(entries.slice(at + 1)) >= count,
+    );
     if (unread.length > 0 && !signal.aborted) io.requireExitCode?.();
-    await print(entries.slice(-count));
+    await print(entries.slice(first));
     if (signal.aborted || printer.isFull || unread.length > 0) {
       if (!signal.aborted) printNote(io, ...unread);
       return { isWhole: signal.aborted || unread.length === 0, hasMatch: printer.count > 0 };
@@ -101,7 +109,12 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     if (entries.length === 0) printNote(io, l10n.t('No event matches so far.'));
     // The tail overlaps the backlog, so that no event is lost that was still on its way.
     const recent = Math.min(range.to, start + (source.clockAhead ?? 0)) - defaultLookbackMs;
-    since = () => Math.max(range.from, recent, entries.at(-count)?.event.timestamp ?? 0);
+    since = () =>
+      Math.max(
+        range.from,
+        recent,
+        printer.count >= count ? (entries[first]?.event.timestamp ?? 0) : 0,
+      );
     dropKnown = createKnownEntryFilter(entries);
   }
   let reported: TailState | undefined;

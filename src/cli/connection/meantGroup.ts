@@ -22,8 +22,8 @@ import { parseConsoleAddress } from './consoleAddress';
 import { parseGroupOperand } from './groupOperands';
 
 const hsmId = /^hsm-[a-z\d]{11,16}$/;
-/** No stream has a `*` in its name, and no HSM a `?` or a comma. */
-const streamPattern = /\*|^hsm-.*[?,]/;
+/** No stream has a `*` in its name, and no HSM the signs of a list or a regular expression. */
+const streamPattern = /\*|^\^?hsm-.*[?,|[({]|^\^hsm-/;
 
 /** Turns such a command line into a mistake that shows the command, and returns any other as it is. */
 export async function refuseMistakenGroup(line: CommandLine, io: Io): Promise<CommandLine> {

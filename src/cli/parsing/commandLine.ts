@@ -108,7 +108,7 @@ function parseCommandArgs(
       one.index !== token.index || (one.kind === 'option' && Object.hasOwn(known, one.name));
     // Short options may be joined, as in `-fn 20`.
     if (/^-[^-]./.test(word) && !tokens.every(isKnown)) {
-      wrong ??= explainUnknownOption(word, args[token.index + 1], known);
+      wrong ??= explainUnknownOption(word, args[token.index + 1], command);
       continue;
     }
     if (token.name === 'help') return { kind: 'help', text: formatCommandHelp(command, width) };
@@ -116,7 +116,7 @@ function parseCommandArgs(
     const option = Object.hasOwn(known, token.name) ? known[token.name] : undefined;
     wrong ??=
       option === undefined
-        ? explainUnknownOption(token.rawName, token.value ?? args[token.index + 1], known)
+        ? explainUnknownOption(token.rawName, token.value ?? args[token.index + 1], command)
         : addOption(parsed, token, option);
   }
   if (wrong !== undefined) return usageError(command, wrong);
@@ -178,12 +178,12 @@ function addOption(
 function explainUnknownOption(
   typed: string,
   next: string | undefined,
-  known: CliCommand['options'],
+  command: CliCommand,
 ): string {
   const fact = l10n.t('there is no option {0}', quoted(typed));
-  const answer = answerOtherOption(typed, next, known);
+  const answer = answerOtherOption(typed, next, command);
   if (answer !== undefined) return `${fact}. ${answer}`;
-  const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
+  const spellings = Object.entries(command.options).flatMap(([name, { choices }]) => [
     `--${name}`,
     ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
   ]);

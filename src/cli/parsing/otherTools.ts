@@ -16,26 +16,31 @@ const options: readonly (readonly [theirs: string, ...ours: string[]])[] = [
   ['-m --head --first --max-count --max-items', '--limit COUNT'],
   ['-S --since-time --start --start-time --from --after', '--since TIME'],
   ['-U --end --end-time --to --before', '--until TIME'],
-  ['-e -g --grep --regexp --match --search --text', '--text TEXT', '--where TEXT'],
+  ['-e -E -g --grep --regexp --match --search --text', '--text TEXT', '--where TEXT'],
   ['--filter --query', '--where SEARCH'],
   ['--filter-pattern --pattern', '--pattern TEXT', '--text TEXT', '--where TEXT'],
   ['-v --invert-match --exclude', '--where -WORD'],
-  ['-c --count', 'cloudhsm-logs count'],
-  ['-s --severity', '--fail-on LEVEL', 'cloudhsm-logs audit --fail-on LEVEL'],
+  ['--count', 'cloudhsm-logs count'],
+  ['--severity', '--fail-on LEVEL', 'cloudhsm-logs audit --fail-on LEVEL'],
   ['--exit-code', '--fail-on LEVEL'],
-  ['-p --priority --level --failed --errors', '--failed', '--where is:failed'],
+  ['--priority --level --failed --errors', '--failed', '--where is:failed'],
   ['--user', '--where user:NAME'],
   ['--key', '--where key:HANDLE'],
   ['--opcode', '--where opcode:NAME'],
   ['--hsm --container --log-stream-name --log-stream-names', '--stream NAME'],
   ['--log-stream-name-prefix', '--where "hsm:PREFIX*"'],
   ['--cluster --cluster-id --log-group --log-group-name', 'cloudhsm-logs COMMAND GROUP'],
+  ['--aws-profile', '--profile NAME'],
+  ['--aws-region', '--region REGION'],
+  ['--output-format', '--format FORMAT'],
   ['--endpoint-url', '--endpoint URL'],
   ['--ignorefile', '--rules FILE'],
   ['--fields --output-fields', '--columns NAMES'],
   ['--no-color --no-colour', '--color never'],
   ['-A -B -C --context --after-context --before-context'],
-  ['-q -u -w --unit --quiet --silent --verbose --debug --no-pager --previous --template --top'],
+  [
+    '-c -p -s -q -u -w --unit --quiet --silent --verbose --debug --no-pager --previous --template --top',
+  ],
 ];
 
 /** For options that need a sentence, if no row has an answer. */
@@ -44,9 +49,22 @@ const remarks: readonly (readonly [theirs: string, sentence: () => string])[] = 
     '-f -F --follow --watch --live',
     () => l10n.t('Use “cloudhsm-logs tail GROUP”, or “tail -f FILE | cloudhsm-logs decode”.'),
   ],
-  ['-r --reverse --sort', () => l10n.t('The order is fixed: events are printed oldest first.')],
+  ['--reverse --sort', () => l10n.t('The order is fixed.')],
+  ['-r', () => l10n.t('Folders are always read in full, and the order of the output is fixed.')],
+  ['-R --recursive', () => l10n.t('Folders are always read in full.')],
   ['-i --ignore-case', () => l10n.t('The words of --where match in any case.')],
   ['--timestamps', () => l10n.t('Events are always printed with their times.')],
+];
+
+/** Tools differ on what these letters mean, so the word after one decides. The first row that fits counts. */
+const letters: readonly (readonly [letter: string, next: RegExp, meant: string])[] = [
+  ['-c', /^(?!\+?\d+[a-z]?$)/i, '--count'],
+  ['-f', /^(?:table|json|sarif|template)$/, '--output-format'],
+  ['-p', /^(?:\d|emerg|alert|crit|err|warning)$/, '--priority'],
+  ['-p', /./, '--aws-profile'],
+  ['-r', /^[a-z]{2}(?:-[a-z]+)+-\d$/, '--aws-region'],
+  ['-s', /^\d/, '--since-time'],
+  ['-s', /^(?:low|medium|high|critical)\b/i, '--severity'],
 ];
 
 const commands: Readonly<Record<string, string>> = {
@@ -68,7 +86,7 @@ const commands: Readonly<Record<string, string>> = {
 export function answerOtherOption(
   typed: string,
   next: string | undefined,
-  known: CliCommand['options'],
+  { name, options: known }: CliCommand,
 ): string | undefined {
   const formats = Object.keys(known.format?.choices?.() ?? {});
   // To trivy, `-f` is the format.
@@ -79,15 +97,18 @@ export function answerOtherOption(
   if (typed === '--last' && known.since !== undefined && /^\d+[a-z]/.test(next ?? ''))
     return l10n.t('Use {0}.', '--since TIME');
   // `-20` is a count, and in `-C3` the value follows the letter.
-  const word = /^-\d+$/.test(typed) ? '-n' : typed.replace(/^(-[a-z])\d+$/i, '$1');
+  const bare = /^-\d+$/.test(typed) ? '-n' : typed.replace(/^(-[a-z])\d+$/i, '$1');
+  const word =
+    letters.find(([letter, value]) => letter === bare && value.test(next ?? ''))?.[2] ?? bare;
   const hasWord = ([theirs]: readonly [string, ...unknown[]]): boolean =>
     theirs.split(' ').includes(word);
   const rows = options.filter(hasWord);
   const ours = rows
     .flatMap(([, ...answers]) => answers)
-    .find(
-      (answer) =>
-        !answer.startsWith('--') || Object.hasOwn(known, /[a-z][\w-]*/.exec(answer)?.[0] ?? ''),
+    .find((answer) =>
+      answer.startsWith('--')
+        ? Object.hasOwn(known, /[a-z][\w-]*/.exec(answer)?.[0] ?? '')
+        : answer.split(' ')[1] !== name,
     );
   if (ours !== undefined) return l10n.t('Use {0}.', ours.startsWith('--') ? ours : `“${ours}”`);
   const remark = remarks.find(hasWord)?.[1]();

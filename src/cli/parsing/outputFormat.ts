@@ -1,5 +1,5 @@
 /** Chooses `--format` by the name of the file that `--output` writes. */
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { CliCommand, CommandArgs } from '../command';
@@ -66,10 +66,30 @@ function adviseOtherFormat(named: string, formats: readonly string[]): string {
   return l10n.t('This command writes no {0}; --format is one of: {1}.', named, formats.join(', '));
 }
 
-/** Whether the file is an operand, or lies in a folder that is one. */
+/** Whether the file is an operand, lies in a folder that is one, or would be among those of `FOLDER/*`. */
 function isAmongOperands(file: string, { operands }: CommandArgs): boolean {
   const resolve = (name: string): string =>
     existsSync(name) ? realpathSync(name) : path.resolve(name);
-  const target = path.join(resolve(path.dirname(file)), path.basename(file), path.sep);
-  return operands.some((operand) => target.startsWith(path.join(resolve(operand), path.sep)));
+  const folder = resolve(path.dirname(file));
+  const target = path.join(folder, path.basename(file), path.sep);
+  const given = new Set(operands.map(resolve));
+  if ([...given].some((operand) => target.startsWith(path.join(operand, path.sep)))) return true;
+  // The shell has expanded the pattern already. A single log, or those in the working folder, were more likely named one by one.
+  const neighbours = listNames(folder).filter(
+    (name) => !name.startsWith('.') && name !== path.basename(file),
+  );
+  return (
+    folder !== resolve('.') &&
+    neighbours.length > 1 &&
+    neighbours.every((name) => given.has(resolve(path.join(folder, name))))
+  );
+}
+
+/** Empty if the folder cannot be listed. Writing the file reports that. */
+function listNames(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    return [];
+  }
 }

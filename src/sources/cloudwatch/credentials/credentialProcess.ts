@@ -23,6 +23,8 @@ export interface ProcessHost {
   readonly warn: (message: string) => void;
   /** For each line that has returned credentials, whether that took a second try in a shell. */
   readonly shellUse: Map<string, boolean>;
+  /** The lines that failed in a shell too. One command signs in several times, and each run may prompt the user. */
+  readonly shellFailures: Set<string>;
 }
 
 /** How one run ended. */
@@ -52,7 +54,8 @@ export function fromProcess(profile: MergedProfile, host: ProcessHost) {
 }
 
 /** Runs the line as the AWS CLI does. If that fails and the line is written for a shell, tries one. */
-async function requestCredentials(profile: MergedProfile, { input, warn, shellUse }: ProcessHost) {
+async function requestCredentials(profile: MergedProfile, host: ProcessHost) {
+  const { input, warn, shellUse, shellFailures } = host;
   const line = profile.values.credential_process ?? '';
   const isWindows = process.platform === 'win32';
   if (!isWindows && hasOpenQuote(line))
@@ -70,12 +73,14 @@ async function requestCredentials(profile: MergedProfile, { input, warn, shellUs
   let result = await run(remembered === true ? asWritten : needsShell ? shellLine : words, input);
   // Only cmd.exe finds `tool.cmd` by the name `tool`.
   if (isWindows && result.ending === 'unstarted') result = await run(shellLine, input);
-  const isRetried = !result.credentials && result.ending !== 'stopped' && syntax === 'likely';
+  const mayRetry = syntax === 'likely' && !shellFailures.has(line);
+  const isRetried = mayRetry && !result.credentials && result.ending !== 'stopped';
   if (isRetried) {
     const sentence =
       '{0}: The credential process of profile "{1}" failed without a shell, so it is tried in one. The AWS CLI uses no shell: write the line as sh -c "…".';
     warn(l10n.t(sentence, profile.location, profile.name));
     result = await run(asWritten, input);
+    if (!result.credentials) shellFailures.add(line);
   }
   if (!result.credentials) throw explainFailure(profile, words[0], result, syntax === 'possible');
   shellUse.set(line, remembered ?? isRetried);

@@ -44,6 +44,7 @@ export class MfaSessions {
   private readonly dismissed = new Set<string>();
   private readonly warned = new Set<string>();
   private readonly shellUse = new Map<string, boolean>();
+  private readonly shellFailures = new Set<string>();
   private readonly ssoFailures = new Map<string, NotedFailure>();
   private readonly fallback: EnvironmentFallback;
 
@@ -64,6 +65,7 @@ export class MfaSessions {
       mfaCodeProvider: this.ask && ((device) => this.promptForCode(inUse.name, device)),
       warn: this.warn,
       shellUse: this.shellUse,
+      shellFailures: this.shellFailures,
       ssoFailures: this.ssoFailures,
     });
     const provider = await this.share(fresh, inUse, renewals);
@@ -71,9 +73,10 @@ export class MfaSessions {
     return this.fallback.wrap(provider, environmentKeys, inUse.name, connection.region);
   }
 
-  /** Call it when the user acts. Until then, a dismissed prompt does not return. */
+  /** Call it when the user acts. Until then, a dismissed prompt does not return, and a failed shell is not tried again. */
   allowPrompts(): void {
     this.dismissed.clear();
+    this.shellFailures.clear();
   }
 
   /** Returns the profile's current session if it has one, and otherwise `provider`. */

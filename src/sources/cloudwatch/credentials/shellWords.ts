@@ -63,12 +63,14 @@ function isShellCall(words: readonly string[]): boolean {
 
 /**
  * What a line that runs without a shell may have meant for one. Only a shell gives a `likely` line any sense, and
- * `possible` syntax is ordinary text too. A line that starts its own shell has none.
+ * `possible` syntax is ordinary text too. A line that only starts its own shell has none.
  */
 export function findShellSyntax(line: string): 'likely' | 'possible' | undefined {
   const words = splitPosixWords(line);
-  if (words.some((_, index) => isShellCall(words.slice(0, index)))) return undefined;
   const unquoted = line.replace(quoting, ' ');
+  const isAroundShell = /^exec\s|\$\(|`/.test(unquoted);
+  if (!isAroundShell && words.some((_, index) => isShellCall(words.slice(0, index))))
+    return undefined;
   const expanding = line.replace(quoting, (part) =>
     part.startsWith('"') ? part.replace(/\\./g, '') : ' ',
   );

@@ -130,6 +130,16 @@ describe('--tail', () => {
       assert.match(complaints, /1 entry is not an audit event/);
     });
 
+    it('begins tail with that many events, whatever other entries follow them', async () => {
+      endpoint.store.seed(
+        group,
+        'hsm-a',
+        [1, 2].map((ms) => ({ timestamp: endMs + ms, message: 'hello' })),
+      );
+      const { output } = await run(['tail', ...ndjson, '-n', '2', '--until', '1m']);
+      assert.equal(linesOf(output).length, 2);
+    });
+
     it('does not take a log without a match for an empty one', async () => {
       const { code, output } = await run(['decode', ...ndjson, '--where', 'key:7', '-n', '1']);
       assert.deepEqual([code, output], [0, '']);

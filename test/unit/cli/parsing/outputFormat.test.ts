@@ -48,6 +48,14 @@ describe('the format of --output', () => {
         return fs.readFileSync(file, 'utf8');
       };
       assert.match(await write(`${logs}.csv`), /^kind,time,/);
+      fs.writeFileSync(path.join(logs, 'b.log'), loginText({ sequence: 2 }));
+      for (const _run of [1, 2]) {
+        const expanded = fs.readdirSync(logs).map((name) => path.join(logs, name));
+        assert.equal(
+          (await runOnDisk(['decode', ...expanded, '-o', path.join(logs, 'all.csv')])).code,
+          0,
+        );
+      }
       const inside = path.join(logs, 'events.csv');
       assert.equal(await write(inside), await write(inside));
     } finally {
