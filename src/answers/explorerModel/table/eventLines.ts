@@ -6,7 +6,6 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import type { TimeFormatter } from '../timeFormatter';
-import type { EventFolds } from './eventFolds';
 import { eventIdAt } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
 import type { FoldSummary } from './foldSummary';
@@ -42,7 +41,7 @@ export function buildFoldLine(context: TableContext, fold: number, isOpen: boole
   const repeated =
     line.actions === 1
       ? undefined
-      : formatRepetition(line, findRegularPause(folds, line), order, format);
+      : formatRepetition(line, findRegularPause(context, line), order, format);
   const state = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   const view = buildEventLine(context, line.representative, line.kind, what, line.hsms, repeated);
   return markIncident({ ...view, fold: state }, context.incidentMarks.inFold(folds, fold));
@@ -157,10 +156,9 @@ export function formatRepetition(
 }
 
 /** The mean pause between a line's repetitions, in seconds; undefined unless all pauses are alike. */
-function findRegularPause(
-  { events }: EventFolds,
-  { counted, rounds }: FoldSummary,
-): number | undefined {
+function findRegularPause(context: TableContext, line: FoldSummary): number | undefined {
+  const { events } = context.folds;
+  const { counted, rounds } = includeLockouts(context, line);
   const { rootDistance } = events.columns;
   const rootOf = (position = 0): number => position - (rootDistance[position] ?? 0);
   let previous = rootOf(counted[0]);
@@ -176,6 +174,24 @@ function findRegularPause(
     previous = root;
   }
   return meanUsecs / secondUsecs;
+}
+
+/** The attempt that locks a user has a line of its own, but is one of the repetitions around it. */
+function includeLockouts(
+  { folds, locked }: TableContext,
+  line: FoldSummary,
+): Pick<FoldSummary, 'counted' | 'rounds'> {
+  const first = line.counted[0] ?? 0;
+  const last = line.counted.at(-1) ?? 0;
+  const lockouts = [...locked].filter(
+    (position) =>
+      first < position && position < last && folds.events.kindAt(position) === line.kind,
+  );
+  if (lockouts.length === 0) return line;
+  const counted = new Uint32Array(line.counted.length + lockouts.length);
+  counted.set(line.counted);
+  counted.set(lockouts, line.counted.length);
+  return { counted: counted.toSorted(), rounds: line.rounds + lockouts.length };
 }
 
 function formatPause(seconds: number): string {

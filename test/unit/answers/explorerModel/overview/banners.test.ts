@@ -46,7 +46,7 @@ describe('what matters in the explorer', () => {
     assert.equal(later.coverage.shown, 13, 'and those that come later');
   });
 
-  it('counts the tries of a password, and infers no lockout across a gap', () => {
+  it('says how often a password is tried, and infers no lockout across a gap', () => {
     const cluster = smallCluster();
     for (let attempt = 0; attempt < 7; attempt++) {
       cluster.pass(60);
@@ -54,7 +54,7 @@ describe('what matters in the explorer', () => {
     }
     const said = (isLeft?: (event: KnownEvent) => boolean) =>
       eventLinesOf(exploredCluster(cluster, isLeft)).map(sentenceOf).join('\n');
-    assert.match(said(), /6× since 08:16:51\n.*locks the user/);
+    assert.match(said(), /6× .* every 64 s\n.*locks the user/);
     const middle = cluster.hsms[0]!.events.filter(({ opcode }) => opcode === 'CN_LOGIN').at(-4);
     assert.doesNotMatch(
       said((event) => event !== middle),
