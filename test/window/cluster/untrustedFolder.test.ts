@@ -54,7 +54,7 @@ describe('a folder that nobody trusts', () => {
     const { page } = window();
     await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
     await window().openFile('gap.hsmaudit');
-    await window().line('user login'); // a hint, enabled by the folder's settings
+    await window().line('Wrap key for export'); // a hint, enabled by the folder's settings
     await page.keyboard.press(shortcuts.problems);
     const problem = page.locator('.markers-panel-container .monaco-list-row', {
       hasText: 'sequence-gap',
