@@ -84,7 +84,8 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
   it('keeps them when another cluster fills the disk', async () => {
     const logGroup = '/aws/cloudhsm/cluster-b';
     endpoint.store.seed(logGroup, 'hsm-b', numberedEvents(30, clock.time, 1000));
-    const { unread } = await read(faultyDisk('full', 2), { logGroup });
+    const writesBeforeFetch = 3;
+    const { unread } = await read(faultyDisk('full', writesBeforeFetch), { logGroup });
     assert.match(unread[0]!.reason!.message, /The disk is full/);
     assert.equal((await read()).count, 30);
   });
