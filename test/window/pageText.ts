@@ -33,7 +33,7 @@ interface Box {
  * Minimal DOM types, since the project compiles without them. The callbacks below run in the
  * browser and cannot capture variables.
  */
-interface PageElement {
+export interface PageElement {
   readonly textContent: string | null;
   readonly childNodes: ArrayLike<PageElement>;
   readonly ownerDocument: { createRange(): PageRange };
@@ -108,8 +108,12 @@ export async function tokensOf(line: Locator): Promise<readonly Token[]> {
 }
 
 /** The bounding box of the text's first occurrence in an element, if any. */
-export async function boxOfText(element: Locator, text: string): Promise<Box | undefined> {
-  return element.evaluate((root: PageElement, wanted: string): Box | undefined => {
+export async function boxOfText(
+  element: Locator,
+  text: string,
+  timeout?: number,
+): Promise<Box | undefined> {
+  const measure = (root: PageElement, wanted: string): Box | undefined => {
     const texts: { node: PageElement; start: number; length: number }[] = [];
     let whole = '';
     const collect = (node: PageElement): void => {
@@ -134,5 +138,6 @@ export async function boxOfText(element: Locator, text: string): Promise<Box | u
     range.setEnd(last.node, from + wanted.length - last.start);
     const { x, y, width, height } = range.getBoundingClientRect();
     return { x, y, width, height };
-  }, text);
+  };
+  return element.evaluate(measure, text, timeout === undefined ? {} : { timeout });
 }

@@ -14,6 +14,7 @@ import {
   treeRowsOf,
   type Token,
   type TreeRow,
+  type PageElement,
 } from './pageText';
 import { waitMs } from '../host/timeouts';
 import { until } from '../host/until';
@@ -191,8 +192,12 @@ export class VSCodeWindow {
 
   /** The names of the open tabs, in order. */
   async tabs(): Promise<readonly string[]> {
-    const tabs = await this.page.locator('.tabs-container .tab').all();
-    const names = await Promise.all(tabs.map((tab) => tab.getAttribute('data-resource-name')));
+    // In one step, because a tab may close meanwhile.
+    const names = await this.page
+      .locator('.tabs-container .tab')
+      .evaluateAll((tabs: readonly PageElement[]) =>
+        tabs.map((tab) => tab.getAttribute('data-resource-name')),
+      );
     return names.filter((name) => name !== null);
   }
 
@@ -288,8 +293,7 @@ export class VSCodeWindow {
         .waitFor({ timeout: retryMs })
         .then(() => true, ignoreTimeout);
       // A code lens or an inlay hint may have moved another text under the mouse.
-      if (!isShown || !isDeepStrictEqual(box, await boxOfText(await this.line(text, line), text)))
-        continue;
+      if (!isShown || !isDeepStrictEqual(box, await this.boxOf(text, line))) continue;
       // The hover may have closed again.
       const parts = await hover.allInnerTexts();
       if (parts.some(Boolean)) return parts.map((part) => plainText(part).trim()).join('\n');
@@ -299,13 +303,22 @@ export class VSCodeWindow {
 
   /** Moves the mouse to the middle of a text in a rendered line of the editor, and returns its box. */
   async pointAt(text: string, line?: number): ReturnType<typeof boxOfText> {
-    const box = await boxOfText(await this.line(text, line), text);
+    const box = await this.boxOf(text, line);
     if (!box) throw new Error(`"${text}" is not in one rendered line.`);
     // The editor shows hovers only for a moving mouse. A longer way would cross other lines.
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     await this.page.mouse.move(x - 1, y);
     await this.page.mouse.move(x, y);
     return box;
+  }
+
+  /** A line is found by its position, which a code lens may change before it is measured. */
+  private async boxOf(text: string, line?: number): ReturnType<typeof boxOfText> {
+    for (let left = waitMs; left > 0; left -= retryMs) {
+      const box = await boxOfText(await this.line(text, line), text, retryMs).catch(ignoreTimeout);
+      if (box !== false) return box;
+    }
+    throw new Error(`The line of "${text}" does not stay in place.`);
   }
 
   /** Shows a container of the activity bar by its title. */
