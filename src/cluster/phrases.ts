@@ -3,7 +3,7 @@ import { formatHex } from '../log/text/exactNumber';
 import { formatList } from '../log/text/lists';
 import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
-import { daySeconds, hourSeconds } from '../log/time/units';
+import { daySeconds, hourSeconds, usecsToSeconds } from '../log/time/units';
 import { isHsmName } from '../log/syntax/hsmId';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
@@ -47,7 +47,7 @@ export function formatSome<Item>(items: readonly Item[], format: (item: Item) =>
 
 /** A rounded duration for a sentence: `40 seconds`, `8 minutes`, `6 days`. */
 export function formatLength(usecs: number): string {
-  const seconds = Math.round(usecs / 1e6);
+  const seconds = Math.round(usecsToSeconds(usecs));
   if (seconds <= 1) return l10n.t('1 second');
   if (seconds < 90) return l10n.t('{0} seconds', seconds);
   const minutes = Math.round(seconds / 60);

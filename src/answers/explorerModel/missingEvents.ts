@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../log/syntax/hsmId';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
-import type { InclusiveUsecsRange, UsecsRange } from '../../log/time/units';
+import { type InclusiveUsecsRange, type UsecsRange, usecsToMs } from '../../log/time/units';
 import type { TimeFormatter } from './timeFormatter';
 import type { Search } from '../../log/search/search';
 import { timeTerms } from '../../log/search/searchText';
@@ -49,7 +49,8 @@ export function filterGaps(
 /** An action that fetches the gaps. `parseGapsAction` parses its id. */
 export function fetchGapsAction(...gaps: readonly MissingEvents[]): PageAction {
   const lines = gaps.map(
-    ({ hsm, from, to }) => `fetch ${Math.floor(from / 1000)} ${Math.ceil(to / 1000)} ${hsm}`,
+    ({ hsm, from, to }) =>
+      `fetch ${Math.floor(usecsToMs(from))} ${Math.ceil(usecsToMs(to))} ${hsm}`,
   );
   return { id: lines.join('\n'), label: l10n.t('Fetch again') };
 }

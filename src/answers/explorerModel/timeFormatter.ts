@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { dayMs } from '../../log/time/units';
+import { dayMs, msToUsecs, secondUsecs, usecsToMs } from '../../log/time/units';
 import type { RichText } from './viewModel';
 import { isDate, ZoneDays } from './zoneDays';
 
@@ -63,34 +63,35 @@ export class TimeFormatter {
 
   /** `03:14:13` */
   time(usecs: number): string {
-    return isDate(usecs) ? this.timeFormat.format(usecs / 1000) : '';
+    return isDate(usecs) ? this.timeFormat.format(usecsToMs(usecs)) : '';
   }
 
   /** `03:14` */
   minute(usecs: number): string {
-    return isDate(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
+    return isDate(usecs) ? this.minuteFormat.format(usecsToMs(usecs)) : '';
   }
 
   /** `12 March 2026, 03:14:13.094218 UTC` */
   full(usecs: number, precision: 'seconds' | 'microseconds' = 'microseconds'): string {
     if (!isDate(usecs)) return l10n.t('no time');
-    const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');
+    const fraction = String(((usecs % secondUsecs) + secondUsecs) % secondUsecs).padStart(6, '0');
     const time = precision === 'seconds' ? this.time(usecs) : `${this.time(usecs)}.${fraction}`;
-    return `${this.dateFormat.format(usecs / 1000)}, ${time} ${this.days.offsetName(usecs)}`;
+    return `${this.dateFormat.format(usecsToMs(usecs))}, ${time} ${this.days.offsetName(usecs)}`;
   }
 
   /** `Saturday, 18 April`, with the year unless it is the current one. */
   day(usecs: number): string {
     if (!isDate(usecs)) return l10n.t('Without a time');
-    return (this.isThisYear(usecs) ? this.dayFormat : this.dayOfYearFormat).format(usecs / 1000);
+    const format = this.isThisYear(usecs) ? this.dayFormat : this.dayOfYearFormat;
+    return format.format(usecsToMs(usecs));
   }
 
   private year(ms: number): number {
-    return new Date(this.days.dayOf(ms * 1000).number * dayMs).getUTCFullYear();
+    return new Date(this.days.dayOf(msToUsecs(ms)).number * dayMs).getUTCFullYear();
   }
 
   private isThisYear(usecs: number): boolean {
-    return this.year(usecs / 1000) === this.year(this.now());
+    return this.year(usecsToMs(usecs)) === this.year(this.now());
   }
 
   /** The day, followed by `today` or `yesterday` if that applies. */
@@ -121,8 +122,8 @@ export class TimeFormatter {
 
   /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`; within a minute `12 March, 03:05`. */
   span(first: number, last: number): string {
-    if (this.year(first / 1000) < this.year(last / 1000)) {
-      return [first, last].map((usecs) => this.dateFormat.format(usecs / 1000)).join(' – ');
+    if (this.year(usecsToMs(first)) < this.year(usecsToMs(last))) {
+      return [first, last].map((usecs) => this.dateFormat.format(usecsToMs(usecs))).join(' – ');
     }
     if (this.dayStart(first) !== this.dayStart(last))
       return `${this.date(first)} – ${this.date(last)}`;
@@ -143,14 +144,15 @@ export class TimeFormatter {
   /** `12 March`, with the year unless it is the current one. */
   date(usecs: number): string {
     if (!isDate(usecs)) return l10n.t('an unknown day');
-    return (this.isThisYear(usecs) ? this.shortDayFormat : this.dateFormat).format(usecs / 1000);
+    const format = this.isThisYear(usecs) ? this.shortDayFormat : this.dateFormat;
+    return format.format(usecsToMs(usecs));
   }
 
   /** For a narrow column: `12 Mar`, with the year unless it is the current one. */
   shortDate(usecs: number): string {
     if (!isDate(usecs)) return '';
     const [own, other] = (this.briefFormats ??= [this.briefFormat(), this.briefFormat('numeric')]);
-    return (this.isThisYear(usecs) ? own : other)?.format(usecs / 1000) ?? '';
+    return (this.isThisYear(usecs) ? own : other)?.format(usecsToMs(usecs)) ?? '';
   }
 
   /** `12 Mar 03:12`, or only the date if that needs a year. */
@@ -171,7 +173,7 @@ export class TimeFormatter {
 
   /** 0 for today, 1 for yesterday. */
   private daysAgo(usecs: number): number {
-    return this.days.dayOf(this.now() * 1000).number - this.days.dayOf(usecs).number;
+    return this.days.dayOf(msToUsecs(this.now())).number - this.days.dayOf(usecs).number;
   }
 }
 

@@ -1,4 +1,4 @@
-import { dayMs, hourMs, minuteMs, secondMs } from '../../log/time/units';
+import { dayMs, hourMs, minuteMs, msToUsecs, secondMs, usecsToMs } from '../../log/time/units';
 import type { TimeFormatter } from './timeFormatter';
 
 export interface TimeTick {
@@ -23,20 +23,21 @@ export function chooseTimeTicks(
   maxTicks = 8,
 ): readonly TimeTick[] {
   const intervalMs = intervalsMs.find((one) => (to - from) / one <= maxTicks) ?? to - from;
-  const midnight = format.dayStart(from * 1000) / 1000;
+  const midnight = usecsToMs(format.dayStart(msToUsecs(from)));
   const ticks: TimeTick[] = [];
   const start = midnight + Math.floor((from - midnight) / intervalMs) * intervalMs;
   for (let even = start; even <= to; even += intervalMs) {
     // Midnight moves by an hour when the clocks change.
-    const time = intervalMs >= dayMs ? format.dayStart((even + dayMs / 2) * 1000) / 1000 : even;
+    const time =
+      intervalMs >= dayMs ? usecsToMs(format.dayStart(msToUsecs(even + dayMs / 2))) : even;
     if (time < from || time > to) continue;
-    const isMidnight = format.dayStart(time * 1000) === time * 1000;
+    const isMidnight = format.dayStart(msToUsecs(time)) === msToUsecs(time);
     const label =
       intervalMs >= dayMs || isMidnight
-        ? format.date(time * 1000)
+        ? format.date(msToUsecs(time))
         : intervalMs < minuteMs
-          ? format.time(time * 1000)
-          : format.minute(time * 1000);
+          ? format.time(msToUsecs(time))
+          : format.minute(msToUsecs(time));
     ticks.push({ time, label });
   }
   return ticks;

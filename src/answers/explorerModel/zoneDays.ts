@@ -1,6 +1,14 @@
 import { getOrAdd } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
-import { daySeconds, dayUsecs, hourSeconds, type UsecsRange } from '../../log/time/units';
+import {
+  daySeconds,
+  dayUsecs,
+  hourSeconds,
+  secondsToUsecs,
+  type UsecsRange,
+  usecsToMs,
+  usecsToSeconds,
+} from '../../log/time/units';
 
 /** A calendar day in a time zone. */
 export interface ZoneDay extends UsecsRange {
@@ -42,19 +50,19 @@ export class ZoneDays {
 
   /** `UTC+02:00`, or `UTC`. */
   offsetName(usecs: number): string {
-    const offset = /[+-][\d:]+$/.exec(this.offsetFormat?.format(usecs / 1000) ?? '')?.[0];
+    const offset = /[+-][\d:]+$/.exec(this.offsetFormat?.format(usecsToMs(usecs)) ?? '')?.[0];
     return `UTC${offset === '+00:00' ? '' : (offset ?? '')}`;
   }
 
   private daysIn({ from, to }: ZoneDay): readonly ZoneDay[] {
     const days: ZoneDay[] = [];
-    for (let second = from / 1e6; second < to / 1e6;) {
+    for (let second = usecsToSeconds(from); second < usecsToSeconds(to);) {
       const number = this.numberAt(second);
       const end = Math.max(second + 1, this.startOf(number + 1, second));
       days.push({
         number,
-        from: this.startOf(number, second - maxDaySeconds) * 1e6,
-        to: end * 1e6,
+        from: secondsToUsecs(this.startOf(number, second - maxDaySeconds)),
+        to: secondsToUsecs(end),
       });
       second = end;
     }
@@ -74,7 +82,7 @@ export class ZoneDays {
 
   /** In seconds. */
   private offsetAt(second: number): number {
-    const name = this.offsetName(second * 1e6);
+    const name = this.offsetName(secondsToUsecs(second));
     const [hours = 0, minutes = 0, seconds = 0] = name.slice('UTC+'.length).split(':').map(Number);
     return (name.includes('-') ? -1 : 1) * (hours * hourSeconds + minutes * 60 + seconds);
   }

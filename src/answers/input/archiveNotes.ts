@@ -10,7 +10,7 @@ import type { ArchiveReport } from '../../sources/archive/archiveReport';
 import type { Lapse } from '../../sources/archive/lapses';
 import { intersectRanges, mergeRanges, toUsecsRange } from '../../sources/model/timeRange';
 import type { Note, NoteCode } from './note';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, msToUsecs, secondMs } from '../../log/time/units';
 
 /** @param isOffline whether no attempt was made to fetch damaged events again */
 export function archiveNotes(report: ArchiveReport, isOffline = false): readonly Note[] {
@@ -84,7 +84,7 @@ function lapseMessages(lapses: readonly Lapse[]): readonly string[] {
 
 /** @param time Unix ms */
 export function formatSecond(time: number): string {
-  return isoTime(time - (time % 1000));
+  return isoTime(time - (time % secondMs));
 }
 
 export function formatStreams(names: readonly string[]): string {
@@ -104,13 +104,13 @@ export function findExpiredTimes(
     ...unfetched.map(({ stream: hsm, range }) => ({
       hsm,
       ...toUsecsRange(range),
-      inGap: ((range.from + range.to) / 2) * 1000,
+      inGap: msToUsecs((range.from + range.to) / 2),
     })),
     ...lapses.map(({ stream: hsm, gap, lastSequence, ...range }) => ({
       hsm,
       lastSequence,
       ...toUsecsRange(range),
-      inGap: gap && ((gap.from + gap.to) / 2) * 1000,
+      inGap: gap && msToUsecs((gap.from + gap.to) / 2),
     })),
     ...deleted.map(({ stream: hsm, lastEventTime, seenAt }) => ({
       hsm,

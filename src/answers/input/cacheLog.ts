@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { msToUsecs } from '../../log/time/units';
 import { OfflineArchive } from '../../sources/archive/offlineArchive';
 import { settleMs } from '../../sources/cache/streamCache';
 import { formatIsoRange } from '../../sources/model/timeRange';
@@ -31,7 +32,7 @@ export async function openCacheLogs(
       // A stream that was last read before the others has not fallen silent.
       ...archive.filledUntil.map(({ stream, time }) => ({
         hsm: stream,
-        from: time * 1000,
+        from: msToUsecs(time),
         to: Infinity,
       })),
     ],

@@ -4,7 +4,7 @@ import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { dayInName } from '../../log/listings/listing';
 import { groupBy } from '../../log/collections/maps';
 import { partitionPoint } from '../../log/collections/binarySearch';
-import type { InclusiveUsecsRange } from '../../log/time/units';
+import { type InclusiveUsecsRange, usecsToMs } from '../../log/time/units';
 import { exportedObjectName, hsmInPath, streamOfFileName } from '../../sources/files/pathNames';
 import type { EventlessContent } from './inputErrors';
 import { joinSequenceSpans, runsThrough, type SequenceSpan } from './sequenceSpans';
@@ -69,7 +69,7 @@ export class ExpectedLogs {
     const all = logs.flatMap(({ file, spans }) =>
       spans.map(({ from, to }) => ({ file, from, to })),
     );
-    this.lastYear = new Date((all.at(-1)?.to ?? NaN) / 1000).getUTCFullYear();
+    this.lastYear = new Date(usecsToMs(all.at(-1)?.to ?? NaN)).getUTCFullYear();
     this.runs = joinSequenceSpans(logs.flatMap(({ spans }) => spans));
     this.hsms = new Set(this.runs.map(({ hsm = '' }) => hsmIdIn(hsm)));
     this.idsInPaths = new Set(all.flatMap(({ file }) => file.split(sep).map(hsmIdIn)));

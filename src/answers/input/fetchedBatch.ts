@@ -1,5 +1,6 @@
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
+import { msToUsecs } from '../../log/time/units';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import type { LogStream } from '../../sources/model/logGroup';
 import { ClientBatch } from './clientBatch';
@@ -40,7 +41,7 @@ export function indexFetchedEvents(entries: readonly PrintedEvent[]): EventBatch
     while (row < part.log.length && entryOf(row) === record) row++;
     if (row > before) continue;
     const text = message.trim();
-    const time = (entries[record]?.event.timestamp ?? NaN) * 1000;
+    const time = msToUsecs(entries[record]?.event.timestamp ?? NaN);
     texts.push({ before, line: undefined, text: text.slice(0, strayLength), stream, time });
   }
   const bytes = texts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);

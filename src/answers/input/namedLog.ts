@@ -5,7 +5,7 @@ import type { NamedListing } from '../../log/listings/listing';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventLocation, Page } from '../../log/table/logPart';
-import { dayMs, type UsecsRange } from '../../log/time/units';
+import { dayMs, msToUsecs, type UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** A log and the name of its HSM, if known. */
@@ -118,7 +118,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     fileName: log.input?.isFile === false ? undefined : log.fileName,
     isFetched: log.name !== undefined && (log.arn ?? log.unread) !== undefined,
     cluster,
-    now: (Math.max(Date.now(), log.readAt ?? 0) + dayMs) * 1000,
+    now: msToUsecs(Math.max(Date.now(), log.readAt ?? 0) + dayMs),
     ...(log.expired && { expired: log.expired }),
   };
 }

@@ -1,4 +1,5 @@
 import { partitionPoint } from '../../log/collections/binarySearch';
+import { msToUsecs } from '../../log/time/units';
 import { settleMs } from '../../sources/cache/streamCache';
 import type { Arrivals } from '../explorerModel/table/arrivals';
 import type { LoadedLogs } from './logLoader';
@@ -37,7 +38,7 @@ export class ArrivalTracker {
     );
     if (this.lastOld !== undefined) this.includeLateArrivals(shown, this.lastOld);
     else if (isReading || loaded.logs.length === 0) this.hasWaited = true;
-    else this.begin(shown, (loaded.logs[0]?.readAt ?? Infinity) * 1000);
+    else this.begin(shown, msToUsecs(loaded.logs[0]?.readAt ?? Infinity));
   }
 
   private begin(shown: readonly TimedRows[], readAtUsecs: number): void {
@@ -73,7 +74,7 @@ export class ArrivalTracker {
 
 /** A tail goes back no further than this before the last reading. Unix µs. */
 function findEarliestArrival(sinceUsecs: number): number {
-  return sinceUsecs - settleMs * 1000;
+  return sinceUsecs - msToUsecs(settleMs);
 }
 
 function listTimedRows({ logs, clients = [] }: LoadedLogs): readonly TimedRows[] {
@@ -86,7 +87,7 @@ function listTimedRows({ logs, clients = [] }: LoadedLogs): readonly TimedRows[]
     ...clients.map(({ name, log }) => ({
       stream: name,
       length: log.length,
-      usecsAt: (row: number) => (log.time(row) ?? NaN) * 1000,
+      usecsAt: (row: number) => msToUsecs(log.time(row) ?? NaN),
     })),
   ].filter(({ length }) => length > 0);
 }

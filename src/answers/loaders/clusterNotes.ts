@@ -7,7 +7,7 @@ import { maxSearchResults } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
 import { endOfTime } from '../../sources/model/timeRange';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, msToUsecs } from '../../log/time/units';
 import type { ClusterStreams } from './clusterStreams';
 import type { TailViewer } from './logLoader';
 
@@ -53,7 +53,7 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
       ),
     );
   } else if (late !== undefined) {
-    const time = formatUtc(late.last * 1000);
+    const time = formatUtc(msToUsecs(late.last));
     notes.push(
       warningNote(
         late.count === 1

@@ -6,7 +6,7 @@ import { inSlices, hostSlicing } from '../../log/collections/slices';
 import { AuditLog } from '../../log/table/auditLog';
 import { indexClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientLog } from '../../log/client/clientLog';
-import { dayUsecs, type MsRange } from '../../log/time/units';
+import { dayUsecs, type MsRange, msToUsecs } from '../../log/time/units';
 import {
   countCharacters,
   joinMessages,
@@ -114,7 +114,7 @@ export class StreamIndexes {
         const log = await inSlices(AuditLog.inSteps(text, before), hostSlicing);
         const entries = log.length > 0 ? undefined : this.streams.get(name)?.events;
         const days =
-          entries && distinct(entries.map((one) => dayOf(one.timestamp * 1000) * dayUsecs));
+          entries && distinct(entries.map((one) => dayOf(msToUsecs(one.timestamp)) * dayUsecs));
         logs.push({ origin: name, name, arn: this.arn, log, days });
       }
       if (edition !== indexed.edition || logs.some(({ log }, at) => log !== indexed.logs[at]?.log))

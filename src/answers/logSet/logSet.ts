@@ -24,6 +24,7 @@ import type { LogTimes } from '../../log/time/timeInput';
 import { findCopiedLogs, isUnnamed, type Overlap, findOverlap, withHsmNames } from './sameHsms';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { needsLabels, type Search } from '../../log/search/search';
+import { msToUsecs } from '../../log/time/units';
 import { withLabels } from './labelSearch';
 
 /** Bounds the replay, which compares each user and key with each HSM. A cluster has at most 28 at a time. */
@@ -63,7 +64,7 @@ export class LogSet {
   /** When the logs were fetched from AWS, Unix µs; undefined if any of them is a file. */
   get readAt(): number | undefined {
     const first = this.logs.reduce((least, { readAt = NaN }) => Math.min(least, readAt), Infinity);
-    return Number.isFinite(first) ? first * 1000 : undefined;
+    return Number.isFinite(first) ? msToUsecs(first) : undefined;
   }
 
   /** The lists of keys and users that came with the logs. The `names` of the record joins them to it. */

@@ -6,7 +6,7 @@ import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/compa
 import { EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
 import { findClusterId } from '../../log/syntax/streamNames';
 import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
-import type { UsecsRange } from '../../log/time/units';
+import { msToUsecs, type UsecsRange, usecsToMs } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
@@ -76,9 +76,9 @@ export async function checkpointGroupedLogs(
   const isSequel = group === undefined && before !== undefined && followsCheckpoint(first, before);
   const steps = hashNewEvents(before?.boots ?? [], logs.boots, {
     newHash,
-    since: from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000)) * 1000,
+    since: from === -Infinity ? undefined : msToUsecs(startOfDay(Math.floor(usecsToMs(from)))),
     until: to,
-    expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
+    expiry: isSequel ? first + 1 : group?.expiry && msToUsecs(group.expiry.before),
   });
   const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
   if (boots.length === 0 && before === undefined) {
@@ -102,7 +102,7 @@ export async function checkpointGroupedLogs(
 /** Whether logs that begin at a time (Unix µs) follow a checkpoint, or repeat only its last day. */
 function followsCheckpoint(first: number, checkpoint: Checkpoint): boolean {
   const { from, to } = checkpointTimes(checkpoint);
-  const lastDay = startOfDay(to / 1000) * 1000;
+  const lastDay = msToUsecs(startOfDay(usecsToMs(to)));
   return first >= (from < lastDay ? lastDay : to);
 }
 

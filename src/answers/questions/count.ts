@@ -6,7 +6,7 @@ import { categoryOf } from '../../log/event/category';
 import type { ShapeFacts } from '../../log/scan/shape';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/collections/slices';
-import { hourUsecs } from '../../log/time/units';
+import { hourUsecs, msToUsecs, usecsToMs } from '../../log/time/units';
 import type { LogSet } from '../logSet/logSet';
 import { readCommandKeys } from '../../cluster/record/commands';
 import { outcomeValue } from '../../log/search/searchText';
@@ -169,10 +169,10 @@ function periodStarts(per: CountPeriod | undefined): (usecs: number) => number |
     if (per === undefined || Number.isNaN(usecs)) return undefined;
     if (Math.floor(usecs / hourUsecs) === hour) return start;
     hour = Math.floor(usecs / hourUsecs);
-    const date = new Date((hour * hourUsecs) / 1000);
+    const date = new Date(usecsToMs(hour * hourUsecs));
     if (per !== 'hour') date.setUTCHours(0);
     if (per === 'week') date.setUTCDate(date.getUTCDate() - ((date.getUTCDay() + 6) % 7));
     if (per === 'month') date.setUTCDate(1);
-    return (start = date.getTime() * 1000);
+    return (start = msToUsecs(date.getTime()));
   };
 }

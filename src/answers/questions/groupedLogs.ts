@@ -5,6 +5,7 @@ import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
 import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
 import { computeExpiry, describeShortening } from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
+import { usecsToMs } from '../../log/time/units';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
@@ -53,7 +54,7 @@ export async function fetchGroupExpiry(
   if (group === undefined) return undefined;
   const present = await group.retention?.();
   return {
-    expiry: computeExpiry(saved?.expiry, present, findEarliestTime(boots) / 1000),
+    expiry: computeExpiry(saved?.expiry, present, usecsToMs(findEarliestTime(boots))),
     shortened: saved && describeShortening(saved, present),
   };
 }

@@ -10,7 +10,7 @@ import {
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../log/time/moments';
-import { dayUsecs } from '../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../log/time/units';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
 import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/model/logGroup';
@@ -36,10 +36,10 @@ export function observeLogSafety(
     settings.value === undefined ? l10n.t('The log group is not listed.') : undefined;
   const unloaded = isPart ? l10n.t('It needs the first events of each stream.') : undefined;
   const tooOld =
-    Math.max(from, record.first) < safety.historyFrom * 1000
+    Math.max(from, record.first) < msToUsecs(safety.historyFrom)
       ? l10n.t(
           'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
-          formatUtcDay(safety.historyFrom * 1000),
+          formatUtcDay(msToUsecs(safety.historyFrom)),
         )
       : undefined;
   const reasons = {
@@ -123,7 +123,7 @@ function* findLateStreams(
   for (const { name: hsm, creationTime = NaN } of streams.value) {
     // The cache has the events of an earlier stream of that name, whose deletion is judged by itself.
     if (deletions.some((one) => one.hsm === hsm)) continue;
-    const time = creationTime * 1000;
+    const time = msToUsecs(creationTime);
     const first = hsms.find(({ name }) => name === hsm)?.first ?? NaN;
     if (!(time - first > maxDelay)) continue;
     const headline = l10n.t(
@@ -195,6 +195,6 @@ function describeCall(
     subject: id ?? `${name} ${time}`,
     headline,
     sentence: `${headline} (${printable(details)}).`,
-    time: Number.isNaN(time) ? undefined : time * 1000,
+    time: Number.isNaN(time) ? undefined : msToUsecs(time),
   };
 }

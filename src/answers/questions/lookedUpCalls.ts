@@ -4,6 +4,7 @@ import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { noListing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
+import { msToUsecs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { clusterId } from '../../sources/model/healthSource';
 
@@ -16,7 +17,7 @@ export function withLookedUpCalls(
   const { clusterCalls, keyStore, historyFrom } = safety;
   const listing = { ...noListing, problems: [], file: 'CloudTrail', time: undefined };
   const coverage = ({ unread }: typeof clusterCalls) => ({
-    from: historyFrom * 1000,
+    from: msToUsecs(historyFrom),
     unread: unread && printable(unread, 1000),
   });
   const cluster = /^cluster-[\da-z]+$/i.exec(clusterId(safety))?.[0];

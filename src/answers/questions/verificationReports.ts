@@ -22,6 +22,7 @@ import { formatFromTo } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { isoMicroseconds, formatUtcDay, isoTime } from '../../log/time/moments';
+import { msToUsecs } from '../../log/time/units';
 
 const bootColumn = 2;
 
@@ -165,7 +166,8 @@ function formatConclusion(verification: Verification): readonly string[] {
     saved !== undefined &&
       events.changed > 0 &&
       l10n.t('A hash shows that a range has changed, not which of its events. A copy shows that.'),
-    since !== undefined && l10n.t('Days before {0} were not compared.', formatUtcDay(since * 1000)),
+    since !== undefined &&
+      l10n.t('Days before {0} were not compared.', formatUtcDay(msToUsecs(since))),
     ...laterDays(until),
     expiry !== undefined &&
       events.expired > 0 &&
@@ -191,7 +193,7 @@ function formatConclusion(verification: Verification): readonly string[] {
 
 function laterDays(until: number | undefined): readonly string[] {
   const sentence = 'Days from {0} on were not compared. Changes to them would not be noticed.';
-  return until === undefined ? [] : [l10n.t(sentence, formatUtcDay(until * 1000))];
+  return until === undefined ? [] : [l10n.t(sentence, formatUtcDay(msToUsecs(until)))];
 }
 
 function lacksOnlyOldest(ranges: readonly ComparedRange[]): boolean {
@@ -212,7 +214,11 @@ export function formatVerifyResult({ result, saved, until }: Verification, name:
     unchanged:
       until === undefined
         ? l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference)
-        : l10n.t('Verified only before {0}, against {1}.', formatUtcDay(until * 1000), reference),
+        : l10n.t(
+            'Verified only before {0}, against {1}.',
+            formatUtcDay(msToUsecs(until)),
+            reference,
+          ),
     changed: l10n.t('Changed: the log differs from {0}.', reference),
     incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
   }[result];

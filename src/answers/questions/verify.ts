@@ -8,7 +8,7 @@ import { compareBoots } from '../../cluster/checkpoints/comparison';
 import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { atOnce, type StepRunner } from '../../log/collections/slices';
-import { dayMs, type UsecsRange } from '../../log/time/units';
+import { dayMs, msToUsecs, type UsecsRange, usecsToMs } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { settleMs } from '../../sources/cache/streamCache';
@@ -95,14 +95,14 @@ export async function verifyGroupedLogs(
   assertComparable({ reference, logs, files });
   const saved = 'checkpoint' in against ? against : undefined;
   const { expiry, shortened } = (await fetchGroupExpiry(files, logs, saved?.checkpoint)) ?? {};
-  const since = from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000));
-  const until = to === Infinity ? undefined : startOfDay(Math.ceil(to / 1000) - 1) + dayMs;
+  const since = from === -Infinity ? undefined : startOfDay(Math.floor(usecsToMs(from)));
+  const until = to === Infinity ? undefined : startOfDay(Math.ceil(usecsToMs(to)) - 1) + dayMs;
   const ranges = await run(
     compareBoots(reference.boots, logs.boots, {
       newHash,
-      since: since === undefined ? undefined : since * 1000,
-      until: until === undefined ? undefined : until * 1000,
-      expiry: expiry && expiry.before * 1000,
+      since: since === undefined ? undefined : msToUsecs(since),
+      until: until === undefined ? undefined : msToUsecs(until),
+      expiry: expiry && msToUsecs(expiry.before),
       coveredUntil: saved && coveredUntil(saved.checkpoint),
       hasUnread: logs.hasUnread,
     }),
@@ -146,7 +146,7 @@ function decideResult(
  * since it may be of an older export. For an HSM that it lacks, it is the time of its creation.
  */
 function coveredUntil(checkpoint: Checkpoint): (boot: BootName) => number {
-  const delivered = (checkpoint.made - settleMs) * 1000;
+  const delivered = msToUsecs(checkpoint.made - settleMs);
   const { to } = checkpointTimes(checkpoint);
   const idOf = ({ hsm }: BootName): string | undefined => hsmIdIn(hsm ?? '') ?? hsm;
   const hsms = new Set(checkpoint.boots.map(idOf));

@@ -5,6 +5,7 @@ import { ClientMentions } from '../../log/client/links/clientMentions';
 import { estimateClockOffset } from '../../cluster/clientLinks/clockOffset';
 import type { InputProblems } from '../input/inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
+import { usecsToMs } from '../../log/time/units';
 
 /** Warns when a client's clock skew makes a merge by time misleading. */
 export class ClientClocks {
@@ -15,7 +16,7 @@ export class ClientClocks {
   add(file: string, batch: Batch): void {
     if (batch.client === undefined) {
       const { table } = batch.log;
-      for (const row of findRefusedLoginRows(table)) this.refused.push(table.time(row) / 1000);
+      for (const row of findRefusedLoginRows(table)) this.refused.push(usecsToMs(table.time(row)));
       return;
     }
     const mentions = getOrAdd(this.clients, file, () => new ClientMentions(false));

@@ -25,6 +25,7 @@ import type { Io } from '../io';
 import { formatMoment, formatSecond } from '../terminal/moments';
 import { wrapParagraph } from '../terminal/terminalText';
 import type { ClientBatch } from '../../answers/input/clientBatch';
+import { msToUsecs } from '../../log/time/units';
 
 class ClientLog {
   readonly failures = new ClientFailures();
@@ -145,10 +146,10 @@ export class ClientReport {
     const rows = Array.from(this.files, ([file, { failures }]) =>
       failures.all.map((failure) => {
         const { first, last, count } = failure;
-        const usecs = (ms: number | undefined) => (ms === undefined ? null : ms * 1000);
+        const usecs = (ms: number | undefined) => (ms === undefined ? null : msToUsecs(ms));
         const fact = failureFact(failure);
         return {
-          what: formatFailureTitle(failure, (ms) => formatMoment(ms * 1000, isLocal)),
+          what: formatFailureTitle(failure, (ms) => formatMoment(msToUsecs(ms), isLocal)),
           count,
           first: usecs(first.line.time),
           last: usecs(last.time),

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
 import { ClientBatch } from '../../answers/input/clientBatch';
-import type { UsecsRange } from '../../log/time/units';
+import { millisecondUsecs, msToUsecs, type UsecsRange } from '../../log/time/units';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
 import { formatOption } from '../options/inputOptions';
 import type { OutputFormat } from '../decode/format';
@@ -148,8 +148,8 @@ export class EventPrinter {
   /** CloudWatch selects whole milliseconds. Where the period divides one, the printed time decides. */
   private isJustOutside(entry: PrintedEvent): boolean {
     const { from, to } = this.period;
-    const start = entry.event.timestamp * 1000;
-    const divides = (time: number): boolean => time > start && time < start + 1000;
+    const start = msToUsecs(entry.event.timestamp);
+    const divides = (time: number): boolean => time > start && time < start + millisecondUsecs;
     if (!divides(from) && !divides(to)) return false;
     const batch = indexFetchedEvents([entry]);
     return batch.length > 0 && (batch.time(0) < from || batch.time(0) >= to);

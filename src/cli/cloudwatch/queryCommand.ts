@@ -3,7 +3,7 @@ import { insightsTime } from '../../log/containers/fields/recordOrigin';
 import { formatAlignedTable } from '../../cluster/report/alignedTable';
 import { quoted } from '../../log/text/printable';
 import { textWidth } from '../../log/text/textWidth';
-import { dayMs } from '../../log/time/units';
+import { dayMs, msToUsecs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { runInsights } from '../../sources/insights/insightsRun';
@@ -287,7 +287,7 @@ function fitTable(table: Pick<InsightsTable, 'columns' | 'rows'>, io: Io): strin
 function localTable({ columns, rows }: InsightsTable): Pick<InsightsTable, 'columns' | 'rows'> {
   const local = (cell: string | undefined): string | undefined =>
     cell !== undefined && timeCell.test(cell)
-      ? formatLocalIso(Date.parse(`${cell.replace(' ', 'T')}Z`) * 1000, 3)
+      ? formatLocalIso(msToUsecs(Date.parse(`${cell.replace(' ', 'T')}Z`)), 3)
       : cell;
   return { columns, rows: rows.map((cells) => cells.map(local)) };
 }

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../log/export/jsonText';
 import { printable } from '../../log/text/printable';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
+import { msToUsecs } from '../../log/time/units';
 import type { LogStream } from '../../sources/model/logGroup';
 import { styled } from '../terminal/colours';
 import type { CliCommand } from '../command';
@@ -32,7 +33,7 @@ export const streamsCommand: CliCommand = {
     const iso = (ms: number): string => new Date(ms).toISOString();
     const isLocal = args.values.local === true;
     const time = (ms: number): string =>
-      isLocal ? (formatLocalIso(ms * 1000, 3) ?? '-') : iso(ms);
+      isLocal ? (formatLocalIso(msToUsecs(ms), 3) ?? '-') : iso(ms);
     const cells = ({ name, lastEventTime: last }: LogStream): Row => [
       printable(name),
       last === undefined ? '-' : time(last),

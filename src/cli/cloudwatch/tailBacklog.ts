@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
 import { groupBy } from '../../log/collections/maps';
 import { createKnownEventFilter } from '../../sources/model/knownEvents';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, msToUsecs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { filterEntries, type LastEvents } from '../../sources/fetch/newestEvents';
@@ -85,7 +85,7 @@ export function createKnownEntryFilter(
 /** For a tail that has nothing to show so far: says when the last event was, and how to see earlier ones. */
 export async function describeQuiet(request: BacklogRequest): Promise<string> {
   const { range, args } = request;
-  const format = (ms: number): string => formatSecond(ms * 1000, args.values.local === true);
+  const format = (ms: number): string => formatSecond(msToUsecs(ms), args.values.local === true);
   const nothing = l10n.t('Nothing to show since {0}.', format(range.from));
   const advice =
     args.values.since === undefined

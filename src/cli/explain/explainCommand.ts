@@ -8,6 +8,7 @@ import { type Io, printNote } from '../io';
 import { formatMoment } from '../terminal/moments';
 import { wrapEachLine } from '../terminal/terminalText';
 import { readAsClientLines } from '../../answers/input/clientFiles';
+import { msToUsecs } from '../../log/time/units';
 
 export const explainCommand: CliCommand = {
   name: 'explain',
@@ -31,7 +32,8 @@ export const explainCommand: CliCommand = {
       ? l10n.t('specify a code or some text; - reads the text from standard input')
       : undefined,
   async run({ operands, values }, io) {
-    const iso = values.local === true ? (ms: number) => formatMoment(ms * 1000, true) : undefined;
+    const iso =
+      values.local === true ? (ms: number) => formatMoment(msToUsecs(ms), true) : undefined;
     const notes: string[] = [];
     let explained: Explanations;
     try {

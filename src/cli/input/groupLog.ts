@@ -11,7 +11,7 @@ import { cacheFolder } from '../../sources/files/pathNames';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
 import { allTime } from '../../sources/model/timeRange';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, usecsToMs } from '../../log/time/units';
 import { archiveNotes, findExpiredTimes } from '../../answers/input/archiveNotes';
 import type { Note } from '../../answers/input/note';
 import { type ExpiringLog, fetchGroupRetention } from '../../answers/input/groupLog';
@@ -171,7 +171,7 @@ async function createGroupFetch(
     cluster,
     listed,
     names: namedStreams(args),
-    refetchMs: refetch === undefined ? undefined : Math.ceil(parseAmount(refetch) / 1000),
+    refetchMs: refetch === undefined ? undefined : Math.ceil(usecsToMs(parseAmount(refetch))),
     clock: systemClock,
     random: () => Math.random(),
     signal,

@@ -1,5 +1,5 @@
 import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
-import { dayMs, minuteMs, type MsRange } from '../../log/time/units';
+import { dayMs, minuteMs, type MsRange, msToUsecs, usecsToMs } from '../../log/time/units';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { OrderedFetch, type RangeRequest } from '../../sources/fetch/orderedFetch';
 import type { UnreadRange } from '../../sources/fetch/rangeFetch';
@@ -81,7 +81,7 @@ export class PeriodFetch {
     const event = page?.at(-1);
     if (event === undefined) return page === undefined ? fetchMarginMs : 0;
     const batch = indexFetchedEvents([{ stream, event }]);
-    const lead = batch.length > 0 ? Math.ceil(batch.time(0) / 1000) - event.timestamp : NaN;
+    const lead = batch.length > 0 ? Math.ceil(usecsToMs(batch.time(0))) - event.timestamp : NaN;
     return Number.isFinite(lead) ? lead : fetchMarginMs;
   }
 
@@ -92,7 +92,7 @@ export class PeriodFetch {
   /** Whether an entry's printed time is after the range. */
   private isPast(entry: StreamEvent | undefined): boolean {
     const batch = indexFetchedEvents(entry === undefined ? [] : [entry]);
-    return batch.length > 0 && batch.time(0) >= this.request.range.to * 1000;
+    return batch.length > 0 && batch.time(0) >= msToUsecs(this.request.range.to);
   }
 
   private async *fetch(

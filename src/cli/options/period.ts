@@ -12,7 +12,7 @@ import { quoted } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { parsePeriod } from '../../log/time/calendarPeriods';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
-import { dayMs, type UsecsRange } from '../../log/time/units';
+import { dayMs, msToUsecs, type UsecsRange, usecsToMs } from '../../log/time/units';
 import { type CommandArgs, stringValue } from '../command';
 
 export interface ParsedPeriod {
@@ -53,7 +53,7 @@ export function parsePeriodArgs(
   now: number,
   { log, areMoments = false, isLive = false, start }: Reference = {},
 ): ParsedPeriod {
-  const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, now * 1000), start });
+  const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, msToUsecs(now)), start });
   const clockFor = (...texts: readonly string[]) =>
     clockOf(areMoments && !texts.some((text) => isRelativeTime(text, clockOf())) ? log : undefined);
   let mistake: string | undefined;
@@ -72,7 +72,7 @@ export function parsePeriodArgs(
       ? parseSearchTime(text, clockFor(text), start)
       : parseSearchEnd(text, since, from, clockFor(since, text)),
   );
-  const named = read('period', (text) => parsePeriod(text, now * 1000));
+  const named = read('period', (text) => parsePeriod(text, msToUsecs(now)));
   const moment = (text: string) => parseMoment(text, now, log);
   const [at, compare] = [read('at', moment), read('compare', moment)];
   const parsed = read('where', (text) => parseSearch(text, clockOf(isLive ? undefined : log)));
@@ -113,7 +113,7 @@ export function findTypedConflict(args: CommandArgs, now: number): string | unde
 
 /** Whether a log reaches into the day before `now` (Unix ms). */
 export function isRecent({ last }: LogTimes, now: number): boolean {
-  return Math.abs(now - last / 1000) < dayMs;
+  return Math.abs(now - usecsToMs(last)) < dayMs;
 }
 
 /** The period for a log that ends now, and for one that ended long ago. */
@@ -121,7 +121,7 @@ export function possiblePeriods(
   args: CommandArgs,
   areMoments = false,
 ): readonly [ParsedPeriod, ParsedPeriod] {
-  const [now, longAgo] = [Date.now(), Date.UTC(2001, 0) * 1000];
+  const [now, longAgo] = [Date.now(), msToUsecs(Date.UTC(2001, 0))];
   const log = { first: longAgo, last: longAgo };
   return [parsePeriodArgs(args, now), parsePeriodArgs(args, now, { log, areMoments })];
 }

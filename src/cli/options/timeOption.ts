@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { minuteMs, type MsRange, type UsecsRange } from '../../log/time/units';
+import { minuteMs, type MsRange, msToUsecs, type UsecsRange } from '../../log/time/units';
 import type { CommandArgs, CliOption } from '../command';
 import { printNote, type Io } from '../io';
 import { formatLocalIso } from '../terminal/localTime';
@@ -44,7 +44,9 @@ export function resolveFetchRange(
 ): MsRange {
   const { time } = parsePeriodArgs(args, now);
   if (time.from !== -Infinity) return toMsRange(time);
-  const { to } = toMsRange(waits ? parsePeriodArgs(args, now, { start: since * 1000 }).time : time);
+  const { to } = toMsRange(
+    waits ? parsePeriodArgs(args, now, { start: msToUsecs(since) }).time : time,
+  );
   return { from: Math.max(allTime.from, since + Math.min(0, to - now)), to };
 }
 

@@ -13,6 +13,7 @@ import { diagnoseLogs, type DiagnosisRequest } from '../../answers/questions/dia
 import { formatDiagnosis, withLogEnd } from '../../log/search/noMatchExplainer';
 import type { Diagnosis } from '../../log/search/searchDiagnosis';
 import { shellQuote } from '../../log/text/printable';
+import { msToUsecs } from '../../log/time/units';
 
 /**
  * Parses `--where`, if given, with times relative to now.
@@ -20,7 +21,7 @@ import { shellQuote } from '../../log/text/printable';
  */
 export function parseWhere(args: CommandArgs, now: number): Search | undefined {
   const text = stringValue(args, 'where');
-  return text === undefined ? undefined : parseSearch(text, clockOfNow(now * 1000));
+  return text === undefined ? undefined : parseSearch(text, clockOfNow(msToUsecs(now)));
 }
 
 /**
@@ -99,7 +100,7 @@ export const whereOption: CliOption = {
     ),
   selects: true,
   validate(text) {
-    const search = parseSearch(text, clockOfNow(Date.now() * 1000));
+    const search = parseSearch(text, clockOfNow(msToUsecs(Date.now())));
     const fault = search.faults.find(({ isLeftOut, isReversed }) => isLeftOut && !isReversed);
     if (fault !== undefined) return l10n.t('is not understood: {0}', fault.sentence);
     return isEmptySearch(search) ? l10n.t('needs something to search for') : undefined;

@@ -44,6 +44,7 @@ import { resolvePeriod } from '../input/periodOptions';
 import { printPeriod } from '../options/timeOption';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { appendTerms } from '../../log/search/searchEdits';
+import { msToUsecs } from '../../log/time/units';
 
 export const stateCommand: CliCommand = {
   name: 'state',
@@ -152,7 +153,7 @@ function resolveMoments(
   const { values } = args;
   if (given !== undefined) printPeriod(args, io, given);
   const chosen = typed ?? (values.until === undefined ? undefined : given && given.to - 1);
-  const at = chosen ?? log?.last ?? Date.now() * 1000;
+  const at = chosen ?? log?.last ?? msToUsecs(Date.now());
   const isText = (values.format ?? 'text') === 'text';
   const hasSince = values.since !== undefined && log !== undefined;
   if (hasSince && !isText)

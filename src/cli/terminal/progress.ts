@@ -5,6 +5,7 @@ import { type Clock, systemClock } from '../../sources/clock';
 import type { Io } from '../io';
 import { assertMemory } from '../../answers/input/memory';
 import type { RunAtOnce } from '../../answers/logSet/senderAttribution';
+import { msToSeconds, secondsToBigUsecs } from '../../log/time/units';
 
 const redrawMs = 200;
 
@@ -46,7 +47,7 @@ export class Progress {
     const now = this.clock.now();
     if (this.io.status === undefined || now < this.nextRedrawMs) return;
     this.nextRedrawMs = now + redrawMs;
-    const seconds = (now - this.begun) / 1000;
+    const seconds = msToSeconds(now - this.begun);
     const [done, pace] = [
       this.formatAmount(amount),
       this.formatAmount(Math.round(amount / seconds)),
@@ -59,7 +60,7 @@ export class Progress {
     const left =
       secondsLeft < 60
         ? l10n.t('{0} s', secondsLeft)
-        : formatDuration(BigInt(secondsLeft) * 1_000_000n);
+        : formatDuration(secondsToBigUsecs(secondsLeft));
     const percent = Math.floor(part * 100);
     this.io.status(l10n.t('{0} ({1} %), {2}/s, {3} left', done, percent, pace, left));
   }
@@ -101,7 +102,7 @@ export function runWithStatus<Result>(
     assertMemory();
     if (clock.now() < updatedAt + redrawMs) continue;
     updatedAt = clock.now();
-    io.status?.(l10n.t('{0}, {1} s', task, Math.ceil((updatedAt - begun) / 1000)));
+    io.status?.(l10n.t('{0}, {1} s', task, Math.ceil(msToSeconds(updatedAt - begun))));
   }
   if (updatedAt > begun) io.status?.('');
   return step.value;

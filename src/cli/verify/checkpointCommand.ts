@@ -5,6 +5,7 @@ import { countByVerdict } from '../../answers/questions/verify';
 import { formatCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay, isoTime } from '../../log/time/moments';
+import { usecsToMs } from '../../log/time/units';
 import { untilOption } from '../options/timeOption';
 import { type CliCommand, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../input/inputProblems';
@@ -68,7 +69,7 @@ export const checkpointCommand: CliCommand = {
         printNote(io, l10n.t(sentence, formatUtcDay(period.from)));
       }
       if (period.to < Infinity)
-        printNote(io, l10n.t('Events from {0} on were not added.', isoTime(period.to / 1000)));
+        printNote(io, l10n.t('Events from {0} on were not added.', isoTime(usecsToMs(period.to))));
       if (reportFaults(created, io)) problems.raise(exitCodes.found);
       return Math.min(problems.exitCode, exitCodes.found);
     } catch (error) {

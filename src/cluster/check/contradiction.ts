@@ -1,6 +1,7 @@
 import { type AuditField, type LogEvent, fieldOf } from '../../log/syntax/auditEvent';
 import { timePrecision } from '../../log/event/timeFault';
 import type { AuditLog } from '../../log/table/auditLog';
+import { millisecondUsecs } from '../../log/time/units';
 
 /**
  * Whether two events differ in a field that both have. Ignores formatting, field order, omitted
@@ -27,7 +28,7 @@ export function eventsContradict(
 
 /** The precision of an event's time, in µs. */
 function precisionUsecsOf(event: LogEvent): number {
-  if (event.kind === 'certificate') return 1000;
+  if (event.kind === 'certificate') return millisecondUsecs;
   const time = fieldOf(event, 'time');
   const isExact = time === undefined || time.text === '' || time.usecs !== time.textUsecs;
   return isExact && time?.usecs !== undefined ? 1 : timePrecision(time?.text ?? '');

@@ -1,6 +1,6 @@
 /** What a checkpoint holds. `checkpointFile.ts` reads and writes it. */
 import { partitionPoint } from '../../log/collections/binarySearch';
-import { dayUsecs, type InclusiveUsecsRange } from '../../log/time/units';
+import { dayUsecs, type InclusiveUsecsRange, msToUsecs, usecsToMs } from '../../log/time/units';
 
 /**
  * - `numbered`: audit events, identified by their sequence numbers
@@ -61,7 +61,7 @@ export interface Checkpoint {
 /** The times of the earliest and the latest event, Unix µs. Events that are dated in the future are ignored. */
 export function checkpointTimes({ boots, made }: Checkpoint): Pick<DayExtent, 'from' | 'to'> {
   const all = boots.flatMap((boot) => boot.blocks);
-  const past = all.filter(({ from }) => from < made * 1000 + dayUsecs);
+  const past = all.filter(({ from }) => from < msToUsecs(made) + dayUsecs);
   const blocks = past.length > 0 ? past : all;
   return {
     from: blocks.reduce((least, { from }) => Math.min(least, from), Infinity),
@@ -100,5 +100,5 @@ export function isInRuns(runs: readonly SequenceRun[], number: number): boolean 
 
 /** `2026-03-02` */
 export function formatDayNumber(day: number): string {
-  return new Date((day * dayUsecs) / 1000).toISOString().slice(0, 10);
+  return new Date(usecsToMs(day * dayUsecs)).toISOString().slice(0, 10);
 }

@@ -5,7 +5,7 @@ import { indentedJson } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
 import { isoMicroseconds } from '../../log/time/moments';
-import { dayUsecs } from '../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../log/time/units';
 import {
   type HashedBlock,
   type CheckpointBoot,
@@ -193,7 +193,7 @@ class CheckedObject {
   /** Unix µs. */
   time(name: string): number {
     const text = this.text(name, /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/);
-    const usecs = Date.parse(`${text.slice(0, 19)}Z`) * 1000 + Number(text.slice(20, 26));
+    const usecs = msToUsecs(Date.parse(`${text.slice(0, 19)}Z`)) + Number(text.slice(20, 26));
     if (!Number.isSafeInteger(usecs)) throw this.invalid(name);
     return usecs;
   }

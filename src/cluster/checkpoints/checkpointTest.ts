@@ -4,7 +4,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { formatFromTo } from '../../log/text/lists';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay } from '../../log/time/moments';
-import { hourMs } from '../../log/time/units';
+import { hourMs, msToUsecs } from '../../log/time/units';
 import { formatLength, formatName } from '../phrases';
 import { groupOfOne, type Observation, type SourceCheck } from '../findings/detect/observations';
 import type { HashFactory } from './canonicalForm';
@@ -121,7 +121,7 @@ export function describeUncoveredEvents(ranges: readonly ComparedRange[]): strin
 }
 
 function checkpointName({ made }: CheckpointTest): string {
-  return l10n.t('the checkpoint of {0}', formatUtcDay(made * 1000));
+  return l10n.t('the checkpoint of {0}', formatUtcDay(msToUsecs(made)));
 }
 
 /** A checkpoint that was made for this very audit only compares the log with itself. */
@@ -132,9 +132,9 @@ export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
 /** `the checkpoint of 2 April (91 days old)` */
 export function formatCheckpointAge(
   test: CheckpointTest,
-  day = formatUtcDay(test.made * 1000),
+  day = formatUtcDay(msToUsecs(test.made)),
 ): string {
-  const age = isTooNew(test) ? l10n.t('less than an hour') : formatLength(test.age * 1000);
+  const age = isTooNew(test) ? l10n.t('less than an hour') : formatLength(msToUsecs(test.age));
   return l10n.t('the checkpoint of {0} ({1} old)', day, age);
 }
 

@@ -1,7 +1,7 @@
 /** What the retention of a log group, now and at its checkpoint, says about absent events. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
-import { dayMs } from '../../log/time/units';
+import { dayMs, msToUsecs } from '../../log/time/units';
 import type { Checkpoint, Expiry } from './checkpoint';
 
 /** Expired events linger this long. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
@@ -38,8 +38,8 @@ export function describeShortening(
   present: Retention | undefined,
 ): string | undefined {
   if (saved === undefined || present === undefined || present.days >= saved.days) return undefined;
-  const before = (days: number): number => (present.at - days * dayMs) * 1000;
-  const kept = Math.max(before(saved.days), saved.before * 1000);
+  const before = (days: number): number => msToUsecs(present.at - days * dayMs);
+  const kept = Math.max(before(saved.days), msToUsecs(saved.before));
   const lost = boots
     .flatMap(({ blocks }) => blocks)
     .filter(({ from, to }) => to >= kept && from < before(present.days))

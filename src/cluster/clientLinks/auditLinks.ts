@@ -16,6 +16,7 @@ import {
   type ClockOffset,
 } from './clockOffset';
 import { findHsmByAddress, type ListedHsm } from '../../log/client/links/hsmAddress';
+import { msToSeconds, msToUsecs, secondsToBigUsecs, usecsToMs } from '../../log/time/units';
 import { formatHsmNames } from '../phrases';
 
 /** What the cluster knows about something in a client log. Its texts come from logs: escape them. */
@@ -42,7 +43,7 @@ export class AuditLinks {
     this.refused = record.logs
       .flatMap(({ table }, log) =>
         findRefusedLoginRows(table).map((row) => ({
-          time: table.time(row) / 1000,
+          time: usecsToMs(table.time(row)),
           event: toEventRef(log, row),
         })),
       )
@@ -81,7 +82,7 @@ export class AuditLinks {
     return [
       ...[...addresses].flatMap(([address, { line }]) => this.hsmLink(address, line) ?? []),
       ...[...keys].map(([subject, { line, time = Infinity }]): AuditLink => {
-        const sentence = this.keySentence(subject, entries, (time - aheadMs) * 1000);
+        const sentence = this.keySentence(subject, entries, msToUsecs(time - aheadMs));
         return { kind: 'key', subject, sentence, line };
       }),
       ...this.loginLinks(failedLogins, aheadMs),
@@ -118,16 +119,16 @@ export class AuditLinks {
       return `${start} ${l10n.t('Before this failure it was last seen on {0}.', formatHsmNames(hsms))}`;
     if (ended === undefined || ended.time > usecs) return start;
     return endedUnlogged
-      ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', formatUtcSeconds(ended.time / 1000))}`
+      ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', formatUtcSeconds(usecsToMs(ended.time)))}`
       : `${start} ${l10n.t('It was deleted {0}.', this.formatChange(ended))}`;
   }
 
   private formatChange({ time, event }: Change): string {
     const { name, sure } = this.record.senderOf(event);
-    if (name === undefined) return l10n.t('at {0}', formatUtcSeconds(time / 1000));
+    if (name === undefined) return l10n.t('at {0}', formatUtcSeconds(usecsToMs(time)));
     return sure === 'recorded'
-      ? l10n.t('at {0} by {1}', formatUtcSeconds(time / 1000), name)
-      : l10n.t('at {0} by {1} (inferred)', formatUtcSeconds(time / 1000), name);
+      ? l10n.t('at {0} by {1}', formatUtcSeconds(usecsToMs(time)), name)
+      : l10n.t('at {0} by {1} (inferred)', formatUtcSeconds(usecsToMs(time)), name);
   }
 
   /** One link for each user that was refused, and one for the logins without an event. */
@@ -165,7 +166,7 @@ export class AuditLinks {
     const row = rowOf(event);
     const facts = [
       log.table.user(row) ?? '?',
-      formatUtcSeconds(log.table.time(row) / 1000),
+      formatUtcSeconds(usecsToMs(log.table.time(row))),
       hsmOfRow(log, row),
       log.table.facts(row)?.responseText ?? '?',
     ];
@@ -197,7 +198,7 @@ export function findRefusedLoginRows(table: EventTable): readonly number[] {
 }
 
 export function describeClockOffset({ ms, logins }: ClockOffset): string {
-  const amount = formatDuration(BigInt(Math.round(Math.abs(ms) / 1000)) * 1_000_000n);
+  const amount = formatDuration(secondsToBigUsecs(Math.round(msToSeconds(Math.abs(ms)))));
   return l10n.t(
     ms > 0
       ? 'The client’s clock seems to be {0} ahead of the HSMs, judging by {1} failed logins in both logs.'

@@ -17,6 +17,7 @@ import {
 import { formatHex } from '../../log/text/exactNumber';
 import { parseDecimal } from '../../log/syntax/values';
 import type { Locale } from '../../log/time/moments';
+import { msToBigUsecs } from '../../log/time/units';
 import { momentPhrase } from './describeTime';
 import type { HoverContext } from './hoverContext';
 import { describeHandleHistory } from './handleHistory';
@@ -40,7 +41,7 @@ export function describeCertificateField(
       return { ...general, ...describeResult(name) };
     case 'timestamp': {
       const ms = parseDecimal(value);
-      return { ...general, paragraphs: [momentPhrase(ms && ms * 1000n, locale)] };
+      return { ...general, paragraphs: [momentPhrase(ms && msToBigUsecs(ms), locale)] };
     }
     case 'objectHandle':
       return { ...general, ...describeObject(value, context) };

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { secondMs } from '../time/units';
 import { ErrorChains, type ErrorSink } from './errorChains';
 import {
   hasFailureRole,
@@ -369,7 +370,7 @@ function followsFrom(above: FailedLine | undefined, seen: LazyLine, start = seen
     givesCause({ cause, result: failure.result?.line, lines: start.index - above.lead, ms }, line)
   )
     return true;
-  const isNext = start.index - above.index <= maxCauseLines.call && !(Math.abs(ms) > 1000);
+  const isNext = start.index - above.index <= maxCauseLines.call && !(Math.abs(ms) > secondMs);
   if (!isNext || line.thread !== undefined || sample.thread === undefined) return false;
   if ((line.function ?? sample.function) !== (sample.function ?? line.function)) return false;
   // A vague line adds nothing after a call that has failed.

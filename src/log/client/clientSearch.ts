@@ -25,6 +25,7 @@ import type { ClientRows } from './clientRows';
 import { explanationOf } from './lines/describeClientLine';
 import { anyDigit, type LinePattern } from './indexing/linePattern';
 import { toExactNumber } from '../text/exactNumber';
+import { usecsToMs } from '../time/units';
 
 type HsmAt = (address: string) => string | undefined;
 
@@ -109,7 +110,7 @@ function buildKindTest(
     }
     case 'time': {
       // A line's time has whole milliseconds.
-      const [from, to] = [Math.floor(wanted.time.from / 1000), wanted.time.to / 1000];
+      const [from, to] = [Math.floor(usecsToMs(wanted.time.from)), usecsToMs(wanted.time.to)];
       return () => (row) => (log.time(row) ?? NaN) >= from && (log.time(row) ?? NaN) < to;
     }
     case 'incident': {

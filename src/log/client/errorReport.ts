@@ -1,3 +1,4 @@
+import { secondMs } from '../time/units';
 import { CauseWeight } from './evidence';
 import { givesCause } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
@@ -331,7 +332,9 @@ function isThrown({ line, role }: LazyLine): boolean {
 
 /** Whether two lines may be of one answer or stack trace. A runtime stamps each line of those. */
 function isNear(above: LinePosition, below: LinePosition): boolean {
-  return !(Math.abs(above.time - below.time) > 1000 || below.index - above.index > maxTraceLines);
+  return !(
+    Math.abs(above.time - below.time) > secondMs || below.index - above.index > maxTraceLines
+  );
 }
 
 export function hasFailureRole({ role }: LazyLine): boolean {

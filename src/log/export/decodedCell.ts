@@ -22,6 +22,7 @@ import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';
 import { type LabelAt, quotedLabel } from '../event/keyLabel';
 import { toExactNumber } from '../text/exactNumber';
+import { msToBigUsecs } from '../time/units';
 
 /** Placeholder for a missing value. */
 export const emptyCell = '-';
@@ -189,7 +190,7 @@ function certificateCell(event: CertificateEvent, column: OwnColumn): string {
   const { timestamp, opCode, response, objectHandle } = event;
   switch (column) {
     case 'time': {
-      const time = timestamp === undefined ? undefined : isoMicroseconds(timestamp * 1000n);
+      const time = timestamp === undefined ? undefined : isoMicroseconds(msToBigUsecs(timestamp));
       return time?.replace(/000Z$/, 'Z') ?? emptyCell;
     }
     case 'outcome':

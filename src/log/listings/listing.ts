@@ -1,6 +1,6 @@
 import { lastPathPart } from '../syntax/streamNames';
 import type { ExactNumber } from '../text/exactNumber';
-import { dayUsecs, type InclusiveUsecsRange } from '../time/units';
+import { dayUsecs, type InclusiveUsecsRange, msToUsecs } from '../time/units';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';
 import { parseMoment } from '../time/timeInput';
@@ -158,7 +158,7 @@ export function dayInName(file: string): ListingTime | undefined {
     const date = `${year ?? ''}-${month ?? ''}-${day ?? ''}`;
     const ms = Date.parse(date);
     if (Number.isNaN(ms) || !new Date(ms).toISOString().startsWith(date)) continue;
-    return { from: ms * 1000, at: ms * 1000 + dayUsecs - 1, source: 'name' };
+    return { from: msToUsecs(ms), at: msToUsecs(ms) + dayUsecs - 1, source: 'name' };
   }
   return undefined;
 }

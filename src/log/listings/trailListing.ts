@@ -4,6 +4,7 @@ import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { parseUtcMs } from '../containers/fields/valueText';
 import { textsAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
+import { msToUsecs } from '../time/units';
 import { kmsEventSource } from '../trail/keyStoreCall';
 import { auditedName, parseTrailEvent } from '../trail/trailEvent';
 import { beginsTrail, looksLikeTrail, findTrailRecords } from '../trail/trailRecords';
@@ -45,7 +46,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
       ),
   ].filter((problem) => problem !== false);
   const own = records.filter((record) => textsAt(record, 'eventSource')[0] === trailEventSource);
-  const times = textsAt(own, 'eventTime').flatMap((time) => parseUtcMs(time) * 1000 || []);
+  const times = textsAt(own, 'eventTime').flatMap((time) => msToUsecs(parseUtcMs(time)) || []);
   const unread = l10n.t('A file of CloudTrail events could not be read in full. Save it again.');
   return {
     ...noListing,

@@ -1,3 +1,4 @@
+import { msToSeconds } from '../time/units';
 import type { Fact } from './fact';
 import { freezeById } from './table';
 import { userGuide } from './userGuide';
@@ -206,7 +207,7 @@ export function computeRates({ times, values }: TimeSeries): TimeSeries {
   const rateTimes: number[] = [];
   const rateValues: number[] = [];
   for (let index = 1; index < times.length; index++) {
-    const seconds = ((times[index] ?? 0) - (times[index - 1] ?? 0)) / 1000;
+    const seconds = msToSeconds((times[index] ?? 0) - (times[index - 1] ?? 0));
     const grown = (values[index] ?? 0) - (values[index - 1] ?? 0);
     if (grown < 0 || seconds <= 0) continue;
     rateTimes.push(times[index] ?? 0);

@@ -15,6 +15,7 @@ import { skipFiller } from '../syntax/filler';
 import { userTypeDisagrees } from '../reference/userTypes';
 import { LacksCode, Has, roleMismatchBit, type DetailField } from './shape';
 import { parseNumber, parseHex, parseNamed, parseResponse, parseTime } from '../syntax/values';
+import { msToBigUsecs } from '../time/units';
 
 /** The indexed fields of an event; undefined if the event lacks them. */
 export interface IndexedFields extends Partial<Record<DetailField, string>> {
@@ -169,7 +170,7 @@ function readCertificate(text: string, segment: Segment, fields: IndexedFields):
     segment,
     new SpanLocator(text, segment.start, { offset: segment.start, line: 0, column: 0 }),
   );
-  fields.time = event.timestamp === undefined ? undefined : event.timestamp * 1000n;
+  fields.time = event.timestamp === undefined ? undefined : msToBigUsecs(event.timestamp);
   fields.key = event.objectHandle ?? undefined;
   fields.opcode = event.opCode;
   fields.responseText = event.response;

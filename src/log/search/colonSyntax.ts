@@ -1,3 +1,4 @@
+import { msToUsecs } from '../time/units';
 import { parseSearch } from './parseSearch';
 import { namedField } from './searchFields';
 import { clockOfNow } from './searchTimes';
@@ -21,6 +22,6 @@ export function suggestColonSyntax(text: string): string | undefined {
   const meant = text.replace(comparison, rewrite);
   if (meant === text) return undefined;
   // Only the syntax is checked, so any reference time will do.
-  const { faults } = parseSearch(meant, clockOfNow(Date.UTC(2100, 0) * 1000));
+  const { faults } = parseSearch(meant, clockOfNow(msToUsecs(Date.UTC(2100, 0))));
   return faults.some(({ isLeftOut, isReversed }) => isLeftOut && !isReversed) ? undefined : meant;
 }

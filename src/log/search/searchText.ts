@@ -1,6 +1,6 @@
 import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
-import type { UsecsRange } from '../time/units';
+import { secondsToBigUsecs, secondUsecs, type UsecsRange, usecsToSeconds } from '../time/units';
 import type { Search } from './search';
 import { appendTerms, applyEdits } from './searchEdits';
 import type { SearchField } from './searchFields';
@@ -71,9 +71,9 @@ export function formatAnyOfTerm(field: SearchField, values: readonly string[]): 
  * end is omitted.
  */
 export function timeTerms(from: number, to: number): readonly string[] {
-  const second = (usecs: number): bigint => BigInt(Math.floor(usecs / 1e6)) * 1_000_000n;
+  const second = (usecs: number): bigint => secondsToBigUsecs(Math.floor(usecsToSeconds(usecs)));
   return [
     Number.isFinite(from) ? timeTerm('since', second(from)) : undefined,
-    Number.isFinite(to) ? timeTerm('until', second(to) + 1_000_000n) : undefined,
+    Number.isFinite(to) ? timeTerm('until', second(to) + BigInt(secondUsecs)) : undefined,
   ].filter((term) => term !== undefined);
 }

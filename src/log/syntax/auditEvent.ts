@@ -3,6 +3,7 @@
  * (labelled lines) and certificate storage events (JSON objects). Values are not interpreted here;
  * see `cluster/describe/`.
  */
+import { msToBigUsecs } from '../time/units';
 import type { FieldLabel } from './labels';
 
 /** A text range. Zero-based and in UTF-16 code units, as in VS Code. */
@@ -141,7 +142,7 @@ export function fieldOf<Id extends FieldId>(event: AuditEvent, id: Id): FieldFor
 
 /** Unix µs: `usecs`, or else the date text. */
 export function eventTime(event: LogEvent): bigint | undefined {
-  if (event.kind === 'certificate') return event.timestamp && event.timestamp * 1000n;
+  if (event.kind === 'certificate') return event.timestamp && msToBigUsecs(event.timestamp);
   const time = fieldOf(event, 'time');
   return time?.usecs ?? time?.textUsecs;
 }

@@ -1,4 +1,4 @@
-import type { InclusiveUsecsRange } from './units';
+import { type InclusiveUsecsRange, msToUsecs, usecsToMs } from './units';
 
 /** A month, quarter or year in UTC. */
 export interface CalendarPeriod extends InclusiveUsecsRange {
@@ -14,7 +14,7 @@ export type PeriodUnit = keyof typeof monthsIn;
  * @param back how many periods before that one to take instead
  */
 export function periodAt(time: number, unit: PeriodUnit, back = 0): CalendarPeriod {
-  const [date, length] = [new Date(time / 1000), monthsIn[unit]];
+  const [date, length] = [new Date(usecsToMs(time)), monthsIn[unit]];
   const first = (Math.floor(date.getUTCMonth() / length) - back) * length;
   const startOf = (month: number): number => Date.UTC(date.getUTCFullYear(), month);
   const start = new Date(startOf(first));
@@ -24,7 +24,8 @@ export function periodAt(time: number, unit: PeriodUnit, back = 0): CalendarPeri
     quarter: `${year}-Q${start.getUTCMonth() / 3 + 1}`,
     year,
   };
-  return { name: names[unit], from: startOf(first) * 1000, to: startOf(first + length) * 1000 - 1 };
+  const [from, to] = [msToUsecs(startOf(first)), msToUsecs(startOf(first + length)) - 1];
+  return { name: names[unit], from, to };
 }
 
 /**
@@ -38,7 +39,7 @@ export function parsePeriod(text: string, now: number): CalendarPeriod | undefin
   const [, year, quarter, month] =
     /^(2\d{3})(?:[ -]?q([1-4])|-(0[1-9]|1[0-2]))?$/.exec(typed) ?? [];
   if (year === undefined) return undefined;
-  const startOf = (index: number): number => Date.UTC(Number(year), index) * 1000;
+  const startOf = (index: number): number => msToUsecs(Date.UTC(Number(year), index));
   if (quarter !== undefined) return periodAt(startOf(3 * (Number(quarter) - 1)), 'quarter');
   if (month !== undefined) return periodAt(startOf(Number(month) - 1), 'month');
   return periodAt(startOf(0), 'year');

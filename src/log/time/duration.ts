@@ -1,4 +1,12 @@
-import { dayUsecs, hourSeconds, secondUsecs } from './units';
+import {
+  dayUsecs,
+  hourUsecs,
+  millisecondUsecs,
+  minuteUsecs,
+  msToUsecs,
+  secondUsecs,
+  usecsToMs,
+} from './units';
 
 /** A duration: calendar months plus a fixed part. */
 export interface Duration {
@@ -12,10 +20,10 @@ const units: readonly (readonly [name: RegExp, length: Partial<Duration>])[] = [
   [/^mo(?:n|s|nths?)?$/i, { months: 1 }],
   [/^w(?:eeks?|ks?)?$/i, { usecs: 7 * dayUsecs }],
   [/^d(?:ays?)?$/i, { usecs: dayUsecs }],
-  [/^h(?:ours?|rs?)?$/i, { usecs: hourSeconds * secondUsecs }],
-  [/^(?:m|[Mm][Ii][Nn](?:[Uu][Tt][Ee])?[Ss]?)$/, { usecs: 60 * secondUsecs }],
+  [/^h(?:ours?|rs?)?$/i, { usecs: hourUsecs }],
+  [/^(?:m|[Mm][Ii][Nn](?:[Uu][Tt][Ee])?[Ss]?)$/, { usecs: minuteUsecs }],
   [/^s(?:ec(?:ond)?s?)?$/i, { usecs: secondUsecs }],
-  [/^(?:ms|msecs?|milliseconds?)$/i, { usecs: 1000 }],
+  [/^(?:ms|msecs?|milliseconds?)$/i, { usecs: millisecondUsecs }],
   [/^(?:[uμ]s|usecs?|microseconds?)$/i, { usecs: 1 }],
 ];
 
@@ -40,11 +48,11 @@ export function parseDuration(text: string): Duration | undefined {
 export function addDuration(usecs: number, length: Duration, sign: 1 | -1): number {
   const to = Math.round(usecs + sign * length.usecs);
   if (length.months === 0) return to;
-  const date = new Date(to / 1000);
+  const date = new Date(usecsToMs(to));
   const year = date.getUTCFullYear();
   const month = date.getUTCMonth() + sign * length.months;
   const lastDay = new Date(Date.UTC(year, month + 1, 0)).getUTCDate();
   const there = Date.UTC(year, month, Math.min(date.getUTCDate(), lastDay));
   const here = Date.UTC(year, date.getUTCMonth(), date.getUTCDate());
-  return to + (there - here) * 1000;
+  return to + msToUsecs(there - here);
 }

@@ -1,5 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import { daySeconds, hourSeconds, minuteUsecs } from './units';
+import {
+  bigUsecsToMs,
+  daySeconds,
+  hourSeconds,
+  millisecondUsecs,
+  minuteUsecs,
+  msToSeconds,
+  secondUsecs,
+  usecsToMs,
+  usecsToSeconds,
+} from './units';
 
 /**
  * The user's clock, language and time zone, injected so that output does not depend on the machine.
@@ -56,7 +66,7 @@ export function isoTime(ms: number): string {
 
 /** Formats Unix µs in UTC: `2026-03-12 03:12:07`. */
 export function formatUtc(usecs: number): string {
-  const date = new Date(Math.floor(usecs / 1000));
+  const date = new Date(Math.floor(usecsToMs(usecs)));
   return Number.isNaN(date.getTime()) ? '' : date.toISOString().slice(0, 19).replace('T', ' ');
 }
 
@@ -85,7 +95,7 @@ export function isoMicroseconds(time: bigint | number | undefined): string | und
 
 /** Formats Unix µs in the user's time zone: `Dec 19, 2017, 13:01:17.140 PST`. */
 export function localTime(usecs: bigint, locale: Locale): string | undefined {
-  return inRange(usecs) ? locale.local.format(new Date(Number(usecs / 1000n))) : undefined;
+  return inRange(usecs) ? locale.local.format(new Date(bigUsecsToMs(usecs))) : undefined;
 }
 
 const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: number])[] = [
@@ -98,7 +108,7 @@ const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: num
 
 /** Formats Unix µs relative to now: `8 years ago`. */
 export function relativeTime(usecs: bigint, locale: Locale): string {
-  const seconds = Number(usecs / 1000n - BigInt(locale.now())) / 1000;
+  const seconds = msToSeconds(Number(usecs / 1000n - BigInt(locale.now())));
   for (const [unit, length] of units) {
     if (Math.abs(seconds) >= length) {
       return locale.relative.format(Math.trunc(seconds / length), unit);
@@ -110,9 +120,9 @@ export function relativeTime(usecs: bigint, locale: Locale): string {
 /** Formats a duration: `350 µs`, `27.4 ms`, `2.1 s`, `3 h 5 min`. */
 export function formatDuration(usecs: bigint): string {
   const absolute = Number(usecs < 0n ? -usecs : usecs);
-  if (absolute < 1000) return l10n.t('{0} µs', absolute);
-  if (absolute < 1_000_000) return l10n.t('{0} ms', (absolute / 1000).toFixed(1));
-  if (absolute < minuteUsecs) return l10n.t('{0} s', (absolute / 1_000_000).toFixed(1));
+  if (absolute < millisecondUsecs) return l10n.t('{0} µs', absolute);
+  if (absolute < secondUsecs) return l10n.t('{0} ms', usecsToMs(absolute).toFixed(1));
+  if (absolute < minuteUsecs) return l10n.t('{0} s', usecsToSeconds(absolute).toFixed(1));
   const minutes = Math.round(absolute / minuteUsecs);
   if (minutes < 60) return l10n.t('{0} min', minutes);
   const hours = Math.floor(minutes / 60);

@@ -2,7 +2,17 @@ import { zoneAbbreviation } from './ambiguousTimes';
 import { addDuration, parseDuration } from './duration';
 import { isRealDay } from '../syntax/values';
 import { normaliseTimeText, type TypedDate, parseTypedDate } from './typedDate';
-import { dayMs, hourSeconds, minuteMs, secondUsecs, type InclusiveUsecsRange } from './units';
+import {
+  dayMs,
+  hourSeconds,
+  type InclusiveUsecsRange,
+  millisecondUsecs,
+  minuteMs,
+  msToUsecs,
+  secondsToUsecs,
+  secondUsecs,
+  usecsToMs,
+} from './units';
 
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
@@ -143,7 +153,7 @@ export function parsePastedTime(text: string, context: TimeContext): number | un
 function withDate(typed: string, { now, clock }: Zoned): string {
   if (now === undefined) return typed;
   return typed.replace(/^(?:today|yesterday)\b/i, (name) => {
-    const here = now / 1000 + clock(now / 1000) * minuteMs;
+    const here = usecsToMs(now) + clock(usecsToMs(now)) * minuteMs;
     const back = name.toLowerCase() === 'today' ? 0 : dayMs;
     return new Date(here - back).toISOString().slice(0, 10);
   });
@@ -167,9 +177,9 @@ function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   /** Look up the offset twice to get the right one near a daylight saving change. */
   const at = (...parts: readonly [number, number, number, number, number, number]): number => {
     const ms = Date.UTC(...parts);
-    return (ms - clock(ms - clock(ms) * minuteMs) * minuteMs) * 1000;
+    return msToUsecs(ms - clock(ms - clock(ms) * minuteMs) * minuteMs);
   };
-  const nearMs = context.near / 1000;
+  const nearMs = usecsToMs(context.near);
   const here = new Date(nearMs + clock(nearMs) * minuteMs);
   const [y, m, d] =
     month === undefined
@@ -184,16 +194,16 @@ function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   }
   if (hour === undefined) return { from, to: at(y, m, d + 1, 0, 0, 0) - 1, isDay: true };
   const length = second !== undefined ? 1 : minute !== undefined ? 60 : hourSeconds;
-  return { from, to: from + length * secondUsecs - 1, isDay: false };
+  return { from, to: from + secondsToUsecs(length) - 1, isDay: false };
 }
 
 /** The year that puts a date closest to `near` without being in the future. */
 function nearestYear(month: number, day: number, { near, now = Infinity }: TimeContext): number {
-  const year = new Date(near / 1000).getUTCFullYear();
+  const year = new Date(usecsToMs(near)).getUTCFullYear();
   const away = (one: number): number => {
     const time = Date.UTC(one, month - 1, day);
-    const canBe = isRealDay(one, month, day) && time <= now / 1000 + dayMs;
-    return canBe ? Math.abs(time - near / 1000) : Infinity;
+    const canBe = isRealDay(one, month, day) && time <= usecsToMs(now) + dayMs;
+    return canBe ? Math.abs(time - usecsToMs(near)) : Infinity;
   };
   return [0, -1, 1, -2, -3]
     .map((years) => year + years)
@@ -213,10 +223,10 @@ function parseEpoch(text: string): number | undefined {
   const [, digits, fraction = ''] = epoch.exec(text) ?? [];
   if (digits === undefined) return undefined;
   if (digits.length <= 11) {
-    return Number(digits) * secondUsecs + Number(fraction.padEnd(6, '0'));
+    return secondsToUsecs(Number(digits)) + Number(fraction.padEnd(6, '0'));
   }
   if (digits.length <= 14)
-    return Number(digits) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
+    return msToUsecs(Number(digits)) + Number(fraction.padEnd(3, '0').slice(0, 3));
   return Number(digits.length <= 17 ? digits : digits.slice(0, -3));
 }
 
@@ -244,13 +254,14 @@ export interface LogTimes {
  */
 export function parseMoment(text: string, now: number, log?: LogTimes): number | undefined {
   const typed = text.trim();
-  const { first = 0, last = now * 1000 } = log ?? {};
+  const { first = 0, last = msToUsecs(now) } = log ?? {};
   // A missing date or year is taken from the log.
-  const context = { near: last, first, last, now: now * 1000 };
-  const usecs = parseDurationBack(typed, now * 1000) ?? parseTimeInput(typed, context);
+  const context = { near: last, first, last, now: msToUsecs(now) };
+  const usecs = parseDurationBack(typed, msToUsecs(now)) ?? parseTimeInput(typed, context);
   if (usecs === undefined || !isInDateRange(usecs) || usecs < 0) return undefined;
   const named = /\d/.test(typed) ? parseNamedTime(typed, context) : undefined;
   if (named?.from !== usecs || named.to - named.from >= secondUsecs) return usecs;
-  const step = usecs % secondUsecs === 0 ? secondUsecs : usecs % 1000 === 0 ? 1000 : 1;
+  const step =
+    usecs % secondUsecs === 0 ? secondUsecs : usecs % millisecondUsecs === 0 ? millisecondUsecs : 1;
   return usecs + step - 1;
 }

@@ -5,6 +5,7 @@
 import { type JsonMembers, textsAt } from '../containers/json/parsedJson';
 import { kmsKeyId } from '../event/keyLabel';
 import { type ExactNumber, parseKeyHandle } from '../text/exactNumber';
+import { msToUsecs } from '../time/units';
 
 export const kmsEventSource = 'kms.amazonaws.com';
 export const keyStoreCallNames = ['CreateKey', 'DeleteKey'] as const;
@@ -40,5 +41,6 @@ export function parseKeyStoreCall(
   const results = 'backingKeysDeletionStatus';
   const [handle = ''] = [...details(results, 'keyHandle'), ...details('backingKey', 'keyHandle')];
   const isMaterialLeft = details(results, 'deletionStatus').includes('FAILURE');
-  return { name, time: ms * 1000, arn, cluster, handle: parseKeyHandle(handle), isMaterialLeft };
+  const time = msToUsecs(ms);
+  return { name, time, arn, cluster, handle: parseKeyHandle(handle), isMaterialLeft };
 }

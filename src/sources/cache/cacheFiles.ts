@@ -14,6 +14,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import * as path from 'node:path';
+import { msToSeconds } from '../../log/time/units';
 import { renameFile } from '../files/writing/renameFile';
 
 /** The cache's file system, replaceable so that tests can simulate a full disk. Paths are absolute. */
@@ -66,7 +67,7 @@ export const nodeCacheFiles: CacheFiles = {
     return found?.mtimeMs ?? 0;
   },
   touch: async (file, time) => {
-    const seconds = time / 1000;
+    const seconds = msToSeconds(time);
     await access(file).catch(() => writeFile(file, ''));
     await utimes(file, seconds, seconds);
   },

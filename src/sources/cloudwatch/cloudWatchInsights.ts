@@ -1,5 +1,6 @@
 import type { QueryStatus, ResultField } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
+import { msToSeconds } from '../../log/time/units';
 import {
   type InsightsRecord,
   type InsightsSource,
@@ -35,9 +36,9 @@ export class CloudWatchInsights implements InsightsSource {
     const request = {
       ...(await this.lists.queryParameter(logGroups, signal)),
       queryString: text,
-      startTime: Math.floor(range.from / 1000),
+      startTime: Math.floor(msToSeconds(range.from)),
       // The service includes only the first millisecond of this second.
-      endTime: Math.ceil(range.to / 1000),
+      endTime: Math.ceil(msToSeconds(range.to)),
       limit,
     };
     const what = { operation: 'StartQuery', logGroup: logGroups.join(', ') } as const;

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { formatIsoRange } from '../model/timeRange';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, secondMs } from '../../log/time/units';
 import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
 import { tableLines } from './tableText';
@@ -52,7 +52,7 @@ export function renderQueryResult(result: QueryResult, locale: string): ResultTe
 
 /** A typed end time is inclusive and stored as 1 ms later. Show it as typed. */
 function rangeAsTyped({ from, to }: MsRange): MsRange {
-  return { from, to: to % 1000 === 0 ? to : to - 1 };
+  return { from, to: to % secondMs === 0 ? to : to - 1 };
 }
 
 function* notesOf({ title, query, table }: QueryResult, locale: string): Generator<string> {

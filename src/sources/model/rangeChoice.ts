@@ -1,6 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { parseTimeRange } from '../../log/time/timeRange';
-import { dayMs, hourMs, minuteMs, type MsRange } from '../../log/time/units';
+import {
+  dayMs,
+  hourMs,
+  minuteMs,
+  type MsRange,
+  msToSeconds,
+  msToUsecs,
+  secondsToMs,
+  usecsToMs,
+} from '../../log/time/units';
 import { allTime } from './timeRange';
 
 export interface RangePreset {
@@ -27,7 +36,7 @@ const idleAfterMs = dayMs;
  */
 export function defaultRangeEnd({ now, newest = now }: ReferenceTimes): number {
   const ended = newest + idleAfterMs < now;
-  return Math.ceil(((ended ? newest : Math.max(now, newest)) + 1) / 1000) * 1000;
+  return secondsToMs(Math.ceil(msToSeconds((ended ? newest : Math.max(now, newest)) + 1)));
 }
 
 export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
@@ -52,15 +61,15 @@ export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
  * @returns undefined if the text is invalid
  */
 export function parseTypedRange(text: string, moments: ReferenceTimes): MsRange | undefined {
-  const end = defaultRangeEnd(moments) * 1000;
+  const end = msToUsecs(defaultRangeEnd(moments));
   const { now, offsetMinutes } = moments;
   const span = parseTimeRange(text, {
     near: end,
     first: 0,
     last: end - 1,
-    now: now * 1000,
+    now: msToUsecs(now),
     ...(offsetMinutes && { offsetMinutes }),
   });
   if (span === undefined || span.from < 0) return undefined;
-  return { from: Math.floor(span.from / 1000), to: Math.ceil((span.to + 1) / 1000) };
+  return { from: Math.floor(usecsToMs(span.from)), to: Math.ceil(usecsToMs(span.to + 1)) };
 }

@@ -1,5 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { hourMs, minuteMs, type MsRange, type UsecsRange } from '../../log/time/units';
+import {
+  hourMs,
+  minuteMs,
+  type MsRange,
+  msToUsecs,
+  type UsecsRange,
+  usecsToMs,
+} from '../../log/time/units';
 
 /** The end of an open-ended range. */
 export const endOfTime = 8_640_000_000_000_000;
@@ -19,14 +26,14 @@ export function rangeAround(time: number): MsRange {
 
 /** Converts to a search range, in µs. */
 export function toUsecsRange({ from, to }: MsRange): UsecsRange {
-  return { from: from * 1000, to: to === endOfTime ? Infinity : to * 1000 };
+  return { from: msToUsecs(from), to: to === endOfTime ? Infinity : msToUsecs(to) };
 }
 
 /** Converts a search range to ms, rounding outwards. */
 export function toMsRange({ from, to }: UsecsRange): MsRange {
   return {
-    from: Math.max(0, Math.floor(from / 1000)),
-    to: Math.min(endOfTime, Math.ceil(to / 1000)),
+    from: Math.max(0, Math.floor(usecsToMs(from))),
+    to: Math.min(endOfTime, Math.ceil(usecsToMs(to))),
   };
 }
 

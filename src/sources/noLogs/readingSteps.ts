@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { dayMs } from '../../log/time/units';
+import { dayMs, msToUsecs } from '../../log/time/units';
 import { isInService, type ClusterFacts } from '../model/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../model/logGroup';
@@ -102,7 +102,7 @@ export function newestStep(
     };
   }
   const newest = Math.max(...times);
-  const time = formatUtc(newest * 1000);
+  const time = formatUtc(msToUsecs(newest));
   const days = Math.floor((now - newest) / dayMs);
   const retention = 'error' in group ? undefined : group.value?.retentionDays;
   if (retention !== undefined && days >= retention) {

@@ -6,6 +6,7 @@ import * as l10n from '@vscode/l10n';
 import { dayInName, type NamedListing } from '../../log/listings/listing';
 import type { HsmMetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
+import { usecsToMs } from '../../log/time/units';
 import { parseListingBytes } from '../files/listingFile';
 import { HumanError } from '../humanError';
 import type { StoredEvent } from '../model/logGroup';
@@ -53,7 +54,7 @@ export function readSampleStreams(): readonly SampleStream[] {
       const name = path.basename(file, logExtension);
       const log = AuditLog.of(readGzipped(path.join(sampleLogFolder, file)));
       const events = Array.from({ length: log.length }, (_, row) => ({
-        timestamp: Math.floor(log.table.time(row) / 1000),
+        timestamp: Math.floor(usecsToMs(log.table.time(row))),
         message: log.eventText(row).trimEnd(),
       }));
       return { name, kind: name === sampleClusterName ? 'certificates' : 'hsm', events };

@@ -8,6 +8,7 @@ import { tabName, logPath, mergedName, maxNameLength } from './tabName';
 import { decodedScheme, tailScheme, explorerScheme } from './schemes';
 import { parseTailUri } from './legacyAddresses';
 import { convertStoredFilter } from '../../log/search/storedFilter';
+import { msToUsecs } from '../../log/time/units';
 
 const extension = '.hsmdecoded';
 
@@ -64,7 +65,7 @@ export function timelineOptionsOf(
   now: number,
   withIncidents?: IncidentLookup,
 ): TimelineOptions {
-  const parsed = parseSearch(search, clockOfNow(now * 1000));
+  const parsed = parseSearch(search, clockOfNow(msToUsecs(now)));
   return {
     duplicates: sources.some(({ scheme }) => scheme === explorerScheme) ? 'drop' : 'keep',
     ...(search !== '' && { search: withIncidents?.(parsed, sources) ?? parsed }),

@@ -3,7 +3,7 @@ import { searchOfTime } from '../../log/search/searchText';
 import { formatTerm } from '../../log/search/searchTerms';
 import { convertStoredFilter } from '../../log/search/storedFilter';
 import { type SearchQuery, toQueryFilter } from '../../log/cloudwatchSearch/searchQuery';
-import type { InclusiveUsecsRange } from '../../log/time/units';
+import { type InclusiveUsecsRange, msToSeconds, secondsToUsecs } from '../../log/time/units';
 import { clusterUri, parseUris } from './explorerAddress';
 import { rangeScheme, searchScheme } from './schemes';
 import type { StreamAddress } from './streamAddress';
@@ -21,7 +21,7 @@ export function parseTailUri({
   const { connection, logGroup, stream, filter = '' } = parseQuery(query);
   const search = convertStoredFilter(filter);
   if (connection === undefined || logGroup === undefined || search === undefined) return undefined;
-  const from = Math.floor((performance.timeOrigin - tailLookbackMs) / 1000) * 1e6;
+  const from = secondsToUsecs(Math.floor(msToSeconds(performance.timeOrigin - tailLookbackMs)));
   return {
     sources: [clusterUri(connection, logGroup)],
     search: appendTerms(

@@ -22,6 +22,7 @@ import { ExplorerTab } from './explorerTab';
 import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
 import type { TailViewer } from '../../answers/loaders/logLoader';
+import { msToUsecs } from '../../log/time/units';
 import { sameUri } from '../platform/openTexts';
 import { showPage } from '../ui/panelPage';
 
@@ -101,7 +102,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   async hold({ source, search: text, isTail, isWhole, changed }: HoldRequest): Promise<HeldLogs> {
     const document = await this.openCustomDocument(source);
     const { loading, now, sourceLog } = document.source;
-    const search = parseSearch(text, clockOfNow(now() * 1000));
+    const search = parseSearch(text, clockOfNow(msToUsecs(now())));
     const viewer: TailViewer = { wantsLive: () => false, isVisible: () => true };
     const closed = new AbortController();
     if (isWhole === true) loading.loader.request(ReadAction.rest, search);

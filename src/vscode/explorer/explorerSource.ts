@@ -22,7 +22,7 @@ import { sampleConnectionName } from '../../sources/model/connection';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/model/logSource';
 import { toMsRange, allTime } from '../../sources/model/timeRange';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, msToUsecs } from '../../log/time/units';
 import { ClusterLoader, type ClusterMemory } from '../../answers/loaders/clusterLoader';
 import { unreadSentence } from '../../answers/loaders/clusterNotes';
 import { LoaderWithClients } from '../../answers/loaders/loaderWithClients';
@@ -211,7 +211,7 @@ function reloadOnChange(sources: readonly vscode.Uri[], loading: TabLoading): vs
   const reload = async (): Promise<void> => {
     timer = undefined;
     const since = systemClock.now();
-    const search = parseSearch('', clockOfNow(since * 1000));
+    const search = parseSearch('', clockOfNow(msToUsecs(since)));
     loading.loader.request(ReadAction.reloadFiles, search);
     await loading.loadFor(search);
     builds = [{ since, until: systemClock.now() }];

@@ -10,6 +10,7 @@ import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
 import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
 import { ArrivalTracker } from '../../answers/loaders/arrivalTracker';
+import { msToUsecs } from '../../log/time/units';
 
 /**
  * `restored` follows a window reload: it polls, which is free, until the user resumes the live
@@ -109,7 +110,7 @@ export class LiveSwitch {
   set(mode = this.mode): void {
     if (mode === 'paused' && this.mode === 'off') return;
     if (this.mode === 'off' && mode !== 'off') {
-      this.tracker = new ArrivalTracker(this.document.source.now() * 1000, this.scope?.streams);
+      this.tracker = new ArrivalTracker(msToUsecs(this.document.source.now()), this.scope?.streams);
       this.update();
     }
     this.frozen = mode === 'paused' ? this.logs : undefined;

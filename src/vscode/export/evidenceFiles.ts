@@ -20,6 +20,7 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { parseSearch } from '../../log/search/parseSearch';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { LogSet } from '../../answers/logSet/logSet';
+import { msToUsecs } from '../../log/time/units';
 
 type SourceOrigin = Pick<
   EvidenceSource,
@@ -117,7 +118,7 @@ export async function buildEvidenceFiles(
   const decoded = await add(fileNames.decoded, await exportAs('ndjson', 0));
   const table = await add(fileNames.table, await exportAs('csv', 0.5));
   const { rules = defaultRules, safety } = request;
-  const period = parseSearch(search, clockOfNow(now * 1000)).time;
+  const period = parseSearch(search, clockOfNow(msToUsecs(now))).time;
   const paths = raw.map(({ uri }) => (isStoredFile(uri) ? uri.fsPath : null));
   const options = { ...rules, safety, period, paths, version };
   const report = Number.isFinite(record?.first)

@@ -1,4 +1,5 @@
 import { csvCell } from '../../log/export/csv';
+import { secondsToMs } from '../../log/time/units';
 import type { HealthPage } from '../../webview/health/messages';
 
 /** The charts' data points as CSV, one per line. */
@@ -9,7 +10,7 @@ export function formatHealthCsv({ charts }: HealthPage): string {
       for (const [index, seconds] of times.entries()) {
         const value = values[index];
         if (value === null || value === undefined) continue;
-        const time = new Date(seconds * 1000).toISOString();
+        const time = new Date(secondsToMs(seconds)).toISOString();
         lines.push(
           [csvCell(metric), csvCell(name), time, String(value), csvCell(format)].join(','),
         );

@@ -8,7 +8,7 @@ import {
   type Metric,
   computeRates,
 } from '../../log/reference/metrics';
-import { hourMs, type MsRange } from '../../log/time/units';
+import { hourMs, type MsRange, msToSeconds } from '../../log/time/units';
 import { estimateAlarmTimes } from '../../sources/model/alarms';
 import type {
   ClusterMetrics,
@@ -103,7 +103,7 @@ function buildChart(
     meaning: l10n.t(metric.meaning),
     format: formatOf(metric),
     ...(message !== undefined && { message }),
-    times: withGaps.map((time) => time / 1000),
+    times: withGaps.map(msToSeconds),
     // Include every HSM so that its colour is the same in all charts.
     series: own.length === 0 ? [] : hsms.map((hsm) => alignSeries(hsm, own, withGaps)),
     ...buildChartMarks(metric, hsmType, alarms),
@@ -163,8 +163,8 @@ function shadesOf(
     alarmTimes?.filter((time) => time.alarm === alarm.name) ??
     estimateAlarmTimes(alarm, own, read?.periodMs ?? hourMs, range);
   return times.map(({ from, to }) => ({
-    from: from / 1000,
-    to: to / 1000,
+    from: msToSeconds(from),
+    to: msToSeconds(to),
     alarm: printable(alarm.name),
   }));
 }

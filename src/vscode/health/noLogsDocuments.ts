@@ -10,6 +10,7 @@ import type { VirtualFile } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { LoadedDocuments } from '../files/loadedDocuments';
 import { formatUtc } from '../../log/time/moments';
+import { msToUsecs } from '../../log/time/units';
 import { clusterFromLogGroup, clusterLabel } from '../../sources/model/logGroup';
 import type { ClusterAddress } from '../addresses/explorerAddress';
 
@@ -66,7 +67,7 @@ export function renderNoLogsReport(
   now: number,
   steps: readonly CheckStep[],
 ): string {
-  const time = formatUtc(now * 1000);
+  const time = formatUtc(msToUsecs(now));
   const head = [
     `# ${escapeCopiedMarkdown(l10n.t('Logs of {0}', name))}`,
     escapeCopiedMarkdown(

@@ -6,7 +6,7 @@ import { categoryOf } from '../../log/event/category';
 import { printable } from '../../log/text/printable';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import type { TrailEvent } from '../../log/trail/trailEvent';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, usecsToMs } from '../../log/time/units';
 import type { HealthTimeline } from '../../webview/health/messages';
 
 /** The lanes of the timeline, from top to bottom. */
@@ -126,7 +126,7 @@ export function buildTimelineEvents(
 /** The range is [from, to) in Unix ms. */
 function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
   for (let row = 0; row < table.length; row++) {
-    const time = table.time(row) / 1000;
+    const time = usecsToMs(table.time(row));
     if (time >= from && time < to) return true;
   }
   return false;
@@ -139,7 +139,7 @@ function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
 function addLog(entries: Entry[], { table }: AuditLog, source: number): void {
   for (let row = 0; row < table.length; row++) {
     const opcode = table.opcode(row);
-    const time = table.time(row) / 1000;
+    const time = usecsToMs(table.time(row));
     if (opcode === undefined || Number.isNaN(time)) continue;
     const category = categoryOf(opcode);
     const lane = category === undefined ? undefined : laneOfCategory[category];

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { formatLevel } from '../../cluster/findings/rules/ruleWording';
+import { usecsToMs } from '../../log/time/units';
 import { plainLabel } from '../ui/plainLabel';
 import type { FetchedLookup, FetchedDocument } from '../streams/rawLogLenses';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
@@ -74,7 +75,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     const log = this.documents.readSync(document);
     const times = [before, problem.range].map(({ start }) => {
       const row = log.rowAt(document.offsetAt(start));
-      return row === undefined ? NaN : log.table.time(row) / 1000;
+      return row === undefined ? NaN : usecsToMs(log.table.time(row));
     });
     const part = { from: Math.floor(Math.min(...times)), to: Math.floor(Math.max(...times)) + 1 };
     if (isNaN(part.from)) return undefined;

@@ -1,6 +1,6 @@
 import { firstAtLeast } from '../../log/collections/binarySearch';
 import type { HealthTimeline } from './messages';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, secondMs } from '../../log/time/units';
 
 /** Event counts per lane and pixel column. */
 export interface Bins {
@@ -69,7 +69,7 @@ export function zoomRange(
   at: number,
   shift = 0,
 ): MsRange {
-  const shortest = Math.min(1000, whole.to - whole.from);
+  const shortest = Math.min(secondMs, whole.to - whole.from);
   const length = Math.min(
     whole.to - whole.from,
     Math.max(shortest, (range.to - range.from) * factor),

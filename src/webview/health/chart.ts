@@ -1,5 +1,6 @@
 import './validLocale';
 import uPlot from 'uplot';
+import { msToSeconds, secondsToMs } from '../../log/time/units';
 import { element, fillPlaceholders, makeSlider, placeTip, setSlider } from '../rendering';
 import type { MetricChart } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
@@ -73,7 +74,7 @@ export class MetricChartView {
 
   /** Sets the visible range, in Unix ms. */
   show(from: number, to: number): void {
-    this.plot?.setScale('x', { min: from / 1000, max: to / 1000 });
+    this.plot?.setScale('x', { min: msToSeconds(from), max: msToSeconds(to) });
   }
 
   dispose(): void {
@@ -89,7 +90,7 @@ export class MetricChartView {
   pointAt(time: number | undefined): void {
     const { plot } = this;
     if (plot === undefined) return;
-    const x = time === undefined ? -10 : plot.valToPos(time / 1000, 'x');
+    const x = time === undefined ? -10 : plot.valToPos(msToSeconds(time), 'x');
     const isInside = x >= 0 && x <= plot.over.clientWidth;
     plot.setCursor({ left: isInside ? x : -10, top: isInside ? 0 : -10 }, false);
   }
@@ -131,7 +132,7 @@ export class MetricChartView {
     const { format, series } = this.chart;
     const theme = this.host.theme();
     const ticks = ({ scales: { x } }: uPlot) =>
-      this.host.ticks({ from: (x?.min ?? 0) * 1000, to: (x?.max ?? 0) * 1000 });
+      this.host.ticks({ from: secondsToMs(x?.min ?? 0), to: secondsToMs(x?.max ?? 0) });
     const axis = {
       stroke: theme.muted,
       font: theme.font,
@@ -151,14 +152,14 @@ export class MetricChartView {
       },
       select: { show: true, left: 0, top: 0, width: 0, height: 0 },
       scales: {
-        x: { min: from / 1000, max: to / 1000 },
+        x: { min: msToSeconds(from), max: msToSeconds(to) },
         y: { range: (_plot, min, max) => this.range(min, max) },
       },
       axes: [
         {
           ...axis,
           size: 24,
-          splits: (plot) => ticks(plot).map(({ time }) => time / 1000),
+          splits: (plot) => ticks(plot).map(({ time }) => msToSeconds(time)),
           values: (plot) => ticks(plot).map(({ label }) => label),
         },
         {
@@ -222,8 +223,8 @@ export class MetricChartView {
   private select(plot: uPlot): void {
     const { left, width } = plot.select;
     if (width < 4) return;
-    const from = plot.posToVal(left, 'x') * 1000;
-    const to = plot.posToVal(left + width, 'x') * 1000;
+    const from = secondsToMs(plot.posToVal(left, 'x'));
+    const to = secondsToMs(plot.posToVal(left + width, 'x'));
     plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
     this.host.choose(from, to);
   }
@@ -236,7 +237,7 @@ export class MetricChartView {
       return;
     }
     this.isPointing = true;
-    this.host.point(this, plot.posToVal(x, 'x') * 1000);
+    this.host.point(this, secondsToMs(plot.posToVal(x, 'x')));
     this.tip.replaceChildren(...this.tooltipLines(idx).map((line) => element('div', {}, line)));
     this.tip.hidden = false;
     const at = plot.valToPos(this.chart.times[idx] ?? 0, 'x') + plot.over.offsetLeft;
@@ -256,7 +257,7 @@ export class MetricChartView {
     const more = values.length - maxTipLines;
     const shades = this.chart.shades.filter(({ from, to }) => from <= seconds && seconds < to);
     return [
-      formatChartTime(this.host.formatter(), seconds * 1000),
+      formatChartTime(this.host.formatter(), secondsToMs(seconds)),
       ...values
         .slice(0, maxTipLines)
         .map(({ name, value }) => `${name}: ${formatChartValue(format, value, strings)}`),

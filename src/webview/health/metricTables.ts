@@ -1,4 +1,5 @@
 import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
+import { secondsToMs } from '../../log/time/units';
 import { element, formatPageCount, fillPlaceholders } from '../rendering';
 import type { MetricChart, HealthStrings } from './messages';
 import { renderHtmlTable } from './table';
@@ -54,8 +55,8 @@ function alarmTimes(
 ): HTMLElement {
   const rows = shades.map(({ alarm, from, to }) => [
     alarm,
-    formatChartTime(formatter, from * 1000),
-    formatChartTime(formatter, to * 1000),
+    formatChartTime(formatter, secondsToMs(from)),
+    formatChartTime(formatter, secondsToMs(to)),
   ]);
   return renderHtmlTable(strings.alarmTimes, [strings.alarmName, strings.from, strings.to], rows);
 }
@@ -76,7 +77,7 @@ function allPoints(
     if (details.querySelector('table') !== null) return;
     const head = [strings.time, ...series.map((one) => one.name)];
     const cells = rows.reverse().map((at) => [
-      formatChartTime(formatter, (times[at] ?? 0) * 1000),
+      formatChartTime(formatter, secondsToMs(times[at] ?? 0)),
       ...series.map(({ values }) => {
         const value = values[at];
         return typeof value === 'number' ? formatChartValue(format, value, strings) : '';

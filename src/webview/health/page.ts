@@ -13,7 +13,7 @@ import { drawPicture } from './picture';
 import type { PlotContext } from './plotContext';
 import { onThemeChange, readTheme, stripes, type Theme } from './theme';
 import { TimelineScale } from './timelineScale';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, msToUsecs } from '../../log/time/units';
 import { TimelineView } from './timelineView';
 import { Toolbar } from './toolbar';
 import pageStyle from './page.css';
@@ -138,9 +138,8 @@ class Page {
   private showReadTime(): void {
     const { page, format, strings } = this;
     this.isLoading = false;
-    const text =
-      page &&
-      fillPlaceholders(strings.readAt, format.date(page.to * 1000), format.minute(page.to * 1000));
+    const usecs = msToUsecs(page?.to ?? NaN);
+    const text = page && fillPlaceholders(strings.readAt, format.date(usecs), format.minute(usecs));
     this.toolbar.showStatus(text ?? '', page?.span);
   }
 

@@ -2,7 +2,7 @@ import type { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
 import { formatMetricValue } from '../../log/reference/metricValues';
 import { formatDecimal } from '../../log/text/quantities';
 import type { MetricChart, HealthStrings } from './messages';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, msToUsecs } from '../../log/time/units';
 
 /** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `healthy`, or `-` for none. */
 export function formatChartValue(
@@ -25,7 +25,7 @@ export function formatThresholds({ marks }: Pick<MetricChart, 'marks'>): string 
 
 /** Formats Unix ms as the explorer does, to the second. */
 export function formatChartTime(format: TimeFormatter, ms: number): string {
-  return format.full(ms * 1000, 'seconds');
+  return format.full(msToUsecs(ms), 'seconds');
 }
 
 export function formatChartRange(format: TimeFormatter, { from, to }: MsRange): string {

@@ -4,7 +4,7 @@ import { failureFact, formatFailureTitle } from '../../../log/client/describeCli
 import { isConnecting, describeUnexplained } from '../../../log/client/lines/describeClientLine';
 import { incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
-import { hourUsecs } from '../../../log/time/units';
+import { hourUsecs, msToUsecs } from '../../../log/time/units';
 import type { TimeFormatter } from '../timeFormatter';
 import { type ExplorerFacts, findTimeEnds, findLogsEnd } from '../explorerFacts';
 import type { PageNote } from '../viewModel';
@@ -120,7 +120,7 @@ function explainFailures(
     (last, { connected }) => Math.max(last, connected?.line.time ?? NaN),
     0,
   );
-  if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', format.at(end * 1000)));
+  if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', format.at(msToUsecs(end))));
   const [fact, ...others] = failures.map(failureFact);
   if (fact === undefined) {
     const quotes = failures.slice(0, 3).map((one) => `“${formatFailureTitle(one)}”`);

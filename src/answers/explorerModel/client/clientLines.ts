@@ -19,6 +19,7 @@ import { appendCitations } from '../table/sentences';
 import { searchAround } from '../surroundings';
 import { findErrorRows, explainRow } from '../../../log/client/errorRows';
 import { clientOutcome } from '../../../log/client/lineRoles';
+import { msToUsecs } from '../../../log/time/units';
 import type { ExploredClients } from './exploredClients';
 import type { ClientRow } from './clientTimeline';
 
@@ -145,7 +146,7 @@ function describeLinks(
 ): readonly RichText[] {
   if (links === undefined) return [];
   const ahead = links.offsetOf(log.mentions)?.ms ?? 0;
-  const time = ((line.time ?? NaN) - ahead) * 1000;
+  const time = msToUsecs((line.time ?? NaN) - ahead);
   const mentions = new ClientMentions();
   mentions.add(line, 0);
   return links.findLinksAtOffset(mentions, ahead).map(({ kind, subject, sentence }) => {

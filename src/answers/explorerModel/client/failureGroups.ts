@@ -7,7 +7,7 @@ import { clientOutcome, errorKey, failureKey, isBareAnswer } from '../../../log/
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
 import { printable } from '../../../log/text/printable';
-import type { UsecsRange } from '../../../log/time/units';
+import { msToUsecs, type UsecsRange, usecsToMs } from '../../../log/time/units';
 
 /** The failures of all client logs that have one title. */
 export interface FailureGroup extends UsecsRange {
@@ -39,7 +39,7 @@ export function groupClientFailures(
   /** By error key, the titles of errors that are recognised as failures only from the lines around them. */
   const titles = new Map<string | undefined, string>();
   for (const log of logs) {
-    const end = (log.times.findLast(Number.isFinite) ?? NaN) / 1000;
+    const end = usecsToMs(log.times.findLast(Number.isFinite) ?? NaN);
     for (const failure of log.failures) {
       const { line } = failure.first;
       const title = titleOf(line);
@@ -48,7 +48,7 @@ export function groupClientFailures(
       const group = getOrAdd(groups, title, () => ({ line, failures: [], kinds: [] }));
       group.failures.push(failure);
       if (isStillRepeating(end, failure))
-        group.repeatedUntil = Math.max(group.repeatedUntil ?? 0, (failure.last.time ?? 0) * 1000);
+        group.repeatedUntil = Math.max(group.repeatedUntil ?? 0, msToUsecs(failure.last.time ?? 0));
     }
   }
   if (groups.size === 0) return [];
@@ -61,8 +61,8 @@ export function groupClientFailures(
     const lasts = retries.map(({ last }) => last.time ?? Infinity);
     return {
       ...{ id: `client-${hashOf(title)}`, title, line, failures, kinds, repeatedUntil },
-      from: retries.length === 0 ? -Infinity : Math.min(...firsts) * 1000,
-      to: retries.length === 0 ? Infinity : (Math.max(...lasts) + 1) * 1000,
+      from: retries.length === 0 ? -Infinity : msToUsecs(Math.min(...firsts)),
+      to: retries.length === 0 ? Infinity : msToUsecs(Math.max(...lasts) + 1),
     };
   });
 }

@@ -10,6 +10,7 @@ import {
 } from '../../../cluster/findings/wording/incidentFooter';
 import { listExceptable } from '../../../cluster/findings/wording/proposedExceptions';
 import { capitalised } from '../../../log/text/printable';
+import { msToUsecs } from '../../../log/time/units';
 import type { ClientFinding } from '../client/clientFindings';
 import type { TimeFormatter } from '../timeFormatter';
 import { type LocatedIncident, showEventsLabel } from '../overview/locatedIncidents';
@@ -73,7 +74,7 @@ function formatWhen(
   if (isOngoing) return l10n.t('Since {0}', format.moment(time));
   const span = format.span(time, last);
   // Among other dates, a time alone does not read as today.
-  const isToday = format.dayStart(time) === format.dayStart(format.now() * 1000);
+  const isToday = format.dayStart(time) === format.dayStart(msToUsecs(format.now()));
   return isToday ? l10n.t('Today {0}', span) : capitalised(span);
 }
 

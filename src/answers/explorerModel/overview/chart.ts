@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
-import type { MsRange, UsecsRange } from '../../../log/time/units';
+import { type MsRange, msToUsecs, type UsecsRange, usecsToMs } from '../../../log/time/units';
 import { countClientRows } from '../client/clientSelection';
 import type { EventSet } from '../columns/eventSet';
 import { type ExplorerFacts, findTimeEnds } from '../explorerFacts';
@@ -22,8 +22,8 @@ export function findChartRange(
 ): MsRange | undefined {
   const [first, last] = findChartEnds(facts, selection) ?? [];
   if (first === undefined || last === undefined) return undefined;
-  const start = Math.floor(Math.max(first, from) / 1000);
-  const end = Math.ceil(Math.min(last, to) / 1000) + 1;
+  const start = Math.floor(usecsToMs(Math.max(first, from)));
+  const end = Math.ceil(usecsToMs(Math.min(last, to))) + 1;
   return { from: start, to: Math.max(end, start + barCount) };
 }
 
@@ -50,7 +50,7 @@ export function* buildBars(
   { from, to }: MsRange,
 ): Steps<Pick<EventChart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>> {
   const timeOf = (bar: number): number => from + ((to - from) * bar) / barCount;
-  const positionAt = (ms: number): number => all.positionAt(ms * 1000);
+  const positionAt = (ms: number): number => all.positionAt(msToUsecs(ms));
   const events: number[] = [];
   const failed: number[] = [];
   const labels: string[] = [];
@@ -61,8 +61,8 @@ export function* buildBars(
     const [rows, failedRows] = countClientRows(
       clients.rows,
       foundClientRows,
-      timeOf(bar) * 1000,
-      timeOf(bar + 1) * 1000,
+      msToUsecs(timeOf(bar)),
+      msToUsecs(timeOf(bar + 1)),
     );
     const count = found.count(next, end) + rows;
     const failures =
@@ -74,7 +74,7 @@ export function* buildBars(
     labels.push(
       l10n.t(
         '{0}: {1} events, {2} failed',
-        format.moment(timeOf(bar) * 1000),
+        format.moment(msToUsecs(timeOf(bar))),
         format.count(count),
         format.count(failures),
       ),

@@ -5,7 +5,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/table/sender';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { printable } from '../../../log/text/printable';
-import type { MsRange } from '../../../log/time/units';
+import { type MsRange, msToUsecs, usecsToMs } from '../../../log/time/units';
 import type { HsmLane } from './laneLimit';
 import { toPlainText } from '../viewModel';
 import type { ReplayCommand } from '../../../log/reference/opcode';
@@ -35,12 +35,14 @@ export function buildHsmLanes(
   // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
   const endOf = ({ name, ended, last }: Hsm): number =>
     ended ?? (record.isGuessed(name) || currentHsms?.includes(name) === false ? last : Infinity);
-  const inSpan = (usecs: number): number => Math.min(Math.max(usecs / 1000, span.from), span.to);
-  const isIn = (usecs: number): boolean => usecs / 1000 >= span.from && usecs / 1000 < span.to;
+  const inSpan = (usecs: number): number =>
+    Math.min(Math.max(usecsToMs(usecs), span.from), span.to);
+  const isIn = (usecs: number): boolean =>
+    usecsToMs(usecs) >= span.from && usecsToMs(usecs) < span.to;
   const isBeforeSearched = ({ last }: Hsm): boolean => last < (searched?.ends[0] ?? -Infinity);
   return record.hsms
     .filter((hsm) => !isBeforeSearched(hsm))
-    .filter((hsm) => endOf(hsm) / 1000 >= span.from && hsm.first / 1000 <= span.to)
+    .filter((hsm) => usecsToMs(endOf(hsm)) >= span.from && usecsToMs(hsm.first) <= span.to)
     .map((hsm) => {
       const spans: [number, number][] = [];
       let from = hsm.first;
@@ -55,7 +57,7 @@ export function buildHsmLanes(
       }
       spans.push([inSpan(from), inSpan(endOf(hsm))]);
       const restarts = hsm.restarts.filter(isIn).map((time) => ({
-        time: time / 1000,
+        time: usecsToMs(time),
         title: l10n.t('Restarted at {0}', format.moment(time)),
         isWarning: false,
       }));
@@ -63,7 +65,7 @@ export function buildHsmLanes(
       const ended =
         end === undefined || !isIn(end)
           ? []
-          : [{ time: end / 1000, title: l10n.t('Its log ended'), isWarning: false }];
+          : [{ time: usecsToMs(end), title: l10n.t('Its log ended'), isWarning: false }];
       return {
         hsm: hsm.name,
         name: shortHsm(hsm.name),
@@ -132,7 +134,7 @@ export function* buildHistoryLanes(
     const time = columns.times[position] ?? NaN;
     const what = toPlainText(describeKind(kind, formatEventKeys(events, names, position)));
     const mark = {
-      time: time / 1000,
+      time: usecsToMs(time),
       title: l10n.t('{0}: {1}', format.moment(events.timeAt(position)), what),
       label: labelOf(kind),
       isWarning: kind.facts.ended === OutcomeCode.failure || isExport(kind),
@@ -141,12 +143,12 @@ export function* buildHistoryLanes(
   }
   return record.hsms.flatMap((hsm) => {
     const isGone = state.currentHsms?.includes(hsm.name) === false;
-    const to = isGone ? Math.min(span.to, hsm.last / 1000) : span.to;
+    const to = isGone ? Math.min(span.to, usecsToMs(hsm.last)) : span.to;
     const spans = entries.flatMap((entry) => findHeldRanges(entry, hsm, { ...span, to }));
     const own = marks.get(hsm.name) ?? [];
     if (spans.length === 0 && own.length === 0) return [];
-    const isRestored = hsm.restores.some(({ at }) => at / 1000 === spans[0]?.[0]);
-    const hasEnded = hsm.ended !== undefined && hsm.ended / 1000 === spans.at(-1)?.[1];
+    const isRestored = hsm.restores.some(({ at }) => usecsToMs(at) === spans[0]?.[0]);
+    const hasEnded = hsm.ended !== undefined && usecsToMs(hsm.ended) === spans.at(-1)?.[1];
     return {
       hsm: hsm.name,
       name: shortHsm(hsm.name),
@@ -178,14 +180,16 @@ export function buildKeyNotes(
       content: [{ text }],
     }),
   });
-  const span = { from: search.time.from / 1000, to: search.time.to / 1000 };
+  const span = { from: usecsToMs(search.time.from), to: usecsToMs(search.time.to) };
   return record.hsms.flatMap((hsm) => {
     const name = shortHsm(hsm.name);
     const restored = l10n.t('{0} was restored from a backup, most likely with the key', name);
     const deleted = l10n.t('Its copy was deleted with HSM {0}', name);
     return findHeldRanges(entry, hsm, span).flatMap(([from, to]) => [
-      ...(hsm.restores.some(({ at }) => at / 1000 === from) ? [note(from * 1000, restored)] : []),
-      ...((hsm.ended ?? NaN) / 1000 === to ? [note(to * 1000, deleted)] : []),
+      ...(hsm.restores.some(({ at }) => usecsToMs(at) === from)
+        ? [note(msToUsecs(from), restored)]
+        : []),
+      ...(usecsToMs(hsm.ended ?? NaN) === to ? [note(msToUsecs(to), deleted)] : []),
     ]);
   });
 }
@@ -204,18 +208,18 @@ function findHeldRanges(
     ...hsm.restores.map(({ at }) => at),
     ...entry.marks.flatMap((mark) => (mark.hsm === hsm ? mark.time : [])),
   ].flatMap((time) => (time !== undefined && Number.isFinite(time) ? time : []));
-  const times = [...new Set([from * 1000, ...changes, to * 1000])].sort(
+  const times = [...new Set([msToUsecs(from), ...changes, msToUsecs(to)])].sort(
     (one, other) => one - other,
   );
   const spans: [number, number][] = [];
   times.forEach((time, index) => {
     const next = times[index + 1];
-    if (next === undefined || next / 1000 <= from || time / 1000 >= to) return;
+    if (next === undefined || usecsToMs(next) <= from || usecsToMs(time) >= to) return;
     if (entry.created !== undefined && time < entry.created.time) return;
     if (!isOnHsm(entry, hsm, time)) return;
     const last = spans.at(-1);
-    if (last?.[1] === time / 1000) last[1] = Math.min(next / 1000, to);
-    else spans.push([Math.max(time / 1000, from), Math.min(next / 1000, to)]);
+    if (last?.[1] === usecsToMs(time)) last[1] = Math.min(usecsToMs(next), to);
+    else spans.push([Math.max(usecsToMs(time), from), Math.min(usecsToMs(next), to)]);
   });
   return spans;
 }

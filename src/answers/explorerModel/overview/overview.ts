@@ -1,7 +1,7 @@
 import { columnTitle, maxColumnWidths } from '../../../log/export/decodedColumns';
 import { timeTerms } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/collections/slices';
-import type { UsecsRange } from '../../../log/time/units';
+import { type UsecsRange, usecsToMs } from '../../../log/time/units';
 import { buildBars, findChartRange } from './chart';
 import { countClientValues } from '../client/clientSelection';
 import { describeCoverage } from './coverage';
@@ -99,10 +99,10 @@ function* buildChart(
       : yield* buildHistoryLanes(record, subject, selection, span, facts));
   return {
     ...(yield* buildBars(facts, isChosen ? foundAnyTime : found, rows, span)),
-    ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
+    ...(isChosen && { chosen: [usecsToMs(time.from), usecsToMs(time.to)] }),
     unread: unreadTimesOfSearch(facts, selection.search).map(({ from, to }) => [
-      Math.max(from / 1000, span.from),
-      Math.min(to / 1000, span.to),
+      Math.max(usecsToMs(from), span.from),
+      Math.min(usecsToMs(to), span.to),
     ]),
     hidesBars:
       record !== undefined &&

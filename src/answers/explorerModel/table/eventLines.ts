@@ -21,7 +21,7 @@ import {
   type RichText,
   toPlainText,
 } from '../viewModel';
-import { secondUsecs } from '../../../log/time/units';
+import { secondUsecs, usecsToSeconds } from '../../../log/time/units';
 
 export interface TableContext extends SentenceContext {
   readonly format: TimeFormatter;
@@ -173,7 +173,7 @@ function findRegularPause(context: TableContext, line: FoldSummary): number | un
     if (!(Math.abs(pause - meanUsecs) <= tolerance)) return undefined;
     previous = root;
   }
-  return meanUsecs / secondUsecs;
+  return usecsToSeconds(meanUsecs);
 }
 
 /** The attempt that locks a user has a line of its own, but is one of the repetitions around it. */

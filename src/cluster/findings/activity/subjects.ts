@@ -1,7 +1,7 @@
 /** Builds the context of an audit, merging activities by subject: an account, a family or an unnamed sender. */
 import { groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
-import { dayUsecs, hourUsecs } from '../../../log/time/units';
+import { dayUsecs, hourUsecs, secondUsecs } from '../../../log/time/units';
 import { resolveThresholds, type RuleSet } from '../rules/rule';
 import { longestPause } from '../../series';
 import { Activity } from './activity';
@@ -40,7 +40,7 @@ function dropCopies(activity: Activity): Activity {
   let first = { time: -Infinity, hsms: new Set<string>() };
   return activity.filter((at) => {
     const { time, hsm } = activity.rowAt(at);
-    const isCopy = time - first.time <= 1e6 && !first.hsms.has(hsm);
+    const isCopy = time - first.time <= secondUsecs && !first.hsms.has(hsm);
     if (isCopy) first.hsms.add(hsm);
     else first = { time, hsms: new Set([hsm]) };
     return !isCopy;

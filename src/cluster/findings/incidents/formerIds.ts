@@ -2,6 +2,7 @@
  * Guesses the ids that an incident had in earlier audits, where it may have had fewer findings or
  * another first event.
  */
+import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import { listInvolved, findingTime, type Finding } from '../detect/finding';
 import { incidentIdTime, type Review } from '../rules/rule';
@@ -60,7 +61,7 @@ export function matchReviewsByEnd(
   return reviews.flatMap(({ incident, covers, through = NaN }) => {
     const hasExpired = incidentIdTime(incident) < context.facts.expiredUntil;
     if (!hasExpired && !silences.has(incident)) return [];
-    const isLast = (time: number): boolean => time < through && time >= through - 1e6;
+    const isLast = (time: number): boolean => time < through && time >= through - secondUsecs;
     const isAlike = (one: Finding): boolean =>
       covers === undefined ||
       Object.keys(countCovered([one], context)).every((kind) => kind in covers);

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
 import { formatUtc } from '../../../log/time/moments';
+import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import { isOpen, findingTime, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
@@ -52,7 +53,9 @@ export function* groupFindings(
   const named = new Map([...own.values()].flatMap((one) => one.formerIds.map((id) => [id, one])));
   const wide = reviews.filter(({ incident, findings: count = 0, through = 0 }) => {
     const extent = named.get(incident)?.extent();
-    return extent === undefined || count > extent.findings || through > extent.through + 1e6;
+    return (
+      extent === undefined || count > extent.findings || through > extent.through + secondUsecs
+    );
   });
   // For repeats it needs both limits: a time or a count alone could close repeats that nobody has seen.
   const exact = wide.filter((one) => one.findings !== undefined && one.through !== undefined);

@@ -1,7 +1,7 @@
 /** Compares findings with what a review or a baseline has seen of them. Anything new reopens their incident. */
 import * as l10n from '@vscode/l10n';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
-import { weekUsecs } from '../../../log/time/units';
+import { secondUsecs, weekUsecs } from '../../../log/time/units';
 import { formatUsers } from '../activity/actionWording';
 import type { AuditContext } from '../activity/auditContext';
 import { formatKeys, handleOfId } from '../activity/keyWording';
@@ -239,7 +239,7 @@ function findLegacyReviewEnd(
   let longest = 0;
   for (const { time } of uncutRowsOf(finding)) {
     const limit = Math.max(thresholds.oneGoPause, thresholds.pauseFactor * longest);
-    if (time >= through && time - Math.max(end, through - 1e6) > limit) break;
+    if (time >= through && time - Math.max(end, through - secondUsecs) > limit) break;
     const pause = time - end;
     [end, longest] = [time, pause > thresholds.occasionPause ? 0 : Math.max(longest, pause)];
   }

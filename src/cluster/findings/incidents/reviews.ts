@@ -1,6 +1,7 @@
 /** Decides whether a review still closes its incident. */
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../log/time/moments';
+import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import { isState, laterRowsOf, findingTime, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
@@ -154,7 +155,7 @@ function findSkipped(
     const last = endOf(one.rows);
     // The review of a habit does not cover whatever else happened during one of its repeats.
     if (expired.includes(review) && laterRowsOf(one).length === 0)
-      if (members.every(({ rows }) => endOf(rows) < end - 1e6)) return false;
+      if (members.every(({ rows }) => endOf(rows) < end - secondUsecs)) return false;
     // `listNews` judges what came after the latest review. A review without `covers` is from version 0.1.0, and gives
     // only the start of what it saw.
     const hasEnded =
@@ -179,7 +180,7 @@ function beginsAt(finding: Finding, through: number, context: AuditContext): boo
   if (finding.question === 'more' && Math.abs(time - through) < context.thresholds.burstWindow)
     return true;
   const starts = [time, ...context.splitOccasions(finding.rows).map(startOf)];
-  return starts.some((start) => start < through && start >= through - 1e6);
+  return starts.some((start) => start < through && start >= through - secondUsecs);
 }
 
 /**

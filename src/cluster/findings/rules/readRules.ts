@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Node } from 'jsonc-parser';
 import { quoted } from '../../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
-import { dayUsecs, type UsecsRange } from '../../../log/time/units';
+import { dayUsecs, msToUsecs, secondUsecs, type UsecsRange } from '../../../log/time/units';
 import {
   bundledRules,
   bundledThresholds,
@@ -114,7 +114,7 @@ function readReview(reader: RuleReader, node: Node): Review {
     ...(date && { date: formatUtcDay(readTimeRange(reader, date).from) }),
     findings: findings && reader.count(findings),
     // A time includes its whole second, because that is how times are printed.
-    through: time && Math.max(time.to, time.from + 1e6),
+    through: time && Math.max(time.to, time.from + secondUsecs),
     ...(counts && {
       covers: Object.fromEntries(counts.map(([name, count]) => [name, reader.count(count)])),
     }),
@@ -186,11 +186,11 @@ function readTimeRange(reader: RuleReader, node: Node): UsecsRange {
   const text = reader.string(node);
   const from =
     datePattern.test(text) || timePattern.test(text)
-      ? Date.parse(text.replace(' ', 'T')) * 1000
+      ? msToUsecs(Date.parse(text.replace(' ', 'T')))
       : NaN;
   const date = text.slice(0, 10);
   // `Date` takes 30 February for a day in March.
-  if (Number.isNaN(from) || !formatUtc(Date.parse(date) * 1000).startsWith(date)) {
+  if (Number.isNaN(from) || !formatUtc(msToUsecs(Date.parse(date))).startsWith(date)) {
     const sentence = l10n.t(
       '{0} is not a valid time: use 2026-12-31 or 2026-12-31T18:00Z',
       quoted(text),

@@ -1,5 +1,6 @@
 import type { Verb } from '../../../log/reference/opcode';
 import { isDoubtfulHsmId } from '../../../log/syntax/hsmId';
+import { msToUsecs } from '../../../log/time/units';
 import { opcodesWithVerbs } from '../../record/commands';
 import { parseAmount, type Where } from './values';
 
@@ -140,7 +141,7 @@ export interface Review {
 /** The second that an incident's id names, Unix µs; NaN if it is named after a subject. */
 export function incidentIdTime(id: string): number {
   const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
-  return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
+  return stamp.test(id) ? msToUsecs(Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z'))) : NaN;
 }
 
 /** Whether a review applies here. It does unless both name a cluster, or both name HSMs, and no id is shared. */

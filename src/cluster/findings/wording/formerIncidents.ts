@@ -1,5 +1,6 @@
 /** Names the incidents that an earlier audit reported and this one does not. */
 import * as l10n from '@vscode/l10n';
+import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import type { NotTested } from '../detect/needs';
 import { idFromFinding } from '../incidents/incidentIds';
@@ -23,7 +24,7 @@ export function noteFormerIncidents(
   const { from, isPart } = facts;
   const own = new Set(incidents.flatMap(({ id, formerIds }) => [id, ...formerIds]));
   const isInTime = (time: number): boolean =>
-    time + 1e6 > Math.max(from, facts.first) && time <= facts.end;
+    time + secondUsecs > Math.max(from, facts.first) && time <= facts.end;
   // An observation counts as resolved only if its rule was tested in this audit.
   const isTested = (id: string): boolean => {
     const rule = context.rule(id.replace(/-[\da-f]{8}$/, '') as RuleId);

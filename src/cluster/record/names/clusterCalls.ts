@@ -1,6 +1,6 @@
 import type { CallListing, NamedListing } from '../../../log/listings/listing';
 import { groupBy } from '../../../log/collections/maps';
-import { hourUsecs } from '../../../log/time/units';
+import { hourUsecs, msToUsecs } from '../../../log/time/units';
 import type { ClusterChange } from '../../../log/trail/clusterChange';
 import { affectedLogOf, type TrailEvent } from '../../../log/trail/trailEvent';
 import { distinct } from '../../series';
@@ -36,7 +36,9 @@ export class ClusterCalls {
     const events = this.sources.flatMap(({ calls }) => calls.events);
     const unique = new Map(events.map((event) => [event.id ?? JSON.stringify(event), event]));
     const calls = [...unique.values()]
-      .flatMap((event) => (event.change ? { ...event.change, event, time: event.time * 1000 } : []))
+      .flatMap((event) =>
+        event.change ? { ...event.change, event, time: msToUsecs(event.time) } : [],
+      )
       .sort((one, other) => (one.time || 0) - (other.time || 0));
     const accepted = calls.filter(({ event }) => event.rejection === undefined);
     const ids = new Set(distinct(hsms.map(hsmId)));

@@ -4,6 +4,7 @@ import { groupBy } from '../../../log/collections/maps';
 import { capitalised } from '../../../log/text/printable';
 import { shortHsm, isHsmName } from '../../../log/syntax/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
+import { msToUsecs } from '../../../log/time/units';
 import type { Routine } from '../../findings/activity/routine';
 import { byTime, dayOf } from '../../series';
 import type { Verdict } from '../../findings/verdict';
@@ -147,7 +148,7 @@ export function buildAcceptedSections(input: DocumentFacts): readonly DocSection
     const { review, headline, events } = incident;
     if (review === undefined) return [];
     const who = review.by === undefined ? l10n.t('Review') : l10n.t('Review by {0}', review.by);
-    const time = Date.parse(review.date ?? '') * 1000;
+    const time = msToUsecs(Date.parse(review.date ?? ''));
     const by = Number.isNaN(time)
       ? who
       : l10n.t('{0} on {1}', who, input.calendar.days(time, time, true));

@@ -9,7 +9,7 @@ import {
   formatEventCount,
   formatInteger,
 } from '../../../log/text/quantities';
-import { dayUsecs } from '../../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { isChangedOrMissing } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
@@ -123,7 +123,7 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
       to: share(to),
     })),
   );
-  const created = (checkpoint?.made ?? NaN) * 1000;
+  const created = msToUsecs(checkpoint?.made ?? NaN);
   const columns = [
     column(l10n.t('HSM'), 'short'),
     column(l10n.t('Logged')),
@@ -171,7 +171,7 @@ function buildSegments(
         const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
         const to = Math.min(
           (last.day + 1) * dayUsecs,
-          (checkpoint?.made ?? 0) * 1000,
+          msToUsecs(checkpoint?.made ?? 0),
           hsm?.last ?? Infinity,
         );
         return { kind, from: Math.min(to, Math.max(first.day * dayUsecs, hsm?.first ?? 0)), to };

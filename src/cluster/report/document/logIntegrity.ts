@@ -4,7 +4,7 @@ import { lastPathPart } from '../../../log/syntax/streamNames';
 import { pluralise, formatEventCount } from '../../../log/text/quantities';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
-import { dayUsecs } from '../../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import {
   formatCheckpointAge,
   isChangedOrMissing,
@@ -167,7 +167,7 @@ export function claimVerification(input: VerifiedFacts): Claim {
     const risk = l10n.t('without a checkpoint, an edit or a cut end would go unnoticed');
     return [unverified, risk, true];
   }
-  const checkpoint = formatCheckpointAge(test, calendar.day(test.made * 1000));
+  const checkpoint = formatCheckpointAge(test, calendar.day(msToUsecs(test.made)));
   const own = test.ranges.filter(
     (one) => (one.day + 1) * dayUsecs > facts.from && one.day * dayUsecs < facts.to,
   );

@@ -4,7 +4,7 @@ import { capitalised, printable } from '../../../log/text/printable';
 import { formatHex } from '../../../log/text/exactNumber';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
-import { dayUsecs } from '../../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges, formatRangeVerdict } from '../../checkpoints/ranges';
 import { formatHexRange } from '../../phrases';
@@ -214,7 +214,7 @@ function buildCheckpointBlocks({ checkpoint, calendar }: DocumentFacts): readonl
       formatInteger(events),
     ];
   });
-  const about = l10n.t('{0} was made on {1}. Its SHA-256 is', name, formatUtc(made * 1000));
+  const about = l10n.t('{0} was made on {1}. Its SHA-256 is', name, formatUtc(msToUsecs(made)));
   return [
     heading(l10n.t('Checkpoint')),
     { kind: 'paragraph', text: [`${about} `, checksum(sha256), '.'] },

@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import { usecsToMs } from '../../../log/time/units';
 import type { Level } from '../../findings/rules/rule';
 import { formatLevel } from '../../findings/rules/ruleWording';
 import type { DocBlock, DocColumn, Inline, DocText } from './document';
@@ -49,7 +50,7 @@ export function formatUtcClock(time: number): string {
 }
 
 function splitDate(time: number): { day: number; month: string; year: number } {
-  const date = new Date(Math.floor(time / 1000));
+  const date = new Date(Math.floor(usecsToMs(time)));
   const month = l10n.t(months[date.getUTCMonth()] ?? '');
   return { day: date.getUTCDate(), month, year: date.getUTCFullYear() };
 }

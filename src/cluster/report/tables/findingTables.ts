@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
+import { usecsToSeconds } from '../../../log/time/units';
 import { formatHexRange } from '../../phrases';
 import type { DescribedFinding } from '../../findings/wording/describedFinding';
 import type { HsmGap } from '../../record/tables/hsms';
@@ -110,7 +111,7 @@ function basisOf({
 }: DescribedFinding): CellObject {
   const isLength = measure?.unit === 'µs';
   const amount = (value: number | undefined): number | null =>
-    value === undefined ? null : isLength ? value / 1e6 : value;
+    value === undefined ? null : isLength ? usecsToSeconds(value) : value;
   return {
     question: question ?? null,
     measured: amount(measure?.measured),

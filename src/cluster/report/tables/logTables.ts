@@ -1,4 +1,5 @@
 import { formatHex } from '../../../log/text/exactNumber';
+import { msToUsecs } from '../../../log/time/units';
 import { formatDayNumber } from '../../checkpoints/checkpoint';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges } from '../../checkpoints/ranges';
@@ -69,7 +70,7 @@ export function buildCheckpointTables({ checkpoint }: TableFacts): readonly Repo
   const rows = [checkpoint ?? []].flat().map((test) => {
     const { name, sha256, made, result, events } = test;
     const reason = uncomparedReason(test) ?? null;
-    return { name, sha256, made: made * 1000, result, events: events.same, reason };
+    return { name, sha256, made: msToUsecs(made), result, events: events.same, reason };
   });
   const ranges = joinComparedRanges(checkpoint?.ranges ?? []).map(({ first, last, events }) => ({
     verdict: first.verdict,

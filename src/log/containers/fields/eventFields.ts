@@ -1,5 +1,6 @@
 import { parseHex } from '../../syntax/values';
 import { fieldLabels, type FieldLabel } from '../../syntax/labels';
+import { bigUsecsToMs } from '../../time/units';
 import { tryParseJson } from '../json/parsedJson';
 import { dropNullPlaceholders } from './nullPlaceholders';
 import { renderEventLines, type LabelledValue } from './eventLines';
@@ -184,7 +185,8 @@ function rebuildCertificate(values: readonly RecordEntry[]): RebuiltEvent {
     return text === undefined ? 'null' : JSON.stringify(text);
   };
   const time = parseIsoTime(own.get('time') ?? '');
-  const timestamp = own.get('timeMs') ?? (time === undefined ? undefined : String(time / 1000n));
+  const timestamp =
+    own.get('timeMs') ?? (time === undefined ? undefined : String(bigUsecsToMs(time)));
   const stored = [
     ['object_handle', json('objectHandle', 'key')?.replace(/^"(\d{1,20})"$/, '$1')],
     ['op_code', json('opCode', 'opcode')],

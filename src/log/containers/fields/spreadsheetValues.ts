@@ -1,5 +1,6 @@
 import { zoneHours } from '../../time/ambiguousTimes';
 import { normaliseTimeText, parseTypedDate } from '../../time/typedDate';
+import { millisecondUsecs, msToBigUsecs } from '../../time/units';
 import { formatHsmTime } from './eventLines';
 
 /**
@@ -49,7 +50,7 @@ export function convertTypedTime(text: string, isUtc: boolean): string | undefin
     return undefined;
   if (Number.isNaN(offset)) return undefined;
   const ms = Date.UTC(year, month - 1, day, hour, minute - offset, second ?? 0);
-  const digits = micros === 0 ? 0 : micros % 1000 === 0 ? 3 : 6;
-  const line = formatHsmTime(BigInt(ms) * 1000n + BigInt(micros), digits);
+  const digits = micros === 0 ? 0 : micros % millisecondUsecs === 0 ? 3 : 6;
+  const line = formatHsmTime(msToBigUsecs(ms) + BigInt(micros), digits);
   return line?.replace(second === undefined ? /:\d\d,.*/ : /,.*/, '');
 }

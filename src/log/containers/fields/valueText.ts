@@ -7,6 +7,7 @@ import { userTypeByName } from '../../reference/userTypes';
 import { formatHex } from '../../text/exactNumber';
 import type { FieldLabel } from '../../syntax/labels';
 import { parseTime } from '../../syntax/values';
+import { usecsToMs } from '../../time/units';
 import { formatHsmTime } from './eventLines';
 import type { ValueParts } from './fieldNames';
 import { parseBoolean, convertTypedTime, parseCellInteger } from './spreadsheetValues';
@@ -58,7 +59,7 @@ function convertTime(text: string, isUtc: boolean): string | undefined {
 /** Parses a time that is in UTC unless it says otherwise, to Unix ms; NaN if it is ambiguous. */
 export function parseUtcMs(text: string): number {
   if (/\dZ$/.test(text)) return Date.parse(text);
-  return Number(parseTime(convertTime(text, true) ?? '').textUsecs) / 1000;
+  return usecsToMs(Number(parseTime(convertTime(text, true) ?? '').textUsecs));
 }
 
 /** The only response text that means success. */

@@ -1,3 +1,4 @@
+import { msToUsecs } from '../../time/units';
 import type { Container } from '../container';
 import { insightsTime } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
@@ -28,7 +29,7 @@ class BareRows extends RecordReader {
     if (!ended) return 0;
     const { text } = this.window;
     const printed = (text.match(timestamps) ?? []).sort();
-    const usecsAt = (at: number): number => Date.parse(`${printed.at(at)}Z`) * 1000;
+    const usecsAt = (at: number): number => msToUsecs(Date.parse(`${printed.at(at)}Z`));
     const total = printed.length / (text.includes('@ingestionTime') ? 2 : 1);
     const hsms = [...new Set(text.match(/\bhsm-[a-z\d]{11,17}/g))];
     this.sink.page?.({ total, hsms, times: { first: usecsAt(0), last: usecsAt(-1) } });

@@ -1,3 +1,4 @@
+import { msToSeconds, secondMs } from '../../../log/time/units';
 import type { Clock } from '../../clock';
 
 /**
@@ -102,7 +103,7 @@ export class AdaptiveRate {
     this.responseCount++;
     this.responseTimes.push(now);
     while ((this.responseTimes[0] ?? now) < now - windowMs) this.responseTimes.shift();
-    const seconds = Math.max(0, now - this.grownAt) / 1000;
+    const seconds = msToSeconds(Math.max(0, now - this.grownAt));
     this.grownAt = now;
     // An unused rate proves nothing, however long it goes unthrottled.
     const most = Math.max(this.limit ?? defaultStartRate, maxLead * this.responsesPerSecond(now));
@@ -114,7 +115,7 @@ export class AdaptiveRate {
     if (this.rate < safe) {
       this.rate = Math.min(safe, this.rate + this.limit * recoveryShare * seconds);
     } else {
-      const calm = (now - this.calmSince) / 1000;
+      const calm = msToSeconds(now - this.calmSince);
       this.rate = Math.min(most, this.rate + this.limit * probeShare * calm * seconds);
     }
   }
@@ -133,20 +134,20 @@ export class AdaptiveRate {
     this.calmSince = now;
     this.grownAt = now;
     this.rate = Math.max(minRate, this.rate / 2);
-    this.nextAt = Math.max(this.nextAt, now + 1000 / this.rate);
+    this.nextAt = Math.max(this.nextAt, now + secondMs / this.rate);
   }
 
   private responsesPerSecond(now: number): number {
     const since = Math.max(this.responseTimes[0] ?? now, now - windowMs);
     const recent = this.responseTimes.filter((at) => at >= since).length;
-    return (recent * 1000) / Math.max(250, now - since);
+    return (recent * secondMs) / Math.max(250, now - since);
   }
 
   private tryAcquire(): boolean {
     const now = this.clock.now();
     if (this.nextAt > now) return false;
     const burst = this.limit === undefined ? firstBurstMs : laterBurstMs;
-    this.nextAt = Math.max(this.nextAt, now - burst) + 1000 / this.rate;
+    this.nextAt = Math.max(this.nextAt, now - burst) + secondMs / this.rate;
     return true;
   }
 

@@ -5,7 +5,7 @@ import {
   metrics,
   type HsmMetricName,
 } from '../../../log/reference/metrics';
-import { dayMs, hourMs, minuteMs, type MsRange } from '../../../log/time/units';
+import { dayMs, hourMs, minuteMs, type MsRange, msToSeconds } from '../../../log/time/units';
 
 /**
  * Limit per request. Source: CloudWatch API Reference, GetMetricData. A full cluster of 28 HSMs has
@@ -106,7 +106,7 @@ export function buildMetricDataQueries(
         MetricName: metric,
         Dimensions: [...dimensions],
       },
-      Period: periodMs / 1000,
+      Period: msToSeconds(periodMs),
       Stat: metrics[metric].statistic,
     },
     ReturnData: true,

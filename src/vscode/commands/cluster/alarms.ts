@@ -8,6 +8,7 @@ import {
 import { planSearchAlarm, type WatchedSearch } from '../../../cluster/alarms/searchAlarm';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
+import { msToUsecs } from '../../../log/time/units';
 import { parseSearchUri } from '../../addresses/legacyAddresses';
 import { parseExplorerUri, parseStreamScope } from '../../addresses/explorerAddress';
 import { type ClusterNode, connectionNodeOf, type HealthNode } from '../../tree/nodes';
@@ -113,7 +114,7 @@ async function findActiveSearch({
   if (address?.kind !== 'cluster') return undefined;
   const where = parseSearch(
     parseStreamScope(uri)?.addTo(search) ?? search,
-    clockOfNow(clock() * 1000),
+    clockOfNow(msToUsecs(clock())),
   );
   return { ...address, searched: undefined, query: { where } };
 }

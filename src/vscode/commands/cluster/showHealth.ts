@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
-import { hourMs, type MsRange } from '../../../log/time/units';
+import { hourMs, type MsRange, usecsToMs } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
 import { AuditLog } from '../../../log/table/auditLog';
 import { trailEventOffset, type TrailText } from '../../../log/trail/trailText';
@@ -81,7 +81,7 @@ async function openAuditEvent(
   { stream, time, sequence }: TimelineEventLocation & { readonly kind: 'audit' },
 ): Promise<void> {
   const address = { connection, logGroup: cluster.logGroup, stream };
-  const range = rangeAround(Math.floor(time / 1000));
+  const range = rangeAround(Math.floor(usecsToMs(time)));
   for (const uri of [streamUri(address), streamUri({ ...address, range })]) {
     const { text, missing } = await withCancellableProgress(
       vscode.l10n.t('Fetching log stream {0}', stream),

@@ -5,6 +5,7 @@ import { checkpointLogSet } from '../../../answers/questions/checkpoint';
 import { generateReportBytes, type ReportOptions } from '../../../answers/questions/report';
 import { allTimes } from '../../../log/search/searchTimes';
 import { hostSlicing, inSlices, type StepRunner } from '../../../log/collections/slices';
+import { msToUsecs } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
 import { isStoredFile, writeFileAtomically } from '../../files/atomicFiles';
 import type { CommandFactory, CommandContext } from '../context';
@@ -30,7 +31,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
     subject.isCluster ? subject.uri : undefined,
   );
   const { rules, rulesFile } = await context.teamRules.read();
-  const span = await askForPeriod(record, context.clock() * 1000);
+  const span = await askForPeriod(record, msToUsecs(context.clock()));
   if (span === undefined) return;
   const stored = findStoredOrigins(subject.uri);
   const reference = stored && (await askForReference(context, stored, true));

@@ -16,6 +16,7 @@ import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 import { askText } from '../../ui/prompts';
 import { withTime } from '../../../log/search/searchEdits';
+import { msToUsecs } from '../../../log/time/units';
 
 type Kind = EventSubject['kind'];
 
@@ -150,7 +151,7 @@ export const goToTime: CommandFactory = (context) => async () => {
     near,
     first: events.timeOf(first),
     last: events.timeOf(last),
-    now: context.clock() * 1000,
+    now: msToUsecs(context.clock()),
   };
   const tab = context.activeExplorer();
   const isUnread = (usecs: number): boolean =>

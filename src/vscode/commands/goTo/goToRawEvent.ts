@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { printable } from '../../../log/text/printable';
+import { usecsToMs } from '../../../log/time/units';
 import { parseSearchUri } from '../../addresses/legacyAddresses';
 import { eventGoneError } from '../../streams/fetchedLog';
 import { parseStreamUri, type StreamAddress, streamUri } from '../../addresses/streamAddress';
@@ -82,7 +83,7 @@ async function showInStream(
   log: AuditLog,
   row: number,
 ): Promise<void> {
-  const time = Math.floor(log.table.time(row) / 1000);
+  const time = Math.floor(usecsToMs(log.table.time(row)));
   const eventText = log.eventText(row);
   const around = Number.isNaN(time) ? [] : [streamUri({ ...address, range: rangeAround(time) })];
   let unread: string | undefined;

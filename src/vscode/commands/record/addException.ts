@@ -16,6 +16,7 @@ import { formatUtcDay } from '../../../log/time/moments';
 import { escapeNonAscii } from '../../../sources/files/writing/editedJson';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
+import { msToUsecs } from '../../../log/time/units';
 import { findOpenDocument } from '../../platform/openTexts';
 import type { CommandFactory, CommandContext } from '../context';
 import { withErrorReporting } from '../errorReporting';
@@ -118,7 +119,7 @@ async function askForReviews(
   const who = vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.');
   const name = await askForAnswer(title, who, globalState.get<string>(reviewerKey));
   if (name === undefined) return undefined;
-  const signature = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
+  const signature = { by: name.trim(), date: formatUtcDay(msToUsecs(clock())) };
   await globalState.update(reviewerKey, signature.by);
   return (text) => incidents.reduce((all, one) => withReview(all, one, reason, signature), text);
 }

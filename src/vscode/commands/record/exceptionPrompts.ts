@@ -10,7 +10,7 @@ import {
   type ExceptionProposal,
 } from '../../../cluster/findings/wording/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
-import { dayUsecs } from '../../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { plainLabel } from '../../ui/plainLabel';
 import { askForAnswer, pickItem, pickItems } from '../../ui/prompts';
 import type { CommandContext } from '../context';
@@ -35,7 +35,7 @@ export async function askForExceptions(
   const { all, until } = chosen;
   const unexplained = vscode.l10n.t(
     'Marked as normal on {0}',
-    formatUtcDay(context.clock() * 1000),
+    formatUtcDay(msToUsecs(context.clock())),
   );
   const summary = vscode.l10n.t(
     'Normal through {0}. {1}. That includes related findings, such as a burst.',
@@ -53,7 +53,7 @@ async function buildChoices(
   const narrow = findings.map((one) => one.narrow);
   const wide = findings.map((one) => one.wide ?? one.narrow);
   const families = distinct(wide.map(({ family }) => family));
-  const today = Math.max(clock() * 1000, ...narrow.map(({ since }) => since));
+  const today = Math.max(msToUsecs(clock()), ...narrow.map(({ since }) => since));
   const dayAfter = (days: number): string => formatUtcDay(today + days * dayUsecs);
   const text = (await readRulesText(teamRules.uri)).trim() || '{}';
   const changed = (families.length > 0 ? [narrow, wide] : [narrow]).map((all) =>

@@ -16,6 +16,7 @@ import { noteText } from '../../../answers/input/note';
 import { atOnce } from '../../../log/collections/slices';
 import { askText } from '../../ui/prompts';
 import { withTime } from '../../../log/search/searchEdits';
+import { usecsToMs } from '../../../log/time/units';
 
 /** The moment to show, and an earlier one to compare it with. Unix µs. */
 interface Moments {
@@ -43,7 +44,7 @@ export const showClusterAt: CommandFactory = (context) => (view?: unknown) =>
       'Type a time, or two with “to” between them to compare. Leave empty for the end of the log.',
     ),
     parse: (text, log) => {
-      const to = text === '' ? log.last : parseMoment(text, log.last / 1000, log);
+      const to = text === '' ? log.last : parseMoment(text, usecsToMs(log.last), log);
       return to === undefined ? parseTwoMoments(text, log) : { to };
     },
   });

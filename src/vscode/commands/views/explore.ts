@@ -33,6 +33,7 @@ import { sameUri, textTabUris } from '../../platform/openTexts';
 import { findInPages } from '../../../sources/model/listPage';
 import { executeCommand } from '../../platform/commandIds';
 import { withTerm, withTime } from '../../../log/search/searchEdits';
+import { msToUsecs } from '../../../log/time/units';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
@@ -224,7 +225,7 @@ export const stopTail = createExplorerCommand(() => ({ live: 'off' }));
 /** Shows only events from now on. */
 export const clearTail = createExplorerCommand((search, { activeExplorer, clock }) => {
   const now = activeExplorer()?.document.source.now() ?? clock();
-  return { search: withTerm(search, searchOfTime({ from: now * 1000, to: Infinity }), 'only') };
+  return { search: withTerm(search, searchOfTime({ from: msToUsecs(now), to: Infinity }), 'only') };
 });
 
 /** Removes the time limit, so earlier events show too. */

@@ -2,7 +2,13 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
 import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
-import { dayUsecs, hourUsecs, minuteUsecs } from '../../../../log/time/units';
+import {
+  dayUsecs,
+  hourUsecs,
+  minuteUsecs,
+  secondUsecs,
+  usecsToSeconds,
+} from '../../../../log/time/units';
 import type { NamedKey } from '../../../record/names/clusterNames';
 import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../inventory/inventory';
 import { keyColumns, buildInventoryCell } from '../inventory/inventoryColumns';
@@ -177,6 +183,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
 /** Rounds down, so that “at least” stays true. */
 function formatAge(usecs: number): string {
   const unit = [dayUsecs, hourUsecs, minuteUsecs].find((one) => usecs >= 2 * one);
-  if (unit === undefined && usecs >= 2e6) return l10n.t('{0} seconds', Math.floor(usecs / 1e6));
-  return formatLength(usecs - (usecs % (unit ?? 1e6)));
+  if (unit === undefined && usecs >= 2 * secondUsecs)
+    return l10n.t('{0} seconds', Math.floor(usecsToSeconds(usecs)));
+  return formatLength(usecs - (usecs % (unit ?? secondUsecs)));
 }

@@ -10,7 +10,7 @@ import { incidentIdTime, type Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../../series';
 import type { Detector } from '../detector';
 import { isHsmName } from '../../../../log/syntax/hsmId';
-import { hourUsecs } from '../../../../log/time/units';
+import { hourUsecs, secondUsecs } from '../../../../log/time/units';
 
 interface Absence extends Required<Timed> {
   readonly hsm?: string;
@@ -110,7 +110,7 @@ function countMissing(rows: readonly GapRow[]): number {
 /** Whether a review may cover a guessed HSM's gap. Up to version 0.3.0 that was an incident, and so it stays one. */
 function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: HsmGap): boolean {
   const [began, time] = [incidentIdTime(incident), Math.min(from, to)];
-  const isNamedAfterGap = began <= time && time < began + 1e6;
+  const isNamedAfterGap = began <= time && time < began + secondUsecs;
   return isNamedAfterGap || (covers?.missing !== undefined && began <= time && time < through);
 }
 
