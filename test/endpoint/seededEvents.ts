@@ -1,7 +1,7 @@
 import { seededRandom } from './seededRandom';
 import type { SeedEvent } from './store';
 
-/** So many events, 0 to 2 s apart, the first at `start` (Unix ms): some share a millisecond. */
+/** Generates events 0 to 2 s apart, from `start` (Unix ms). Some share a millisecond. */
 export function seededEvents(count: number, start: number, seed = 1): SeedEvent[] {
   const random = seededRandom(seed);
   let timestamp = start;
@@ -11,7 +11,7 @@ export function seededEvents(count: number, start: number, seed = 1): SeedEvent[
   });
 }
 
-/** What of an event a reader gets back whichever way it reads. */
+/** The fields of an event that every read operation returns. */
 export function essence(event: {
   readonly timestamp?: number | undefined;
   readonly message?: string | undefined;

@@ -46,7 +46,7 @@ describe('a run of mocha', () => {
     assert.match((await run({ [testEnvironment.titles]: 'yes' })).stdout, /holds/);
   });
 
-  it('takes the tests with a mark, or all the others', async () => {
+  it('runs only the tests with a given mark, or only those without it', async () => {
     assert.equal((await run({ [testEnvironment.marked]: '@journey' })).counts.total, 1);
     assert.equal((await run({ [testEnvironment.unmarked]: '@journey' })).counts.total, 2);
   });

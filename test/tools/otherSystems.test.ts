@@ -63,7 +63,7 @@ describe('the test tools on another system', () => {
   });
 
   for (const platform of ['darwin', 'linux'] as const) {
-    it(`leave the focus and the clipboard alone on ${platform} with a display`, () => {
+    it(`use the launcher instead of a desktop VS Code on ${platform}, even with a display`, () => {
       const env = { DISPLAY: ':0', CHROMIUM: process.execPath };
       assert.match(run('runExtensionTests', { platform, env }).stdout, /launcher as VS Code/);
     });
@@ -77,7 +77,7 @@ describe('the test tools on another system', () => {
     );
   });
 
-  it('survive a download that breaks off, and say what to do if every try fails', () => {
+  it('survive an interrupted download, and say what to do if every attempt fails', () => {
     const broken = 'Promise.reject(new Error("aborted")); await new Promise(setImmediate);';
     const after = (end: string) => run('prepare', { platform: 'win32', download: broken + end });
     assert.equal(after('return "Code.exe"').status, 0);

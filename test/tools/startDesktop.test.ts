@@ -28,7 +28,7 @@ describe('npm start with a desktop VS Code', () => {
     assert.match(await readFile(path.join(userData, 'User/settings.json'), 'utf8'), /"a": 1/);
   });
 
-  it('opens from within an extension, and does not promise that Ctrl-C closes it', async function () {
+  it('starts despite ELECTRON_RUN_AS_NODE, and says to close the window to stop', async function () {
     skipOnWindows(this, 'shell');
     const folder = await temporaryFolder('cloudhsm-desktop');
     const command = path.join(folder.path, 'code');

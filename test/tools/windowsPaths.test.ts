@@ -8,7 +8,7 @@ describe('the paths in a test', () => {
     assert.ok(['../a/.keep', 'a#b%2F c.log', 'console.log'].every(isPortablePath));
   });
 
-  it('compare alike with either separator', () => {
+  it('are made relative in the same way with either separator', () => {
     assert.equal(withRelativePaths('in c:\\my work\\a\\b.log', 'c:\\my work'), 'in a/b.log');
     assert.equal(withRelativePaths('in /my work/a/b.log', '/my work'), 'in a/b.log');
   });

@@ -10,7 +10,7 @@ const small = { scale: 0.1 };
 
 describe('the simulated workloads', () => {
   for (const recipe of [...knownClusters, ...heldBackClusters]) {
-    it(`gives ${recipe.name} well-formed logs with only the planted gaps`, () => {
+    it(`generate well-formed logs for ${recipe.name}, with only the planted gaps`, () => {
       const { logs, incidents, hasBeginning } = recipe.generate(small);
       const gaps: string[] = [];
       let lateStarts = 0;
@@ -64,7 +64,7 @@ describe('the simulated workloads', () => {
       });
     });
 
-    it('excuses one finding for a real change, and none with the wrong time or user', () => {
+    it('allows one finding for a real change, and counts a repeat or a wrong time or user as false', () => {
       const change = about(cluster.changes.at(-1)!);
       const incident = about(cluster.incidents[0]!);
       const wrong = [
@@ -76,7 +76,7 @@ describe('the simulated workloads', () => {
       assert.deepEqual({ found, falseAlarms }, { found: [], falseAlarms: wrong });
     });
 
-    it('counts wrong names, whatever their case', () => {
+    it('counts wrongly inferred user names, ignoring case', () => {
       const { hsm, senders } = cluster.logs[0]!;
       const nameOf = (name: string, index: number) => {
         if (name !== hsm) return undefined;

@@ -11,7 +11,7 @@ import { until } from '../../host/until';
 
 const run = promisify(execFile);
 
-describe('the endpoint and the AWS command line @slow', () => {
+describe('the endpoint, called by the AWS CLI @slow', () => {
   let endpoint: Endpoint;
 
   before(async function () {
@@ -34,7 +34,7 @@ describe('the endpoint and the AWS command line @slow', () => {
     };
   const aws = awsOf('logs');
 
-  it('create, list, put and read, and the events come back the same', async () => {
+  it('creates and lists log groups and streams, and returns the events that were put', async () => {
     const group = ['--log-group-name', '/aws/cloudhsm/cluster-a'];
     const stream = [...group, '--log-stream-name', 'hsm-a'];
     const now = Date.now();
@@ -72,7 +72,7 @@ describe('the endpoint and the AWS command line @slow', () => {
     assert.deepEqual(found.events.map(essence), events);
   });
 
-  it('read metrics, alarms, CloudTrail and clusters of the sample', async () => {
+  it("returns the sample's metrics, alarms, CloudTrail events and clusters", async () => {
     const source = new SampleSource();
     await fillWithHealth(endpoint, source, 6);
     // The event history ends 90 days ago, and the sample is older.
@@ -140,7 +140,7 @@ describe('the endpoint and the AWS command line @slow', () => {
     });
   });
 
-  it('run a query, read the event behind its row and stop another', async () => {
+  it('runs a query, returns the event of a row, and rejects a late stop and a malformed query', async () => {
     const at = Date.UTC(2026, 2, 12, 3, 12);
     endpoint.store.seed('/aws/cloudhsm/cluster-q', 'hsm-q', [
       { timestamp: at, message: 'Time: 03/12/26\nOpcode : CN_LOGIN (0xd)' },
@@ -182,7 +182,7 @@ describe('the endpoint and the AWS command line @slow', () => {
     });
   });
 
-  it('agree on errors', async () => {
+  it('returns an error that the CLI prints with its type and message', async () => {
     const missing = aws('describe-log-streams', '--log-group-name', 'missing');
 
     await assert.rejects(missing, {

@@ -63,7 +63,7 @@ describe('faults of the endpoint', () => {
       });
     }
 
-    it('accessDenied says who may not do what with which resource, as the service does', async () => {
+    it('accessDenied names the principal, action and resource, as AWS does', async () => {
       under.endpoint.faults.add({ kind: 'accessDenied', principal: 'user/x' });
 
       const denied = {
@@ -85,7 +85,7 @@ describe('faults of the endpoint', () => {
       );
     });
 
-    it('let the SDK get through by trying again @slow', async () => {
+    it("are overcome by the SDK's retries @slow", async () => {
       under.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
       under.endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: 1 });
       const patient = clientOf(under.endpoint, { maxAttempts: 3 });
@@ -98,9 +98,9 @@ describe('faults of the endpoint', () => {
     });
   });
 
-  describe('that lose the answer', () => {
+  describe('that drop the connection', () => {
     for (const kind of ['dropBeforeAnswer', 'dropInBody'] as const) {
-      it(`${kind} is a connection that breaks, and the next request gets through`, async () => {
+      it(`${kind} resets the connection, and the next request succeeds`, async () => {
         under.endpoint.faults.add({ kind }, { next: 1 });
 
         await assert.rejects(get(), (error: NodeJS.ErrnoException) => error.code === 'ECONNRESET');
@@ -108,7 +108,7 @@ describe('faults of the endpoint', () => {
         assert.deepEqual(messagesOf(await get()), log.slice(0, 3));
       });
 
-      it(`${kind} comes after the request is carried out`, async () => {
+      it(`${kind} drops the connection after the request has been executed`, async () => {
         under.endpoint.faults.add({ kind }, { next: 1 });
         const logEvents = [{ timestamp: NOW, message: 'carried out' }];
 
@@ -123,7 +123,7 @@ describe('faults of the endpoint', () => {
   });
 
   describe('that slow the answer', () => {
-    it('wait as long as they say, together, and hide no other fault', async () => {
+    it('add up their delays, and do not suppress another fault', async () => {
       under.endpoint.faults.add({ kind: 'latency', milliseconds: 300 });
       under.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
       under.endpoint.faults.add({ kind: 'latency', milliseconds: 50 }, { next: 1 });
@@ -134,7 +134,7 @@ describe('faults of the endpoint', () => {
       assert.deepEqual(waits, [350, 300]);
     });
 
-    it('wait on the real clock where none is given', async () => {
+    it('use the system clock by default', async () => {
       const real = await startEndpointClient();
       real.endpoint.faults.add({ kind: 'latency', milliseconds: 5 });
 
@@ -169,12 +169,12 @@ describe('faults of the endpoint', () => {
     });
   });
 
-  describe('that move the clock', () => {
+  describe('that skew the clock', () => {
     for (const [milliseconds, message] of [
       [3_600_000, /^Signature expired: \w+ is now earlier than \w+ \(\w+ - 5 min\.\)$/],
       [-3_600_000, /^Signature not yet current: \w+ is still later than \w+/],
     ] as const) {
-      it(`refuse signatures that are ${milliseconds} ms off, and the date lets the SDK correct itself`, async () => {
+      it(`reject a signature that is ${milliseconds} ms off, and send a date that lets the SDK correct it`, async () => {
         const real = await startEndpointClient();
         real.endpoint.store.seed('group', 'stream', log);
         real.endpoint.faults.add({ kind: 'clockSkew', milliseconds });
@@ -203,7 +203,7 @@ describe('faults of the endpoint', () => {
   });
 
   describe('that empty a page', () => {
-    it('give a new token, from which GetLogEvents goes on in either direction', async () => {
+    it('return a new token, from which GetLogEvents continues in either direction', async () => {
       under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
       under.endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents' });
 
@@ -225,7 +225,7 @@ describe('faults of the endpoint', () => {
       assert.deepEqual(messagesOf(read), log.slice(2));
     });
 
-    it('are possible in mid-stream', async () => {
+    it('can occur in the middle of a stream without losing events', async () => {
       const first = await get();
       under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
 
@@ -237,7 +237,7 @@ describe('faults of the endpoint', () => {
       assert.deepEqual(messagesOf(rest), log.slice(3));
     });
 
-    it('let FilterLogEvents go on, newest first too', async () => {
+    it('let FilterLogEvents continue in either direction', async () => {
       for (const startFromHead of [true, false]) {
         under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
         const filter = (nextToken?: string) =>
@@ -261,7 +261,7 @@ describe('faults of the endpoint', () => {
       }
     });
 
-    it('let lists go on', async () => {
+    it('let DescribeLogGroups continue without skipping a group', async () => {
       for (const name of ['group-b', 'group-c']) under.endpoint.store.seed(name, 'stream', []);
       under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
       const pages = [];
@@ -289,7 +289,7 @@ describe('faults of the endpoint', () => {
       assert.equal(third.nextToken, undefined);
     });
 
-    it('leave operations without pages alone', async () => {
+    it('are not used up by an operation that has no pages', async () => {
       under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
       const logEvents = [{ timestamp: NOW, message: 'm' }];
 
@@ -313,7 +313,7 @@ describe('faults of the endpoint', () => {
       return names;
     };
 
-    it('count the requests that they hit', async () => {
+    it('affect only the given number of requests', async () => {
       under.endpoint.faults.add({ kind: 'throttling' }, { next: 2 });
 
       assert.deepEqual(await outcomes(3), ['ThrottlingException', 'ThrottlingException', 'ok']);

@@ -58,7 +58,7 @@ describe('FilterLogEvents of the endpoint', () => {
     assert.deepEqual(searchedLogStreams, []);
   });
 
-  it('gives every event an id of its own that is the same in every answer', async () => {
+  it('gives each event a unique id that stays the same across responses', async () => {
     const ids = async () => (await filter()).events?.map(({ eventId }) => eventId) ?? [];
 
     const first = await ids();
@@ -87,7 +87,7 @@ describe('FilterLogEvents of the endpoint', () => {
     );
   });
 
-  it('holds at most 1 MB in a page', async () => {
+  it('returns at most 1 MB in a page', async () => {
     const half = { timestamp: START, message: 'x'.repeat(500_000) };
     under.endpoint.store.seed('big', 'a', [half, half]);
     under.endpoint.store.seed('big', 'b', [half]);
@@ -126,7 +126,7 @@ describe('FilterLogEvents of the endpoint', () => {
     );
   });
 
-  it('searches the streams that are named, at most 100 and never beside a prefix', async () => {
+  it('searches the named streams, and rejects over 100 names, names with a prefix or a missing one', async () => {
     const { events = [] } = await filter({ logStreamNames: ['other', 'hsm-b'] });
 
     assert.equal(events.length, 21);

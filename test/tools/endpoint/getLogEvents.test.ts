@@ -58,7 +58,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.deepEqual(pages, [log.slice(13), log.slice(3, 13), log.slice(0, 3)]);
   });
 
-  it('pages with the SDK own paginator', async () => {
+  it("works with the SDK's paginator", async () => {
     const read = [];
     const config = { client: under.client, pageSize: 10, stopOnSameToken: true };
     for await (const page of paginateGetLogEvents(config, { ...place, startFromHead: true })) {
@@ -68,7 +68,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.deepEqual(read, log);
   });
 
-  it('gives both tokens always, forward with f/ and backward with b/', async () => {
+  it('always returns both tokens: f/ for forward and b/ for backward', async () => {
     under.endpoint.store.seed('group', 'empty', []);
 
     for (const page of [await get(), await get({ logStreamName: 'empty' })]) {
@@ -90,7 +90,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.deepEqual(essences(back), essences(first));
   });
 
-  it('shows what arrives later under the forward token of the end', async () => {
+  it('returns events that arrive later when given the last forward token', async () => {
     const newest = await get({ limit: 1 });
     const late = { timestamp: log.at(-1)!.timestamp, message: 'late' };
     under.endpoint.store.seed('group', 'stream', [late]);
@@ -117,7 +117,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.deepEqual(essences(await get({ startTime: endTime, endTime: startTime })), []);
   });
 
-  it('holds at most 10,000 events in a page', async () => {
+  it('returns at most 10,000 events in a page', async () => {
     const many = seededEvents(10_001, START, 2);
     under.endpoint.store.seed('group', 'many', many);
 
@@ -128,7 +128,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.match((await failureOf(get({ limit: 0 }))).message, /equal to 1$/);
   });
 
-  it('holds at most 1 MB in a page, and at least one event', async () => {
+  it('returns at most 1 MB in a page, but at least one event', async () => {
     const third = { timestamp: START, message: 'é'.repeat(170_000) };
     const whole = { timestamp: START + 1, message: 'x'.repeat(1_048_576) };
     under.endpoint.store.seed('group', 'big', [third, third, third, third, whole]);
@@ -141,7 +141,7 @@ describe('GetLogEvents of the endpoint', () => {
     );
   });
 
-  it('can be made to hold less', async () => {
+  it('returns smaller pages if pageLimits is set', async () => {
     const small = await startEndpointClient({ pageLimits: { events: 2 } });
     small.endpoint.store.seed('group', 'stream', log);
 
@@ -151,7 +151,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.deepEqual(essences(page), log.slice(-2));
   });
 
-  it('keeps the order of arrival in a millisecond, and puts what is late in its place', async () => {
+  it('orders events by timestamp, then by arrival', async () => {
     const event = (timestamp: number, message: string) => ({ timestamp, message });
     under.endpoint.store.seed('group', 'order', [event(2, 'b'), event(2, 'a'), event(3, 'c')]);
     under.endpoint.store.seed('group', 'order', [event(1, 'first'), event(2, 'd')]);
@@ -164,7 +164,7 @@ describe('GetLogEvents of the endpoint', () => {
     );
   });
 
-  it('refuses a token that it never gave, and a forward token without startFromHead', async () => {
+  it('rejects an unknown token, and a forward token without startFromHead', async () => {
     const { nextForwardToken } = await get();
 
     const strange = await failureOf(get({ nextToken: 'x/1/s' }));

@@ -64,33 +64,33 @@ describe('the query language of the endpoint', () => {
 
   for (const [what, text, expected] of [
     [
-      'shows the time and the message where nothing else is said',
+      'returns @timestamp and @message by default',
       'filter n = 9',
       [['@timestamp=2026-03-12 03:40:00.000', '@message=nothing']],
     ],
     [
-      'shows the fields of all `fields`, with their names',
+      'returns the fields of every `fields` command, under their aliases',
       'fields n as number | fields a | filter n = 1',
       [['number=1', 'a=x']],
     ],
     [
-      'shows what the last `display` says',
+      'returns only the fields of the last `display`',
       'fields n | display a, concat(a, "!") as b | filter n = 1',
       [['a=x', 'b=x!']],
     ],
-    ['leaves out what is missing', 'fields a, n | filter n = 2', [['n=2']]],
+    ['omits a field that the event lacks', 'fields a, n | filter n = 2', [['n=2']]],
     [
-      'parses with a pattern',
+      'parses with a glob pattern',
       'parse @message "user=*, took:* end" as who, took | display who, took',
       [['who=ann', 'took=12'], ['who=bob', 'took=7'], [], []],
     ],
     [
-      'parses to the end of the text',
+      'matches the rest of the message with a trailing *',
       'parse @message "took:*" as rest | display rest | filter n = 2',
       [['rest=5\nuser=cid, took:1']],
     ],
     [
-      'parses with an expression',
+      'parses with a regular expression that has named groups',
       'parse @message /user=(?<who>\\w+)(?:, took:(?<took>\\d+))?/ | display who, took | filter n < 9',
       [
         ['who=ann', 'took=12'],
@@ -98,24 +98,24 @@ describe('the query language of the endpoint', () => {
       ],
     ],
     [
-      'parses with an expression and names',
+      'parses with a regular expression and `as` names',
       'parse @message /took:(\\d)/ as digit | display digit | filter n = 1',
       [['digit=1']],
     ],
     [
-      'parses a line of its own',
+      'parses a later line of a message',
       'parse @message /\\n[ \\t]*user=(?<second>[^\\r\\n,]*)/ | display second | filter n = 2',
       [['second=cid']],
     ],
     [
-      'counts',
+      'counts events, present values and distinct values',
       'stats count(*), count(a) as named, count_distinct(a) as kinds',
       [['count(*)=4', 'named=3', 'kinds=2']],
     ],
-    ['counts nothing', 'filter n > 99 | stats count(*) as c', [['c=0']]],
-    ['groups nothing', 'filter n > 99 | stats count(*) as c by a', []],
+    ['returns a count of 0 if no event matches', 'filter n > 99 | stats count(*) as c', [['c=0']]],
+    ['returns no groups if no event matches', 'filter n > 99 | stats count(*) as c by a', []],
     [
-      'groups',
+      'computes count, sum, min, max and avg for each group',
       'stats count(*) as c, sum(n) as s, min(n) as low, max(n) as high, avg(n) as mid by a | sort s desc, c',
       [
         ['a=y', 'c=1', 's=10', 'low=10', 'high=10', 'mid=10'],
@@ -124,11 +124,11 @@ describe('the query language of the endpoint', () => {
       ],
     ],
     [
-      'knows first and last',
+      'returns the earliest and latest values',
       'stats earliest(n) as first, latest(n) as last, latest(@timestamp) as at',
       [['first=1', 'last=2', `at=${start + 60 * minute}`]],
     ],
-    ['computes with groups', 'stats sum(n) / count(*) as mean', [['mean=5.5']]],
+    ['does arithmetic on aggregates', 'stats sum(n) / count(*) as mean', [['mean=5.5']]],
     [
       'groups by time',
       'stats count(*) as c by bin(1h) | sort c',
@@ -138,31 +138,39 @@ describe('the query language of the endpoint', () => {
       ],
     ],
     [
-      'caps a period at its unit',
+      'caps bin(300s) at 60 seconds',
       'stats count(*) as c by bin(300s) as t | limit 1',
       [['t=2026-03-12 03:00:00.000', 'c=1']],
     ],
     [
-      'goes on behind groups',
+      'applies filter and display after stats',
       'stats count(*) as c, latest(@timestamp) as at by a | filter c > 1 | display a, fromMillis(at) as last',
       [['a=x', 'last=2026-03-12 03:40:00.000']],
     ],
-    ['groups twice', 'stats count(*) as c by a | stats max(c) as most', [['most=2']]],
-    ['sorts numbers by their value', 'fields n | sort n', [['n=1'], ['n=2'], ['n=9'], ['n=10']]],
-    ['sorts by several', 'fields n | sort a desc, n desc', [['n=10'], ['n=9'], ['n=1'], ['n=2']]],
-    ['limits', 'fields n | sort n desc | limit 2', [['n=10'], ['n=9']]],
     [
-      'drops doubles of the sort order, and keeps what is missing',
+      'runs a second stats on the results of the first',
+      'stats count(*) as c by a | stats max(c) as most',
+      [['most=2']],
+    ],
+    ['sorts numbers by their value', 'fields n | sort n', [['n=1'], ['n=2'], ['n=9'], ['n=10']]],
+    [
+      'sorts by several fields',
+      'fields n | sort a desc, n desc',
+      [['n=10'], ['n=9'], ['n=1'], ['n=2']],
+    ],
+    ['limits the number of rows', 'fields n | sort n desc | limit 2', [['n=10'], ['n=9']]],
+    [
+      'dedups in sort order, and keeps rows that lack the field',
       'fields n | sort n desc | dedup a',
       [['n=10'], ['n=9'], ['n=2']],
     ],
     [
-      'drops doubles of the newest first',
+      'dedups newest first if there is no sort',
       'fields n | dedup a | limit 5',
       [['n=2'], ['n=9'], ['n=10']],
     ],
-    ['takes comments', '# one\nfields n # two | limit 1\n| # three\nfilter n = 1', [['n=1']]],
-    ['takes commands in any case', 'FIELDS n | SORT n DESC | LIMIT 1', [['n=10']]],
+    ['ignores comments', '# one\nfields n # two | limit 1\n| # three\nfilter n = 1', [['n=1']]],
+    ['accepts commands in upper case', 'FIELDS n | SORT n DESC | LIMIT 1', [['n=10']]],
   ] as const) {
     it(what, () => assert.deepEqual(answer(text), expected));
   }
@@ -176,7 +184,7 @@ describe('the query language of the endpoint', () => {
     assert.deepEqual(pointers('stats count(*)'), [undefined]);
   });
 
-  it('counts what its filters let through', () => {
+  it('counts the events that pass its filters as matched', () => {
     const matched = (text: string) => Query.read(text).run(rows()).matched;
     assert.deepEqual(
       [
@@ -202,7 +210,7 @@ describe('the query language of the endpoint', () => {
     ['limit many', 'many'],
     ['fields n ; limit 1', ';'],
   ] as const) {
-    it(`names the place of what it does not know: ${JSON.stringify(text)}`, () => {
+    it(`reports the position of the syntax error in ${JSON.stringify(text)}`, () => {
       assert.throws(
         () => Query.read(text),
         (error) => {

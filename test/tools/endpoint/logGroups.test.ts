@@ -43,7 +43,7 @@ describe('log groups of the endpoint', () => {
     assert.equal(nextToken, undefined);
   });
 
-  it('take their ARN from the partition, region and account that the endpoint plays', async () => {
+  it('have the configured partition, region and account in their ARN', async () => {
     const china = await startEndpointClient({
       partition: 'aws-cn',
       region: 'cn-north-1',
@@ -60,7 +60,7 @@ describe('log groups of the endpoint', () => {
     );
   });
 
-  it('come in ASCII order, page by page, each once', async () => {
+  it('are listed in ASCII order, each once across pages', async () => {
     const created = ['b', 'B', 'a-1', 'a', '/x', 'A', 'c'];
     for (const name of created) await create(name);
 
@@ -73,7 +73,7 @@ describe('log groups of the endpoint', () => {
     assert.deepEqual(pages, [['/x', 'A', 'B'], ['a', 'a-1', 'b'], ['c']]);
   });
 
-  it('come at most 50 in a page', async () => {
+  it('are listed at most 50 to a page', async () => {
     for (let i = 0; i < 51; i++) under.endpoint.store.seed(`group-${i}`, 'stream', []);
 
     const first = await list({});
@@ -89,7 +89,7 @@ describe('log groups of the endpoint', () => {
     ]);
   });
 
-  it('are found by prefix, by a substring in its case, or by identifier', async () => {
+  it('are found by prefix, case-sensitive substring or identifier', async () => {
     for (const name of ['/aws/cloudhsm/cluster-a', '/aws/cloudhsm/cluster-b', '/other/Cluster-a']) {
       await create(name);
     }
@@ -106,7 +106,7 @@ describe('log groups of the endpoint', () => {
     ]);
   });
 
-  it('have three members only when they are searched by pattern', async () => {
+  it('are described by only three fields when searched by pattern', async () => {
     await create('group');
 
     const { logGroups } = await list({ logGroupNamePattern: 'roup' });
@@ -118,7 +118,7 @@ describe('log groups of the endpoint', () => {
     ]);
   });
 
-  it('refuse a prefix beside a pattern, a token of another operation and a name twice', async () => {
+  it("reject a prefix with a pattern, another operation's token and a duplicate name", async () => {
     await create('group');
 
     const both = list({ logGroupNamePrefix: 'g', logGroupNamePattern: 'g' });

@@ -55,7 +55,7 @@ describe('log streams of the endpoint', () => {
     assert.equal(stream.lastEventTimestamp, undefined);
   });
 
-  it('are ordered by name or by their last event, either way', async () => {
+  it('are ordered by name or last event time, ascending or descending', async () => {
     for (const [name, timestamp] of Object.entries({ b: 2000, a: 1000, c: 3000, d: 2000 })) {
       under.endpoint.store.seed(GROUP, name, [{ timestamp, message: 'm' }]);
     }
@@ -73,7 +73,7 @@ describe('log streams of the endpoint', () => {
     ]);
   });
 
-  it('come page by page in any order, each once', async () => {
+  it('are listed in order, each once across pages of at most 50', async () => {
     const times = [5000, 1000, 4000, 4000, 2000, 3000, 4000];
     times.forEach((timestamp, i) => {
       under.endpoint.store.seed(GROUP, `hsm-${i}`, [{ timestamp, message: 'm' }]);
@@ -93,7 +93,7 @@ describe('log streams of the endpoint', () => {
     assert.match(failure.message, /less than or equal to 50$/);
   });
 
-  it('are found by prefix, but not in the order of their last event', async () => {
+  it('are found by prefix, which cannot be combined with ordering by last event time', async () => {
     for (const name of ['hsm-a', 'hsm-b', 'cluster-a']) await create(name);
 
     assert.deepEqual(await names({ logStreamNamePrefix: 'hsm-' }), ['hsm-a', 'hsm-b']);
@@ -104,7 +104,7 @@ describe('log streams of the endpoint', () => {
     assert.equal(failure.message, 'Cannot order by LastEventTime with a logStreamNamePrefix.');
   });
 
-  it('belong to a group that is named, or identified by its name or its ARN without an asterisk', async () => {
+  it("are listed by the group's name, or by its ARN without an asterisk", async () => {
     await create('hsm-a');
     const identified = async (logGroupIdentifier: string) =>
       (await list({ logGroupIdentifier })).logStreams?.length;
@@ -127,7 +127,7 @@ describe('log streams of the endpoint', () => {
     }
   });
 
-  it('need a group, a name of their own and no colon or asterisk in it', async () => {
+  it('need an existing group and a unique name without a colon or asterisk', async () => {
     await create('2024/01/01/[$LATEST] é');
 
     assert.deepEqual(await names({}), ['2024/01/01/[$LATEST] é']);

@@ -34,7 +34,7 @@ describe('PutLogEvents of the endpoint', () => {
   };
   const at = (timestamp: number, message = 'm') => ({ timestamp, message });
 
-  it('keeps a batch as it is and gives a sequence token', async () => {
+  it('stores a batch unchanged and returns a sequence token', async () => {
     const batch = [at(NOW - 5, 'Time: é\nline 2\r\n\ttab "quoted"'), at(NOW - 5, '🔑'), at(NOW)];
 
     const { nextSequenceToken, rejectedLogEventsInfo } = await put(batch);
@@ -57,7 +57,7 @@ describe('PutLogEvents of the endpoint', () => {
     assert.deepEqual(await kept(), []);
   });
 
-  it('counts the bytes of UTF-8 and 26 for each event', async () => {
+  it('rejects a batch over 1 MB, counting UTF-8 bytes plus 26 for each event', async () => {
     const fits = [at(NOW, 'é'.repeat((1_048_576 - 2 * 26 - 2) / 2)), at(NOW, 'xx')];
     await put(fits);
 
@@ -113,7 +113,7 @@ describe('PutLogEvents of the endpoint', () => {
     });
   });
 
-  it('needs a stream that exists', async () => {
+  it('rejects a missing log group or stream', async () => {
     const logEvents = [at(NOW)];
     const send = (logGroupName: string, logStreamName: string) =>
       under.client.send(new PutLogEventsCommand({ logGroupName, logStreamName, logEvents }));

@@ -54,7 +54,7 @@ describe('the queries of the endpoint', () => {
     return results(id);
   };
 
-  it('are scheduled, running with a part of the rows, then complete', async () => {
+  it('go from Scheduled to Running, with partial results, to Complete', async () => {
     const id = await start();
     const states = [];
     for (const wait of [0, 100, 400]) {
@@ -69,7 +69,7 @@ describe('the queries of the endpoint', () => {
     ]);
   });
 
-  it('give rows the newest first, each with a pointer to its event', async () => {
+  it('return the newest row first, each with a pointer to its event', async () => {
     const { results: rows = [], statistics } = await done();
     const newest = events.toSorted((one, other) => other.timestamp - one.timestamp)[0];
     const [time, message, pointer] = rows[0] ?? [];
@@ -90,7 +90,7 @@ describe('the queries of the endpoint', () => {
     assert.equal(statistics?.bytesScanned, bytes);
   });
 
-  it('include the first millisecond of the second that ends their range, and no other', async () => {
+  it('include only the first millisecond of the endTime second', async () => {
     const at = (timestamp: number) => ({ timestamp, message: String(timestamp) });
     const times = [START + 4999, START + 5000, START + 5999, START + 7000, START + 7001];
     under.endpoint.store.seed('edges', 'hsm-a', times.map(at));
@@ -106,7 +106,7 @@ describe('the queries of the endpoint', () => {
     );
   });
 
-  it('give as many rows as they are asked for, page by page', async () => {
+  it('return at most the requested number of rows, in pages', async () => {
     const id = await start({ limit: 25 });
     clock.time += 500;
     const pages = [];
@@ -124,7 +124,7 @@ describe('the queries of the endpoint', () => {
     assert.equal(rows.length, 3);
   });
 
-  it('look at several log groups, and into JSON', async () => {
+  it('search several log groups and discover JSON fields', async () => {
     const { results: rows = [], statistics } = await done({
       logGroupName: undefined,
       logGroupNames: ['group', 'other'],
@@ -171,7 +171,7 @@ describe('the queries of the endpoint', () => {
     assert.deepEqual(await list({ status: 'Scheduled' }), [[last, 'Scheduled']]);
   });
 
-  it('fail and time out where a fault says so', async () => {
+  it('end as Failed or Timeout when a fault is injected', async () => {
     under.endpoint.faults.add({ kind: 'queryFails' }, { next: 1 });
     under.endpoint.faults.add({ kind: 'queryTimesOut' }, { next: 1 });
     assert.equal((await done()).status, 'Failed');
@@ -179,7 +179,7 @@ describe('the queries of the endpoint', () => {
     assert.equal((await done()).status, 'Complete');
   });
 
-  it('say where they are not understood', async () => {
+  it('report the position of a syntax error', async () => {
     const error = await start({ queryString: 'fields @message | fitler x' }).then(
       () => assert.fail('The request succeeded.'),
       (reason: unknown) => reason as MalformedQueryException,
@@ -213,7 +213,7 @@ describe('the queries of the endpoint', () => {
     });
   }
 
-  it('do not know other ids and pointers', async () => {
+  it('return ResourceNotFoundException for an unknown query id or record pointer', async () => {
     for (const answer of [
       results('x'),
       stop('x'),

@@ -33,7 +33,7 @@ describe('quotas of the endpoint', () => {
   };
   const ok = (count: number) => Array.from({ length: count }, () => 'ok');
 
-  it('throttle what comes after a second’s requests, until time has passed', async () => {
+  it('throttle requests over the rate, and allow more as time passes', async () => {
     await start();
 
     assert.deepEqual(await outcomes(5), [...ok(4), 'ThrottlingException']);
@@ -41,7 +41,7 @@ describe('quotas of the endpoint', () => {
     assert.deepEqual(await outcomes(3), [...ok(2), 'ThrottlingException']);
   });
 
-  it('hold no more than their burst, however long the pause', async () => {
+  it('allow no more than the burst size, even after a long pause', async () => {
     await start(2);
 
     assert.deepEqual(await outcomes(3), [...ok(2), 'ThrottlingException']);
@@ -58,7 +58,7 @@ describe('quotas of the endpoint', () => {
     assert.deepEqual(await outcomes(2), ['ok', 'ThrottlingException']);
   });
 
-  it('leave operations alone that have none', async () => {
+  it('do not throttle an operation that has no quota', async () => {
     await start(1);
     await outcomes(2);
 

@@ -15,7 +15,7 @@ import { waitMs } from '../../host/timeouts';
 import { until } from '../../host/until';
 
 describe('the endpoint', () => {
-  it('listens on 127.0.0.1 and refuses connections after it stopped, however often it is stopped', async () => {
+  it('listens on 127.0.0.1, can be stopped twice, and then refuses connections', async () => {
     const endpoint = await startEndpoint();
     assert.match(endpoint.url, /^http:\/\/127\.0\.0\.1:\d+$/);
 
@@ -44,7 +44,7 @@ describe('the endpoint', () => {
     assert.equal(endpoint.requests[0].region, 'us-east-1');
   });
 
-  it('makes every answer wait for the latency of its line', async () => {
+  it('delays every response by latencyMs, in addition to any latency fault', async () => {
     const waits: number[] = [];
     const clock = {
       now: () => 1_750_000_000_000,
@@ -99,7 +99,7 @@ describe('the endpoint', () => {
     assert.equal(failure.message, 'The security token included in the request is invalid.');
   });
 
-  it('refuses an unsigned request, an operation that it does not know and a body that is no JSON', async () => {
+  it('rejects an unsigned request, an unknown operation and a malformed body', async () => {
     const { endpoint, client, stop } = await startEndpointClient();
     const post = async (headers: Record<string, string>, body: string) => {
       const answer = await fetch(endpoint.url, { method: 'POST', headers, body });
@@ -122,7 +122,7 @@ describe('the endpoint', () => {
     assert.equal(unknown.name, 'UnknownOperationException');
   });
 
-  it('stops while a request waits for its answer, which ends the wait', async () => {
+  it('aborts a delayed response when it is stopped', async () => {
     let signal: AbortSignal | undefined;
     const { endpoint, client, stop } = await startEndpointClient({
       clock: {

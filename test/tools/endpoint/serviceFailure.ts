@@ -8,7 +8,7 @@ export interface Failure {
   readonly requestId: string | undefined;
 }
 
-/** The error that the SDK makes of an answer. */
+/** Awaits a request that must fail, and returns the SDK's error. */
 export async function failureOf(answer: Promise<unknown>): Promise<Failure> {
   const error = await answer.then(
     () => assert.fail('The request succeeded.'),

@@ -74,14 +74,14 @@ describe('event text', () => {
     ['tab', 'Opcode\t: CN_LOGIN (0xd)'],
     ['aligned', 'Opcode\t\t\t: CN_LOGIN (0xd)'],
   ] as const) {
-    it(`spaces labels ${spacing}, but never the first colon`, () => {
+    it(`uses ${spacing} spacing after each label except Time`, () => {
       const text = eventText(login, { ...classicForm, spacing });
       assert.ok(text.startsWith('Time: 01/24/18'));
       assert.ok(text.includes(`\n${line}\n`), text);
     });
   }
 
-  it('brings the colons of the aligned form under each other', () => {
+  it('lines up the colons in the aligned form', () => {
     const lines = eventText(deleteUser, { ...newerForm, spacing: 'aligned' })
       .split('\n')
       .slice(1);
@@ -92,7 +92,7 @@ describe('event text', () => {
     assert.deepEqual([...new Set(columns)], [24]);
   });
 
-  it('names the user acted upon in the classic form, and both in the newer one', () => {
+  it('prints only the target user in the classic form, and both users in the newer one', () => {
     assert.deepEqual(tail(deleteUser), [
       'User Name : retired_app',
       'User Type : CN_CRYPTO_USER (1)',
@@ -134,7 +134,7 @@ describe('event text', () => {
     ]);
   });
 
-  it('prints two clocks, the second one without a comma', () => {
+  it('prints local and host time, the latter without a comma', () => {
     const details = {
       kind: 'clocks',
       localUsecs: 1650658398189504n,
@@ -147,14 +147,14 @@ describe('event text', () => {
     ]);
   });
 
-  it('ends its lines as asked, and has none after the last', () => {
+  it('uses the given line ending, with none after the last line', () => {
     const text = eventText(login, { ...classicForm, lineEnd: '\r\n' });
     assert.equal(text.split('\r\n').length, 10);
     assert.ok(!text.replaceAll('\r\n', '').includes('\n'));
     assert.ok(text.endsWith('(1)'));
   });
 
-  it('keeps every microsecond of the clock', () => {
+  it('prints times to the microsecond', () => {
     assert.equal(clockText(1000n), '01/01/70 00:00:00.001000');
     assert.equal(clockText(1772441836000007n), '03/02/26 08:57:16.000007');
   });

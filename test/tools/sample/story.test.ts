@@ -89,7 +89,7 @@ describe('sample story', () => {
     assert.notEqual(digest(1), digest(2));
   });
 
-  it('has two HSMs, the one that replaces the second, and the certificate stream', () => {
+  it('has streams for two HSMs, a replacement HSM and the certificates', () => {
     const streams = tellStory(1);
     assert.deepEqual(
       streams.map(({ kind }) => kind),
@@ -118,7 +118,7 @@ describe('sample story', () => {
     }
   });
 
-  it('says the same time in both forms and as the time of the stored event, in rising order @slow', () => {
+  it('gives each event the same time in its text, usecs and timestamp, in ascending order @slow', () => {
     for (const { name, events } of seeds.flatMap(hsms)) {
       let before = 0n;
       for (const { timestamp, message } of events) {
@@ -131,7 +131,7 @@ describe('sample story', () => {
     }
   });
 
-  it('happens in spring 2026, the attack at 03:12', () => {
+  it('runs from 2 March to 17 April 2026, with the attack at 03:12', () => {
     const events = told(1);
     assert.match(new Date(Number(events[0]!.usecs / 1000n)).toISOString(), /^2026-03-02/);
     assert.match(new Date(Number(events.at(-1)!.usecs / 1000n)).toISOString(), /^2026-04-17/);
@@ -141,7 +141,7 @@ describe('sample story', () => {
     }
   });
 
-  it('uses every opcode of its table, each under its own number', () => {
+  it('uses every opcode in its table, each with a unique code', () => {
     const seen = new Map<string, Set<bigint | undefined>>();
     for (const { message } of hsms(1).flatMap(({ events }) => events)) {
       const { name, code } = fieldOf(audit(message), 'opcode')!;
@@ -240,7 +240,7 @@ describe('sample story', () => {
     }
   });
 
-  it('exports with the key wrapped first, and imports with the wrapping key first', () => {
+  it('logs the wrapped key first in an export, and the wrapping key first in an import', () => {
     const isDataKey = (event?: Told) => (event?.secret ?? 0n) >= keyHandles.firstData;
     const wraps = told(1)
       .filter(({ opcode }) => opcode.includes('WRAP'))
@@ -341,7 +341,7 @@ describe('sample story', () => {
     }
   });
 
-  it('lets only users log in who exist', () => {
+  it('logs successful logins only for users who exist', () => {
     const existing = new Set(['admin', 'app_user']);
     for (const { opcode, user, target, response } of told(1)) {
       if (/^CN_CREATE_(USER|CO)$/.test(opcode)) existing.add(user!);
@@ -352,7 +352,7 @@ describe('sample story', () => {
     assert.ok(!existing.has('archive_app'));
   });
 
-  it('builds session handles of one partition each', () => {
+  it('uses one partition number in all session handles of an HSM', () => {
     for (const { events } of hsms(1)) {
       const partitions = events
         .map(({ message }) => fieldOf(audit(message), 'sessionHandle')!.number!)
