@@ -27,7 +27,7 @@ describe('cluster health from CloudWatch', () => {
     assert.deepEqual([...found].sort(byName), [...expected].sort(byName));
   });
 
-  it('returns the times when alarms were on, and requests history only for those that changed', async () => {
+  it('returns when each alarm was in ALARM, and requests history only for alarms that changed', async () => {
     const alarms = await served.told.alarms(cluster);
     const times = await served.source().alarmTimes(alarms, day);
 
@@ -189,7 +189,7 @@ describe('cluster health from CloudWatch', () => {
   }
 
   for (const [operation, action, ask] of parts) {
-    it(`says that ${action} is not allowed, and the rest works`, async () => {
+    it(`reports that ${action} is denied, while the other calls still work`, async () => {
       served.endpoint.faults.add({ kind: 'accessDenied' }, { operation });
 
       await assert.rejects(ask(), (error: unknown) => {

@@ -105,7 +105,7 @@ describe('Logs Insights of a CloudWatch source', () => {
   const asked = (operation: string): number =>
     endpoint.requests.filter((request) => request.operation === operation).length;
 
-  it('gives every event of several log groups once, the newest first @slow', async () => {
+  it('returns every event of several log groups once, newest first @slow', async () => {
     await begin();
     const table = await run();
 
@@ -129,7 +129,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(counted.rows[0]?.[0], String(stored(range.from, range.to).length));
   });
 
-  it('gives 25,000 rows of a query that is asked and paid for once @slow', async () => {
+  it('returns 25,000 rows from a single StartQuery @slow', async () => {
     await begin();
     const more = Array.from({ length: 22_000 }, (_, index) => ({
       timestamp: start + 60_000 + (index % 9000),
@@ -157,8 +157,8 @@ describe('Logs Insights of a CloudWatch source', () => {
     ['throttling of every other request', { kind: 'throttling' }, { probability: 0.5 }],
     ['failures of the service', { kind: 'internalFailure' }, { probability: 0.3 }],
     ['a service that is not available', { kind: 'serviceUnavailable' }, { probability: 0.3 }],
-    ['connections that break off', { kind: 'dropInBody' }, { probability: 0.3 }],
-    ['answers that never come', { kind: 'dropBeforeAnswer' }, { probability: 0.3 }],
+    ['connections that drop during a response', { kind: 'dropInBody' }, { probability: 0.3 }],
+    ['connections that drop before a response', { kind: 'dropBeforeAnswer' }, { probability: 0.3 }],
     ['credentials that expire once', { kind: 'expiredToken' }, { after: 5, next: 1 }],
   ] as const) {
     it(`neither loses nor duplicates rows despite ${what} @slow`, async () => {
@@ -219,7 +219,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     }
   });
 
-  it('asks for a sign-in where credentials stay expired @slow', async () => {
+  it('asks the user to sign in if the credentials stay expired @slow', async () => {
     await begin();
     endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetQueryResults' });
     await assert.rejects(run(), (error) => {
@@ -235,7 +235,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     await assert.rejects(run(), /do not allow logs:StartQuery on .*cluster-a, .*cluster-b/);
   });
 
-  it('says which log group is gone', async () => {
+  it('names a log group that does not exist', async () => {
     await begin();
     await assert.rejects(
       run({ logGroups: ['/aws/cloudhsm/cluster-x'] }),
@@ -276,7 +276,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     });
   });
 
-  it('finds nothing before the log groups begin', async () => {
+  it('returns no rows for a range before the log groups were created', async () => {
     await begin();
     const table = await run({ range: { from: start - 9 * day, to: start - 8 * day } });
     assert.deepEqual([table.rows, table.unread], [[], []]);

@@ -65,7 +65,7 @@ describe('CloudWatch source at an endpoint', () => {
     await files.remove();
   });
 
-  it('reads what the sample holds, event for event, in both directions @slow', async () => {
+  it("returns exactly the sample's events, reading in either direction @slow", async () => {
     const source = await start({ pageLimits: { events: 40 } });
     const sample = new SampleSource();
     await fillWithSample(endpoint, sample);
@@ -152,7 +152,7 @@ describe('CloudWatch source at an endpoint', () => {
     assert.deepEqual(endpoint.queries.all.at(-1)?.logGroups, logGroups);
   });
 
-  it('keeps apart the log groups of one name in two accounts, pages apart in the list', async () => {
+  it('distinguishes log groups of the same name in two accounts, even on different list pages', async () => {
     await start();
     const name = '/aws/cloudhsm/cluster-a';
     const accounts = ['111122223333', '444455556666'];
@@ -423,7 +423,7 @@ describe('CloudWatch source at an endpoint', () => {
     await assert.rejects(all(source.clusters(stopping.signal)), { name: 'AbortError' });
   });
 
-  it('works once somebody has signed in, without being recreated', async () => {
+  it('works without being recreated once the missing profile has been added', async () => {
     const source = await start();
     await fillWithSample(endpoint, new SampleSource());
     await files.writeCredentials('');
@@ -432,7 +432,7 @@ describe('CloudWatch source at an endpoint', () => {
     assert.equal((await listedItems(source.clusters())).length, 1);
   });
 
-  it('says that nobody is signed in to an SSO profile', async () => {
+  it('suggests aws sso login for an SSO profile that is not signed in', async () => {
     await files.writeConfig(`[profile person]
 sso_session = corp
 sso_account_id = 111122223333

@@ -89,7 +89,7 @@ describe('the partitions of AWS', () => {
         { proxy: () => proxyChoice(() => environmentProxy({ HTTPS_PROXY: proxy.url })) },
       );
 
-    it(`have the services at their own hosts: ${partition}`, async () => {
+    it(`send each service's requests to their own host: ${partition}`, async () => {
       const asked = source();
       const health = await asked.health();
       for (const call of [

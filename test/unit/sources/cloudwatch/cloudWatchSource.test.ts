@@ -119,7 +119,7 @@ describe('CloudWatch source', () => {
       );
     });
 
-    it('are fetched only as far as they are asked for', async () => {
+    it('are fetched lazily, one page at a time', async () => {
       const api = new FakeApi([{ logGroups: [{ logGroupName: logGroup }], nextToken: 'more' }]);
       const pages = source(api).clusters();
       assert.equal(api.opened, 0);
@@ -223,7 +223,7 @@ describe('CloudWatch source', () => {
       );
     });
 
-    it('takes one call for the newest page', async () => {
+    it('fetches the newest page with one call', async () => {
       const api = new FakeApi([{ events: events(5), nextBackwardToken: 'b1' }]);
       for await (const page of source(api).read(stream, { direction: 'older' })) {
         assert.equal(page.events.length, 5);
@@ -268,7 +268,7 @@ describe('CloudWatch source', () => {
       );
     });
 
-    it('keeps the events of a page that is already the last one', async () => {
+    it('keeps the events of a last page whose token repeats', async () => {
       const api = new FakeApi([
         { events: [], nextForwardToken: 'f' },
         { events: events(3), nextForwardToken: 'f' },
@@ -354,7 +354,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.asked.length, 1);
     });
 
-    it('throw the abort when a connection breaks because of it', async () => {
+    it('throw an AbortError if the abort resets the connection', async () => {
       const stopping = new AbortController();
       const api = new FakeApi([]);
       api.GetLogEvents = () => {

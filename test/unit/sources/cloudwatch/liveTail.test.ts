@@ -93,7 +93,7 @@ describe('a live tail of CloudWatch', () => {
     assert.deepEqual([texts(update ? [update] : []), update?.isSampled], [['HSM Error'], false]);
   });
 
-  it('says when it is sampled', async () => {
+  it('marks an update as sampled if it has too many events', async () => {
     await start({ liveTail: { perUpdate: 2 } });
 
     const [update] = await updates({}, () => send('hsm-a', '1', '2', '3'), 1);
@@ -123,7 +123,12 @@ describe('a live tail of CloudWatch', () => {
   });
 
   for (const [what, options, fault, sentence] of [
-    ['the endpoint does not know it', { liveTail: { isKnown: false } }, undefined, /no Live Tail/],
+    [
+      'the endpoint does not support it',
+      { liveTail: { isKnown: false } },
+      undefined,
+      /no Live Tail/,
+    ],
     ['a policy does not allow it', {}, { kind: 'accessDenied' }, /do not allow logs:StartLiveTail/],
   ] as const) {
     it(`is unavailable when ${what}`, async () => {
@@ -143,7 +148,7 @@ describe('a live tail of CloudWatch', () => {
   }
 
   for (const region of ['us-gov-west-1', 'cn-north-1']) {
-    it(`is not asked for in ${region}`, async () => {
+    it(`fails without a request in ${region}, which has no Live Tail`, async () => {
       await start();
       source = new CloudWatchSource({ name: 'far', region });
 

@@ -72,7 +72,7 @@ describe('the search for clusters in other regions', () => {
     assert.equal((await result).outcome, 'cancelled');
   });
 
-  it('asks no region if there are no credentials', async () => {
+  it('makes no request if there are no credentials', async () => {
     await assert.rejects(
       openRegionSearch({ ...connection, profile: 'gone' }, {}),
       /no profile "gone"/,

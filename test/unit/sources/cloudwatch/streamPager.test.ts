@@ -45,7 +45,7 @@ describe('paging through a stream @slow', () => {
     });
 
     for (const years of [1, 5]) {
-      it(`finds the end of an HSM in a few requests after ${years} years`, async () => {
+      it(`finds the last events of an HSM in a few requests after ${years} years of silence`, async () => {
         const events = numberedEvents(300, now - years * 365 * dayMs, 1000);
         endpoint.store.seed(group, stream.name, events);
         assert.deepEqual(await readFirstPage(connect(), stream), events.slice(-3));
@@ -53,7 +53,7 @@ describe('paging through a stream @slow', () => {
       });
     }
 
-    it('decodes the last hour beside such an HSM in a few requests', async () => {
+    it('decodes the last hour in a few requests although one HSM has been silent for a year', async () => {
       endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
       endpoint.store.seed(group, 'hsm-new', numberedEvents(2, Date.now(), 1000));
       const { code, output } = await run(['decode', '--since', '1h', '--format', 'ndjson']);
@@ -61,14 +61,14 @@ describe('paging through a stream @slow', () => {
       assert.ok(endpoint.requests.length <= 15, String(endpoint.requests.length));
     });
 
-    it('finds an event that is later than the list says', async () => {
+    it("finds an event that is newer than the stream's listed last event time", async () => {
       const late = numberedEvent(now - 10 * dayMs, 6);
       endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
       endpoint.store.seed(group, stream.name, [{ ...late, ingestionTime: Date.now() }]);
       assert.deepEqual(await readFirstPage(connect(), stream), [late]);
     });
 
-    it('reads every event once, whatever lies between them', () => {
+    it('reads every event once, despite pauses, empty pages and failing searches', () => {
       const scenario = fc.record({
         pauses: fc.array(fc.constantFrom(0, 0, 0, 1, dayMs, 6 * dayMs), {
           maxLength: 14,
@@ -98,7 +98,7 @@ describe('paging through a stream @slow', () => {
   });
 
   for (const endless of [['forward'], ['forward', 'backward']] as const) {
-    describe(`that has expired, and gives new tokens ${endless.join(' and ')} for ever`, () => {
+    describe(`that has expired, and returns new ${endless.join(' and ')} tokens for ever`, () => {
       const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
         pageLimits: { endless },
       });
@@ -114,7 +114,7 @@ describe('paging through a stream @slow', () => {
         assert.deepEqual([code, complaints], [0, '']);
       });
 
-      it('ends without a search too, and says what it could not confirm', async () => {
+      it('ends even if FilterLogEvents is denied, and reports a stream that it could not confirm as read', async () => {
         denySearch();
         const { code, output, complaints } = await run(['fetch']);
         assert.equal(output.match(/Time: /g)?.length, 2);

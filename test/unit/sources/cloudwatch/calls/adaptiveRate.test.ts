@@ -99,7 +99,7 @@ describe('the rate of requests', () => {
     assert.ok(known.perSecond <= 25, `${known.perSecond} a second`);
   });
 
-  it('tells whether requests wait for their turn', async () => {
+  it('reports whether any request is waiting', async () => {
     const waiting = Array.from({ length: 12 }, () => rate.acquire());
     assert.ok(rate.isAwaited);
 

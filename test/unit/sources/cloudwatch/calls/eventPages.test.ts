@@ -13,7 +13,7 @@ async function taken(body: string) {
 }
 
 describe('a page of events', () => {
-  it('is read before the SDK gets the rest', async () => {
+  it('is extracted from the response before the SDK parses the rest', async () => {
     const events = [{ timestamp: 1, message: 'a' }];
     assert.deepEqual(await taken(JSON.stringify({ events, nextForwardToken: 'f/1' })), {
       events,
@@ -23,7 +23,7 @@ describe('a page of events', () => {
 
   for (const [what, body] of [
     ['a sign-in page', '<html>Please sign in</html>'],
-    ['nothing', ''],
+    ['empty', ''],
   ] as const) {
     it(`is left to the SDK to reject if the body is ${what}`, async () => {
       const { events, rest } = await taken(body);

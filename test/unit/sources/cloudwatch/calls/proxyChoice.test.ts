@@ -13,21 +13,26 @@ function chosen(environment: Readonly<Record<string, string>>, url: string): str
 
 describe('the proxy of the environment', () => {
   for (const [what, environment, url, expected] of [
-    ['is none without variables', {}, 'https://a.test', undefined],
-    ['is of the scheme', { HTTPS_PROXY: proxy }, 'https://a.test', proxy],
-    ['is not of another scheme', { HTTPS_PROXY: proxy }, 'http://a.test', undefined],
-    ['is for http too', { HTTP_PROXY: proxy }, 'http://a.test', proxy],
+    ['is not used if no variable is set', {}, 'https://a.test', undefined],
+    ['comes from HTTPS_PROXY for an https URL', { HTTPS_PROXY: proxy }, 'https://a.test', proxy],
     [
-      'is in small letters before capitals',
+      'does not come from HTTPS_PROXY for an http URL',
+      { HTTPS_PROXY: proxy },
+      'http://a.test',
+      undefined,
+    ],
+    ['comes from HTTP_PROXY for an http URL', { HTTP_PROXY: proxy }, 'http://a.test', proxy],
+    [
+      'comes from https_proxy in preference to HTTPS_PROXY',
       { https_proxy: proxy, HTTPS_PROXY: 'http://no.test' },
       'https://a.test',
       proxy,
     ],
-    ['is unset where it is empty', { HTTPS_PROXY: '' }, 'https://a.test', undefined],
-    ['needs no http://', { HTTPS_PROXY: 'proxy.test:3128' }, 'https://a.test', proxy],
-    ['is never for this computer', { HTTP_PROXY: proxy }, 'http://127.0.0.1:4566', undefined],
-    ['is never for localhost', { HTTP_PROXY: proxy }, 'http://localhost:4566', undefined],
-    ['is never for ::1', { HTTP_PROXY: proxy }, 'http://[::1]:4566', undefined],
+    ['is not used if the variable is empty', { HTTPS_PROXY: '' }, 'https://a.test', undefined],
+    ['may be given without http://', { HTTPS_PROXY: 'proxy.test:3128' }, 'https://a.test', proxy],
+    ['is never used for 127.0.0.1', { HTTP_PROXY: proxy }, 'http://127.0.0.1:4566', undefined],
+    ['is never used for localhost', { HTTP_PROXY: proxy }, 'http://localhost:4566', undefined],
+    ['is never used for ::1', { HTTP_PROXY: proxy }, 'http://[::1]:4566', undefined],
   ] as const) {
     it(what, () => assert.equal(chosen(environment, url), expected));
   }
@@ -47,7 +52,7 @@ describe('the proxy of the environment', () => {
     ['*', 'https://a.test', true],
     ['10.0.0.1', 'https://10.0.0.1', true],
   ] as const) {
-    it(`${isExcepted ? 'is not' : 'is'} for ${url} where NO_PROXY is ${entry}`, () => {
+    it(`${isExcepted ? 'is not' : 'is'} used for ${url} if NO_PROXY is ${entry}`, () => {
       const found = chosen({ HTTPS_PROXY: proxy, NO_PROXY: entry }, url);
       assert.equal(found, isExcepted ? undefined : proxy);
     });

@@ -67,7 +67,7 @@ describe('the endpoint of a service', () => {
     return [endpoint, endpointSetBy];
   };
 
-  it('is that of AWS where nothing sets one', async () => {
+  it("is AWS's default if nothing sets one", async () => {
     for (const { service } of services)
       assert.deepEqual(await found(service), [undefined, undefined]);
   });
@@ -146,7 +146,7 @@ describe('the endpoint of a service', () => {
     }
   });
 
-  it('is that of AWS where configured endpoints are to be ignored, except the connection’s own', async () => {
+  it("is AWS's default if configured endpoints are ignored, unless the connection sets one", async () => {
     const endpoint = 'http://127.0.0.1:4566';
     const variables = { AWS_ENDPOINT_URL: endpoint, AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'true' };
     assert.deepEqual(await found('logs', variables), [undefined, undefined]);
@@ -161,19 +161,19 @@ describe('the endpoint of a service', () => {
 
   for (const [what, config, environment, says] of [
     [
-      'is no address',
+      'is not a URL',
       '',
       { AWS_ENDPOINT_URL: 'localhost:4566' },
       /^The value of AWS_ENDPOINT_URL must be an http/,
     ],
     [
-      'is in a section that is missing',
+      'is in a services section that is missing',
       '[profile auditor]\nservices = local\n',
       {},
       /^Profile "auditor" names the services section "local", which .* Add \[services local\]/,
     ],
     [
-      'has nothing answering',
+      'does not answer',
       '',
       { AWS_ENDPOINT_URL_CLOUDWATCH_LOGS: 'http://127.0.0.1:1' },
       /^Nothing answers at 127\.0\.0\.1:1\. .*correct AWS_ENDPOINT_URL_CLOUDWATCH_LOGS\.$/,

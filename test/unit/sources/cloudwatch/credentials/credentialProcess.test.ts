@@ -7,7 +7,7 @@ import { skipOnWindows } from '../../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 
-/** Notes its arguments, and returns keys if they are those in the file `wanted`. */
+/** Records its arguments, and returns keys if they are those in the file `wanted`. */
 const tool = `#!/bin/sh
 folder=$(dirname "$0")
 echo "$*" >> "$folder/runs"
@@ -39,7 +39,7 @@ describe('a credential process that is written for a shell', () => {
   });
   afterEach(() => Promise.all([files.remove(), folder.remove()]));
 
-  /** Signs in anew, as after Refresh. */
+  /** Signs in again, as after Refresh. */
   async function signIn(line: string): Promise<string> {
     await files.writeConfig(`[profile p]\ncredential_process = ${line}\n`);
     const connection = { name: 'a', region: 'us-east-1', profile: 'p' };

@@ -73,7 +73,7 @@ describe('a profile that asks for MFA', () => {
       { mfa },
     );
 
-  it('is asked for one code, which serves all calls in all regions', async () => {
+  it('prompts for one code, which serves all calls in all regions', async () => {
     const mfa = sessions('123456');
     const first = source('us-east-1', mfa);
     const clusters = await listedItems(first.clusters());

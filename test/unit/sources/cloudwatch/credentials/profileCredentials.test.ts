@@ -136,7 +136,7 @@ describe('a profile', () => {
     assert.equal(await keyOf('q'), 'ISSUED');
   });
 
-  describe('that is exported with temporary keys', () => {
+  describe('in AWS_PROFILE, with temporary keys in the environment', () => {
     const withMfa = `[profile p]\n${role}mfa_serial = device\nsource_profile = p\n${keys('A')}`;
     const clusters = (...words: readonly string[]) =>
       runCommand(['clusters', '--region', 'us-east-1', '--endpoint', endpoint.url, ...words], {});
@@ -144,22 +144,22 @@ describe('a profile', () => {
 
     for (const [need, config] of [
       ['a sign-in', sso('out')],
-      ['a code', withMfa],
+      ['an MFA code', withMfa],
     ]) {
-      it(`gives way to them if it needs ${need}, and says only that`, async () => {
+      it(`falls back to those keys with a single note if it needs ${need}`, async () => {
         await write(config);
         assert.match((await clusters()).complaints, /^.*Using the temporary keys .*\n$/);
         assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ENVIRONMENT');
       });
     }
 
-    it('is used if it works', async () => {
+    it('is preferred to those keys if it works', async () => {
       await write(`[profile p]\n${keys('OWN')}`);
       assert.match((await clusters()).complaints, /^.*CLI would use the keys .*\n$/);
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'OWN');
     });
 
-    it('fails if it is named, or if the keys have no session token', async () => {
+    it('does not fall back if --profile names it, or if the keys have no session token', async () => {
       await write(sso('out'));
       assert.match((await clusters('--profile', 'p')).complaints, /aws sso login/);
       files.setEnvironment({ AWS_SESSION_TOKEN: '' });
@@ -167,7 +167,7 @@ describe('a profile', () => {
       assert.deepEqual(endpoint.requests, []);
     });
 
-    it('fails if it needs a sign-in after it has worked', async () => {
+    it('does not fall back if it needs a sign-in after it has worked', async () => {
       const mfa = new MfaSessions();
       const signIn = async () =>
         (await buildClientSettings({ name: 'a', region: 'us-east-1' }, { mfa })).credentials();
@@ -186,7 +186,7 @@ describe('a profile', () => {
     assert.equal((await (await buildClientSettings(connection)).credentials()).sessionToken, 'new');
   });
 
-  it('assumes its role at its own endpoint for STS', async () => {
+  it('assumes its role at the STS endpoint of its services section', async () => {
     files.setEnvironment({ AWS_ENDPOINT_URL: '' });
     const own = `services = a b\n[services 'a b']\nsts =\n  endpoint_url = ${services.url}\n`;
     const usual = `[default]\nendpoint_url = ${endpoint.url}\n${keys('A')}`;
@@ -201,7 +201,7 @@ describe('a profile', () => {
     assert.match(JSON.stringify(requestHandler), /END CERTIFICATE-+","token"\]/);
   });
 
-  it('has longer to connect in the editor, which first looks for the proxy', async () => {
+  it('has a longer connection timeout in the editor, which first looks for the proxy', async () => {
     await write('[profile p]');
     const inEditor = await buildClientSettings(connection);
     const inTerminal = await buildClientSettings({ ...connection, byOptions: true });
@@ -223,7 +223,7 @@ describe('a profile', () => {
     assert.notEqual(await credentials(), await credentials());
   });
 
-  it('lets its process read one code for two clusters @slow', async () => {
+  it('runs a process that asks for a code only once for two clusters @slow', async () => {
     await write('[profile p]\ncredential_process = HELPER ask');
     await run('123456\n', 'summary', ...groups, '--profile', 'p');
     assert.deepEqual([...new Set(endpoint.requests.map((one) => one.accessKeyId))], ['123456']);
@@ -237,7 +237,7 @@ describe('a profile', () => {
     assert.equal(await runs(), 1);
   });
 
-  it('keeps a piped log from its process @slow', async () => {
+  it('does not pass a log on standard input to its process @slow', async () => {
     await write('[profile p]\ncredential_process = HELPER ask');
     await assert.rejects(
       run(auditLogText(1, 1), 'summary', groups[0]!, '-', '--profile', 'p'),
@@ -245,7 +245,7 @@ describe('a profile', () => {
     );
   });
 
-  it('is named if the AWS CLI would prefer a web identity to it @slow', async () => {
+  it('comes with a warning if the AWS CLI would prefer a web identity to it @slow', async () => {
     files.setEnvironment({ AWS_ACCESS_KEY_ID: '', AWS_WEB_IDENTITY_TOKEN_FILE: atHome('token') });
     await write(`[default]\n${keys('A')}`);
     assert.match((await run('', 'clusters')).stderr, /CLI would use AWS_WEB_IDENTITY_TOKEN_FILE/);

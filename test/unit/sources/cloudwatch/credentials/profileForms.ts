@@ -129,7 +129,7 @@ export const forgivenForms: readonly ProfileForm[] = [
     warns: /Using the access key of profile "p"/,
   },
   {
-    with: 'a process and no login',
+    with: 'a process and a login session that is signed out',
     config: `${helper('OWN')}login_session = out`,
     gives: 'OWN',
     warns: /Using the credential process/,
@@ -142,7 +142,7 @@ export const forgivenForms: readonly ProfileForm[] = [
   },
   { with: 'an operator in its process', config: helper('OWN && exit'), gives: 'OWN' },
   {
-    with: 'an open header below it',
+    with: 'an unclosed header below it',
     credentials: `[p]\n${own}[q\n${other}`,
     gives: 'OWN',
     warns: /credentials, line 4: A header/,
@@ -166,7 +166,7 @@ export const forgivenForms: readonly ProfileForm[] = [
     warns: /line 4: Using the later aws_secret_access_key/,
   },
   {
-    with: 'a second spelling',
+    with: 'a second header that quotes its name',
     config: `[profile p]\n${own}[profile "p"]\noutput = json`,
     gives: 'OWN',
     warns: /line 4: .* defined twice/,
@@ -200,25 +200,29 @@ export const forgivenForms: readonly ProfileForm[] = [
     gives: 'OWN',
     warns: /line 2: This is not a setting/,
   },
-  { with: 'an ambiguous neighbour', credentials: `[p]\n${own}[q]\n${own}${other}`, gives: 'OWN' },
+  {
+    with: 'another profile that has two sets of keys',
+    credentials: `[p]\n${own}[q]\n${own}${other}`,
+    gives: 'OWN',
+  },
 ];
 
 export const refusedForms: readonly ProfileForm[] = [
   { with: 'no section', gives: /have no profile "p"/ },
   {
-    with: 'an open header',
+    with: 'an unclosed header',
     config: `[profile p\n${role}`,
     credentials: `[p]\n${own}`,
     gives: /config, line 1: A header/,
   },
   {
-    with: 'a role that may be its own',
+    with: 'a role after a line that may be a header',
     config: `[profile p]\nsee [wiki]\n${role}`,
     credentials: `[p]\n${own}`,
     gives: /config, line 2: A header/,
   },
   {
-    with: 'keys that may be its own',
+    with: 'keys that have no header',
     config: '[profile p]',
     credentials: own,
     gives: /credentials, line 1: A header/,
@@ -239,12 +243,12 @@ export const refusedForms: readonly ProfileForm[] = [
     gives: /credential process of profile "p"/,
   },
   {
-    with: 'a disabled header below it',
+    with: 'a commented-out header below it',
     credentials: `[p]\n${own}#[q]\n${other}`,
     gives: /credentials, line 5: aws_access_key_id is set twice/,
   },
   {
-    with: 'half a key',
+    with: 'an access key without its secret',
     config: `[profile p]\n${other}`,
     credentials: '[p]\naws_access_key_id = OWN',
     gives: /credentials, line 1: .* incomplete/,
@@ -262,7 +266,7 @@ export const refusedForms: readonly ProfileForm[] = [
     gives: /config, line 1: .*source_profile/,
   },
   {
-    with: 'a circle of roles',
+    with: 'a cycle of source profiles',
     config: `[profile p]\n${role}source_profile = p`,
     gives: /config, line 1: .*source_profile/,
   },
@@ -278,7 +282,7 @@ export const refusedForms: readonly ProfileForm[] = [
     gives: /profile "p" returned no credentials.*config, line 1\. The process said: Code:$/,
   },
   {
-    with: 'a failing process behind its role',
+    with: 'a source profile whose process fails',
     profile: 'q',
     config: `${helper('ask')}[profile q]\n${role}source_profile = p`,
     gives: /process of profile "p" returned no credentials/,

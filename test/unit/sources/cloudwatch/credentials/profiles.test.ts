@@ -114,7 +114,7 @@ source_profile = person
     );
   });
 
-  it('give way to keys of the environment only where none is named', async () => {
+  it('yield to keys in the environment only if no profile is named', async () => {
     await write();
     const keys = { AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE', AWS_SECRET_ACCESS_KEY: 'not-shown' };
     assert.equal((await findProfileInUse(undefined, keys)).signIn, 'environment');
@@ -164,7 +164,7 @@ source_profile = one
     assert.equal(await findDefaultRegion('Payments Prod'), 'eu-west-1');
   });
 
-  it('hold no secret', async () => {
+  it('are listed without any key or secret', async () => {
     await write();
     assert.ok(!/not-shown|AKIA/.test(JSON.stringify(await listProfiles())));
   });
@@ -175,7 +175,7 @@ source_profile = one
     assert.equal((await listProfiles()).length, 6);
   });
 
-  it('give the default region: of the environment, else of the profile', async () => {
+  it('supply the default region, unless the environment sets one and no profile is named', async () => {
     await write();
     assert.equal(await findDefaultRegion(undefined, { AWS_REGION: 'us-west-2' }), 'us-west-2');
     assert.equal(
@@ -188,7 +188,7 @@ source_profile = one
     assert.equal(await findDefaultRegion('reader', { AWS_REGION: 'us-west-2' }), 'us-west-2');
   });
 
-  it('count a variable that is empty as unset', async () => {
+  it('treat an empty environment variable as unset', async () => {
     await write();
     const empty = { AWS_REGION: '', AWS_DEFAULT_REGION: '', AWS_PROFILE: '' };
     assert.equal(await findDefaultRegion(undefined, empty), 'eu-west-1');

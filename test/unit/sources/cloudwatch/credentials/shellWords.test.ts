@@ -13,7 +13,7 @@ describe('a credential process on Linux and macOS', () => {
     ['sh -c "X=$($HOME/tool | jq .); echo $X"', 'sh', '-c', 'X=$($HOME/tool | jq .); echo $X'],
     ['tool\n"a\n\\"b\\c"', 'tool', 'a\n"b\\c'],
   ] as const) {
-    it(`gets the words of ${JSON.stringify(line)} without a shell`, () => {
+    it(`splits ${JSON.stringify(line)} into arguments without a shell`, () => {
       const command = parsePosixCommand(line, environment);
       assert.deepEqual([command.words, command.needsShell], [words, false]);
     });
@@ -33,12 +33,12 @@ describe('a credential process on Linux and macOS', () => {
     });
   }
 
-  it('keeps a quoted user name whole in a shell', () => {
+  it('escapes the $ in a quoted user name when it runs in a shell', () => {
     const { shellLine } = parsePosixCommand('~/tool "CORP$svc" "x$HOME"', environment);
     assert.equal(shellLine, '~/tool "CORP\\$svc" "x$HOME"');
   });
 
-  it('keeps a user name and a URL whole in a shell', () => {
+  it('escapes the $ in a user name and the & in a URL when it runs in a shell', () => {
     const { shellLine } = parsePosixCommand('~/tool CORP$svc\na&b x$HOME 2>&1', environment);
     assert.equal(shellLine, '~/tool CORP\\$svc a\\&b x$HOME 2>&1');
   });
@@ -50,7 +50,7 @@ describe('a credential process on Windows', () => {
     [`a 'b c' ~ $HOME %20a%20 ""`, 'a', "'b", "c'", '~', '$HOME', '%20a%20', ''],
     ['a "b\\\\" "c \\" | d"', 'a', 'b\\', 'c " | d'],
   ] as const) {
-    it(`gets the words of ${line} without a shell`, () => {
+    it(`splits ${line} into arguments without a shell`, () => {
       const command = parseWindowsCommand(line, environment);
       assert.deepEqual([command.words, command.needsShell], [words, false]);
     });

@@ -89,7 +89,7 @@ describe('a sign-in', () => {
   }
 
   const page = '<html><body>Blocked</body></html>';
-  /** How to start each fault, its row in the tree, and its words in the terminal. */
+  /** How to start each fault, its row in the tree, and its message in the terminal. */
   const faults: Readonly<
     Record<string, readonly [(context: Context) => Promise<string>, string, RegExp]>
   > = {
@@ -251,7 +251,7 @@ describe('a sign-in', () => {
     ['an SSO token that is due for renewal', answering(400, '{"error":"invalid_grant"}')],
     ['aws login', answering(403, '{"error":"TOKEN_EXPIRED"}', named('AccessDeniedException'))],
   ] as const) {
-    it(`with ${kind} has expired if AWS refuses its token`, async () => {
+    it(`with ${kind} is reported as expired if AWS rejects its token`, async () => {
       files.setEnvironment({ AWS_ENDPOINT_URL: await refusal() });
       await files.writeConfig(`[profile p]\n${await kinds[kind]?.[0]()}`);
       const { summary, terminal } = await failureOf(sourceIn('eu-west-1').clusters());

@@ -41,7 +41,7 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
-    when: 'a policy of the organisation denies',
+    when: 'a service control policy denies the call',
     thrown: service(
       'AccessDeniedException',
       'not authorized to perform: logs:GetLogEvents on resource: y with an explicit deny in a service control policy',
@@ -68,7 +68,7 @@ const cases: readonly Case[] = [
     remedy: 'changeRegion',
   },
   ...['ENOTFOUND', 'EAI_AGAIN', 'ENETUNREACH', 'EHOSTUNREACH'].map((code): Case => ({
-    when: `the network says ${code}`,
+    when: `the network fails with ${code}`,
     thrown: network(code),
     kind: 'noNetwork',
     says: /^CloudWatch Logs in eu-central-1 cannot be reached\. Check the network/,
@@ -91,7 +91,7 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
-    when: 'a firewall refuses the way to AWS',
+    when: 'a firewall refuses the connection to AWS',
     thrown: network('ECONNREFUSED', { address: '::1', port: 443 }),
     kind: 'refused',
     says: /^Cannot reach CloudWatch Logs in eu-central-1: \[::1\]:443 refuses/,
@@ -105,7 +105,7 @@ const cases: readonly Case[] = [
     remedy: 'retry',
   })),
   {
-    when: 'no connection comes about in time',
+    when: 'connecting times out',
     thrown: Object.assign(new Error('the socket did not establish a connection within 4000 ms'), {
       name: 'TimeoutError',
     }),
@@ -121,14 +121,14 @@ const cases: readonly Case[] = [
     'CERT_HAS_EXPIRED',
     'ERR_TLS_CERT_ALTNAME_INVALID',
   ].map((code): Case => ({
-    when: `TLS says ${code}`,
+    when: `TLS fails with ${code}`,
     thrown: network(code),
     kind: 'untrustedCertificate',
     says: new RegExp(`is not trusted \\(${code}\\)\\. .*NODE_EXTRA_CA_CERTS`),
     remedy: 'showLog',
   })),
   {
-    when: 'an endpoint without TLS is asked for TLS',
+    when: 'an https endpoint does not support TLS',
     thrown: network('EPROTO'),
     connection: { ...plain, endpoint: 'https://127.0.0.1:4566' },
     kind: 'noTls',
@@ -164,7 +164,7 @@ const cases: readonly Case[] = [
     remedy: 'retry',
   },
   {
-    when: 'a place in a log is too old',
+    when: 'a page token has expired',
     thrown: service('InvalidParameterException', 'The specified nextToken is invalid.'),
     call: reading,
     kind: 'pageTokenExpired',
@@ -181,7 +181,7 @@ const cases: readonly Case[] = [
     }),
   ),
   {
-    when: 'a service fails without a word of why, which no proxy is to blame for',
+    when: 'a service returns HTTP 500 without details, and do not blame a proxy',
     thrown: service('Unknown', 'UnknownError', 500),
     call: { operation: 'DescribeAlarms' },
     kind: 'serviceFailure',
@@ -193,7 +193,7 @@ const cases: readonly Case[] = [
     service('UnknownOperationException'),
     service('Unknown', 'UnknownError', 500),
   ].map((thrown): Case => ({
-    when: `an endpoint does not have the call (${thrown.name})`,
+    when: `an endpoint does not support the operation (${thrown.name})`,
     thrown,
     connection: local,
     call: { operation: 'GetMetricData' },
@@ -205,7 +205,7 @@ const cases: readonly Case[] = [
     service('SyntaxError', 'Unexpected token < in JSON', 200),
     service('Unknown', 'UnknownError', 403),
   ].map((thrown): Case => ({
-    when: `something in between answers (${thrown.name})`,
+    when: `something other than AWS answers (${thrown.name})`,
     thrown,
     kind: 'notCloudWatch',
     says: /is not CloudWatch Logs \(HTTP status (200|403)\)/,
@@ -215,14 +215,14 @@ const cases: readonly Case[] = [
     service('SyntaxError', 'Unexpected token < in JSON', 502),
     service('Unknown', 'UnknownError', 503),
   ].map((thrown): Case => ({
-    when: `a proxy does not get through (${thrown.name})`,
+    when: `a proxy cannot reach AWS (${thrown.name})`,
     thrown,
     kind: 'gatewayFailure',
     says: /^A proxy or gateway could not reach CloudWatch Logs in eu-central-1 \(HTTP status 50\d\)\. Try again .* check the proxy/,
     remedy: 'retry',
   })),
   {
-    when: 'a proxy asks who it is',
+    when: 'a proxy requires authentication',
     thrown: service('Unknown', 'UnknownError', 407),
     kind: 'proxyLogin',
     says: /asks for a user name and a password .* in the setting http\.proxy or in HTTPS_PROXY: http:/,
@@ -253,7 +253,7 @@ const cases: readonly Case[] = [
     remedy: 'showLog',
   },
   {
-    when: 'the name of an error is hostile',
+    when: 'the name of an error contains a command link',
     thrown: service('[Run](command:x)\n'),
     kind: 'other',
     says: /failed \(unknown error\)/,

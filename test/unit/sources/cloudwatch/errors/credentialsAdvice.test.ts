@@ -31,7 +31,7 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
-    when: 'the name of the connection has a region that was changed since',
+    when: 'the connection is still named after its previous region',
     thrown: noProviders,
     connection: { name: 'auditor@us-east-1', profile: 'auditor', region: 'eu-central-1' },
     profile: { name: 'auditor', named: true, found: undefined, signIn: undefined },
@@ -58,7 +58,7 @@ const cases: readonly Case[] = [
     remedy: 'signIn',
   },
   {
-    when: 'nothing names the profile of an expired SSO session',
+    when: 'the SSO session of the default profile has expired',
     thrown: ssoExpired,
     profile: unnamed(),
     kind: 'signedOut',
@@ -86,7 +86,7 @@ const cases: readonly Case[] = [
     remedy: 'signIn',
   },
   {
-    when: 'a profile name has a blank',
+    when: 'a profile name has a space',
     thrown: ssoExpired,
     connection: { ...plain, profile: 'two words' },
     kind: 'signedOut',
@@ -155,7 +155,7 @@ const cases: readonly Case[] = [
     remedy: 'signIn',
   },
   {
-    when: 'the SDK does not say why aws login gives nothing',
+    when: 'aws login provides no credentials and the SDK gives no reason',
     thrown: noProviders,
     connection: withProfile,
     profile: profile('login'),
@@ -190,7 +190,7 @@ const cases: readonly Case[] = [
     remedy: 'retry',
   },
   {
-    when: 'a web identity gives nothing',
+    when: 'a web identity provides no credentials',
     thrown: noProviders,
     profile: unnamed('webIdentity'),
     kind: 'noCredentials',
@@ -198,7 +198,7 @@ const cases: readonly Case[] = [
     remedy: 'retry',
   },
   {
-    when: 'STS does not take a web identity any more',
+    when: 'STS rejects the token of a web identity',
     thrown: service('InvalidIdentityTokenException', `The token ${secret} is not valid`),
     profile: unnamed('webIdentity'),
     kind: 'expiredCredentials',
@@ -206,7 +206,7 @@ const cases: readonly Case[] = [
     remedy: 'retry',
   },
   {
-    when: 'what a credential process gave is too old',
+    when: 'the credentials from a credential process have expired',
     thrown: service('ExpiredToken'),
     connection: withProfile,
     profile: profile('process'),
@@ -244,7 +244,7 @@ const cases: readonly Case[] = [
     remedy: 'retry',
   },
   {
-    when: 'a profile needs a second factor',
+    when: 'a profile needs an MFA code',
     thrown: credentials(
       'Profile auditor requires multi-factor authentication, but no MFA code callback was provided.',
     ),
@@ -254,7 +254,7 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
-    when: 'the code of a second factor is wrong or was used before',
+    when: 'an MFA code is wrong or was used before',
     thrown: service(
       'AccessDenied',
       'MultiFactorAuthentication failed with invalid MFA one time pass code.',

@@ -41,7 +41,7 @@ describe('an alarm on an expression', () => {
     assert.equal(alarm?.expression, 'MAX(METRICS()) - MIN(METRICS())');
   });
 
-  it('is not considered on just because a metric exceeds the expression’s threshold', () => {
+  it('is not estimated to be in ALARM just because a metric exceeds the expression’s threshold', () => {
     assert.ok(alarm);
     const series = [{ hsm: 'hsm-a', times: [0, 10], values: [6, 7] }];
     assert.deepEqual(estimateAlarmTimes(alarm, series, 10, { from: 0, to: 20 }), []);

@@ -7,7 +7,7 @@ import { sampleNow } from '../../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../../endpoint/server';
 import { cluster, day, hour, ServedHealth } from '../servedHealth';
 
-describe('the metrics of a cluster by way of CloudWatch', () => {
+describe('the metrics of a cluster, read from CloudWatch', () => {
   const served = new ServedHealth();
 
   function seriesOf(
@@ -50,7 +50,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     ]);
   });
 
-  it('names the metrics with the dimensions that they are published with', async () => {
+  it('lists the published metrics with their dimensions', async () => {
     const metrics = await served.source().published(cluster);
     assert.deepEqual(served.operations, ['ListMetrics']);
     assert.equal(metrics.length, 28, 'ten metrics of two HSMs, eight of the cluster');
@@ -68,7 +68,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     );
   });
 
-  it('follows the pages of an answer with many points @slow', async () => {
+  it('reads every page of a response with many points @slow', async () => {
     const whole = await served.source().metrics(cluster, day);
     const paged = served.source({
       apis: {
