@@ -7,7 +7,7 @@ import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 
 describe('the head of a file', () => {
-  it('is a bounded start of its text, through gzip and UTF-16', async () => {
+  it('is the start of its text, limited in size and decoded from gzip or UTF-16', async () => {
     const log = auditLogText(2000, 7);
     const folder = await temporaryFolder('cloudhsm-head');
     try {

@@ -43,31 +43,36 @@ describe('a file pattern of Windows', () => {
   const cases: readonly (readonly [string, string, ...(readonly string[])])[] = [
     ['ignores case, and sorts by name', 'logs\\?.Log', 'logs\\A.LOG', 'logs\\b.log'],
     ['keeps the folder as typed', './LOGS/a*.log', './LOGS/A.LOG', './LOGS/a10.log'],
-    ['takes any letter for a question mark', 'logs\\ZÜRICH ?.*', 'logs\\Zürich 𝟙.log'],
+    ['matches any one character with a question mark', 'logs\\ZÜRICH ?.*', 'logs\\Zürich 𝟙.log'],
     ['takes other characters literally', 'logs\\x[1] (2)+.*', 'logs\\x[1] (2)+.txt'],
     ['leaves out hidden files', 'logs\\*hidden*'],
     ['finds hidden files by their dot', 'logs\\.*', 'logs\\.hidden.log'],
     ['matches folders', '*logs', 'logs', 'old logs'],
-    ['needs no dot for *.*', '*.*', 'logs', 'old logs'],
+    ['matches names without a dot with *.*', '*.*', 'logs', 'old logs'],
     [
       'has wildcards in its folders too',
       'old*\\*\\hsm.log',
       'old logs\\2025\\hsm.log',
       'old logs\\2026\\hsm.log',
     ],
-    ['goes down one folder for each part', 'old logs\\**\\o*', 'old logs\\2024\\other.log'],
+    ['matches only one folder level with **', 'old logs\\**\\o*', 'old logs\\2024\\other.log'],
     ['may name a drive', 'c:/work/logs/b*', 'c:/work/logs/b.log'],
     ['may start in the current folder of a drive', 'C:l*', 'C:logs'],
     ['may name a share', '\\\\server\\share\\*.log', '\\\\server\\share\\s.log'],
     ['may be a long path', '\\\\?\\D:\\open\\*', '\\\\?\\D:\\open\\d.log'],
-    ['gives a folder that cannot be listed', 'D:\\*\\*.log', 'D:\\closed\\', 'D:\\open\\d.log'],
+    [
+      'returns a folder that cannot be listed as a match',
+      'D:\\*\\*.log',
+      'D:\\closed\\',
+      'D:\\open\\d.log',
+    ],
     ['matches nothing in a missing folder', 'none\\*.log'],
   ];
   for (const [behaviour, pattern, ...paths] of cases) {
     it(behaviour, async () => assert.deepEqual(await expandFilePattern(pattern, disk), paths));
   }
 
-  it('is not a long path without a wildcard', () => {
+  it('is not detected in the ? of a long path prefix', () => {
     assert.deepEqual(['\\\\?\\C:\\a.log', 'a.log', '?.log'].map(isFilePattern), [
       false,
       false,

@@ -50,7 +50,7 @@ describe('the small files of an archive', () => {
     ['appended UTF-16', Buffer.concat([Buffer.from(first), Buffer.from(second, 'utf16le')]), false],
   ];
   for (const [name, content, isFast] of cases) {
-    it(`are read in their folder as they are alone: ${name}`, async () => {
+    it(`give the same events when read in a folder as when read alone: ${name}`, async () => {
       const file = path.join(folder, 'audit-1');
       writeFileSync(file, content);
       const disk = createNodeDisk();
@@ -60,7 +60,7 @@ describe('the small files of an archive', () => {
     });
   }
 
-  it('share one vocabulary and their kinds of event, while each event knows its file', async () => {
+  it('share one vocabulary and table of event kinds, while each event keeps its file', async () => {
     for (let number = 0; number < 6; number++) {
       const message = audit[0]!.message.replace(/(Sequence No\s*: 0x)\w+/, `$1a${number}`);
       const event = { message, timestamp: 0, stream: 'hsm-d7kwq3mzr5x' };
@@ -81,7 +81,7 @@ describe('the small files of an archive', () => {
     );
   });
 
-  it('can be more than 16 bits can number @slow', () => {
+  it('can number more than 65,536 @slow', () => {
     const empty = { log: AuditLog.of(''), name: undefined };
     const logs = Array.from({ length: 66_000 }, () => empty);
     logs.push({ log: AuditLog.of(audit[0]!.message), name: undefined });

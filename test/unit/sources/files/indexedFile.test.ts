@@ -38,7 +38,7 @@ function assertParts(text: string, firstSize: number, size: number): void {
 }
 
 describe('a log cut into parts @slow', () => {
-  it('has the same rows as all of it in one pass, wherever it is cut', () => {
+  it('has the same rows as when indexed in one pass, wherever it is split', () => {
     fc.assert(
       fc.property(
         fc.array(auditLogs, { minLength: 1, maxLength: 4 }),
@@ -87,7 +87,7 @@ describe('an indexed file', () => {
     }
   });
 
-  it('has more names than the scanner can number, and leaves few of them to the decoder @slow', async () => {
+  it('keeps 60,000 distinct user names, and leaves few of them to the decoder @slow', async () => {
     const [login] = /Time.*\nSeq(?:.+\n)+User Name.*\n(?:.+\n)*\n/.exec(auditLogText(100, 5))!;
     const names = Array.from({ length: 60_000 }, (_, at) => `payments-${at}-eu-central`);
     const text = names.map((name) => login.replace(/(?<=\nUser Name : ).*/, name)).join('');
@@ -106,7 +106,7 @@ describe('an indexed file', () => {
     assert.deepEqual(found, names);
   });
 
-  it('shows its first events while the rest is indexed, and then more in their order @slow', async () => {
+  it('reports its first rows and increasing progress while the rest is indexed @slow', async () => {
     const text = auditLogText(3000, 6);
     const file = written('progress.log', text);
     const seen: number[] = [];
@@ -126,7 +126,7 @@ describe('an indexed file', () => {
     assert.equal(seen[seen.length - 1], text.length);
   });
 
-  it('decodes an event from just its bytes, with the lines of the file', async () => {
+  it('decodes an event from its bytes alone, with its line number in the file', async () => {
     const login =
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\nUser Name : müller';
     const indexed = await new RawFile(
@@ -155,7 +155,7 @@ describe('an indexed file', () => {
     assert.throws(() => rotated.eventAlone(0), /rotated/);
   });
 
-  it('says that it was cut while it was indexed, whichever thread meets its end @slow', async () => {
+  it('reports that it was truncated during indexing, whichever thread notices @slow', async () => {
     const file = written('cut.log', auditLogText(300, 8));
     const opened = new RawFile(file, { workers: 1, partSize: 60_000 }).whole(() => {
       truncateSync(file, 0);
@@ -169,7 +169,7 @@ describe('an indexed file', () => {
     });
   });
 
-  it('ends when it is aborted, with the reason of the signal @slow', async () => {
+  it("rejects with the signal's reason when it is aborted @slow", async () => {
     const file = written('abort.log', auditLogText(3000, 8));
     const abort = new AbortController();
     const opened = new RawFile(file, {
@@ -180,7 +180,7 @@ describe('an indexed file', () => {
     await assert.rejects(opened, /enough/);
   });
 
-  it('gives the error of the file system for a file that is not there', () => {
+  it('throws ENOENT for a missing file', () => {
     assert.throws(() => new RawFile(path.join(folder, 'none.log')), { code: 'ENOENT' });
   });
 

@@ -8,15 +8,15 @@ import {
 import { trailRecords } from '../../../fixtures/sample/trailStory';
 import { runCommand } from '../../cli/fakeIo';
 
-describe('a packed file that is read whole', () => {
-  it('is unpacked, unless it is damaged or would fill the memory', () => {
+describe('a compressed file that is read whole', () => {
+  it('is decompressed, unless it is damaged or exceeds the size limit', () => {
     const packed = gzipSync('a'.repeat(100_000));
     assert.equal(decodeSavedBytes(packed).text.length, 100_000);
     assert.throws(() => decodeSavedBytes(packed, 10_000), /cannot be fully decompressed.*unpack/);
     assert.throws(() => decodeSavedBytes(packed.fill(255, 10, 20)), /cannot be fully decompressed/);
   });
 
-  it('is known to be cut off, even between two lines', () => {
+  it('is reported as damaged if it is truncated, even between two lines', () => {
     const line = `${JSON.stringify(trailRecords()[0])}\n`;
     assert.equal(parseListingBytes(gzipSync(line))?.fault, undefined);
     const cut = gzipSync(line, { finishFlush: constants.Z_SYNC_FLUSH });
@@ -24,7 +24,7 @@ describe('a packed file that is read whole', () => {
   });
 });
 
-describe('a packed list that is cut between two lines', () => {
+describe('a compressed key or user list that is truncated between two lines', () => {
   it('is reported as cut off', () => {
     const users =
       '{"error_code":0,"data":{"users":[{"username":"a","role":"admin","locked":"false"}]}}\n';
@@ -46,8 +46,8 @@ describe('CloudTrail in base64', () => {
   const read = (text: string) => parseListingBytes(Buffer.from(text));
 
   for (const [form, text] of Object.entries({
-    'the events of Lambda': packed.map((data) => JSON.stringify({ awslogs: { data } })).join('\n'),
-    'uncompressed records of Kinesis': JSON.stringify({
+    'Lambda events': packed.map((data) => JSON.stringify({ awslogs: { data } })).join('\n'),
+    'uncompressed Kinesis records': JSON.stringify({
       Records: messages.map((one) => ({ Data: Buffer.from(one).toString('base64') })),
     }),
     'bare, wrapped lines': packed.join('\n').replace(/.{76}/g, '$&\r\n'),
@@ -59,7 +59,7 @@ describe('CloudTrail in base64', () => {
     });
   }
 
-  it('is a fault if a record is damaged or cut off', () => {
+  it('is reported as damaged if a record is corrupt or truncated', () => {
     assert.equal(read([`H4sI${'/'.repeat(40)}`, ...packed].join('\n'))?.fault, 'damaged');
     assert.equal(read(packed.join('\n').slice(0, -40))?.fault, 'damaged');
   });
@@ -69,7 +69,7 @@ describe('CloudTrail in base64', () => {
     assert.match(complaints, /It has CloudTrail events/);
   });
 
-  it('has one limit for all its records', () => {
+  it('applies the size limit to all its records together', () => {
     const record = `${gzipSync('a'.repeat(600)).toString('base64')}\n`;
     assert.equal(decodeSavedBytes(Buffer.from(record), 1000).isCut, false);
     assert.throws(() => decodeSavedBytes(Buffer.from(record + record), 1000), /cannot be fully/);
@@ -77,7 +77,7 @@ describe('CloudTrail in base64', () => {
 });
 
 describe('a file that is too large to read whole', () => {
-  it('is a fault if it is from CloudTrail, but not if it only mentions an event source', () => {
+  it('is reported as damaged if it is from CloudTrail, but not if it only mentions an event source', () => {
     const trail = oversizedListing(JSON.stringify({ Records: trailRecords() }).slice(0, 512));
     const log = oversizedListing('INFO polling the event source sqs.eu-west-1.amazonaws.com\n');
     assert.deepEqual([trail.fault, trail.isClientLog], ['damaged', false]);

@@ -44,8 +44,8 @@ describe('a folder with a link to its parent', () => {
   });
 });
 
-describe('a folder with links that lead nowhere', () => {
-  it('yields them, so that they are reported, except the lock of Emacs', async function () {
+describe('a folder with broken links', () => {
+  it('yields them, so that they are reported, except Emacs lock files', async function () {
     skipOnWindows(this, 'links');
     const scratch = await temporaryFolder('links');
     const [lock = '', link = ''] = ['.#a.log', 'a.log'].map((name) =>

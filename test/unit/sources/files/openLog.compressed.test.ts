@@ -30,7 +30,7 @@ describe('opening a compressed log', () => {
   before(() => (folder = mkdtempSync(path.join(tmpdir(), 'logs-'))));
   after(() => rmSync(folder, { recursive: true }));
 
-  it('reads members of gzip back to back, in chunks of any size @slow', async () => {
+  it('reads concatenated gzip members, in chunks of any size @slow', async () => {
     await fc.assert(
       fc.asyncProperty(storedEvents, fc.integer({ min: 1, max: 3000 }), async (some, size) => {
         const bytes = Buffer.concat(some.map((event) => gzipSync(subscriptionRecord([event]))));
@@ -63,7 +63,7 @@ describe('opening a compressed log', () => {
     assert.deepEqual(log.reading.damaged, []);
   });
 
-  it('reads gzip in gzip, and a header with a name', async () => {
+  it('reads nested gzip, and a gzip header with a file name', async () => {
     const named = gzipSync(raw);
     named[3] = 8;
     const bytes = Buffer.concat([
@@ -74,7 +74,7 @@ describe('opening a compressed log', () => {
     assert.deepEqual(messages(await piped([gzipSync(bytes)])), stored);
   });
 
-  it('gives what a compressed file holds before a cut at any byte, and says that it is cut @slow', async () => {
+  it('returns the text before a truncation at any byte, and reports the truncation @slow', async () => {
     const short = Buffer.from(stored.slice(0, 4).join('\n'));
     const bytes = gzipSync(short);
     let most = 0;
@@ -112,7 +112,7 @@ describe('opening a compressed log', () => {
     );
   });
 
-  it('gives every event before a fault in a long member of a file, and nearly every one of a pipe @slow', async () => {
+  it('returns every event before the damage in a long member from a file, and nearly all from a pipe @slow', async () => {
     const random = seededRandom(3);
     const audit = stored.filter((message) => message.startsWith('Time'));
     const texts = Array.from({ length: 3500 }, (_, index) => {
@@ -137,7 +137,7 @@ describe('opening a compressed log', () => {
     assert.deepEqual(once.slice(0, count - 400), texts.slice(0, count - 400));
   });
 
-  it('gives all events of a file whose checksum is wrong, and says so', async () => {
+  it('returns all events of a file with a wrong checksum, and reports it', async () => {
     const bytes = gzipSync(raw);
     bytes[bytes.length - 8] = (bytes.at(-8) ?? 0) ^ 1;
     const read = await piped([bytes]);

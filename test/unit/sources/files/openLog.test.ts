@@ -26,7 +26,7 @@ import { cluster } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
 import { caseCount } from '../../../host/caseCount';
 
-/** Everything a read found. Damage to the gzip and to its content is reported in no fixed order. */
+/** Summarises a read. Damage to the gzip and to its content is reported in no fixed order. */
 function account({ log, records }: Read) {
   const { foreign, foreignBytes, foreignCount, skipped, damaged } = log.reading;
   const parts = damaged.map((part) => JSON.stringify(part)).sort();
@@ -46,7 +46,7 @@ describe('opening a log', () => {
   }
 
   for (const { title, container, write: make } of [...textForms, ...recordForms]) {
-    it(`reads ${title} from a file, and compressed`, async () => {
+    it(`reads ${title} from a plain and a compressed file`, async () => {
       const content = make(events) as string;
       const plain = await readAll(await openLog(write('any name', content)));
       const compressed = await readAll(await openLog(write('other name', gzipSync(content))));
@@ -63,7 +63,7 @@ describe('opening a log', () => {
     });
   }
 
-  it('gives the same, however a damaged file is cut, compressed or not @slow', async () => {
+  it('reads a damaged file the same in chunks of any size, compressed or not @slow', async () => {
     const pool = eventPool(1);
     await fc.assert(
       fc.asyncProperty(fc.integer(), fc.boolean(), async (seed, isCompressed) => {
@@ -118,7 +118,7 @@ describe('opening a log', () => {
     }
   });
 
-  it('reads UTF-8 and UTF-16, with a byte order mark or without, and bytes that are neither', async () => {
+  it('reads UTF-8 and UTF-16 with or without a byte order mark, and replaces invalid bytes', async () => {
     for (const mark of ['\ufeff', '']) {
       const utf16 = Buffer.from(mark + raw.toString(), 'utf16le');
       assert.deepEqual(messages(await piped([Buffer.from(utf16)])), stored);
@@ -140,7 +140,7 @@ describe('opening a log', () => {
     assert.equal(broken.subarray(offset, offset + length).toString(), stored[0]);
   });
 
-  it('reads lines that end with carriage returns, alone or not', async () => {
+  it('reads lines that end with CR or CRLF', async () => {
     const bare = await piped([Buffer.from(raw.toString().replaceAll('\n', '\r'))]);
     assert.deepEqual(messages(bare), stored);
     assert.equal(bare.records[1]?.source?.line, (stored[0]?.split('\n').length ?? 0) + 1);
@@ -196,7 +196,7 @@ describe('opening a log', () => {
     }
   });
 
-  it('takes stream and cluster from the names of an export', async () => {
+  it('takes the stream and cluster names from the path of an export', async () => {
     const task = `exports/${cluster}/0a1b-2c3d`;
     const first = write(`${task}/hsm-abcdefghij2/000000.gz`, gzipSync(raw));
     const saved = write(`exports/hsm-zyxwvut7654.log`, raw);
@@ -247,7 +247,7 @@ describe('opening a log', () => {
     assert.deepEqual(records, stored);
   });
 
-  it('gives what was read of a file that became shorter meanwhile, and says so @slow', async () => {
+  it('yields the events read so far and then throws if the file is truncated meanwhile @slow', async () => {
     const file = write(
       'rotated.log',
       Buffer.concat(Array.from({ length: 600 }, () => Buffer.from(raw))),
@@ -267,7 +267,7 @@ describe('opening a log', () => {
     assert.ok(count > 0);
   });
 
-  it('fails with what the file system says', async () => {
+  it("throws the file system's error for a missing file or a folder", async () => {
     await assert.rejects(openLog(path.join(folder, 'none')), { code: 'ENOENT' });
     await assert.rejects(openLog(folder), { code: 'EISDIR' });
   });

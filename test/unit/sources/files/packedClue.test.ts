@@ -5,7 +5,7 @@ import { hasEventClue } from '../../../../src/sources/files/packedClue';
 import { recordForms, subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 
-describe('the clue of an event in packed records', () => {
+describe('the sign of an audit event in compressed records', () => {
   for (const { title, write } of recordForms.filter(({ reread }) => reread === undefined)) {
     it(`is found in ${title}, but not if another program wrote the messages`, () => {
       const events = sampleEvents(1, 2);
@@ -16,7 +16,7 @@ describe('the clue of an event in packed records', () => {
     });
   }
 
-  it('is found in a long record that is wrapped, after a damaged one', () => {
+  it('is found in a long, line-wrapped base64 record that follows a damaged one', () => {
     const record = gzipSync(subscriptionRecord(sampleEvents(1, 100))).toString('base64');
     assert.ok(hasEventClue(`H4sI${'x'.repeat(63)}=\n${record.replace(/.{76}/g, '$&\r\n')}`));
   });

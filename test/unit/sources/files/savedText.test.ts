@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { openSavedText } from '../../../../src/sources/files/savedText';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 
-describe('a file that is read in place of a text', () => {
+describe("a saved file that is read instead of the editor's text", () => {
   let folder: TemporaryFolder;
 
   before(async () => {

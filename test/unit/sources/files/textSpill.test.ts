@@ -27,7 +27,7 @@ describe('text that is moved to a temporary file', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('no longer needs its bytes in memory, and leaves no file to be found', () => {
+  it('no longer needs its bytes in memory, and leaves no visible file', () => {
     const logs = [log, auditLogText(20, 2)];
     const texts = logs.map((one) => {
       const bytes = Buffer.from(one);
@@ -54,7 +54,7 @@ describe('text that is moved to a temporary file', () => {
     }
   });
 
-  it('stays in memory where no file can be made', () => {
+  it('stays in memory if the temporary file cannot be created', () => {
     rmSync(folder, { recursive: true });
     const text = new FileText(new MemoryBytes(Buffer.from(log)), log.length);
     spill.add(text);

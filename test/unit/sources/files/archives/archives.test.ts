@@ -72,7 +72,7 @@ describe('An archive', () => {
   });
 
   for (const form of archiveForms) {
-    it(`gives the answers of its folder, as ${form} of any name @slow`, async () => {
+    it(`gives the same results as its folder if it is a ${form}, whatever its file name @slow`, async () => {
       const [folder, archive] = [folderOf(all), saved(await packed(form, all), 'download')];
       for (const command of ['audit', 'check', 'state', 'count --by who', 'decode --format csv']) {
         const answer = async (operand: string) => {
@@ -84,7 +84,7 @@ describe('An archive', () => {
       assert.equal((await runOnDisk(['verify', folder, '--against', archive])).code, 0);
     });
 
-    it(`counts logs, client logs, lists and CloudTrail once beside their ${form}`, async () => {
+    it(`counts logs, client logs, key lists and CloudTrail once if a ${form} duplicates them`, async () => {
       const expected = countsOf(await explored(folderOf(all)));
       const archive = { [`logs.${form}`]: await packed(form, all) };
       const both = { ...all, ...archive };
@@ -92,7 +92,7 @@ describe('An archive', () => {
         assert.deepEqual(countsOf(await explored(folderOf(files))), expected);
     });
 
-    it(`is a fault wherever the ${form} is cut`, async () => {
+    it(`causes exit code 2 wherever the ${form} is truncated`, async () => {
       const whole = await packed(form, { 'a.txt': 'a', 'ü.txt': noiseOf(600) });
       const [step, end] = form === 'tar' ? [256, whole.length - 512] : [97, whole.length];
       for (let length = 0; length < end; length += step) {
@@ -103,7 +103,7 @@ describe('An archive', () => {
       }
     });
 
-    it(`keeps every member of a ${form} apart and inside, whatever its name`, async () => {
+    it(`keeps the members of a ${form} distinct and inside the archive, whatever their names`, async () => {
       const names = ['../../up', '/etc/x', 'logs\\win', 'same', './same', 'same/below', 'etc'];
       const archive = saved(
         await packed(
@@ -135,7 +135,7 @@ describe('An archive', () => {
     'gnutar-gnu-links.tgz',
     'gnutar-pax-links.tgz',
   ]) {
-    it(`is read as in ${name}`, async () => {
+    it(`is read from the fixture ${name}`, async () => {
       assert.deepEqual(await contents(ofTool(name)), { 'Prüfung/a.log': 'line\n'.repeat(20_000) });
     });
   }
@@ -145,7 +145,7 @@ describe('An archive', () => {
   });
 
   for (const name of ['gnutar-gnu-sparse.tgz', 'gnutar-pax-sparse.tgz']) {
-    it(`refuses only the sparse log in ${name}, and reads on after a lastlog`, async () => {
+    it(`rejects only the sparse log in ${name}, and continues after a sparse lastlog`, async () => {
       const { complaints } = await runOnDisk(['summary', ofTool(name)]);
       assert.match(complaints, /cannot read \S+holes\.log: it is a sparse file/);
       const after = createNodeDisk();
@@ -166,14 +166,14 @@ describe('An archive', () => {
     });
   }
 
-  it('does not take a header that was overwritten with zeros for the end', async () => {
+  it('is reported as damaged if a tar header was overwritten with zeros', async () => {
     const tar = await packed('tar', { a: 'a', b: noiseOf(3000) });
     const { complaints } = await runOnDisk(['summary', saved(tar.fill(0, 1024, 2048))]);
     assert.match(complaints, /damaged or incomplete/);
   });
 
   for (const form of ['zip', 'tgz'] as const) {
-    it(`lets only zeros exceed the ratio in a ${form} @slow`, async () => {
+    it(`applies the compression ratio limit to a ${form}, except to a member of zeros @slow`, async () => {
       const summaryWith = async (lastlog: Buffer) =>
         runOnDisk(['summary', saved(await packed(form, { lastlog, ...logs }))]);
       const { code, output } = await summaryWith(Buffer.alloc(20e6));
@@ -183,14 +183,14 @@ describe('An archive', () => {
     });
   }
 
-  it('calls each part of a split zip by that name', async () => {
+  it('reports each part of a split zip as such', async () => {
     const last = zipOf(logs);
     last.writeUInt16LE(1, last.length - 18);
     for (const part of [saved(last), saved(Buffer.from(firstLog), 'logs.z01')])
       assert.match((await runOnDisk(['summary', part])).complaints, /part of a split zip/);
   });
 
-  it('passes with what Finder adds, also when named together with its copy', async () => {
+  it('ignores the files that Finder adds, also when given together with its unpacked copy', async () => {
     const header = '\0\x05\x16\x07\0\x02\0\0Mac OS X        \0\x01\0\0\0\x09\0\0\0\x26\0\0\0\x20';
     const archive = saved(
       zipOf({
@@ -211,9 +211,9 @@ describe('An archive', () => {
   const half = clientLines.slice(0, 40).join('');
   const changed = half + clientLines.slice(40).reverse().join('');
   for (const [what, member, copy, read] of [
-    ['the copy that has grown', half, { 'a.log': client }, [client]],
-    ['the member that has grown', client, { 'a.log': half }, [client]],
-    ['a copy in gzip once', client, { 'a.log.gz': gzipSync(client) }, [client]],
+    ['only the unpacked copy if it has grown', half, { 'a.log': client }, [client]],
+    ['only the member if it has grown', client, { 'a.log': half }, [client]],
+    ['a member and its gzip copy only once', client, { 'a.log.gz': gzipSync(client) }, [client]],
     ['both files if only their ends differ', client, { 'a.log': changed }, [changed, client]],
   ] as const) {
     it(`reads ${what}`, async () => {
@@ -234,7 +234,7 @@ describe('An archive', () => {
     }
   });
 
-  describe('among daily ones whose members have the same names', () => {
+  describe('among daily archives whose members have the same names', () => {
     const { events } = smallCluster(1, false).hsms[0]!;
     const [early, late] = [events.slice(0, 4), events.slice(4)];
     async function notesOn(days: readonly Files[]): Promise<string> {
@@ -244,7 +244,7 @@ describe('An archive', () => {
 
     for (const [what, failed] of Object.entries({
       'an empty file': '',
-      'the mere start of a page': filterPage(early).slice(0, 18),
+      'a truncated page': filterPage(early).slice(0, 18),
       'a running query': insightsResult([], { status: 'Running' }),
     })) {
       it(`does not take ${what} for a copy of another day’s file`, async () => {
@@ -258,7 +258,7 @@ describe('An archive', () => {
       'an empty file': '',
       'a long error': `Traceback (most recent call last):\n${'  File "fetch.py"\n'.repeat(40)}`,
     })) {
-      it(`takes ${what} for a copy only of the file that was unpacked from it`, async () => {
+      it(`treats ${what} as a duplicate only of the file that was unpacked from it`, async () => {
         const day = { 'events.json': failed, 'keys.json': all['keys.json'] };
         for (const [place, isCopy] of [
           ['day1', false],
@@ -275,7 +275,7 @@ describe('An archive', () => {
       });
     }
 
-    it('is a failed download if it has no files', async () => {
+    it('is reported as a failed download if it has no files', async () => {
       const notes = await notesOn([{ 'events.json': filterPage(early) }, {}]);
       assert.match(notes, /day1\.zip: .*failed download/);
     });
@@ -285,7 +285,7 @@ describe('An archive', () => {
       assert.equal(await notesOn(days), '');
     });
 
-    it('compares no two members that begin differently', async () => {
+    it('reads each member only once if all begin differently', async () => {
       const [disk, pages] = [createNodeDisk(), events.map((_, at) => filterPage(events.slice(at)))];
       const days = ['{', ...pages].map((page, day) => [`${day}.zip`, zipOf({ page })] as const);
       const files = await disk.filesOf(folderOf(Object.fromEntries(days)));
@@ -306,16 +306,22 @@ describe('An archive', () => {
     'a password': [() => zipOf({ a: 'a', b: 'b' }, { flags: 1 }), /zip.a and 1 more: .*encrypted/],
     AES: [() => readFileSync(ofTool('7zip-aes.zip')), /is encrypted/],
     bzip2: [() => readFileSync(ofTool('7zip-bzip2.zip')), /unsupported compression/],
-    'a link that leads out': [() => readFileSync(ofTool('gnutar-dangling.tgz')), /only a link/],
+    'a link to a file outside it': [
+      () => readFileSync(ofTool('gnutar-dangling.tgz')),
+      /only a link/,
+    ],
     'a flipped bit': [() => flipped(zipOf({ a: noiseOf(200) }), 99), /read more\.zip.a: .*damaged/],
-    'a false size': [() => zipOf({ a: 'abc' }, { size: 1 }), /damaged/],
+    'a wrong member size': [() => zipOf({ a: 'abc' }, { size: 1 }), /damaged/],
     'unlisted members': [() => Buffer.concat([nested(1), nested(2)]), /damaged/],
     'a damaged archive in it': [() => zipOf({ 'in.zip': 'PK' }), /zip.in\.zip: .*damaged/],
-    'four levels': [() => nested(4), /more than 3 levels/],
-    'a bomb': [() => zipOf({ a: 'a' }, { size: 1e9 }), /more than 500 times/],
+    'four levels of nesting': [() => nested(4), /more than 3 levels/],
+    'the compression ratio of a zip bomb': [
+      () => zipOf({ a: 'a' }, { size: 1e9 }),
+      /more than 500 times/,
+    ],
   };
   for (const [what, [bytes, message]] of Object.entries(faults)) {
-    it(`is a fault with ${what}`, async () => {
+    it(`is reported with exit code 2 if it has ${what}`, async () => {
       const folder = folderOf({ ...logs, 'more.zip': bytes() });
       const { code, output, complaints } = await runOnDisk(['audit', folder]);
       assert.equal(code, 2);
@@ -331,7 +337,7 @@ describe('An archive', () => {
     assert.throws(() => assertWithinLimits({ bytes: 32e9 + 1 }, 1e9), /32 GB/);
   });
 
-  it('gives the members beside a damaged one', async () => {
+  it('returns the intact members if one is damaged', async () => {
     const archive = saved(flipped(zipOf({ a: noiseOf(200), b: 'b' }), 99));
     assert.equal((await contents(archive)).b, 'b');
   });
@@ -342,12 +348,12 @@ describe('An archive', () => {
     assert.match(JSON.stringify(pageNotes), /"logs\.zip[\\/]+cut\.gz: /);
   });
 
-  it('is one file if it is a document', async () => {
+  it('is not unpacked if it is an Office document', async () => {
     const file = saved(zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'a.xlsx');
     assert.deepEqual(await createNodeDisk().filesOf(file), [file]);
   });
 
-  it('gives one member by its name', async () => {
+  it('returns a single member by its path, and reports a missing one', async () => {
     const archive = saved(zipOf(logs));
     assert.equal(await text(createNodeDisk().read(path.join(archive, firstName))), firstLog);
     const { complaints } = await runOnDisk(['summary', path.join(archive, 'none')]);
@@ -363,7 +369,7 @@ describe('An archive', () => {
     for (let row = 0; row < log.length; row += 50) assert.match(log.eventText(row), /^Time:/);
   });
 
-  it('is unpacked again once it has changed, and its old events are no evidence', async () => {
+  it('is unpacked again after a change, and events read earlier fail the unchanged check', async () => {
     const [archive, disk] = [saved(zipOf(logs)), createNodeDisk()];
     const [before] = (await explored(archive)).logs;
     await contents(archive, disk);
@@ -392,7 +398,7 @@ describe('An archive', () => {
     assert.deepEqual(readdirSync(temporary), []);
   });
 
-  it('says so if there is no temporary folder', async () => {
+  it('exits with 2 and names the cause if the temporary folder is missing', async () => {
     const { code, complaints } = await readWithTemporaryFolder(path.join(folderOf({}), 'none'));
     assert.equal(code, 2);
     assert.match(complaints, /full or not writable/);

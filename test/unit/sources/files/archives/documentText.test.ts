@@ -17,12 +17,12 @@ describe('The text of a document', () => {
     });
   }
 
-  it('drops a tag that two chunks share', async () => {
+  it('drops an XML tag that spans two chunks', async () => {
     const xml = '<w:t xml:space="preserve">a</w:t>'.repeat(40_000);
     assert.equal(await textOf(zipOf({ 'part.xml': xml })), `${'a'.repeat(40_000)}\n`);
   });
 
-  it('fails for a document that is cut', async () => {
+  it('cannot be read from a truncated document', async () => {
     await assert.rejects(textOf(zipOf({ 'part.xml': '<p>a</p>' }).subarray(0, 50)));
   });
 });

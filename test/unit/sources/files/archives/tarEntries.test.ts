@@ -12,7 +12,7 @@ describe('a tar file of many members @slow', () => {
     for await (const { name } of readTarEntries({ size: tar.length, fill })) names.push(name);
   }
 
-  it('is read whole within the limit', async () => {
+  it('is read completely if it is within the member limit', async () => {
     const names: string[] = [];
     await list(5100, names);
     assert.equal(names.length, 5100);
@@ -44,7 +44,7 @@ describe('bytes after the end of a small tar file', () => {
     assert.deepEqual(await list(tgz, Buffer.from('done\n')), ['a.log']);
   });
 
-  it('are a fault if they hold encoded events', async () => {
+  it('cause an error if they contain encoded events', async () => {
     const [tar, text] = [await packed('tar', { 'a.log': '' }), 'Opcode : CN_LOGIN (0xd)'];
     await assert.rejects(list(tar, Buffer.from(gzipSync(text).toString('base64'))), /incomplete/);
     await assert.rejects(list(tar, Buffer.from(text, 'utf16le')), /incomplete/);

@@ -33,7 +33,7 @@ describe('editing a file', () => {
     assert.equal(fs.statSync(file).mode & 0o777, 0o640);
   });
 
-  it('leaves it whole, and nothing beside it, if the change fails', async () => {
+  it('leaves it unchanged, with no temporary file, if the change fails', async () => {
     await assert.rejects(
       editFile(file, () => assert.fail('no')),
       /no/,
@@ -60,7 +60,7 @@ describe('editing a file', () => {
     assert.deepEqual(state(), ['saved', 'a.json']);
   });
 
-  it('says why it cannot write', async () => {
+  it('names the cause if the path is a folder or its folder is missing', async () => {
     await assert.rejects(editFile(folder.path, String), /not a regular file/);
     await assert.rejects(editFile(path.join(folder.path, 'no', 'b'), String), /ENOENT.*its folder/);
   });
@@ -83,7 +83,7 @@ describe('editing a file', () => {
     assert.deepEqual(state(), ['new', 'a.json']);
   });
 
-  it('stays whole if the disk fills up during that, and names a complete copy', async () => {
+  it('keeps the old text and names a complete copy if the disk fills during an in-place write', async () => {
     mock.method(disk, 'rename', () => Promise.reject(systemError('EXDEV')));
     const copying = mock.method(FileBytes.prototype, 'fill');
     copying.mock.mockImplementationOnce(() => assert.fail(systemError('ENOSPC')), 1);
@@ -103,7 +103,7 @@ describe('editing a file', () => {
     }
   });
 
-  it('keeps its owner and group, even if the system refuses to give a file away', async function () {
+  it('keeps its owner and group, even if chown is denied', async function () {
     skipOnWindows(this, 'permissions');
     const own = fs.statSync(file);
     const otherGroup = process.getgroups?.().find((one) => one !== own.gid) ?? own.gid;
@@ -130,7 +130,7 @@ describe('editing a file', () => {
       }
     });
 
-  it('keeps Windows-1252, and escapes what that cannot hold', async () => {
+  it('keeps Windows-1252, and escapes characters that it cannot encode', async () => {
     const before = '// \x93ok\x94 \x96 \x80 \x81\n';
     fs.writeFileSync(file, before, 'latin1');
     await editFile(file, (text) => {
@@ -140,7 +140,7 @@ describe('editing a file', () => {
     assert.equal(fs.readFileSync(file, 'latin1'), `${before}"\xe9\x80\\u0141\\ud83d\\udd11"`);
   });
 
-  it('refuses a file whose bytes it could not keep', async () => {
+  it('refuses to edit a file that mixes text encodings', async () => {
     fs.appendFileSync(file, '// appended by PowerShell', 'utf16le');
     const before = state();
     await assert.rejects(editFile(file, String), /mixes text encodings/);
