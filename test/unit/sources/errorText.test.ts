@@ -22,7 +22,7 @@ describe('an error in the log', () => {
     assert.equal(formatErrorForLog(null), 'null');
   });
 
-  it('ends, although an error is its own cause', () => {
+  it('has a bounded length even if an error is its own cause', () => {
     const error = new Error('round');
     error.cause = error;
     assert.ok(formatErrorForLog(error).length < 20_000);

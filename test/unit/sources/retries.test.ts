@@ -32,7 +32,7 @@ describe('a reader whose requests fail', () => {
     assert.deepEqual(told, ['Busy.', 'Busy.']);
   });
 
-  it('pauses for a minute in all, however short the random pauses are', async () => {
+  it('keeps retrying for at least a minute, however short the random pauses are', async () => {
     const own = new EagerClock(0);
     await assert.rejects(
       new Retries(own, () => 0).run(() => Promise.reject(busy)),
@@ -41,7 +41,7 @@ describe('a reader whose requests fail', () => {
     assert.ok(own.now() >= 60_000);
   });
 
-  it('gives up on tokens that keep expiring, despite the pages between them', async () => {
+  it('gives up after 100 expired page tokens, even if pages succeed between them', async () => {
     const expired = new HumanError('Expired.', undefined, { nature: 'pageTokenLost' });
     for (let restarts = 0; restarts < 100; restarts++) {
       await fail(1, expired);

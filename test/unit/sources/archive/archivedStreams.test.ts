@@ -81,7 +81,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     endpoint.store.seed(group, 'hsm-a', events);
   }
 
-  it('keeps them when another cluster fills the disk', async () => {
+  it('keeps its events when another cluster fills the disk', async () => {
     const logGroup = '/aws/cloudhsm/cluster-b';
     endpoint.store.seed(logGroup, 'hsm-b', numberedEvents(30, clock.time, 1000));
     const writesBeforeFetch = 3;
@@ -91,7 +91,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
   });
 
   for (const [after, file] of ['stream.json', 'retention-', '.index', '.text'].entries()) {
-    it(`names a denied ${file} file, and leaves it alone`, async () => {
+    it(`names an unreadable ${file} file in the error, and changes nothing`, async () => {
       const before = filesEnding('');
       const message = new RegExp(`\\(EACCES\\).* permission .*${file}`);
       await assert.rejects(read(faultyDisk('denied', after)), message);
@@ -125,7 +125,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     });
   }
 
-  it('reports each further loss as another, and none that was accepted', async () => {
+  it('gives each further loss a new digest, and stops reporting once .damaged files are deleted', async () => {
     const loseAll = async (): Promise<string | undefined> => {
       for (const file of ['.text', '.index'].flatMap(filesEnding)) fs.rmSync(file);
       return (await read()).damage[0]!.sha256;
@@ -139,7 +139,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual((await read()).damage, []);
   });
 
-  it('makes such a loss a finding, and an error of commands that stop early', async () => {
+  it('reports damage as a high finding in audit, and exits with 2 even with decode --limit', async () => {
     filesEnding('.text').forEach(overwrite);
     append(30, 5);
     const audit = await run(['audit', '--fail-on', 'high', '--cache', folder.path]);
@@ -148,7 +148,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual([audit.code, decode.code], [2, 2]);
   });
 
-  it('keeps and names a text that has lost its index, but removes a duplicate', async () => {
+  it('keeps and reports a text file that has lost its index, but removes a duplicate', async () => {
     const [text = ''] = filesEnding('.text');
     const duplicate = path.join(path.dirname(text), 'killed.text');
     fs.copyFileSync(text, duplicate);
@@ -165,7 +165,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual(filesEnding('.text'), texts);
   });
 
-  it('does not overlook a deleted stream whose folder is damaged', async () => {
+  it('reports a deleted stream even if its folder is damaged', async () => {
     endpoint.store.deleteStream(group, 'hsm-a');
     for (const text of filesEnding('.text')) fs.truncateSync(text);
     assert.equal((await read()).deleted[0]!.hasExpired, false);
@@ -173,7 +173,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.match((await read()).damage[0]!.sentence, /may hold a deleted log stream/);
   });
 
-  it('names a deleted stream in a run that fails', async () => {
+  it('reports a deleted stream even if the run fails', async () => {
     endpoint.store.seed(group, 'hsm-b', numberedEvents(3, clock.time, 1000));
     const earlier = filesEnding('.index');
     await read();
@@ -186,7 +186,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.match(complaints, /cannot be used[^]*hsm-a was deleted after it was cached/);
   });
 
-  it('writes the damaged label of a listed stream again', async () => {
+  it('rewrites a damaged stream.json if the stream is still listed', async () => {
     filesEnding('stream.json').forEach(overwrite);
     const { count, damage } = await read();
     assert.deepEqual([count, damage, filesEnding('.damaged').length], [30, [], 1]);
@@ -204,40 +204,40 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     ['a later event of the next boot', 30, 2, /^The events of hsm-a/],
     ['a second restart', 0, 3, /^The events of hsm-a/],
   ] as const) {
-    it(`says what a lapse before ${what} has cost`, async () => {
+    it(`tells whether events expired uncached when the stream resumes with ${what}`, async () => {
       retain(7);
       append(sequence, 3, boot);
       for (const { said } of [await read(), await read()]) assert.match(said, message);
     });
   }
 
-  it('says that an idle stream may have lost events, until its next event adjoins', async () => {
+  it('warns that an idle stream may have lost events, until its next sequence number arrives', async () => {
     retain(7);
     assert.match((await read()).said, /may have expired before they were cached/);
     append(30, 1);
     assert.equal((await read()).said, '');
   });
 
-  it('finds no lapse if no time has left the retention period, whatever has vanished', async () => {
+  it('reports no lapse within the retention period, even if events are missing', async () => {
     retain(14);
     append(70, 3);
     assert.deepEqual((await read()).lapses, []);
   });
 
-  it('takes vanished events for expired only while the retention period is unknown', async () => {
+  it('assumes that missing events expired if the retention period is unknown', async () => {
     denyRetention();
     append(70, 3);
     assert.equal((await read()).lapses.length, 1);
   });
 
-  it('finds no lapse without the retention period if another stream has older events', async () => {
+  it('reports no lapse with unknown retention if another stream still has older events', async () => {
     denyRetention();
     endpoint.store.seed(group, 'hsm-b', numberedEvents(1, clock.time - 11 * dayMs, 0));
     append(70, 3);
     assert.deepEqual((await read()).lapses, []);
   });
 
-  it('judges a deletion once, and forgets it if the stream is listed again', async () => {
+  it('decides once whether a deleted stream had expired, and forgets that if it is listed again', async () => {
     retain(14);
     const { streams } = endpoint.store.group(group);
     const stream = streams.get('hsm-a')!;
@@ -252,7 +252,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual(filesEnding('expired'), []);
   });
 
-  it('counts events as expired after the retention period was raised', async () => {
+  it('still counts events as expired after the retention period is raised', async () => {
     retain(7);
     await read();
     retain(365);
@@ -261,7 +261,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.equal((await read()).deleted[0]!.hasExpired, true);
   });
 
-  it('lets all who may write to the cache use what a run adds to it', async function () {
+  it('gives new files the group permissions of the existing cache', async function () {
     if (process.platform === 'win32') this.skip();
     const before = filesEnding('');
     for (const file of before) fs.chmodSync(file, 0o770);
@@ -274,7 +274,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     );
   });
 
-  it('remembers a lapse, wherever the run that met it failed', async () => {
+  it('reports a lapse in the next run, at whatever step the run that found it failed', async () => {
     retain(7);
     append(70, 25);
     endpoint.store.seed(group, 'hsm-b', numberedEvents(30, clock.time, 1000));
@@ -292,7 +292,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     }
   });
 
-  it('opens whole, with its lapse, as 0.5.0 wrote it', async () => {
+  it('opens a cache written by 0.5.0, with all its events and its lapse', async () => {
     const released = path.join(projectRoot, 'test/fixtures/released/cache-0.5.0');
     fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
     const logGroup = '/aws/cloudhsm/cluster-b';
@@ -305,7 +305,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual([count, lapses[0]!.gap], [4, { from: created + 2000, to: created + dayMs }]);
   });
 
-  it('opens as 0.6.0 wrote it, and from then on needs none of its empty files', async () => {
+  it('opens a cache written by 0.6.0, and afterwards works without its empty marker files', async () => {
     const released = path.join(projectRoot, 'test/fixtures/released/cache-0.6.0');
     fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
     const where = { logGroup: '/aws/cloudhsm/cluster-abcdefghijk', url: 'http://127.0.0.1:41049' };

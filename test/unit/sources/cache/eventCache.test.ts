@@ -112,7 +112,7 @@ describe('the cache', () => {
     assert.deepEqual(texts, ['a\ufffd', '\ufffdb']);
   });
 
-  it('shows nothing of a segment before it is committed', async () => {
+  it('returns no events of a segment before it is committed', async () => {
     const stream = await cache.open(['a']);
     const writer = stream.createWriter(now);
     await writer.add(events(0, 5), { from: 0, to: 5 });
@@ -138,7 +138,7 @@ describe('the cache', () => {
     ]);
   });
 
-  it('asks again for a time that was read before it had settled', async () => {
+  it('fetches a range again if it was read before it had settled', async () => {
     const stream = await cache.open(['a']);
     const writer = stream.createWriter(now);
     await writer.add([], { from: 0, to: now });
@@ -202,7 +202,7 @@ describe('the cache', () => {
     assert.deepEqual(await cachedEvents(other), [...events(60, 30), ...events(100, 30)]);
   });
 
-  it('may evict a stream as soon as it has released it', async () => {
+  it('evicts a stream as soon as it has been released', async () => {
     for (const name of ['old', 'new']) {
       clock.time += 1000;
       const stream = await cache.open([name]);

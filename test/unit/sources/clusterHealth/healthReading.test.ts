@@ -224,7 +224,7 @@ describe('the readings of a cluster', () => {
     assert.equal(newer.limit, 16_666);
   });
 
-  it('show a counter as its rate, and nothing after a reset', () => {
+  it('show a counter as its rate, and skip the interval in which it was reset', () => {
     const { worst } = readingOf('InterfaceEth2OctetsInput', [
       series('InterfaceEth2OctetsInput', 'hsm-a', [600, 1200, 2400]),
     ]);
@@ -236,7 +236,7 @@ describe('the readings of a cluster', () => {
     assert.deepEqual(computeRates({ times: [], values: [] }), { times: [], values: [] });
   });
 
-  it('have words for every unit', () => {
+  it('are formatted with the unit of each metric', () => {
     const words = metricNames.map((name) => formatMetricValue(metrics[name], 1234.56));
     assert.deepEqual(
       [...new Set(words)],
@@ -257,7 +257,7 @@ describe('the readings of a cluster', () => {
 describe('reading the health of a cluster', () => {
   const source = new SampleSource();
 
-  it('asks for its parts at once, and a part that fails leaves the others', async () => {
+  it('returns the other parts if reading the alarms fails', async () => {
     const [cluster] = await listedItems(source.clusters());
     const sample = await source.health();
     const denied = new HumanError('No cloudwatch:DescribeAlarms.', 'editConnection');

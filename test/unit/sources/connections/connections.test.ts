@@ -76,11 +76,15 @@ describe('checking connections', () => {
     ['a name with a slash', { name: 'a/b', region: 'eu-west-1' }, /slash/],
     ['a name of two lines', { name: 'a\nb', region: 'eu-west-1' }, /line break/],
     ['the name of the sample', { name: 'Sample', region: 'eu-west-1' }, /bundled sample/],
-    ['a name twice', { name: 'Production', region: 'eu-west-1' }, /more than one .*"Production"/],
+    [
+      'a duplicate name',
+      { name: 'Production', region: 'eu-west-1' },
+      /more than one .*"Production"/,
+    ],
     ['no region', { name: 'x' }, /"x" has no region/],
     ['a region that is a number', { name: 'x', region: 1 }, /"x" has no region/],
     ['a region with a host in it', { name: 'x', region: 'evil.test/' }, /region .* is not valid/],
-    ['a profile that is no text', { name: 'x', region: 'r', profile: 1 }, /profile of .*"x"/],
+    ['a profile that is not a string', { name: 'x', region: 'r', profile: 1 }, /profile of .*"x"/],
     ['an empty profile', { name: 'x', region: 'r', profile: '' }, /profile of .*"x"/],
     ['an endpoint without a scheme', { name: 'x', region: 'r', endpoint: 'localhost' }, /http:/],
     ['a file as endpoint', { name: 'x', region: 'r', endpoint: 'file:///etc' }, /http:/],
@@ -91,7 +95,11 @@ describe('checking connections', () => {
     ],
     ['a bad prefix', { name: 'x', region: 'r', logGroupPrefix: 'a b' }, /log group prefix/],
     ['an empty prefix', { name: 'x', region: 'r', logGroupPrefix: '' }, /log group prefix/],
-    ['a word in place of yes', { name: 'x', region: 'r', linkedAccounts: 'all' }, /neither true/],
+    [
+      'a linkedAccounts that is not a boolean',
+      { name: 'x', region: 'r', linkedAccounts: 'all' },
+      /neither true/,
+    ],
   ] as const) {
     it(`reports an entry with ${what}, and keeps the others`, () => {
       const { connections, problems } = checkConnections([production, entry, staging]);
@@ -108,7 +116,7 @@ describe('checking connections', () => {
 });
 
 describe('connections', () => {
-  it('are those of the settings at the moment', () => {
+  it('reflect the current settings', () => {
     const { settings, connections } = connect([production, 7]);
     assert.deepEqual(connections.all(), [production]);
     assert.equal(connections.problems().length, 1);
@@ -119,7 +127,7 @@ describe('connections', () => {
     assert.equal(connections.byName('sample'), undefined);
   });
 
-  it('give one source for as long as a connection stays the same', () => {
+  it('reuse their source while their settings are unchanged', () => {
     const { settings, connections, made } = connect([production, staging]);
     const source = connections.source('production');
     assert.equal(connections.source('production'), source);
@@ -137,14 +145,14 @@ describe('connections', () => {
     });
   }
 
-  it('give the sample under its name, always the same one', () => {
+  it('always return the same sample source for the name "sample"', () => {
     const { connections, made } = connect('nonsense');
     assert.ok(connections.source('sample') instanceof SampleSource);
     assert.equal(connections.source('sample'), connections.source('sample'));
     assert.equal(made.length, 0);
   });
 
-  it('say so when there is no such connection', () => {
+  it('throw an error that offers to add a connection if the name is unknown', () => {
     const { connections } = connect([production]);
     assert.throws(
       () => connections.source('gone'),
@@ -158,13 +166,13 @@ describe('connections', () => {
     assert.deepEqual(settings.value, [{ nmae: 'typo' }, production, staging]);
   });
 
-  it('are added to settings that hold nothing', async () => {
+  it('can be added when the setting is not set', async () => {
     const { settings, connections } = connect(undefined);
     await connections.add(staging);
     assert.deepEqual(settings.value, [staging]);
   });
 
-  it('are not added when they cannot be used', async () => {
+  it('are not added with a duplicate name or an invalid region', async () => {
     const { settings, connections } = connect([production]);
     await assert.rejects(connections.add({ ...staging, name: 'PRODUCTION' }), HumanError);
     await assert.rejects(connections.add({ ...staging, region: 'no region' }), HumanError);
@@ -188,7 +196,7 @@ describe('connections', () => {
     assert.deepEqual(settings.value, { production });
   });
 
-  it('are removed by name, and nothing else is', async () => {
+  it('are removed by name, leaving the other entries unchanged', async () => {
     const { settings, connections } = connect([production, null, 'x', staging]);
     await connections.remove('production');
     assert.deepEqual(settings.value, [null, 'x', staging]);

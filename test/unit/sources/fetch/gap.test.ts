@@ -19,7 +19,7 @@ describe('a gap', () => {
     [38, 2, 20],
     [0, 40, 20],
   ] as const) {
-    it(`of ${total} pages, with ${low} to ${high} bytes a ms, is cut so that its older part is whole pages`, () => {
+    it(`of ${total} pages, with ${low} to ${high} bytes per ms, is split so that its older part fills whole pages`, () => {
       const gap = dense(low, high);
       assert.equal(pagesLeft(gap, pageBytes), total);
 

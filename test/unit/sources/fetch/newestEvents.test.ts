@@ -59,7 +59,7 @@ describe('reading a log from its end', () => {
     });
   }
 
-  it('returns the whole of a shorter log', async () => {
+  it('returns the whole log if it has fewer events than requested', async () => {
     assert.deepEqual((await read({ count: 1e9 })).found, times);
   });
 

@@ -132,7 +132,11 @@ describe('a fetch from an endpoint', () => {
     const faults: readonly [what: string, fault: Fault, scope: FaultScope][] = [
       ['when half of the requests are throttled', { kind: 'throttling' }, { probability: 0.5 }],
       ['when some end in an internal failure', { kind: 'internalFailure' }, { probability: 0.2 }],
-      ['when the service is away at times', { kind: 'serviceUnavailable' }, { probability: 0.2 }],
+      [
+        'when the service is sometimes unavailable',
+        { kind: 'serviceUnavailable' },
+        { probability: 0.2 },
+      ],
       ['when connections break in mid-page', { kind: 'dropInBody' }, { probability: 0.2 }],
       [
         'when connections break before an answer',
@@ -141,12 +145,12 @@ describe('a fetch from an endpoint', () => {
       ],
       ['when pages are slow', { kind: 'slowBody', milliseconds: 40 }, { probability: 0.3 }],
       [
-        'when answers overtake each other',
+        'when responses arrive out of order',
         { kind: 'latency', milliseconds: 30 },
         { probability: 0.5 },
       ],
       ['when pages are empty in mid-stream', { kind: 'emptyPage' }, { probability: 0.4 }],
-      ['when the places of pages are forgotten', { kind: 'expiredPlace' }, { probability: 0.2 }],
+      ['when page tokens expire', { kind: 'expiredPlace' }, { probability: 0.2 }],
       ['when the clocks differ', { kind: 'clockSkew', milliseconds: 3_600_000 }, {}],
       ['when credentials expire for a moment', { kind: 'expiredToken' }, { after: 6, next: 1 }],
     ];
@@ -203,7 +207,7 @@ describe('a fetch from an endpoint', () => {
     assert.deepEqual(endpoint.requests, []);
   });
 
-  describe('says what is missing', () => {
+  describe('reports the unread ranges', () => {
     for (const [what, kind, sentence] of [
       ['when credentials expire', 'expiredToken', /expired/],
       ['when credentials are revoked', 'unrecognizedClient', /does not accept the access key/],
@@ -292,7 +296,7 @@ describe('a fetch from an endpoint', () => {
     });
   });
 
-  it('includes late, unordered events that arrive before their time is read, and finds the rest next time @slow', async () => {
+  it('keeps late events that arrive before their range is read, and finds the rest in the next fetch @slow', async () => {
     let asked = 0;
     let arriving = true;
     /** When each late event arrived, by its text. Unix ms. */

@@ -128,7 +128,7 @@ describe('fetching a time range', () => {
     assert.equal((await cachedEvents(cache)).at(-1)?.message, 'event 999\n');
   });
 
-  it('makes few more requests than there are pages @slow', async () => {
+  it('makes at most 5% more requests than there are pages @slow', async () => {
     const source = new MemorySource(evenly(6000), 30);
 
     await toEnd(fetchOf(source));
@@ -156,7 +156,7 @@ describe('fetching a time range', () => {
       return seen;
     }
 
-    it('opens no more lanes than the rate allows, and wastes few requests @slow', async () => {
+    it('makes no more parallel requests than the rate allows, and wastes few @slow', async () => {
       const source = new MemorySource(evenly(6000), 30);
       const seen = slowly(source);
       const window = scratch.other({ files: memoryFiles() });

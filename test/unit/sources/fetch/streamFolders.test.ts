@@ -67,16 +67,16 @@ describe('the folder of a cached stream', () => {
 
     for (const [what, endpoints] of [
       ['with the same settings', ['', url]],
-      ['when CloudTrail has got an endpoint', ['', url, other]],
+      ['after a CloudTrail endpoint was added', ['', url, other]],
       ['with --endpoint instead', [url]],
     ] as const) {
-      it(`opens ${what}, and then as before`, async () => {
+      it(`opens ${what}, and afterwards with the original settings`, async () => {
         assert.deepEqual(await read(url, endpoints), { count: 5, said: '' });
         assert.deepEqual(await read(url, ['', url]), { count: 5, said: '' });
       });
     }
 
-    it('is not used for another endpoint of CloudWatch Logs, which is said', async () => {
+    it('is not used for another CloudWatch Logs endpoint, and a note says so', async () => {
       const { count, said } = await read(other, [other]);
       assert.equal(count, 0);
       assert.match(said, /^This log group was cached through another endpoint/);
@@ -95,12 +95,12 @@ describe('the folder of a cached stream', () => {
       return events.length;
     }
 
-    it('opens, and from then on under other settings too', async () => {
+    it('opens, and afterwards also under another connection name', async () => {
       assert.deepEqual([await count(), await count('edited')], [3, 3]);
     });
 
     for (const wasOpened of [false, true]) {
-      it(`is not taken for a successor’s ${wasOpened ? 'later' : 'at first'}, even offline`, async () => {
+      it(`is not used for a new stream of the same name ${wasOpened ? 'later' : 'at first'}, even offline`, async () => {
         if (wasOpened) await count();
         endpoint.store.deleteStream(cluster.logGroup, stream.name);
         endpoint.store.seed(cluster.logGroup, stream.name, numberedEvents(1, Date.now(), 0));

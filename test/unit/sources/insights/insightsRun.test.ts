@@ -82,7 +82,7 @@ describe('a run of Logs Insights', () => {
   const many = (count: number): readonly KnownEvent[] =>
     eventsAt(Array.from({ length: count }, (_, at) => at % 1000));
 
-  it('returns 25,000 rows, page by page, from a query that is run and paid for once', async () => {
+  it('returns 25,000 rows in pages from a single query', async () => {
     const source = new MemoryInsights(many(25_000));
     const { table, progress } = await ran(source);
 
@@ -168,7 +168,7 @@ describe('a run of Logs Insights', () => {
       }
     });
 
-    it('can be stopped meanwhile', async () => {
+    it('can be stopped while it waits for the sign-in', async () => {
       const source = new MemoryInsights(eventsAt([5]));
       source.failures.results.push(...times(100));
       const stop = new AbortController();
@@ -193,7 +193,7 @@ describe('a run of Logs Insights', () => {
     ['failed', /could not finish the query/],
     ['cancelled', /was stopped at the service/],
   ] as const) {
-    it(`says that a query has ${state}`, async () => {
+    it(`throws an error if the query ends as ${state}`, async () => {
       const source = new MemoryInsights(eventsAt([5]));
       source.end = state;
       await assert.rejects(ran(source), words);

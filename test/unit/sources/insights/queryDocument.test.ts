@@ -31,7 +31,7 @@ function mistakes(document: string): readonly (readonly [about: string, message:
 const head = '# connection: prod\n# log groups: /aws/cloudhsm/cluster-a\n';
 
 describe('a query document', () => {
-  it('says in comments before the query where and when it is asked', () => {
+  it('takes its connection, log groups, range and limit from the comments before the query', () => {
     const text = 'fields @timestamp\n| filter a = "# range: 1d"\n# limit: 7\n';
     const found = query(
       `# Key exports\n#connection:  my prod \r\n# Log Groups: /a/b,/c , /a/b\n\n# range: 2026-03-12 03:00 to 04:00\n# limit: 50\n${text}`,
@@ -53,7 +53,7 @@ describe('a query document', () => {
     assert.deepEqual(query(document).logGroups, arns);
   });
 
-  it('names log groups over as many comment lines as it takes', () => {
+  it('accepts a list of log groups over several comment lines', () => {
     for (const list of [
       '# log groups: /a/b,\n#   /c\n',
       '# log groups: /a/b\n#   , /c\n',
@@ -79,7 +79,7 @@ describe('a query document', () => {
     }
   });
 
-  it('takes a range that ends now, all that is stored, or times of this machine', () => {
+  it('accepts a relative range, "start to end" and local times', () => {
     const range = (words: string) => query(`${head}# range: ${words}\nfields a`).range;
     const week = range('7d');
     assert.equal(week.from, now - 7 * 86_400_000 + 1000);
@@ -93,14 +93,14 @@ describe('a query document', () => {
     assert.deepEqual(empty, { value: '', span: { from: 8, to: 8 } });
   });
 
-  it('has no row limit if it names none, or a former default', () => {
+  it('has no row limit if none is set, or if the limit is a former default', () => {
     for (const limit of ['', '# limit: 100000\n', '# limit: 10000\n']) {
       assert.equal(query(`${head}# range: 1h\n${limit}fields a`).limit, undefined);
     }
     assert.equal(query(`${head}# range: 1h\n# limit: 25000\nfields a`).limit, 25_000);
   });
 
-  it('says what is missing in it, all at once', () => {
+  it('reports all missing header keys at once', () => {
     assert.deepEqual(
       mistakes('fields a').map(([, message]) => /# (\w[\w ]*):/.exec(message)?.[1]),
       ['connection', 'log groups', 'range'],
@@ -120,7 +120,7 @@ describe('a query document', () => {
     ['log groups', Array.from({ length: 51 }, (_, n) => `/${n}`).join(), '', /50 log groups/],
   ];
   for (const [key, value, about, says] of wrong) {
-    it(`marks a ${key} of ${value.slice(0, 20)} at its place and says what is right`, () => {
+    it(`marks a ${key} of ${value.slice(0, 20)} as invalid and says what is expected`, () => {
       const header = { connection: 'prod', 'log groups': '/a', range: '1h', [key]: value };
       const lines = Object.entries(header).map(([name, said]) => `# ${name}: ${said}\n`);
       const document = `${lines.join('')}fields a`;

@@ -111,7 +111,7 @@ describe('the library of queries', () => {
     responseText: response(event),
   });
 
-  it('has events of both generations to look at', () => {
+  it('is tested on over 1,900 events in both the classic and the newer layout', () => {
     const texts = streams.flatMap(({ events }) => events.map(({ message }) => message));
     assert.ok(texts.some((text) => text.includes('Target User Name')));
     assert.ok(texts.some((text) => text.includes('\t\t: CN_LOGIN')));
@@ -189,7 +189,7 @@ describe('the library of queries', () => {
     );
   });
 
-  it('lists user changes with the user whom they are about', async () => {
+  it('lists user changes with their target user', async () => {
     const events = audit.filter(inCategory('user'));
     assert.ok(events.length > 10);
     assert.deepEqual(
@@ -209,7 +209,7 @@ describe('the library of queries', () => {
     );
   });
 
-  it('lists what belongs to a quorum', async () => {
+  it('lists quorum events', async () => {
     const events = audit.filter(inCategory('quorum'));
     assert.ok(events.length > 10);
     assert.deepEqual(
@@ -276,7 +276,7 @@ describe('the library of queries', () => {
     );
   });
 
-  it('leads from its rows to their events', async () => {
+  it('returns rows whose pointers resolve to their events', async () => {
     const { pointers, rows, columns } = await library('key-exports');
     const record = await source.insights.record(pointers[0] ?? assert.fail('no pointer'));
     assert.equal(record.logGroup, logGroup);
@@ -290,7 +290,7 @@ describe('the library of queries', () => {
     );
   });
 
-  it('has an id, a title and a description for each, and ids are used once', () => {
+  it('gives each query a unique id, a title and a description', () => {
     const queries = queryLibrary();
     assert.equal(new Set(queries.map(({ id }) => id)).size, 7);
     for (const { id, title, description } of queries) {

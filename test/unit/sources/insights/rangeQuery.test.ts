@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { RangeQuery } from '../../../../src/sources/insights/rangeQuery';
 
 describe('a query for a range', () => {
-  it('says in its text which milliseconds are meant', () => {
+  it('gets a filter that limits it to the exact milliseconds', () => {
     assert.equal(
       new RangeQuery('# x\nstats count(*)').textFor({ from: 1, to: 3 }),
       '# x\nfilter toMillis(@timestamp) >= 1 and toMillis(@timestamp) < 3 | stats count(*)',

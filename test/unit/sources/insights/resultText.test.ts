@@ -45,7 +45,7 @@ const shown = (changed: Partial<InsightsTable> = {}) =>
 describe('the result of a query as text', () => {
   const lines = (text: string): readonly string[] => text.trimEnd().split('\n');
 
-  it('has a header, what was scanned at what cost, then a line a row in columns', () => {
+  it('has a header, the scan size and cost, then one aligned line for each row', () => {
     const { text, firstRow, rows } = shown({ rows: table.rows.slice(0, 1) });
     const all = lines(text);
     assert.equal(all[0], '@timestamp               userName  failures');
@@ -57,7 +57,7 @@ describe('the result of a query as text', () => {
     assert.equal(all.length, firstRow + rows);
   });
 
-  it('says that the cost is not known where the service does not say what was scanned', () => {
+  it('says that the cost is unknown if the service returns no statistics', () => {
     const { text } = shown({ statistics: undefined });
     assert.match(text, /^! 3 rows\.$/m);
     assert.match(text, /^! Scan size and cost are unknown/m);
@@ -85,7 +85,7 @@ describe('the result of a query as text', () => {
     assert.ok((all[firstRow + 2] ?? '').length < 400);
   });
 
-  it('says what is missing of it, and what to do where nothing matches', () => {
+  it('lists the unread ranges, and suggests a wider range if nothing matches', () => {
     const unread = Array.from({ length: 7 }, () => ({ range, reason: 'It was stopped.' }));
     const missing = shown({ unread }).text;
     assert.equal(missing.match(/^! Not fully read: .* It was stopped\.$/gm)?.length, 5);
@@ -97,7 +97,7 @@ describe('the result of a query as text', () => {
 });
 
 describe('the result of a query as a file', () => {
-  it('is CSV that gives every cell back, none of them a formula', () => {
+  it('is CSV with every row, in which formulas are escaped', () => {
     const [header, ...rows] = parse(resultCsv(table));
     assert.deepEqual(header, ['timestamp', 'userName', 'failures']);
     assert.equal(rows.length, 3);
@@ -106,7 +106,7 @@ describe('the result of a query as a file', () => {
     assert.deepEqual(resultCsv(table).replaceAll('\r\n', '').match(unprintable), null);
   });
 
-  it('is JSON lines that give every cell back, with the way to the event', () => {
+  it('is JSON lines with every cell and the pointer to the event', () => {
     const text = resultNdjson(table);
     assert.deepEqual(
       text
@@ -150,8 +150,8 @@ describe('the result of a query on the disk', () => {
   });
 });
 
-describe('what a query scans, in words', () => {
-  it('is a size and a price, or that it is not known', () => {
+describe('the cost estimate of a query', () => {
+  it('is formatted as a size and a price, or as unknown', () => {
     assert.equal(formatCost(1000), 'less than $0.01');
     assert.equal(formatCost(100 * 2 ** 30), 'about $0.50');
     assert.match(formatEstimate(100 * 2 ** 30), /at most about 107 GB, about \$0\.50/);

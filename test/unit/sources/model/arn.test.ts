@@ -11,14 +11,14 @@ describe('ARNs', () => {
     assert.equal(logStreamArn(`${group}:*`, 'hsm-b'), `${group}:log-stream:hsm-b`);
   });
 
-  it('takes the wildcard off the end only', () => {
+  it('removes a trailing :* and leaves other ARNs unchanged', () => {
     assert.equal(withoutWildcard('arn:aws:logs:r:1:log-group:g:*'), 'arn:aws:logs:r:1:log-group:g');
     assert.equal(withoutWildcard('arn:aws:logs:r:1:log-group:g'), 'arn:aws:logs:r:1:log-group:g');
   });
 });
 
 describe('regions', () => {
-  it('lists each once, with its place', () => {
+  it('lists each once, with its location', () => {
     assert.equal(new Set(regions.map(({ name }) => name)).size, regions.length);
     for (const { name, location } of regions) {
       assert.match(name, /^[a-z]{2,4}(-[a-z]+)+-\d$/);

@@ -45,12 +45,12 @@ describe('the choice of a time range', () => {
     ['yesterday-ish', undefined],
     ['', undefined],
   ] as const) {
-    it(`"${text}" is ${expected ?? 'none'}`, () => {
+    it(`parses "${text}" as ${expected ?? 'none'}`, () => {
       assert.equal(iso(parseTypedRange(text, moments)), expected);
     });
   }
 
-  it('offers ranges that end now, and everything', () => {
+  it('offers presets that end now, and one for all time', () => {
     const presets = rangePresets(moments);
     assert.equal(iso(presets[1]?.range), '2026-03-12T09:00:00Z 2026-03-12T10:00:00Z');
     assert.equal(presets.at(-1)?.range, allTime);

@@ -7,7 +7,7 @@ function event(timestamp: number, usecs: number | undefined, sequence: string, l
 }
 
 describe('the order of events', () => {
-  it('is that of their time, then of the exact time in their text, then of their sequence number', () => {
+  it('is by timestamp, then by the usecs in the message, then by sequence number', () => {
     const sorted = [
       event(1000, 1_000_000, '9'),
       event(1000, 1_000_001, '3'),
@@ -28,7 +28,7 @@ describe('the order of events', () => {
     assert.equal(sortStoredEvents(events), events);
   });
 
-  it('looks at the first lines only, however long a text is', () => {
+  it('ignores a sequence number that is far into a long message', () => {
     const late = { timestamp: 5, message: `${'x'.repeat(500)}\nSequence No : 0x1` };
     const early = { timestamp: 5, message: 'Sequence No : 0x2' };
 

@@ -16,7 +16,7 @@ const times = Array.from({ length: 31 }, (_, time) => time);
 const holds = ({ from, to }: MsRange, time: number): boolean => time >= from && time < to;
 
 describe('time ranges', () => {
-  it('do not compile in another unit, or with another kind of end', () => {
+  it('do not compile if ms and µs, or inclusive and exclusive ends, are mixed', () => {
     const range: MsRange = { from: 1, to: 2 };
     const span: InclusiveUsecsRange = { from: 1000, to: 1999 };
     assert.deepEqual(toMsRange(toUsecsRange(range)), range);
@@ -30,7 +30,7 @@ describe('time ranges', () => {
     toMsRange(span);
   });
 
-  it('have as uncovered parts exactly what no other range covers, oldest first', () => {
+  it('are subtracted to exactly the uncovered parts, oldest first', () => {
     fc.assert(
       fc.property(ranges, fc.array(ranges, { maxLength: 6 }), (range, others) => {
         const parts = subtractRanges(range, others);
@@ -48,7 +48,7 @@ describe('time ranges', () => {
     );
   });
 
-  it('overlap where they share a millisecond, and only touch where one begins at the end of the other', () => {
+  it('intersect if they share a millisecond, but not if they only touch', () => {
     assert.deepEqual(intersectRanges({ from: 1, to: 5 }, { from: 3, to: 9 }), { from: 3, to: 5 });
     assert.equal(intersectRanges({ from: 1, to: 5 }, { from: 5, to: 9 }), undefined);
   });

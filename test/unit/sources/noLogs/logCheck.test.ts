@@ -126,7 +126,7 @@ describe('the check of why there are no logs', () => {
     }
   });
 
-  it('says what failed first, what to do, and with which command', async () => {
+  it('points to the first failed step, with a remedy and an AWS CLI command', async () => {
     const gone = await check({ facts: undefined, role: undefined, groups: [], streams: [] });
     assert.equal(outcomes(gone), 'fffuuuu');
     assert.match(summarizeSteps(gone), /^Start with the first step that failed/);
@@ -245,7 +245,7 @@ describe('the check of why there are no logs', () => {
     assert.equal(unsure[5]!.outcome, 'passed', 'the silent one is most likely gone');
   });
 
-  it('believes the events, not the times in the list of streams', async () => {
+  it('uses the times of the events themselves, not those in the stream list', async () => {
     const streams = [stream('hsm-a', now - 40 * 86_400_000), stream('hsm-b', undefined)];
     const lagging = { streams, groups: [{ ...cluster, retentionDays: 30 }], newest: () => now };
     assert.equal(outcomes(await check(lagging)), 'ppppppp');
@@ -254,7 +254,7 @@ describe('the check of why there are no logs', () => {
     assert.equal(expired[5]!.finding, 'All events of the HSMs have expired.');
   });
 
-  it('finds the current HSMs behind hundreds of streams, and asks only a few', async () => {
+  it('finds the current HSMs among hundreds of streams, and reads only a few', async () => {
     const ended = Array.from({ length: 400 }, (_, n) => stream(`hsm-${n}`, 2));
     const streams = [...ended, stream('hsm-a', 1), stream('hsm-b', 1)];
     let reads = 0;

@@ -13,7 +13,7 @@ import { sampleSeed, sampleTexts } from '../../../fixtures/sample/sampleTexts';
 import { tellStory } from '../../../fixtures/sample/story';
 
 describe('the files of the sample', () => {
-  it('are what the generator makes @slow', () => {
+  it("match the generator's output @slow", () => {
     const texts = sampleTexts();
     const files = readdirSync(sampleFolder, { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.gz'))
@@ -26,11 +26,11 @@ describe('the files of the sample', () => {
     assert.deepEqual(stale, [], 'Run npm run sample.');
   });
 
-  it('give back every event with its text and time', () => {
+  it('contain every event of the story, with its text and time', () => {
     assert.deepEqual(new Set(readSampleStreams()), new Set(tellStory(sampleSeed)));
   });
 
-  it('are named by --sample in every command that takes files', () => {
+  it('are selected by --sample in every command that takes files', () => {
     const required: Readonly<Record<string, readonly string[]>> = {
       life: ['--user', 'admin'],
       count: ['--by', 'who'],

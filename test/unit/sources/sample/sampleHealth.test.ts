@@ -44,7 +44,7 @@ describe('the health of the sample cluster', () => {
     assert.deepEqual((await series('HsmUnhealthy', failed, sampleNow - hour, sampleNow)).times, []);
   });
 
-  it('shows the HSM that fails grow hot and unhealthy before its stream ends, and the other take over', async () => {
+  it('shows the failing HSM overheat and turn unhealthy before its replacement reports', async () => {
     const from = Date.UTC(2026, 2, 26, 5);
     const to = Date.UTC(2026, 2, 26, 9);
     const unhealthy = await series('HsmUnhealthy', failed, from, to);
@@ -66,7 +66,7 @@ describe('the health of the sample cluster', () => {
     assert.deepEqual([before, all, left], [2, 7, 6]);
   });
 
-  it('has a gap where CloudWatch got nothing', async () => {
+  it('has a gap of at least an hour in its metrics', async () => {
     const { times } = await series(
       'HsmUnhealthy',
       first,

@@ -76,7 +76,7 @@ describe('sample source', () => {
     }
   });
 
-  it('says so when a cluster or stream is not part of it', async () => {
+  it('rejects an unknown cluster or stream', async () => {
     const source = new SampleSource();
     const { cluster } = await open(source);
     const other = { ...cluster, logGroup: '/aws/cloudhsm/other' };

@@ -81,7 +81,7 @@ describe('searching a cluster', () => {
     { text: 'Public Key Handle' },
   ];
   for (const query of queries) {
-    it(`finds exactly what the service holds: ${JSON.stringify(query)} @slow`, async () => {
+    it(`finds exactly the stored events that match ${JSON.stringify(query)} @slow`, async () => {
       const { events, unread, failure } = await search(query);
       assert.deepEqual(texts(events), wanted(query));
       assert.ok(events.length > 0, 'the sample has no such event');
@@ -98,7 +98,7 @@ describe('searching a cluster', () => {
     );
   });
 
-  it('asks the service to leave out what does not match', async () => {
+  it('filters at the service with FilterLogEvents, in few requests', async () => {
     endpoint.requests.length = 0;
     await search({ filter: searchedBy({ opcodes: ['CN_CREATE_USER'] }) });
     const asked = endpoint.requests.map(({ operation }) => operation);

@@ -61,7 +61,7 @@ describe('a live tail', () => {
   };
 
   for (const nature of ['signIn', 'passing'] as const) {
-    it(`fails soon after its end time, if an error of the kind ${nature} lasts`, async () => {
+    it(`fails soon after its end time if a ${nature} error persists`, async () => {
       source.add('hsm-a', event(now - 1000, 'before'));
       source.beforePage = () => {
         if (clock.now() > now + 5000) throw new HumanError('No.', undefined, { nature });
@@ -85,7 +85,7 @@ describe('a live tail', () => {
     assert.deepEqual([states.at(-1)?.way, source.begun], ['live', 1]);
   });
 
-  it('ends after its end time, with the earlier events that were slow or never sent', async () => {
+  it('ends after its end time, including earlier events that arrived late or were never sent', async () => {
     source.add('hsm-a', event(now - 1000, 'before'));
     source.sessions = [
       (second) => {
@@ -100,7 +100,7 @@ describe('a live tail', () => {
     assert.deepEqual([hasEndedItself, source.begun], [true, 1]);
   });
 
-  it('reads all pages of a time that has passed, without a session', async () => {
+  it('reads all pages of a past range without starting a session', async () => {
     const many = Array.from({ length: 450 }, (_, at) => event(now - hour + at, `${at}`));
     source.add('hsm-a', ...many, event(now - 1000, 'later'));
     source.pageMs = 500;
@@ -141,7 +141,7 @@ describe('a live tail', () => {
     assert.deepEqual(await tailed(60_000), ['twin', 'twin']);
   });
 
-  it('reads what a session left out', async () => {
+  it('fetches events that the session did not send', async () => {
     source.add('hsm-a');
     source.sessions = [
       (second) => {
@@ -154,9 +154,9 @@ describe('a live tail', () => {
   });
 
   for (const [what, end] of [
-    ['the service ends it', 'ends'],
+    ['the service ends the session', 'ends'],
     ['the network breaks', passing('No network.')],
-    ['nothing comes any more', 'silent'],
+    ['the session goes silent', 'silent'],
   ] as const) {
     it(`reconnects when ${what}, and fills the gap`, async () => {
       source.add('hsm-a');

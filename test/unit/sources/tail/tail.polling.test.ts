@@ -85,7 +85,7 @@ describe('a tail by polling', () => {
     assert.deepEqual(batches, [['0', '1', '2', '3', 'last']]);
   });
 
-  describe('beside a stream whose pages never end', () => {
+  describe('with one stream whose pages never end', () => {
     /** Returns the events and the notes, in the order in which they came. */
     async function followBoth(options: Partial<TailOptions>): Promise<string[]> {
       const source = new LiveSource(clock);
@@ -112,7 +112,7 @@ describe('a tail by polling', () => {
       return [...seen];
     }
 
-    it('says so, follows the others, and is current only once that stream is read', async () => {
+    it('warns of it, follows the other streams, and catches up only once that stream is read', async () => {
       const seen = await followBoth({});
       assert.deepEqual(seen, ['Events of hsm-a may be missing', 'other', 'recovered']);
     });
