@@ -78,7 +78,7 @@ describe('a decoded view of incomplete logs', () => {
   const partial = (missing: string | undefined, older?: DecodedView): DecodedView =>
     view([], { logs: ['a', 'b'].map((name) => ({ log, name, missing })) }, older);
 
-  it('says once, at the top, what is missing, even if it is filtered', () => {
+  it('says once, at the top, what is missing, even with a filter', () => {
     const lines = partial('Not searched: all.').text.split('\n');
     assert.equal(lines.filter((line) => line.includes('Not searched: all.')).length, 1);
     assert.match(lines[1] ?? '', /Not searched: all\./);
@@ -135,7 +135,7 @@ describe('a decoded view of a log that grew', () => {
     );
   });
 
-  it('decodes none of the events that it shows already', () => {
+  it('decodes only the new events', () => {
     const event = (sequence: number) =>
       `Time: 03/12/26 03:12:07.140812\nSequence No : 0x${(sequence + 1000).toString(16)}\nOpcode : CN_LOGIN (0xd)\n\n`;
     const text = Array.from({ length: 500 }, (_, index) => event(index)).join('');
@@ -155,7 +155,7 @@ describe('a decoded view of a log that grew', () => {
 });
 
 describe('a decoded view', () => {
-  it('ends with the notes on its container, even if it is filtered', () => {
+  it('ends with the notes about its input file, even with a filter', () => {
     const log = AuditLog.of('Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n');
     const logs = [{ log, name: 'hsm-a', notes: ['line 9 is not an audit event: x', 'and more'] }];
     const whole = view([], { logs }).text.split('\n');
@@ -197,7 +197,7 @@ describe('a decoded view', () => {
     assertPlaces(now);
   });
 
-  it('of several logs has every event once @slow', () => {
+  it('contains every event of several logs once @slow', () => {
     fc.assert(
       fc.property(auditLogs, auditLogs, (one, other) => {
         const now = view([one.text, other.text]);
@@ -221,7 +221,7 @@ describe('a decoded view', () => {
 });
 
 describe('the columns of a decoded view', () => {
-  it('are those of the setting, each once and in its order', () => {
+  it('follow the order of the setting, without duplicates or unknown names', () => {
     assert.deepEqual(chosenColumns(['opcode', 'time', 'opcode', 'made up', 3]), ['opcode', 'time']);
   });
 
@@ -230,14 +230,14 @@ describe('the columns of a decoded view', () => {
       assert.deepEqual(chosenColumns(setting), viewColumns);
   });
 
-  it('have the meaning within the first 80 characters, as the setting declares', () => {
+  it('fit the meaning within 80 characters by default, and match the default in package.json', () => {
     const upToMeaning = viewColumns.slice(0, viewColumns.indexOf('meaning') + 1);
     assert.ok(upToMeaning.reduce((sum, column) => sum + maxColumnWidths[column] + 2, 0) <= 80);
     const manifest = readFileSync('package.json', 'utf8').replace(/\s/g, '');
     assert.ok(manifest.includes(`"default":${JSON.stringify(viewColumns)}`));
   });
 
-  it('add none to the explorer if they are the default, or the table’s in a stored setting', () => {
+  it('add no column to the explorer if the setting has the default of the view or of the table', () => {
     assert.deepEqual([addedColumns(viewColumns), addedColumns(defaultColumns)], [[], []]);
     assert.deepEqual(addedColumns(['time', 'opcode']), ['opcode']);
   });
@@ -261,7 +261,7 @@ describe('the columns of a decoded view', () => {
     assert.deepEqual(mergedColumns(['opcode']), ['opcode', 'hsm', 'copies']);
   });
 
-  it('shows the new stream of an event whose record was edited', () => {
+  it('show the new stream name of an event whose record was edited', () => {
     const request = (logStreamName: string): Partial<DecodedViewRequest> => {
       const events = sampleEvents(1, 3).map(({ message }) => ({
         logStreamName,

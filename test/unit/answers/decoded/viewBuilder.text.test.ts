@@ -14,7 +14,7 @@ const event = (...more: string[]) =>
   );
 
 describe('the decoded text', () => {
-  it('has a header and one line an event, whatever the events hold @slow', () => {
+  it('has a header and one line per event, whatever the events contain @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text, events }) => {
         const decoded = decodedText(AuditLog.of(text), 'hsm-abcdefghijk');
@@ -36,7 +36,7 @@ describe('the decoded text', () => {
     );
   });
 
-  it('says who, what and how it ended', () => {
+  it('shows the user, the operation and the outcome of an event', () => {
     const [, line] = lines(
       event(
         'Opcode : CN_LOGIN (0xd)',
@@ -102,7 +102,7 @@ describe('the decoded text', () => {
     );
   });
 
-  it('says first how many events were not understood, and where they begin', () => {
+  it('starts with the number of events that were not understood, and the line of the first', () => {
     const login = event('Opcode : CN_LOGIN (0xd)');
     const [, note, ...others] = lines(`${login}\n\n${event()}\n\n${event()}\n\n${login}\n`);
     assert.match(note ?? '', /^! 2 events \(from line 5 on\) could not be understood: no command/);
@@ -111,7 +111,7 @@ describe('the decoded text', () => {
     assert.equal(lines(`Response : 0\n${login}\n`).length, 3);
   });
 
-  it('says where text goes on in another encoding, as PowerShell appends it', () => {
+  it('reports the line where the encoding changes, as when PowerShell appends to a file', () => {
     const login = event('Opcode : CN_LOGIN (0xd)');
     const bytes = (text: string, encoding: BufferEncoding): string =>
       Buffer.from(text, encoding).toString('latin1');
@@ -127,12 +127,12 @@ describe('the decoded text', () => {
     );
   });
 
-  it('marks an opcode that no table knows', () => {
+  it('marks an opcode that is not in the reference as unknown', () => {
     const [, line = ''] = lines(event('Opcode : CN_BRAND_NEW (0x7777)'));
     assert.match(line, /CN_BRAND_NEW \(unknown\) {2}- +- +- +Unknown opcode/);
   });
 
-  it('gives certificate events their own words', () => {
+  it('shows the time, outcome and object handle of a certificate event', () => {
     const [, line] = lines(
       '{"object_handle": 463180677312929947, "op_code": "CreateObject", "response": "OK", "attributes": null, "timestamp": 1773285127140}',
     );

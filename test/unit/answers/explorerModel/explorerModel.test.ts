@@ -155,7 +155,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('counts for each filter what a click on it would show @slow', () => {
+  it('shows beside each filter the number of events that clicking it selects @slow', () => {
     const model = exploredCluster(clusterStory(4));
     for (const { values } of model.overview.facets) {
       for (const { term, count } of values) {
@@ -167,7 +167,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('takes the heading and the label of each filter as a term @slow', () => {
+  it('accepts the heading and label of each filter as a search term @slow', () => {
     const model = exploredCluster(clusterStory(4));
     const { facets } = model.overview;
     assert.equal(facets.length, 5);
@@ -188,7 +188,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('finds each line again by its id, in either order @slow', () => {
+  it('finds each row by its id, in either sort order @slow', () => {
     const model = exploredCluster(clusterStory());
     for (const order of ['newest', 'oldest'] as const) {
       model.sort(order);
@@ -268,7 +268,7 @@ describe('the explorer', () => {
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
   });
 
-  it('names the true actor in each line @slow', () => {
+  it('names the correct actor in each row @slow', () => {
     const cluster = clusterStory(5);
     const model = exploredCluster(cluster);
     const known = new Map(cluster.events.flat().map(({ text, by }) => [text, by]));
@@ -281,7 +281,7 @@ describe('the explorer', () => {
   });
 });
 
-describe('a line of the explorer', () => {
+describe('a row of the explorer', () => {
   it('groups a command with its copies, and a backup from start to end', () => {
     const cluster = smallCluster();
     const [first] = cluster.hsms;
@@ -331,7 +331,7 @@ describe('a line of the explorer', () => {
     }
   });
 
-  it('shows its events when it is opened, and hides them again', () => {
+  it('shows its events when expanded, and hides them when collapsed', () => {
     const model = exploredCluster(clusterStory());
     const { lines } = model.overview;
     const line = linesOf(model).findIndex((one) => one.kind === 'event' && one.fold === 'closed');
@@ -342,7 +342,7 @@ describe('a line of the explorer', () => {
     assert.equal(model.fold(line, false).lines, lines);
   });
 
-  it('shows the events that its text and its exports have, even if logs overlap', () => {
+  it('shows the same events as the text view and the exports, even if logs overlap', () => {
     const cluster = clusterStory();
     const once = recordLogs(cluster.events).map(({ log, name }) => ({ log, name }));
     const logs = [...once, once[0]!];
@@ -371,7 +371,7 @@ describe('a line of the explorer', () => {
     }
   });
 
-  it('steps through the lines with failures without skipping any', () => {
+  it('steps through the rows with failures without skipping any', () => {
     const model = exploredCluster(clusterStory());
     const failed = linesOf(model).flatMap((line, index) =>
       line.kind === 'event' && line.isFailed ? index : [],

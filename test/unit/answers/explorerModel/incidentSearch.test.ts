@@ -41,7 +41,7 @@ describe('the search for an incident', () => {
     assert.deepEqual([wraps, Object.values(others)], [6, [6]]);
   });
 
-  it('finds all refusals before a login, and that login on every HSM', () => {
+  it('finds all failed logins before a successful one, and that login on every HSM', () => {
     const cluster = smallCluster();
     cluster.pass(3 * 86_400);
     for (let attempt = 0; attempt < 30; attempt++)

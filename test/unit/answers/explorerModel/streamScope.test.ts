@@ -46,7 +46,7 @@ function hsmPartsOf({ hasHsmColumn, facets, chart }: Overview): unknown {
 const noHsmParts = { hasHsmColumn: false, filter: undefined, lanes: [] };
 
 describe('the explorer with a stream as its scope', () => {
-  it('counts only that stream, beside an empty search', () => {
+  it('counts only that stream’s events, and leaves the search box empty', () => {
     const { overview } = explore([second]);
     assert.equal(overview.search, '');
     assert.equal(overview.scope?.label, second);
@@ -84,7 +84,7 @@ describe('the explorer with a stream as its scope', () => {
     assert.doesNotMatch(notesOf(atOnce(model.search('login'))).join(), /Other streams/);
   });
 
-  it('says that its stream is empty, though the cluster is not', () => {
+  it('says that its stream is empty, even if other streams have events', () => {
     const { coverage, empty } = explore(['hsm-eeeeeeeeeee']).overview;
     assert.equal(coverage.count, '0 events');
     assert.equal(textOf(empty?.content), 'No audit events found in this stream.');
@@ -143,7 +143,7 @@ describe('the explorer with a stream of client logs as its scope', () => {
 });
 
 describe('the explorer of one file', () => {
-  it('shows the file as no HSM: in no column, filter, lane or summary', () => {
+  it('does not present the file as an HSM in any column, filter, lane or summary', () => {
     const { log } = logs[0]!;
     const { overview } = explore(undefined, [
       toExploredLog({ name: undefined, fileName: 'a.log', log }, 0),
@@ -156,7 +156,7 @@ describe('the explorer of one file', () => {
 describe('a scope in the text of a search', () => {
   const scope = new StreamScope(['lab/a "b", c']);
 
-  it('is found and removed again', () => {
+  it('can be added, parsed and removed without changing the typed search', () => {
     for (const typed of [
       '',
       'hsm:lab',
@@ -176,7 +176,7 @@ describe('a scope in the text of a search', () => {
     assert.equal(new StreamScope([first, second]).removeFrom(`hsm:"${first}","${second}"`), '');
   });
 
-  it('stays if it names other streams, or only some of them', () => {
+  it('is not removed if it names other streams, or only some of them', () => {
     const text = `hsm:"${first}" failed`;
     assert.equal(new StreamScope([second]).removeFrom(text), text);
     assert.equal(new StreamScope([first, second]).removeFrom(text), text);

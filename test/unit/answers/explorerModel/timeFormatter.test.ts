@@ -8,8 +8,8 @@ function clockAt(now: string, zone?: string): TimeFormatter {
   return new TimeFormatter({ now: () => Date.parse(now), locale: 'en-GB', zone });
 }
 
-describe('the clock of the explorer', () => {
-  it('says today and yesterday, and the year unless it is the current one', () => {
+describe('the time formatter of the explorer', () => {
+  it('labels today and yesterday, and omits the current year', () => {
     const clock = clockAt('2026-04-18T03:14:20Z');
     const heading = (time: string): string => textOf(clock.heading(usecs(time)));
     assert.equal(heading('2026-04-18T00:00:00Z'), 'Saturday 18 Apriltoday');
@@ -19,7 +19,7 @@ describe('the clock of the explorer', () => {
     assert.equal(clock.at(usecs('2026-03-12T03:12:07Z')), 'on 12 March at 03:12');
   });
 
-  it('names a span within one minute only once', () => {
+  it('prints a single time for a span within one minute', () => {
     const clock = clockAt('2026-04-18T03:14:20Z');
     const span = (last: string): string => clock.span(usecs('2026-03-07T14:00:53Z'), usecs(last));
     assert.equal(span('2026-03-07T14:00:54Z'), '7 March, 14:00');
@@ -53,7 +53,7 @@ describe('the clock of the explorer', () => {
     assert.equal(clock.date(usecs('2026-12-31T23:30Z')), '1 January');
   });
 
-  it('stays with UTC in a zone that it does not know', () => {
+  it('falls back to UTC for an unknown time zone', () => {
     const clock = clockAt('2026-04-18T03:14:20Z', 'Etc/Unknown');
     assert.deepEqual([clock.zone, clock.time(0)], [undefined, '00:00:00']);
   });

@@ -53,7 +53,7 @@ describe('a cache as an input', () => {
     assert.match(output, /^hsm-z +3 /m);
   });
 
-  it('says a lapse, which is no finding', async () => {
+  it('notes events that expired before they were cached, but reports no finding', async () => {
     add('cache-0.6.0');
     const { output, complaints } = await runOnDisk(['audit', folder.path]);
     assert.match(complaints, /hsm-a+ between 2024-03-02.* expired before they were cached/);
@@ -61,8 +61,11 @@ describe('a cache as an input', () => {
   });
 
   for (const [what, spoil] of [
-    ['a changed text', (file: string) => fs.writeFileSync(file, fs.readFileSync(file).fill('x'))],
-    ['a missing text', (file: string) => fs.rmSync(file)],
+    [
+      'a changed text file',
+      (file: string) => fs.writeFileSync(file, fs.readFileSync(file).fill('x')),
+    ],
+    ['a missing text file', (file: string) => fs.rmSync(file)],
   ] as const) {
     it(`reports ${what}, reads the rest, and renames nothing`, async () => {
       add('cache-0.6.0');
@@ -74,13 +77,13 @@ describe('a cache as an input', () => {
     });
   }
 
-  it('finds by their count that the files of some events are gone', async () => {
+  it('detects from the event count that some cache files were deleted', async () => {
     add('cache-0.6.0');
     for (const file of files(/70894972/)) fs.rmSync(file);
     assert.match((await runOnDisk(['audit', folder.path])).output, /part of the cache is damaged/);
   });
 
-  it('fails for a time that an interrupted run did not fetch', async () => {
+  it('exits with 2 if an interrupted run left a time range unfetched', async () => {
     add('cache-0.4.0');
     for (const file of files(/801d5408/)) fs.rmSync(file);
     const { code, complaints } = await count();
@@ -95,7 +98,7 @@ describe('a cache as an input', () => {
     assert.match((await runOnDisk(['audit', folder.path])).complaints, /from several clusters/);
   });
 
-  it('is read beside other files, but not beside a log', async () => {
+  it('is read if its folder has other files, but ignored if the folder has a log', async () => {
     add('cache-0.4.0');
     fs.writeFileSync(path.join(folder.path, 'notes.txt'), 'Kept for the audit of 2024.\n');
     assert.deepEqual([(await count()).events, (await count()).code], [5, 0]);
@@ -103,7 +106,7 @@ describe('a cache as an input', () => {
     assert.equal((await count()).events, 1);
   });
 
-  it('is not verified against itself by another path', async () => {
+  it('refuses to be verified against itself under another path', async () => {
     add('cache-0.4.0');
     const other = path.relative(process.cwd(), folder.path);
     const { complaints } = await runOnDisk(['verify', folder.path, '--against', other]);

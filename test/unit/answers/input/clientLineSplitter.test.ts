@@ -52,7 +52,7 @@ describe('client logs in CloudWatch', () => {
       { identify: () => undefined },
     );
 
-  it('have the time of their event if they print none', async () => {
+  it('take the CloudWatch timestamp if a line has no time of its own', async () => {
     const { output } = await run('fetch', group, '--format', 'ndjson');
     assert.match(output, /"time":"[^"]+","message":"START"/);
   });
@@ -86,28 +86,28 @@ describe('client logs in CloudWatch', () => {
     assert.deepEqual([complaints, code], ['', 0]);
   });
 
-  it('are not looked for in a stream of audit events', async () => {
+  it('are reported by fetch as non-audit entries in a stream of audit events', async () => {
     const { output, complaints } = await run('fetch', 'cluster-a', '--format=ndjson');
     assert.doesNotMatch(output, /"client"/);
     assert.match(complaints, /1 entry is not an audit event/);
   });
 
-  it('are reported there by tail too', async () => {
+  it('are reported by tail too as non-audit entries in a stream of audit events', async () => {
     const { complaints } = await run('tail', 'cluster-a', '--format=ndjson', '--limit=2');
     assert.match(complaints, /1 entry is not an audit event/);
   });
 
-  it('are read after an application has named an opcode @slow', async () => {
+  it('are still recognised if an application’s message mentions an opcode @slow', async () => {
     assert.match((await run('state', '/ecs/opcodes')).output, /C_OpenSession failed/);
   });
 
-  it('leave an audit event among them an audit event', async () => {
+  it('do not stop an audit event among them from being decoded as one', async () => {
     const { output } = await run('fetch', '/ecs/mixed', '--format=ndjson');
     const kinds = Array.from(output.matchAll(/"kind":"(\w+)"/g), ([, kind]) => kind);
     assert.deepEqual(kinds, ['client', 'audit', 'client']);
   });
 
-  it('are recognised as a whole, wherever the first batch ends', async () => {
+  it('are buffered until they are recognised, wherever the first batch ends', async () => {
     const stream = { cluster: { name: group, logGroup: group }, name: 'a' };
     const sizesOf = async (...messages: readonly string[]): Promise<readonly number[]> => {
       const batches = messages.map((message) => [{ stream, event: { timestamp: 0, message } }]);
@@ -141,7 +141,7 @@ describe('client logs in CloudWatch', () => {
     assert.equal(client.indexOf('client: '), header.indexOf('Opcode'));
   });
 
-  it('are found by text, which a search for failures points out @slow', async () => {
+  it('are found with --text, which search --failed suggests @slow', async () => {
     assert.match((await run('search', group, '--failed')).complaints, /--text ERROR/);
     const { output } = await run('search', group, '--text', 'ERROR', '--format=table');
     assert.match(output, /error +CKR_FUNCTION_FAILED/);

@@ -32,7 +32,7 @@ async function assertAudit(files: Record<string, string>, isComplete: boolean): 
 
 describe('a download', () => {
   for (const [name, files] of Object.entries(incompleteDownloads(saved, lost)))
-    it(`is incomplete with ${name}, until another file makes up for it`, async () => {
+    it(`is incomplete with ${name}, until another file supplies the missing events`, async () => {
       await assertAudit(files, false);
       await assertAudit({ ...files, 'page-3.json': filterPage(all) }, true);
     });
@@ -51,7 +51,7 @@ describe('a download', () => {
       [`${hsmA}-2.json`]: filterPage([]),
       [`${hsmB}-2.txt`]: 'b/38/s\tf/39/s\n',
     },
-    'an empty page between others of its kind': {
+    'an empty page between other daily files': {
       '06-01.json': filterPage(saved),
       '06-02.json': filterPage([], 'Bx'),
       '06-03.json': filterPage(lost),
@@ -61,16 +61,16 @@ describe('a download', () => {
       b: searchResult(lost, all.length),
       c: searchResult([], all.length),
     },
-    'a poll beside the result': { poll: running, result: insightsResult(all) },
+    'a running query beside its final result': { poll: running, result: insightsResult(all) },
     'a limited query and the older events': { a: limited(lost.toReversed()), b: filterPage(saved) },
-    'statistics beside it': {
+    'a statistics query beside it': {
       a: filterPage(all),
       counts: JSON.stringify({
         results: [[{ field: 'n', value: '9' }]],
         statistics: { recordsMatched: 9 },
       }),
     },
-    'an error that a second try follows': {
+    'an error followed by a successful retry': {
       ...rawB,
       [`${hsmA}.log`]: raw(ofA.slice(0, -4)) + throttled,
       [`${hsmA}-2.log`]: raw(ofA.slice(-4)),
@@ -106,7 +106,7 @@ describe('a download', () => {
     }
   }
 
-  it('is incomplete with a token in any letter case', async () => {
+  it('is incomplete with a next-page token, whatever the letter case of its key', async () => {
     for (const rename of [
       (key: string) => key.replace(/\w/, (letter) => letter.toUpperCase()),
       (key: string) => key.toUpperCase(),
@@ -123,7 +123,8 @@ describe('a download', () => {
     const rows = ofA.map(({ text }) => `RESULTS\t@message\t${text}\n\n`).join('');
     return { ...rawB, [`${hsmA}.txt`]: `${status}\n${rows}STATISTICS\t5.0\t${total}.0\t999.0\n` };
   };
-  it('is complete with all rows as text', () => assertAudit(asText('Complete', ofA.length), true));
+  it('is complete with all rows of a query in text output', () =>
+    assertAudit(asText('Complete', ofA.length), true));
 
   const incomplete = {
     'a limited query as text': asText('Complete', 999),
@@ -145,7 +146,7 @@ describe('a download', () => {
       a: limited(ofA, all.length - 9),
       b: limited(ofB, all.length - 9),
     },
-    'a poll after earlier events': { a: filterPage(saved), poll: running },
+    'a running query after earlier events': { a: filterPage(saved), poll: running },
     'a raw log that ends in an error': { ...rawB, [`${hsmA}.log`]: raw(ofA) + readTimeout },
     'an error directly below an event': {
       ...rawB,

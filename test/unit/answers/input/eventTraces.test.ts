@@ -18,7 +18,7 @@ describe('text without a readable event', () => {
     'an event in UTF-32': 'Opcode : CN_WRAP_KEY\nKey Handle : 7'.replace(/./gs, '$&\0\0\0'),
     'the error of a download':
       'An error occurred (ThrottlingException) when calling the FilterLogEvents operation',
-    'a pointer of Git LFS': `version 1\noid sha256:${hashes[0]!.toString('hex')}\nsize 12345\n`,
+    'a Git LFS pointer': `version 1\noid sha256:${hashes[0]!.toString('hex')}\nsize 12345\n`,
     'an event below the command that fetched it': '$ aws logs get-log-events\nseq=7 op=CN_WRAP_KEY',
   };
   const harmless = {
@@ -37,7 +37,7 @@ describe('text without a readable event', () => {
     it(`may hide events if it is ${name}`, () => assert.equal(mayHideEvents(text), true));
 
   for (const [name, text] of Object.entries(harmless))
-    it(`hides none if it is ${name}`, () => assert.equal(mayHideEvents(text), false));
+    it(`hides no events if it is ${name}`, () => assert.equal(mayHideEvents(text), false));
 
   it('may hide events behind the header of a picture, or behind megabytes of other text', () => {
     for (const head of ['GIF89a', 'word '.repeat(5e5)])

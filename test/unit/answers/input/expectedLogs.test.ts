@@ -17,12 +17,12 @@ describe('a file without events among daily logs', () => {
     (await runCommand(['summary', 'logs'], { ...logs, [`logs/${name}`]: text })).complaints;
 
   for (const [what, name, text] of [
-    ['follows the last', `prod-${hsm}-99.dat`, 'Killed'],
+    ['follows the last log', `prod-${hsm}-99.dat`, 'Killed'],
     ['is titled like a report', `prod-${hsm}-99.dat`, '# CloudHSM logs for the audit report\n'],
     ['leaves a gap', `prod-${hsm}-10.dat`, ''],
-    ['is a placeholder of iCloud', `.prod-${hsm}-99.dat.icloud`, 'bplist00'],
+    ['is an iCloud placeholder', `.prod-${hsm}-99.dat.icloud`, 'bplist00'],
     ['has only zeroes', 'cloudhsm-2026-04-01.log', '\0'.repeat(4096)],
-    ['is the page of a proxy', 'export.json', '<!DOCTYPE html>\n<title>Sign in</title>'],
+    ['is a proxy’s sign-in page', 'export.json', '<!DOCTYPE html>\n<title>Sign in</title>'],
     ['is an error of the AWS CLI', 'latest', '\nUnable to locate credentials.'],
     ['is the only file of its HSM', 'hsm-zzzzzzzzzzz.pdf', '%PDF-1.4'],
   ] as const)
@@ -30,17 +30,17 @@ describe('a file without events among daily logs', () => {
       assert.match(await notesOn(name, text), /failed download/));
 
   for (const [what, name, text] of [
-    ['lies between logs whose numbers join', `prod-${hsm}-11.dat`, ''],
-    ['is for a day that the numbers run through', 'cloudhsm-2026-03-05.log', ''],
+    ['lies between logs whose sequence numbers are continuous', `prod-${hsm}-11.dat`, ''],
+    ['is for a day in which no sequence number is missing', 'cloudhsm-2026-03-05.log', ''],
     ['is a sidecar', `${hsm}.log:Zone.Identifier`, '[ZoneTransfer]'],
-    ['is our output in the making', 'audit-2026-04-01.json', ''],
-    ['is Vim’s test of the folder', '4913', ''],
+    ['is the still empty output file of this command', 'audit-2026-04-01.json', ''],
+    ['is Vim’s write-test file', '4913', ''],
     ['is a diary', '2026-04-01.txt', 'Two login errors, both expected.'],
   ] as const)
     it(`is skipped if it ${what}`, async () =>
       assert.match(await notesOn(name, text), /^.*: skipped: .*\n$/));
 
-  it('is judged without parsing the names of all logs again', () => {
+  it('is classified without parsing the names of all logs again', () => {
     let looks = 0;
     const places = new ExpectedLogs(
       Array.from({ length: 100 }, (_, at) => ({

@@ -54,7 +54,7 @@ describe('a binary file beside the logs', () => {
   }
 
   const suspect = {
-    'an event after its first UTF-16': [finder, Buffer.from(event)],
+    'an event after UTF-16 file names': [finder, Buffer.from(event)],
     'an event in UTF-16, far from its start': [finder, Buffer.alloc(200_000), wide(event)],
     'events in UTF-16 after a note': [Buffer.from('A note. '.repeat(9)), wide(event)],
     'a gzipped attachment': [compoundFile(thumbnail, gzipSync(event))],
@@ -63,7 +63,7 @@ describe('a binary file beside the logs', () => {
     'only noise and a name': [noiseOf(2000), wide(thumbnail)],
   };
   for (const [name, parts] of Object.entries(suspect)) {
-    it(`is a fault if it has ${name}`, async () => {
+    it(`is reported, not skipped, if it has ${name}`, async () => {
       const { complaints } = await runOnDisk(['summary', await folderWith(parts)]);
 
       assert.match(complaints, /other: (?!skipped)/);

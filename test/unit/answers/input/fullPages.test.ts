@@ -53,7 +53,7 @@ describe('pages of get-log-events @slow', () => {
         .join('\t'),
   };
   for (const [form, write] of Object.entries(forms)) {
-    it(`are incomplete as ${form} until one is not full`, async () => {
+    it(`are incomplete as ${form} until a page is not full`, async () => {
       const first = write(0, full);
       assert.equal(await isReported({ [hsm]: first }), true);
       assert.equal(await isReported({ [hsm]: first + write(full, 3) }), false);
@@ -87,7 +87,7 @@ describe('pages of get-log-events @slow', () => {
     assert.ok(await isReported({ [hsm]: json(0, full), copy }));
   });
 
-  it('are not seen in complete logs of other origins', async () => {
+  it('are not mistaken for complete logs of the same size from other sources', async () => {
     const messages = eventsFrom(0, 10_000).map(({ message }) => message);
     const page = messages.slice(0, full);
     const logGroup = '/aws/cloudhsm/cluster-abcdefghijk';
@@ -103,11 +103,11 @@ describe('pages of get-log-events @slow', () => {
       assert.equal(await isReported({ [file]: content }), false, file);
   });
 
-  it('are not continued by another HSM', async () => {
+  it('are not completed by a page of another HSM', async () => {
     assert.ok(await isReported({ [hsm]: json(0, full), 'hsm-bbbbbbbbbbb': json(full, 3) }));
   });
 
-  it('are full with 10,000 events, but not one event below or above the size', async () => {
+  it('count as full with 10,000 events, but not one event below or above the size limit', async () => {
     for (const count of [10_000, full - 1, full + 1])
       assert.equal(await isReported({ [hsm]: json(0, count) }), count === 10_000);
   });

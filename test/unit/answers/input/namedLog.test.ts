@@ -41,7 +41,7 @@ describe('the name of a stream whose HSMs are guessed', () => {
     }
   });
 
-  it('selects its keys', () => {
+  it('selects the keys of that stream in the Keys view', () => {
     const model = listedExplorer([stream(id)]);
     const { rows } = shownInventory(model, 'keys', 'hsm:0x');
     assert.notEqual(rows.length, 0);

@@ -61,12 +61,12 @@ describe('a log taken out of its container', () => {
       return new ClusterRecord([{ table, name: 'file' }]).hsms.map(({ name }) => name);
     };
 
-    it('tells them apart by their session handles if it names none', () => {
+    it('tells them apart by session handles if no record names a stream', () => {
       const hsms = hsmsWith(() => false);
       assert.equal(hsms.filter((name) => name.startsWith('hsm-0x')).length, streams.length);
     });
 
-    it('keeps their names if only its first record has none @slow', () => {
+    it('keeps their names if only the first record lacks one @slow', () => {
       assert.deepEqual(new Set(hsmsWith((index) => index > 0)), new Set(['file', ...streams]));
     });
   });
@@ -88,7 +88,7 @@ describe('a log taken out of its container', () => {
     }
   });
 
-  it('says in sentences what the container holds besides events', () => {
+  it('adds a note for each thing in the container that is not an event', () => {
     const control = JSON.stringify({ messageType: 'CONTROL_MESSAGE', logEvents: [] });
     const answer = (message: string): string =>
       JSON.stringify({ events: [{ timestamp: 1, message }] });
@@ -102,7 +102,7 @@ describe('a log taken out of its container', () => {
     assert.ok(notes.slice(2).every((note) => note.startsWith('line 3, ')));
   });
 
-  it('lists a hundred places with other text, and counts the rest', () => {
+  it('lists the first 100 places with other text, and counts the rest', () => {
     const texts = Array.from({ length: 103 }, (_, index) => `junk ${index}`);
     const messages = [events[0]?.message ?? '', ...texts];
     const text = JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) });

@@ -36,8 +36,8 @@ function track(
   return tracker.arrivals;
 }
 
-describe('the start of what Live adds', () => {
-  it('is after the newest event, and is named by the time of the last reading', () => {
+describe('the point from which Live marks events as new', () => {
+  it('is just after the newest event, and is labelled with the time of the last read', () => {
     assert.deepEqual(track(40, [loaded(24, { a: [0, 20] })]), {
       sinceUsecs: usecsOf(24),
       fromUsecs: usecsOf(20) + 1,
@@ -57,12 +57,12 @@ describe('the start of what Live adds', () => {
     assert.equal(track(24, states, ['a']).fromUsecs, usecsOf(23) + 1);
   });
 
-  it('stays if older events are read', () => {
+  it('does not move if older events are loaded', () => {
     const states = [loaded(24, { a: [23] }), loaded(24, { a: [5, 23], b: [10, 22] })];
     assert.equal(track(24, states).fromUsecs, usecsOf(23) + 1);
   });
 
-  it('includes what arrives while the logs are first read', () => {
+  it('precedes the events that arrive during the first read', () => {
     assert.equal(track(24, [undefined, loaded(24, { a: [20, 25] })]).fromUsecs, usecsOf(24) + 1);
   });
 });

@@ -187,7 +187,7 @@ describe('the logs of a cluster in the explorer', () => {
     ['is:failed', false],
     ['failed', true],
   ] as const) {
-    it(`are searched for ${text} in the time that is not read${isOffered ? ', once that is asked for' : ''}`, async () => {
+    it(`are searched for ${text} in the unread time range${isOffered ? ', on request' : ''}`, async () => {
       const logs = longLogs();
       const search = searched(text);
       await read(logs);
@@ -224,7 +224,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(storedText(await read(logs)), joinMessages(stored));
   });
 
-  it('fill a gap that is fetched again, or say that CloudWatch lacks its events too', async () => {
+  it('fill a gap when it is fetched again, or report that CloudWatch lacks those events too', async () => {
     const source = new OneHsm(stored.filter((_, index) => index < 100 || index > 103));
     const logs = logsOf(source);
     const { edition } = await read(logs);
@@ -240,7 +240,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(said(logs), '');
   });
 
-  it('come from the disk when offline, together with the error', async () => {
+  it('are read from the cache when offline, and the error is still reported', async () => {
     const source = new OneHsm(stored);
     await read(logsOf(source));
     const { asked } = source;
@@ -251,7 +251,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.deepEqual([told.at(-1)!.progressText, source.asked], ['As fetched earlier', asked]);
   });
 
-  it('add each new event once, and say that they are polling', async () => {
+  it('receive each new event once in Live, with a note that it is polling', async () => {
     const ahead = Date.now() - stored.at(-1)!.timestamp;
     const recent = stored.map((event) => ({ ...event, timestamp: event.timestamp + ahead }));
     const source = new OneHsm(recent.slice(0, -3));
@@ -300,18 +300,18 @@ describe('the notes on a tail', () => {
   for (const [what, following, words] of [
     ['its cost', { state: live }, /AWS charges for each minute/],
     [
-      'what is waited out',
+      'the error that is being retried',
       { state: { ...live, trouble: new HumanError('Sign in.') } },
       /^Sign in\. Retrying/,
     ],
     [
-      'that only some events come live',
+      'that Live Tail delivers only a sample of the events',
       { state: { ...live, isSampled: true } },
       /Above 500 events/,
     ],
     ['late events', { state: live, late: { count: 2, last: 0 } }, /2 events arrived late.*1970/],
   ] as const) {
-    it(`say ${what}`, () => {
+    it(`mention ${what}`, () => {
       assert.match(
         tailNotes({ viewer, ...following })
           .map((note) => textOf(note.content))

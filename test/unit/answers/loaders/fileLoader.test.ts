@@ -50,7 +50,7 @@ describe('files in the explorer', () => {
     assert.deepEqual(notes, []);
   });
 
-  it('free an unpacked archive on a reload and on closing, unless it is held @slow', async () => {
+  it('free an unpacked archive on reload and on close, unless it is still in use @slow', async () => {
     const archive = write('logs.zip', zipOf({ 'audit.log': Buffer.alloc(6e6, raw) }));
     const [files, tab] = [new FileLoader(() => [archive]), new AbortController()];
     const editions: LoadedLogs[] = [];
@@ -87,7 +87,7 @@ describe('files in the explorer', () => {
     }
   });
 
-  it('say which HSM wrote an event: by its record, or by the name of the file', async () => {
+  it('take the HSM of an event from its record, or from the file name', async () => {
     const form = recordForms.find(({ says }) => says.stream)!;
     const [{ log }] = (await read(write('events.json', form.write(events)))).logs as [
       LoadedLogs['logs'][number],
@@ -100,7 +100,7 @@ describe('files in the explorer', () => {
     assert.equal(named?.name, 'hsm-a4tzqk7wnme');
   });
 
-  it('give a record without a name to the only HSM of its file', async () => {
+  it('assign a record without a stream name to the only HSM in its file', async () => {
     const own = events.filter(({ stream }) => stream === events[0]!.stream);
     const records = own.map(({ message, stream }, at) => ({
       message,
@@ -113,7 +113,7 @@ describe('files in the explorer', () => {
     );
   });
 
-  it('show no password of the text between events', async () => {
+  it('mask passwords in the text between events', async () => {
     const { notes } = await read(
       write('a.log', `login --password s3cretWord\n\n${raw.toString()}`),
     );
@@ -132,7 +132,7 @@ describe('files in the explorer', () => {
     assert.match(notes[0]!, /^notes\.txt: /);
   });
 
-  it('of one name in two folders are not taken for one HSM', async () => {
+  it('with the same name in two folders are not treated as one HSM', async () => {
     write('one/audit.log', raw);
     write('two/audit.log', raw);
     const names = (await read(folder)).logs.map(toExploredLog).map(({ name }) => name);
@@ -149,7 +149,7 @@ describe('files in the explorer', () => {
     assert.match(notes.join(), /1 event .* could not be understood/);
   });
 
-  it('that cannot be read hide none of the others', async function () {
+  it('that cannot be read do not prevent reading the others', async function () {
     skipOnWindows(this, 'links');
     write('hsm-a.log', raw);
     const gone = path.join(folder, 'gone.log');

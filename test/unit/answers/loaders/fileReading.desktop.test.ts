@@ -46,7 +46,7 @@ describe('reading files on a desktop', () => {
     );
   });
 
-  it('tells a rotated file from one that has grown on such a drive', () => {
+  it('distinguishes a rotated file from a grown one on a drive without file ids', () => {
     dropFileIds();
     const bytes = openBytes(save('a.log', 'old'));
     bytes.head(3);
@@ -57,7 +57,7 @@ describe('reading files on a desktop', () => {
     assert.throws(() => bytes.fill(new Uint8Array(3), 0), ChangedFile);
   });
 
-  it('names the command line when the heap is full', async () => {
+  it('suggests the command line when the heap is full', async () => {
     const files = [1, 2].map((seed) =>
       save(`${seed}.json`, JSON.stringify({ timestamp: 1, message: auditLogText(1, seed) })),
     );

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setImmediate as settled } from 'node:timers/promises';
 import { LoadQueue } from '../../../../src/answers/loaders/loadQueue';
 
-describe('the turns of tabs', () => {
+describe('the queue of loading tabs', () => {
   let turns: LoadQueue;
   let shown: readonly string[];
   /** The tabs that are reading, each with a function that finishes it. */
@@ -31,7 +31,7 @@ describe('the turns of tabs', () => {
   }
 
   for (const isShared of [true, false]) {
-    it(`go to the visible tab first, among those of ${isShared ? 'one cluster' : 'several'}`, async () => {
+    it(`serves the visible tab first, among tabs of ${isShared ? 'one cluster' : 'several clusters'}`, async () => {
       const logs = {};
       shown = ['a'];
       const both = Promise.all([open('a', logs), open('b', isShared ? logs : {})]);

@@ -79,7 +79,7 @@ describe('a search for a label', () => {
     }
   });
 
-  it('gives no answer for an unknown label, or without a key list @slow', async () => {
+  it('exits with 2 for an unknown label, or without a key list @slow', async () => {
     for (const command of commands) {
       const words = [...command, '--where', 'key:tls-rot'];
       const unknown = await run(...words);
@@ -93,7 +93,7 @@ describe('a search for a label', () => {
     }
   });
 
-  it('leaves the key that now has a reused handle out of an earlier state', async () => {
+  it('does not match an earlier key with the same handle in state --at', async () => {
     const { output } = await run('decode', '--format', 'ndjson', '--where', 'key:7');
     const at = /"time":"([^"]+)"/.exec(output)?.[1] ?? '';
     const handles = async (search: string) =>
@@ -115,7 +115,7 @@ describe('a search for a label', () => {
       );
   });
 
-  it('waits for the replay in the explorer, and then says what is wrong', () => {
+  it('waits for the replay in the explorer before it reports an unknown label', () => {
     const model = labelledExplorer(labelledCluster);
     const early = atOnce(model.search('key:tls-rot'));
     assert.deepEqual(
@@ -145,7 +145,7 @@ describe('a search for a label', () => {
 });
 
 describe('labels beside handles', () => {
-  it('are in the rows of the explorer for the listed life only', () => {
+  it('appear in the explorer’s rows only for the listed key, not an earlier one with its handle', () => {
     const model = explorer();
     atOnce(model.search('key:7'));
     assert.deepEqual(
@@ -187,7 +187,7 @@ describe('labels beside handles', () => {
     );
   });
 
-  it('are in the table of decode, also among events that print alike', async () => {
+  it('are in the table of decode, also in a long run of similar events', async () => {
     const script = Array.from({ length: 300 }, (_, at) => `${at + 1} a 1.1 GENERATE_KEY ${at + 1}`);
     const [log = ''] = scriptedTexts(script).values();
     const files = { 'a.log': log, '-': keyList([plainKey(1, 'first'), plainKey(250, 'late')]) };

@@ -39,7 +39,7 @@ function timeOf(cluster: SimulatedCluster, secondsLater = 0): string {
   return new Date(Number(cluster.now / 1000n) + secondsLater * 1000).toISOString();
 }
 
-/** Follows a link in the details of the newest client line, and gives their text. */
+/** Follows a link in the details of the newest client line, and returns the text of those details. */
 function follow(model: ExplorerModel, link: string): string {
   atOnce(model.search('what:client'));
   const parts = model.details(1)!.paragraphs.flat();
@@ -91,7 +91,7 @@ describe('client lines in the explorer', () => {
     assert.match(lines.map(sentenceOf).join('\n'), /^signing_app: Login failed.*3×.*\napp\.log/);
   });
 
-  it('fold retries, and count what the search selects', () => {
+  it('are folded if they are retries, and counted only if they match the search', () => {
     const cluster = smallCluster();
     const lines = Array.from({ length: 40 }, (_, at) =>
       connecting(`10.0.${1 + (at % 2)}.10`, { time: timeOf(cluster, at + 1) }),
@@ -138,7 +138,7 @@ describe('client lines in the explorer', () => {
     assert.deepEqual(top('key:1199', 'Key'), ['key:1199', '1', 1195]);
   });
 
-  it('count no normal start as a retry, and say when the retries ended', () => {
+  it('do not count a normal start as a retry, and say when the retries ended', () => {
     const cluster = smallCluster();
     const start = (minute: number, attempts = 1): readonly string[] =>
       Array.from({ length: attempts + 1 }, (_, at) =>
@@ -157,7 +157,7 @@ describe('client lines in the explorer', () => {
     );
   });
 
-  it('that fail now take the banner from an earlier incident, and are listed in Findings', () => {
+  it('take the banner from an earlier incident while they still fail, and are listed in Findings', () => {
     const cluster = smallCluster();
     const client = cluster.connect().logIn('payments_app');
     client.exportKey(client.makeTokenKey(), client.makeTokenKey());
@@ -196,7 +196,7 @@ describe('client lines in the explorer', () => {
     }
   });
 
-  it('have their failures in Findings without an audit log', () => {
+  it('have their failures listed in Findings even without an audit log', () => {
     const model = explored(new SimulatedCluster(1), [clientRecord({ message: refusal })]);
     const { notes, failures } = shownFindings(model);
     assert.match(textOf(notes[0]?.content), /^These are the failures in the client logs/);
@@ -207,7 +207,7 @@ describe('client lines in the explorer', () => {
     assert.equal(buildFindingsBadge(model.facts, model.selection)?.label, '1 client failure');
   });
 
-  it('rank a cause above the code that it makes calls return', () => {
+  it('rank the cause of a failure above the return code that it produces', () => {
     const call = [clientRecord({ message: refusal }), clientRecord()];
     const { findings } = explored(new SimulatedCluster(1), [
       clientRecord(),
@@ -220,7 +220,7 @@ describe('client lines in the explorer', () => {
     );
   });
 
-  it('show each answer of a tool as printed, below its command', () => {
+  it('show each response of a tool as printed, below its command', () => {
     const failure = 'HSM Error: Invalid object handle is passed to this operation';
     const lines = [7, 8].flatMap((key) => [
       `Command: deleteKey -k ${key}`,
@@ -236,7 +236,7 @@ describe('client lines in the explorer', () => {
     assert.match(textOf(model.overview.findings[0]?.content), /: 2 failures\. /);
   });
 
-  it('count a fault and its consequence once, apart from the same message elsewhere', () => {
+  it('count an error and its consequence as one failure, and the same message elsewhere as another', () => {
     const noKey = 'The private key was not found at: pkcs11:object=web';
     const refused = '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:';
     const model = explored(new SimulatedCluster(1), [noKey, refused, '$ openssl req', noKey]);
@@ -265,7 +265,7 @@ describe('client lines in the explorer', () => {
   describe('that report one error', () => {
     const logged = (second: number, text: string) => `2026-03-12 03:12:0${second},250 ${text}`;
     const errors: Readonly<Record<string, readonly [lead: RegExp, ...lines: string[]]>> = {
-      'a trace of Java': [
+      'a Java stack trace': [
         /^PKCS11Exception: CKR_PIN_LOCKED/,
         logged(2, 'ERROR [main] shop.Checkout - no receipt'),
         'java.lang.IllegalStateException: no signature',
@@ -274,13 +274,13 @@ describe('client lines in the explorer', () => {
         '\tat shop.Signer.needle(Signer.java:40)',
         '\t... 12 more',
       ],
-      'a trace that names no HSM': [
+      'a stack trace that names no HSM': [
         /^SQLException/,
         logged(2, 'ERROR [main] shop.Orders - no order'),
         'java.sql.SQLException: closed',
         '\tat shop.Orders.needle(Orders.java:3)',
       ],
-      'two tracebacks of Python': [
+      'two Python tracebacks': [
         /^PyKCS11.PyKCS11Error/,
         'Traceback (most recent call last):',
         '  File "/srv/sign.py", line 4, in needle',
@@ -292,7 +292,7 @@ describe('client lines in the explorer', () => {
         '    stop("cannot sign")',
         'RuntimeError: no signer',
       ],
-      'a panic of Go': [
+      'a Go panic': [
         /^panic/,
         'panic: pkcs11: 0xA4: CKR_PIN_LOCKED',
         'goroutine 1 [running]:',
@@ -311,8 +311,8 @@ describe('client lines in the explorer', () => {
       (line: string) => JSON.stringify({ log: `${line}\n`, time: '2026-03-12T03:12:02.250Z' }),
     ];
     for (const [name, [lead, ...lines]] of Object.entries(errors)) {
-      it(`are one row that reads downwards: ${name}`, () => {
-        // So many lines are matched by patterns instead of being decoded.
+      it(`are shown as one row, in their original order: ${name}`, () => {
+        // With this many lines, the search matches patterns instead of decoding each line.
         const before = Array<string>(500).fill(logged(1, 'INFO [main] shop.Host - waiting'));
         const after = logged(3, 'INFO [main] shop.Host - stopped');
         for (const wrap of wrappers) {
@@ -338,7 +338,7 @@ describe('client lines in the explorer', () => {
     });
   });
 
-  it('are read once for a word, whatever filters are added', () => {
+  it('are not read again when a filter is added to a text search', () => {
     const log = atOnce(
       indexClientLog([clientRecord(), connecting('10.0.1.10'), 'done'].join('\n')),
     );
@@ -377,13 +377,13 @@ describe('client lines in the explorer', () => {
     }
   });
 
-  it('lead from an address to the events of its HSM', () => {
+  it('link from an IP address to the events of its HSM', () => {
     const model = explored(smallCluster(), [connecting('10.0.1.10')]);
     assert.match(follow(model, 'Show its events'), /10\.0\.1\.10 is now the address of hsm-aaaa/);
     assert.match(model.overview.coverage.count, /^[1-9]\d* of \d+ events, 1 client line$/);
   });
 
-  it('lead from a failed call by its cause to the life of the key', () => {
+  it('link from a failed call to the history of the key that caused it', () => {
     const cluster = smallCluster();
     const application = cluster.connect().logIn('payments_app');
     const key = application.makeTokenKey();
@@ -402,7 +402,7 @@ describe('client lines in the explorer', () => {
     );
   });
 
-  it('lead from a failed login to the refusal, and warn of a clock that is off', () => {
+  it('link from a failed login to its audit event, and warn of clock skew', () => {
     const cluster = smallCluster();
     const lines = [100, 170, 400].map((pause) => {
       cluster.pass(pause);

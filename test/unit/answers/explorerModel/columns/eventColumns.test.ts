@@ -25,7 +25,7 @@ describe('the columns of many small logs', () => {
 });
 
 describe('the columns of a log without times', () => {
-  it('hold its events within a search of all times', () => {
+  it('include all events in an unbounded time range', () => {
     const log = AuditLog.of(auditLogText(20, 3).replace(/^Time:.*\n/gm, ''));
     const events = new EventColumns();
     atOnce(events.read([{ log, table: log.table, name: 'hsm' }]));

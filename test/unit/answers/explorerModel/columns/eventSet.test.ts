@@ -4,14 +4,14 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { EventSet } from '../../../../../src/answers/explorerModel/columns/eventSet';
 
 describe('a set of events', () => {
-  it('knows its first and last place, also at the edges of a word', () => {
+  it('returns its first and last position, also at the edges of a 32-bit word', () => {
     for (const first of [0, 31, 32])
       for (const last of [32, 63, 64])
         assert.deepEqual(new EventSet(first, last + 1).ends(), [first, last]);
     assert.deepEqual(new EventSet(5, 5).ends(), []);
   });
 
-  it('holds the same places as a list, wherever its ranges begin and end', () => {
+  it('holds the same positions as a plain array, for any range', () => {
     const length = 100;
     const range = fc.tuple(fc.nat(length), fc.nat(length));
     const values = fc.uint32Array({ max: 2, minLength: length, maxLength: length });

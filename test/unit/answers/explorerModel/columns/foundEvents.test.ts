@@ -29,7 +29,7 @@ describe("a search in the explorer's columns", () => {
   const stories = recordLogs(clusterStory().events).map(({ log }) => log);
   const [story = AuditLog.of('')] = stories;
 
-  it('finds a number, bare or in a field, where the decoded events have it @slow', () => {
+  it('matches a number, bare or in a field, in the same events as a search of decoded events @slow', () => {
     const logs = fc.oneof(
       auditLogs.map(({ text }) => AuditLog.of(text)),
       fc.constantFrom(...stories),
@@ -67,7 +67,7 @@ describe("a search in the explorer's columns", () => {
     );
   });
 
-  it('finds a user id in hexadecimal too, as the text and the command line do', () => {
+  it('finds a user id in hexadecimal too, as the text view and the command line do', () => {
     const log = AuditLog.of(`${story.eventText(0)}\nUser id : 48879`);
     for (const text of ['48879', '0xbeef']) {
       assert.deepEqual(explored(log).find(text), [0]);
@@ -75,7 +75,7 @@ describe("a search in the explorer's columns", () => {
     }
   });
 
-  it("finds digits of an HSM's name, as the text and the command line do", () => {
+  it("finds digits of an HSM's name, as the text view and the command line do", () => {
     const name = 'hsm-a765432b';
     const expected = findMatchingRows(parseSearch('765432', clock), { table: story.table, name });
     assert.equal(expected.length, story.length);

@@ -89,7 +89,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('says how many events Show events finds, and keeps all its incidents meanwhile @slow', () => {
+  it('labels Show events with the number of matches, and keeps all incidents listed after a click @slow', () => {
     const model = explore(withReview('{}', audit().incidents[1]!, 'Planned'));
     const { incidents, reviewed } = shownFindings(model).verdict!;
     const badge = badgeOf(model);
@@ -107,7 +107,7 @@ describe('the Findings view', () => {
     }
   });
 
-  it("dates today's incidents, and counts the changes that a row stands for @slow", () => {
+  it("dates today's incidents as Today, and counts the similar changes that a row groups @slow", () => {
     const { incidents, changes } = shownFindings(
       explore('{}', Date.UTC(2026, 3, 16, 23, 59)),
     ).verdict!;
@@ -121,7 +121,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('keeps what audit --where keeps, but every incident whole @slow', () => {
+  it('filters like audit --where, but shows each matching incident in full @slow', () => {
     const [model, view, whole] = [explore(), new FindingsModel(), audit()];
     for (const search of ['key:262155', 'by:backup_officer', 'is:failed', 'user:signing_app']) {
       atOnce(model.search(search));
@@ -186,7 +186,7 @@ describe('the Findings view', () => {
     assert.equal(badgeOf(model)?.label, `${rest.length - 2} incidents to review`);
   });
 
-  it('never says that nothing is failing if the failure is only hidden or closed @slow', () => {
+  it('still reports an unresolved failure that is hidden by the search, reviewed or excepted @slow', () => {
     const now = (model: ExplorerModel) => shownFindings(model).groups[0];
     const model = explore();
     assert.deepEqual(now(model), { group: 'now', title: 'Unresolved when the log ends (1)' });
@@ -199,7 +199,7 @@ describe('the Findings view', () => {
     assert.match(now(explore(JSON.stringify({ exceptions })))?.note ?? '', /^Excepted, but unre/);
   });
 
-  it('offers no exception for missing events, without a subject, or after a review @slow', () => {
+  it('offers no exception for an incident that is reviewed, has no subject or is about missing events @slow', () => {
     const unoffered = (rules: string, own = logs) => {
       const { incidents, reviewed } = shownFindings(explore(rules, undefined, own)).verdict!;
       return [...incidents.items, ...reviewed.items]
@@ -220,7 +220,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('says what a part of a cluster cannot show, and offers the rest', () => {
+  it('lists the rules that a partly read log leaves untested, and offers to read the rest', () => {
     const model = explore();
     const unread = [{ from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 }];
     model.setState({ isReading: false, progressText: '', canFetch: true, live: 'off', unread });
@@ -233,7 +233,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('lists each assumption with how the log bears it out', () => {
+  it('lists each assumption with the evidence for it in the log', () => {
     const model = explore();
     atOnce(model.checkRules());
     const { assumptions, assumed } = shownFindings(model).verdict!;
@@ -270,7 +270,7 @@ describe('the Findings view', () => {
     assert.match(coverageOf(paged), /Not everything could be audited/);
   });
 
-  it('says that certificate events alone were not tested', () => {
+  it('says that nothing was tested if the log has only certificate events', () => {
     const model = emptyExplorer(smallCluster());
     atOnce(
       model.setLogs(
@@ -288,7 +288,7 @@ describe('the Findings view', () => {
     assert.equal(badgeOf(model), undefined);
   });
 
-  it('says what was looked for if there is nothing to report, and never before it has looked', () => {
+  it('lists the tested rules when no incident is open, and gives no all-clear before they have run', () => {
     const cluster = smallCluster();
     const model = emptyExplorer(cluster);
     assert.match(notesOf(shownFindings(model)), /^Nothing was tested/);
@@ -318,7 +318,7 @@ describe('the Findings view', () => {
     assert.equal(shownFindings(quiet).verdict?.allClear?.title, 'No event matches the search');
   });
 
-  it('puts only the first of very many incidents into words, and the others on request', () => {
+  it('shows the first 50 of many incidents, and more on request', () => {
     const cluster = smallCluster();
     for (let attempt = 0; attempt < 120; attempt++) {
       cluster.pass(2 * 3600);

@@ -16,7 +16,7 @@ describe('the links in the sentence of a finding', () => {
     'Someone shared 8 keys (7, 8, 9 and 7 more).': 'key:7 key:8',
   };
   for (const [sentence, terms] of Object.entries(cases)) {
-    it(`are only its users, keys and HSMs: ${sentence}`, () => {
+    it(`cover only its users, keys and HSMs: ${sentence}`, () => {
       const words = linked(sentence);
       assert.equal(toPlainText(words), sentence);
       assert.equal(words.flatMap(({ term }) => term ?? []).join(' '), terms);

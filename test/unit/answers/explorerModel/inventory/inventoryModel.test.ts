@@ -134,7 +134,7 @@ describe('the Users and Keys views of the sample @slow', () => {
     assert.match(shown.empty!.action!.id, /^search until:2026-04-0/);
   });
 
-  it('sum up session keys, deleted keys and deleted users below the table', () => {
+  it('summarise session keys, deleted keys and deleted users below the table', () => {
     const titles = (kind: 'users' | 'keys', search = '') =>
       shownInventory(model, kind, search).shown.groups.map(({ title }) => title);
     assert.match(titles('keys').join(), /^\d deleted keys?,\d+ session keys$/);
@@ -193,7 +193,7 @@ describe('the Users and Keys views', () => {
     assert.equal(shownInventory(model, 'users', 'user:vet*').rows[0]!.mfa, 'On');
   });
 
-  it('say how well a list fits, that it is partial, and that its time is assumed', () => {
+  it('say how well a list matches the log, that it is partial, and that its time is assumed', () => {
     const partial = { '/lists/keys.json': keyList([plainKey(whole, 'tls-root')], 12) };
     const { said, shown } = shownInventory(listedExplorer(logs, partial), 'keys');
     assert.equal(
@@ -267,14 +267,14 @@ describe('the Users and Keys views', () => {
     assert.deepEqual([toPlainText(key!.on!.content), key!.on!.tone], ['At least 1', undefined]);
   });
 
-  it('show a lockout that only the wrong passwords suggest', () => {
+  it('show an inferred lockout after five wrong passwords', () => {
     const wrong = [1, 2, 3, 4, 5].map((one) => `${one * 10} a 2.1 LOGIN bob !163`);
     const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', ...wrong));
     const { content, tone } = shownInventory(model, 'users').cells[0]!.locked!;
     assert.deepEqual([content, tone], [[{ text: 'Yes', look: 'inferred' }], 'warning']);
   });
 
-  it('mark the key that a rule finds once its list is added', () => {
+  it('mark a key that breaks a label rule once the key list is added', () => {
     const rule = { id: 'own', level: 'high', title: 'Root', table: 'currentKeys' };
     const rules = readRules(JSON.stringify({ rules: [{ ...rule, where: { label: 'tls-*' } }] }));
     const marked = (listings = {}) => {
@@ -294,7 +294,7 @@ describe('the Users and Keys views', () => {
     assert.deepEqual(marked({ keys }), [`In an incident (high): Root: key tls-root ${whole}`]);
   });
 
-  it('name a user who is gone without a deletion', () => {
+  it('name a user who disappeared without a logged deletion', () => {
     const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob !206'));
     const { shown } = shownInventory(model, 'users');
     assert.match(toPlainText(shown.notes[0]!.content), /^No HSM has bob any more/);

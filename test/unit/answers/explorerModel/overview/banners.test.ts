@@ -16,7 +16,7 @@ import {
 import { opcodes as codes, responses } from '../../../../fixtures/sample/codes';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
 
-describe('what matters in the explorer', () => {
+describe('the banners and chart of the explorer', () => {
   it('names who tries the old password, since when, and who changed it', () => {
     const cluster = smallCluster();
     const [first] = cluster.hsms;
@@ -62,7 +62,7 @@ describe('what matters in the explorer', () => {
     );
   });
 
-  it('puts a gap under its own day, and leaves out those of other HSMs', () => {
+  it('shows a gap under the day it occurred, and hides it if its HSM is filtered out', () => {
     const cluster = smallCluster();
     const hsm = cluster.hsms[0]!;
     const lost = hsm.events.at(-2);
@@ -79,7 +79,7 @@ describe('what matters in the explorer', () => {
     assert.doesNotMatch(kinds(`-hsm:${hsm.name}`), /end|start/);
   });
 
-  it('leads from the count of missing events to each gap in turn, whatever the search', () => {
+  it('steps from the count of missing events to each gap in turn, whatever the search', () => {
     const cluster = clusterStory();
     const { events } = cluster.hsms[0]!;
     const lost = [events.at(-3), events[20]];
@@ -119,13 +119,13 @@ describe('what matters in the explorer', () => {
     );
   });
 
-  it('says where a key came from a backup, and where its HSM was deleted', () => {
+  it('marks in a key’s lanes where it came from a backup and where an HSM was deleted', () => {
     const { chart } = atOnce(exploredCluster(clusterStory()).search('key:262145'));
     const words = chart?.lanes.flatMap(({ before, after }) => before ?? after ?? []);
     assert.deepEqual(words, ['HSM deleted', 'from a backup']);
   });
 
-  it('leads from an inferred name to the login that it rests on', () => {
+  it('links an inferred user name to the login that it was inferred from', () => {
     const cluster = smallCluster();
     const key = cluster.connect(cluster.hsms[0]).logIn('signing_app').makeSessionKey();
     const model = exploredCluster(cluster);
@@ -140,7 +140,7 @@ describe('what matters in the explorer', () => {
     assert.equal(link?.text, `the login at ${lines[0]?.time}`);
   });
 
-  it('numbers the raw text as its line counts, on however many HSMs', () => {
+  it('numbers the raw text by repeats of the action, not by its copies on other HSMs', () => {
     const cluster = smallCluster();
     for (let count = 0; count < 3; count++) cluster.connect().logIn('backup_officer');
     const model = exploredCluster(cluster);
@@ -148,7 +148,7 @@ describe('what matters in the explorer', () => {
     assert.equal(model.details(1)?.rawTitle, 'Raw text, 3 of 3');
   });
 
-  it('tells apart the keys that had one handle', () => {
+  it('shows a separate lifetime for each key that reused a handle', () => {
     const cluster = smallCluster();
     for (const seconds of [20n, 40n]) {
       for (const opcode of [codes.generateKey, codes.destroyObject]) {
@@ -161,7 +161,7 @@ describe('what matters in the explorer', () => {
     assert.deepEqual(said.match(/after \d+/g), ['after 40', 'after 20']);
   });
 
-  it('names a typed time in the menu of times', () => {
+  it('shows a typed time range as the selected item of the time menu', () => {
     const model = exploredCluster(smallCluster());
     const chosen = (search: string) =>
       atOnce(model.search(search)).times.find(({ isChosen }) => isChosen)?.label;
@@ -190,7 +190,7 @@ describe('what matters in the explorer', () => {
     }
   });
 
-  it('says what is missing, and between which lines', () => {
+  it('reports the number of missing events, and marks where the gap starts and ends', () => {
     const cluster = smallCluster();
     const [first, second] = cluster.hsms;
     const from = cluster.now;
@@ -234,7 +234,7 @@ describe('what matters in the explorer', () => {
 });
 
 describe('the sentence of an event', () => {
-  it('says what has happened for every operation that is known', () => {
+  it('is complete and in plain words for every known operation', () => {
     const rows = [
       ...opcodes.map(({ name }) => ({ name, isCertificate: false })),
       ...certificateOperations.map(({ name }) => ({ name, isCertificate: true })),

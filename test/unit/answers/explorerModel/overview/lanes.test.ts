@@ -22,7 +22,7 @@ function chartOf(search: string) {
 }
 
 describe('the chart of one stream', () => {
-  it('spans that stream, whatever else is searched for', () => {
+  it('spans that stream’s events, whatever else is searched for', () => {
     for (const more of ['', 'opcode:CN_LOGOUT', 'since:2020-01-01']) {
       const { from, to, lanes } = chartOf(`hsm:"${labHsm(19)}" ${more}`);
       assert.deepEqual([from, to], [dayOf(19), dayOf(19) + 5001]);
@@ -36,7 +36,7 @@ describe('the chart of one stream', () => {
 });
 
 describe('the lanes of many HSMs', () => {
-  it('are those of the searched HSM, of gaps and of the latest, and one for the rest', () => {
+  it('show the searched HSMs, those with gaps and the latest, and merge the rest into one', () => {
     const { lanes } = chartOf(`hsm:${labHsm(0)},${labHsm(19)}`);
     assert.deepEqual(
       lanes.map(({ name }) => name),
@@ -45,7 +45,7 @@ describe('the lanes of many HSMs', () => {
     assert.equal(lanes.at(-1)?.spans.length, 13);
   });
 
-  it('are as few in the history of a user', () => {
+  it('are limited to eight in a search for a user too', () => {
     assert.equal(chartOf('user:app').lanes.length, 8);
   });
 

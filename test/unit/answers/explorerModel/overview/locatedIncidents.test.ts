@@ -46,7 +46,7 @@ describe('the incidents in the explorer', () => {
     }));
   });
 
-  it('take one line, which shows the audit’s first incident, its date and a count of the others', () => {
+  it('are summarised in one banner, with the first incident, its date and a count of the others', () => {
     const [top, ...rest] = audited();
     const { overview } = explore(logs);
     assert.equal(bannerOf(overview), `${top?.headline} and ${rest.length} more`);
@@ -82,7 +82,7 @@ describe('the incidents in the explorer', () => {
     assert.match(textOf(fact?.value), /^Step (\d) of \1 · signing_app exported key 262155, after /);
   });
 
-  it('are only those that the search touches', () => {
+  it('are limited to those that match the search', () => {
     const model = explore(logs);
     const found = (search: string) => bannerOf(atOnce(model.search(search)));
     assert.equal(found('opcode:CN_BACKUP_END'), '');

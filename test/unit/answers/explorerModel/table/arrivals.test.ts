@@ -32,7 +32,7 @@ function tableOf(model: ExplorerModel): readonly string[] {
 }
 
 describe('the events that Live adds', () => {
-  it('fold only with each other, beyond a line that says since when', () => {
+  it('fold only with each other, and are separated from older events by a “New since” line', () => {
     const model = liveTab([0, 10, 20, 25, 26], 24);
     assert.deepEqual(tableOf(model), [
       'day',
@@ -49,7 +49,7 @@ describe('the events that Live adds', () => {
     ]);
   });
 
-  it('include an event that was logged before Live began, and arrived after', () => {
+  it('include an event that was logged before Live began but arrived later', () => {
     assert.deepEqual(tableOf(liveTab([0, 23], 24, 1)), [
       'day',
       'signer: Logged in',
@@ -58,7 +58,7 @@ describe('the events that Live adds', () => {
     ]);
   });
 
-  it('keep that line under their own day', () => {
+  it('have the “New since” line under the day on which Live began', () => {
     assert.deepEqual(tableOf(liveTab([50, 65], 55)), [
       'day',
       'signer: Logged in',
@@ -68,7 +68,7 @@ describe('the events that Live adds', () => {
     ]);
   });
 
-  it('get no line until the first has come', () => {
+  it('get no “New since” line until the first one arrives', () => {
     assert.deepEqual(tableOf(liveTab([0, 10], 24)), ['day', 'signer: Logged in 2× since 23:00:00']);
   });
 });

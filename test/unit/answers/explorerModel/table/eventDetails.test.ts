@@ -11,7 +11,7 @@ describe('the details of an event in the explorer', () => {
     );
   });
 
-  it('have the raw text unchanged', () => {
+  it('include the raw text unchanged', () => {
     const text = loginOf('alice');
     const { raw } = exploredText(text).details(1)!;
     assert.equal(raw.map((parts) => parts.map((part) => part.text).join('')).join('\n'), text);

@@ -29,7 +29,7 @@ describe('an event without a time in the explorer', () => {
     assert.match(model.copy([1]), /^no time\tbob\t/);
   });
 
-  it('does not lend another event’s time to its fold', () => {
+  it('does not give its folded row a start time taken from another event', () => {
     const model = logins('alice', 'bob?', 'bob', 'bob');
     assert.equal(model.copy([1]), '2 March 2026, 09:03:00.000000 UTC\tbob\tLogged in (3×)\thsm-a');
   });
@@ -41,12 +41,12 @@ describe('a folded row', () => {
       ({ repeated }) => repeated?.content,
     );
 
-  it('gives the interval only if that holds for its whole time', () => {
+  it('shows the interval only if the events are evenly spaced throughout', () => {
     assert.deepEqual(rhythmOf(0, 7, 15, 21, 28), ['since 09:00:00, every 7 s']);
     assert.deepEqual(rhythmOf(0, 2, 4, 6, 240, 242, 244), ['since 09:00:00']);
   });
 
-  it('gives no interval if a single pause differs from the others', () => {
+  it('shows no interval if a single pause differs from the others', () => {
     const regular = Array.from({ length: 100 }, (_, round) => round * 120);
     assert.deepEqual(rhythmOf(...regular), ['since 09:00:00, every 2 min']);
     assert.deepEqual(rhythmOf(...regular, 99 * 120 + 20), ['since 09:00:00']);

@@ -21,7 +21,7 @@ describe('a hover in the raw text of the explorer', () => {
     assert.match(hoverOn('CN_LOGIN', refusal), /The login of \*\*mallory\*\* failed/);
   });
 
-  it('joins no text across a blank line', () => {
+  it('does not combine fields across a blank line', () => {
     const pieces = refusal.replace('Response', '\n$&');
     const opcode = hoverOn('CN_LOGIN', pieces);
     assert.match(opcode, /^\*\*User login\*\*/);

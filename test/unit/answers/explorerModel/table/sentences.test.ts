@@ -40,7 +40,7 @@ describe("the explorer's rows", () => {
     );
   });
 
-  it('name no wrapping key that could belong to an export or an import', () => {
+  it('name no wrapping key if it could belong to either an export or an import', () => {
     assert.deepEqual(
       rows('0 a 1.3 WRAP_KEY 7', '0.1 a 1.3 NIST_AES_WRAP 6', '0.2 a 1.3 UNWRAP_KEY 8'),
       ['Exported key 7', 'Used wrapping key 6', 'Imported key 8'],
@@ -58,7 +58,7 @@ describe("the explorer's rows", () => {
     assert.equal(findWrappingKey(table, 1), 6);
   });
 
-  it('show one disconnection that three HSMs record, apart from that of another login', () => {
+  it('merge a disconnection logged by three HSMs, and keep another user’s separate', () => {
     const model = new ExplorerModel({ now: () => scriptStart / 1000, locale: 'en-GB' });
     const logs = scriptedLogs(
       ...['0 a 1.3 LOGIN bob', '0.02 b 1.3 LOGIN bob', '0.04 c 1.3 LOGIN bob'],
@@ -93,7 +93,7 @@ describe("the explorer's rows", () => {
     );
   });
 
-  it('call a key a session key only if the record does', () => {
+  it('call a key a session key only if the log shows that it is one', () => {
     assert.deepEqual(
       rows('0 a 1.3 DESTROY_OBJECT 6', '1 a 1.3 GENERATE_KEY 7', '3 a 1.3 DESTROY_OBJECT 7'),
       ['Deleted key 6', 'Created session key 7', 'Deleted session key 7 · after 2.0 s'],

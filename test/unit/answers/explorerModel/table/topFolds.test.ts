@@ -18,7 +18,7 @@ describe('the top of a large table @slow', () => {
     assert.equal(atOnce(model.search(text, { lines, events: 1 })).hasMoreLines, true, text);
   }
 
-  it('has the lines and counts of the whole table, which follows with the same version', () => {
+  it('has the same first rows and counts as the whole table, and equals it once finished', () => {
     for (const order of ['newest', 'oldest'] as const) {
       for (const text of ['', 'login', '-logout', 'is:failed', 'app', 'key']) {
         for (const wanted of [1, 5]) {
@@ -38,7 +38,7 @@ describe('the top of a large table @slow', () => {
     }
   });
 
-  it('is finished first by whatever needs the lines below it', () => {
+  it('is completed first by any operation that needs later rows', () => {
     search('login');
     const last = whole.overview.lines - 1;
     const id = eventLinesOf(whole).at(-1)?.id ?? '';
