@@ -41,7 +41,7 @@ describe('the command as a process', () => {
   });
 
   for (const format of ['table', 'ndjson', 'csv']) {
-    it(`ends quietly when its reader goes away from ${format} @slow`, async () => {
+    it(`exits quietly if the pipe that reads ${format} is closed early @slow`, async () => {
       const file = path.join(folder.path, 'long.log');
       const events = Array.from({ length: 5000 }, (_, index) => event(index, 'CN_LOGIN'));
       await writeFile(file, events.join(''));
@@ -54,7 +54,7 @@ describe('the command as a process', () => {
     });
   }
 
-  it('decodes what it is piped, without its control characters @slow', async () => {
+  it('decodes standard input, and escapes its control characters @slow', async () => {
     const input = event(1, 'CN_\u001b]0;x\u0007\u009b31m\u202e');
     const { output, complaints, code } = await run(input, 'decode', '-');
     assert.deepEqual([code, complaints], [0, '']);
@@ -75,7 +75,7 @@ describe('the command as a process', () => {
     assert.match(lines.join(''), /"0x2"[^\n]*\n$/);
   });
 
-  it('decodes the files of a folder merged, those in it too @slow', async () => {
+  it('decodes and merges the files of a folder and its subfolders @slow', async () => {
     const inner = path.join(folder.path, 'logs', 'inner');
     await mkdir(inner, { recursive: true });
     await writeFile(path.join(folder.path, 'logs', 'hsm-aaaaaaaaaaa.log'), event(5, 'CN_LOGIN'));
@@ -111,7 +111,7 @@ describe('the command as a process', () => {
     assert.match((await shell('summary /dev/stdin')).stdout, /^Events +2 /);
   });
 
-  it('explains a folder that it may not list, and reads the other inputs', async function () {
+  it('reports a folder that it has no permission to list, and reads the other inputs', async function () {
     skipOnWindows(this, 'permissions');
     if (process.getuid?.() === 0) skip(this, 'root may list any folder');
     const closed = path.join(folder.path, 'closed');
@@ -126,7 +126,7 @@ describe('the command as a process', () => {
     assert.match(output, /CN_LOGIN/);
   });
 
-  it('reads events after the prefixes of other tools, each with its own stream @slow', async () => {
+  it('reads events that have the prefix of aws logs tail, each with its own stream @slow', async () => {
     const tailed = [1, 2, 3].map(
       (sequence) =>
         `2026-03-12T03:12:0${sequence}.000000+00:00 hsm-aaaaaaaaaa${sequence % 2} ${event(sequence, 'CN_LOGIN')}`,
@@ -180,7 +180,7 @@ describe('the command as a process', () => {
     );
   });
 
-  it('checks what it is piped: 0 for nothing but notes, 1 for findings, 2 for a missing file @slow', async () => {
+  it('exits from check with 0 for a clean log, 1 for findings and 2 for a missing file @slow', async () => {
     const whole = (sequence: number) =>
       `${event(sequence, 'CN_LOGIN').trimEnd()}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nSession Handle : 0x1\nResponse : 0:HSM Return: SUCCESS\nLog type : MINIMAL_LOG_ENTRY (0)\n\n`;
     assert.equal((await run(whole(0) + whole(1), 'check', '-')).code, 0);

@@ -188,7 +188,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       ]);
   });
 
-  it('show which HSM was the last', async () => {
+  it('report the deletion of the last HSM, unless another was created first', async () => {
     const { serious } = await judged([first, second, third].map((id) => deletion(25, id)));
     assert.deepEqual(serious, [
       `high: mallory deleted the last HSM, ${third} (DeleteHsm from 192.0.2.1).`,
@@ -222,7 +222,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     assert.match(output, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
   });
 
-  it('are listed as not tested in one line if none are given, which fails no gate', async () => {
+  it('are listed as not tested, in one line and without failing --fail-on, if none are given', async () => {
     const { code, output } = await audit(undefined, ['--fail-on', 'high']);
     const lines = output.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
     assert.equal(code, 0);
@@ -302,7 +302,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
         eventName: shared.eventName.toLowerCase(),
       }),
     ),
-    'a data frame of Python': columns(
+    'a Python data frame': columns(
       renamed(String, {
         userIdentity: `{'arn': None, u'userName': u'mallory', 'a': "it's", 'b': '\\'"', 'c': True}`,
         requestParameters: asText(shared.requestParameters).replaceAll('"', "'"),
@@ -321,7 +321,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     'flattened columns of a spreadsheet': `Calls;;\r\n${columns(flat({ detail: { ...shared, errorCode: '-' } }), ';')}`,
     'a cell without a header': table([[1, shared]], '\t'),
     'the text of lookup-events': `EVENTS\t${asText(shared)}\tid\tCreateResourceShare\nRESOURCES\tx\n`,
-    'a log of CI': JSON.stringify({ Records: [shared] }, null, 2).replace(
+    'a CI log': JSON.stringify({ Records: [shared] }, null, 2).replace(
       /^/gm,
       '2026-05-04T08:00:01.3Z ',
     ),
@@ -343,13 +343,13 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       assert.ok(output.includes(shared.eventTime.slice(0, 19)));
     });
 
-  it('do not pass if a bar in a value has moved the cells of a table', async () => {
+  it('exit with 2 if a vertical bar in a value shifts the cells of a table', async () => {
     const { code, complaints } = await audit(`${drawn({ userAgent: 'a | b' }).join('\n')}\n`);
     assert.equal(code, 2);
     assert.match(complaints, /cut off or damaged/);
   });
 
-  it('are read from the console’s CSV as far as they go, and do not pass', async () => {
+  it('are read from the console’s CSV, but exit with 1 because it lacks their parameters', async () => {
     const header = ['User name', 'Event time', 'Event source', 'Event name', 'User agent'];
     const forged = asText(looks[0]);
     const rows = ['DeleteBackup', 'CreateCluster'].map((name) => [
@@ -417,7 +417,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     assert.match((await judged([ofOther], steady, '')).told(rules).join(), /may be about another/);
   });
 
-  it('say nothing of AWS KMS if the look-up for RAM found nothing', () => {
+  it('produce no note about AWS KMS if the look-up for RAM is empty', () => {
     const files = {
       'calls.json': JSON.stringify({ Records: looks }),
       'ram.json': '{"Events": []}',
@@ -425,7 +425,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     assert.deepEqual(judgeListed(steady, files).facts.record.names.notes, []);
   });
 
-  it('fail a gate only in the period in which they happened', async () => {
+  it('fail --fail-on only if they fall within the audited period', async () => {
     const calls = [...looks, copy(3, 'eu-west-1')];
     const gate = ['--format', 'sarif', '--fail-on', 'high'];
     const { code, output } = await audit(calls, gate);
@@ -433,7 +433,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     assert.equal((await audit(calls, [...gate, '--since', '2026-03-10'])).code, 0);
   });
 
-  it('keep hostile text inert', async () => {
+  it('have hostile text escaped in text, Markdown and HTML', async () => {
     const calls = hostileTexts.map(({ text }, at) =>
       copy(at / 2, text, { userIdentity: { userName: text }, sourceIPAddress: text }),
     );
@@ -447,7 +447,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     }
   });
 
-  it('give the sample’s build agent its finding', async () => {
+  it('report the backup copy that the sample’s build agent attempted', async () => {
     const { output } = await runOnDisk(['audit', '--sample']);
     assert.match(output, /^medium: build-agent tried to copy backup-\w+ to ap-southeast-1/m);
   });

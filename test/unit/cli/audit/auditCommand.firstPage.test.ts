@@ -88,7 +88,7 @@ describe('the first page of a report on the sample', () => {
     assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
   });
 
-  it('says if two copies of a log differ, but not if they are the same or one is cut @slow', async () => {
+  it('reports two differing copies of a log, but not identical or truncated ones @slow', async () => {
     const text = sample[oldest] ?? '';
     const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
     const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
@@ -99,7 +99,7 @@ describe('the first page of a report on the sample', () => {
       assert.doesNotMatch(await page(withCopy(copy)), /two copies/);
   });
 
-  it('has a cut end and a renamed officer as its first incident, which is critical @slow', async () => {
+  it('puts a truncated log or a renamed officer first, as a critical incident @slow', async () => {
     const times = Object.values(keeping(() => true))
       .flatMap(eventsOf)
       .map(timeOf);
@@ -120,7 +120,7 @@ describe('the first page of a report on the sample', () => {
     );
   });
 
-  it('takes a period by its name, and says above the signature what is attested', async () => {
+  it('accepts a named --period, and states above the signature what is attested', async () => {
     const march = await page(sample, ['--period', '2026-03']);
     assert.equal(march, await page(sample, ['--since', '2026-03-01', '--until', '2026-04-01']));
     assert.match(march, /^I have reviewed this report .*\n\nReviewed by:/m);
@@ -133,7 +133,7 @@ describe('the first page of a report on the sample', () => {
     }
   });
 
-  it('counts only the verified events of the period, and none if it cuts a day @slow', async () => {
+  it('counts only the period’s verified events, and gives no count if the period splits a day @slow', async () => {
     const text = await page(sample, ['--period', '2026-03'], kept);
     const [, same] = /(\d+) events \(2–31 March\) are unchanged/.exec(text) ?? [];
     assert.match(text, new RegExp(` ${same} events from \\d HSMs`));
@@ -148,14 +148,14 @@ describe('the first page of a report on the sample', () => {
     assert.match(await page(cut, ['--period', '2026-03'], kept), /changed outside this period:/);
   });
 
-  it('gives the age of the checkpoint, and does not trust one of a minute ago @slow', async () => {
+  it('gives the age of the checkpoint, and does not trust one that is a minute old @slow', async () => {
     assert.match(await page(sample, [], kept), /is verified.* of 19 April \(90 days old\)\.$/m);
     const fresh = await page(sample, [], await checkpointOf(sample, 60_000));
     assert.match(fresh, /too new to prove anything:.*\(less than an hour old\)/);
     assert.doesNotMatch(fresh, /is verified/);
   });
 
-  it('is titled after the folder if the logs name no cluster, which JSON does not repeat @slow', async () => {
+  it('takes its title from the folder if the logs name no cluster, but JSON names no cluster @slow', async () => {
     const logs = Object.fromEntries(
       Object.entries(late).map(([file, text], at) => [`logs/custody/${at}/${file}`, text]),
     );
@@ -173,7 +173,7 @@ describe('the first page of a report on the sample', () => {
     );
   });
 
-  it('does not call a log complete whose beginning is gone', async () => {
+  it('does not call a log complete if its beginning is missing', async () => {
     assert.match(
       await page(late, [], await checkpointOf(late)),
       /The log has no gaps:.*\n\n\*\*This period is verified/,
@@ -208,7 +208,7 @@ describe('the first page of a report on the sample', () => {
     assert.doesNotMatch(await page(sample), /may be incomplete/);
   });
 
-  it('does not speak for the cluster from one HSM of several, or across a gap', async () => {
+  it('warns that there may be more incidents if it has only one HSM of several, or a gap', async () => {
     const alone = await page({ [oldest]: sample[oldest]! });
     assert.match(alone, /may be incomplete:\*\* it is that of one HSM/);
     const holed = await page({
@@ -219,7 +219,7 @@ describe('the first page of a report on the sample', () => {
       assert.match(text, /The log shows .*, and there may be more/);
   });
 
-  it('does not date missing events', async () => {
+  it('gives no date for an incident about missing events', async () => {
     const [from, to] = [Date.parse('2026-03-21'), Date.parse('2026-03-22')];
     const holed = keeping((time) => time < from || time > to);
     assert.match(await page(holed, quietDays), /is open:\*\* \d+ events are missing from/);
@@ -262,7 +262,7 @@ describe('the first page of a report on the sample', () => {
     assert.match(text, /An admin has no MFA.* \| No list of keys or users was given\. \|/);
   });
 
-  it('keeps the users of a cluster whose last HSM was deleted', async () => {
+  it('counts the users that the cluster had when its last HSM was deleted', async () => {
     const marker = eventsOf(sample[deleted]).at(-1) ?? '';
     const first = eventsOf(keeping((time) => time < Date.parse('2026-03-02T10:00Z'))[oldest]);
     const ended = marker.replace(/(?<=Sequence No\s+: )\w+/, `0x${first.length.toString(16)}`);
@@ -291,7 +291,7 @@ describe('the first page of a report on the sample', () => {
     assert.ok((await listed('--until', '2027-07-01')) < (await listed()));
   });
 
-  it('does not date a silence', async () => {
+  it('gives no date for an incident about a silent HSM', async () => {
     const silent = keeping((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
     assert.match(await page(silent), /The first: hsm-a4tzqk7wnme has been silent for/);
   });

@@ -74,7 +74,7 @@ describe('the audit of a KMS key store', () => {
       'the answer of lookup-events': JSON.stringify(lookedUp, undefined, 4),
       'JSON lines': calls.map((call) => JSON.stringify(call)).join('\n'),
     })) {
-      it(`names its keys, and finds material that was left, from ${form}`, async () => {
+      it(`names KMS keys and reports undeleted key material, from ${form}`, async () => {
         const none = write('none', '{\n    "Events": []\n}\n');
         const { output, code } = await runOnDisk(['audit', logs, write('trail', content), none]);
         assertTold(output);
@@ -82,7 +82,7 @@ describe('the audit of a KMS key store', () => {
       });
     }
 
-    it('shows those names in the state', async () => {
+    it('shows the KMS key names in the output of state', async () => {
       const trail = write('trail', JSON.stringify(lookedUp));
       const { output, complaints } = await runOnDisk(['state', logs, trail, '--format=json']);
       assert.deepEqual(schemaFaults('state', output, 2), []);
@@ -91,7 +91,7 @@ describe('the audit of a KMS key store', () => {
       assert.match(output, /00a",[^}]*"labelInferred": ?true/);
     });
 
-    it('marks those names as inferred wherever they are shown', async () => {
+    it('marks the KMS key names as inferred in every command', async () => {
       const trail = write('trail', JSON.stringify(lookedUp));
       for (const command of ['state', 'decode', 'count --by=key', 'life --key=00000002-0000']) {
         const { output } = await runOnDisk([...command.split(' '), logs, trail]);
@@ -109,7 +109,7 @@ describe('the audit of a KMS key store', () => {
       assert.equal(code, 1);
     });
 
-    it('says that a file is cut, and uses the rest', async () => {
+    it('reports a truncated CloudTrail file, and uses the rest', async () => {
       const cut = write('trail', JSON.stringify({ Records: [...calls, calls[0]] }).slice(0, -50));
       const { output, complaints } = await runOnDisk(['audit', logs, cut]);
       assertTold(output);
@@ -127,9 +127,10 @@ describe('the audit of a KMS key store', () => {
       return group.run(['audit', ...words]);
     }
 
-    it('asks CloudTrail @slow', async () => assertTold((await audit('kmsuser')).output));
+    it('looks up the KMS calls in CloudTrail @slow', async () =>
+      assertTold((await audit('kmsuser')).output));
 
-    it('does not ask without a kmsuser @slow', async () => {
+    it('does not look up KMS calls if the log has no kmsuser @slow', async () => {
       assert.doesNotMatch((await audit('bob')).output, /KMS/i);
       assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
     });
@@ -147,7 +148,7 @@ describe('the audit of a KMS key store', () => {
       assert.doesNotMatch(output, limit);
     });
 
-    it('is not tested if CloudTrail refuses', async () => {
+    it('lists the rule as not tested if CloudTrail denies access', async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
       const { output, code } = await audit('kmsuser', '--fail-on', 'high');
       assert.match(output, /kms-material-left: .*LookupEvents/);

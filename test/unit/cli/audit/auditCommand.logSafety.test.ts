@@ -10,7 +10,7 @@ import type { Content } from '../fakeIo';
 const logGroup = '/aws/cloudhsm/cluster-safetytest2';
 const rules = /retention|deletion-protection|created-late|log-deleted/;
 
-describe('the safety of an audited log group', () => {
+describe('the audit of a log group’s protection', () => {
   let endpoint: Endpoint;
   const cluster = play((one) => visit(one, 'payments_app'));
   const [first] = cluster.hsms;
@@ -49,7 +49,7 @@ describe('the safety of an audited log group', () => {
     };
   }
 
-  it('has no finding if it is protected, whatever happens to other log groups @slow', async () => {
+  it('reports nothing for a protected log group, whatever happens to other log groups @slow', async () => {
     const group = endpoint.store.group(logGroup);
     Object.assign(group, { retentionInDays: 365, deletionProtectionEnabled: true });
     call('DeleteLogGroup', { logGroupName: `${logGroup}-old` });
@@ -57,7 +57,7 @@ describe('the safety of an audited log group', () => {
     assert.deepEqual([code, findings], [0, []]);
   });
 
-  it('is put in doubt by a denied deletion, which names the log group only in its message @slow', async () => {
+  it('reports a denied deletion that names the log group only in its error message @slow', async () => {
     const errorMessage = `Not authorized on resource: arn:aws:logs:eu-west-3:1:log-group:${logGroup}:log-stream: because`;
     call(
       'DeleteLogGroup',
@@ -70,7 +70,7 @@ describe('the safety of an audited log group', () => {
     );
   });
 
-  it('is tested for deletions only in the 90 days that CloudTrail shows @slow', async () => {
+  it('tests for deletions only within CloudTrail’s 90 days @slow', async () => {
     const { notTested } = await judged();
     assert.deepEqual(
       notTested.map((line) => line.replace(/: .*only the last 90 days\. Calls before 20.*/, '')),
@@ -83,7 +83,7 @@ describe('the safety of an audited log group', () => {
     assert.deepEqual((await judged('--since', '80d')).notTested, []);
   });
 
-  it('is put in doubt by the account’s retention policies that may apply to it @slow', async () => {
+  it('reports changes to the account’s retention policies that may apply to the log group @slow', async () => {
     Object.assign(endpoint.store.group(logGroup), {
       retentionInDays: 30,
       retentionPolicyName: 'all',
@@ -126,7 +126,7 @@ describe('the safety of an audited log group', () => {
     assert.equal(code, 1);
   });
 
-  it('fails an audit if it keeps events for less than a month, whatever CloudTrail shows', async () => {
+  it('exits with 1 for a retention of less than a month, even without access to CloudTrail', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     Object.assign(endpoint.store.group(logGroup), { retentionInDays: 1 });
     const { code, findings } = await judged();
@@ -137,7 +137,7 @@ describe('the safety of an audited log group', () => {
     );
   });
 
-  it('is put in doubt by its settings, a stream written again, and calls in CloudTrail @slow', async () => {
+  it('reports weak settings, a recreated stream, and deletions and retention changes in CloudTrail @slow', async () => {
     const group = endpoint.store.group(logGroup);
     group.retentionInDays = 30;
     endpoint.store.deleteStream(logGroup, first!.name);
@@ -164,7 +164,7 @@ describe('the safety of an audited log group', () => {
     assert.equal(code, 1);
   });
 
-  it('fails a nightly gate once, although the log grows @slow', async () => {
+  it('reports a deletion only once against a baseline, although the log grows @slow', async () => {
     call('DeleteLogStream', { logStreamName: 'hsm-gone' });
     const gate = ['--format', 'sarif', '--fail-on', 'low'];
     const last = (await audit(gate)).output;
@@ -177,7 +177,7 @@ describe('the safety of an audited log group', () => {
     assert.equal((await audit([...gate, '--baseline', 'last'], { last })).code, 0);
   });
 
-  it('is not tested where a permission is missing, which fails no gate', async () => {
+  it('lists rules as not tested if a permission is missing, and exits with 0', async () => {
     for (const operation of ['DescribeLogGroups', 'LookupEvents'])
       endpoint.faults.add({ kind: 'accessDenied' }, { operation });
     const { code, findings, notTested } = await judged();
@@ -193,7 +193,7 @@ describe('the safety of an audited log group', () => {
     );
   });
 
-  it('says how far back it has read a busy history, and keeps what it found @slow', async () => {
+  it('says how far back it read a busy CloudTrail history, and keeps what it found @slow', async () => {
     call('DeleteLogStream', { logStreamName: 'hsm-gone' });
     times(500, () => call('DeleteLogStream', { logGroupName: '/aws/lambda/busy' }));
     const { findings, notTested } = await judged();

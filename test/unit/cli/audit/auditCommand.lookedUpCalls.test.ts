@@ -6,7 +6,7 @@ import { aDay, times } from '../../cluster/findings/scenarios/scenario';
 import { arnOf, call, deletedBackup, other, own, ram, read, start, steady } from '../trailCalls';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
-describe('CloudHSM’s own calls for a log group @slow', () => {
+describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
   let endpoint: Endpoint;
   const logGroup = `/aws/cloudhsm/${own}`;
   const today = (Date.now() - start) / (aDay * 1000);
@@ -16,7 +16,7 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
 
   const asked = (...words: readonly string[]) => group.run(['audit', ...words]);
 
-  it('are found behind a monitor’s calls, and not tested before CloudTrail’s 90 days', async () => {
+  it('are found among many DescribeClusters calls, and not tested beyond CloudTrail’s 90 days', async () => {
     const share = { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] };
     endpoint.surroundings.trail.push(
       ...times(520, (at) => call(today - 1 - at / 1e3, 'DescribeClusters', null)),
@@ -82,7 +82,7 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
     });
 
     for (const kind of ['throttling', 'serviceUnavailable'] as const)
-      it(`make --fail-on exit with 2 for ${kind}, unless a finding gives 1`, async () => {
+      it(`make --fail-on exit with 2 for ${kind}, or with 1 if there is a finding at that level`, async () => {
         endpoint.faults.add({ kind }, scope);
         const { code, complaints } = await asked('--fail-on', 'critical');
         assert.equal(code, 2);

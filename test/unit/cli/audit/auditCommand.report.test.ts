@@ -55,7 +55,7 @@ describe('the first page of a report', () => {
     );
   });
 
-  it('has the verdict on a checkpoint, and what that proves', async () => {
+  it('gives the result of the checkpoint comparison, and what it proves', async () => {
     const page = firstPage(await report('md', story, checkpoint));
     assert.match(
       page,
@@ -67,7 +67,7 @@ describe('the first page of a report', () => {
     assert.match(failed, /\| \*\*1\*\* \| Critical \| Events have been removed/);
   });
 
-  it('agrees with the JSON on a checkpoint', async () => {
+  it('has the same checkpoint result as the JSON', async () => {
     const json = await report('json', cut, checkpoint);
     assert.deepEqual(schemaFaults('audit', json), []);
     const { checkpoint: [own] = [], checkpointRanges = [] } = JSON.parse(json) as Tables;
@@ -164,7 +164,7 @@ describe('the body of a report', () => {
     assert.equal(Number(to) - Number(from) + 1, 50);
   });
 
-  it('counts no key as deleted that went with its connection', async () => {
+  it('does not count a key that vanished on disconnection as deleted', async () => {
     const [file] = scriptedTexts([
       '0 a 0.1 INIT_TOKEN',
       '1 a 1.1 LOGIN | User Name : admin | User Type : CN_CRYPTO_PRE_OFFICER (6)',
@@ -202,14 +202,14 @@ describe('the body of a report', () => {
     assert.match((await runCommand(words, logs)).output, /\| Not in log \| 3 of 3 HSMs/);
   });
 
-  it('has the checksum of a pipe', async () => {
+  it('gives the checksum of standard input', async () => {
     const { files = [] } = JSON.parse(await report('json', { '-': story[first]! })) as Tables;
     assert.equal(files[0]?.sha256, createHash('sha256').update(story[first]!).digest('hex'));
   });
 });
 
 describe('the keys of a report', () => {
-  it('are in the appendix from the ninth row of bare handles on', async () => {
+  it('move to the appendix after eight rows without labels', async () => {
     const made = Array.from(
       { length: 11 },
       (_, day) => `${day * 86_400} a 1.3 GENERATE_KEY ${700 + day}`,

@@ -89,7 +89,7 @@ async function report(
 const last = story.states.at(-1) ?? assert.fail();
 
 describe('the report of an audit', () => {
-  it('has the users and keys that there really were, with who made them', async () => {
+  it('lists the simulated cluster’s actual users and keys, and who created the users', async () => {
     const { usersAfter, keysAfter } = await report();
     const held = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
       Object.fromEntries([...on].map(([id, hsms]) => [String(id), [...hsms].sort()]));
@@ -105,7 +105,7 @@ describe('the report of an audit', () => {
     }
   });
 
-  it('answers who let an intruder in and who deleted the account', async () => {
+  it('shows who created an intruder’s account and who deleted it', async () => {
     const { userChanges, findings, logins } = await report();
     assert.deepEqual(
       userChanges
@@ -126,7 +126,7 @@ describe('the report of an audit', () => {
     );
   });
 
-  it('gives every event that a statement rests on, as printed, with file and line', async () => {
+  it('includes every cited event verbatim, with its file and line', async () => {
     const { evidence, ...tables } = await report();
     const numbers = new Set(evidence.map(({ event }) => event));
     for (const rows of Object.values(tables)) {
@@ -166,7 +166,7 @@ describe('the report of an audit', () => {
     assert.ok(part.to < time(to));
   });
 
-  it('names what is missing, and findings that it could change', async () => {
+  it('lists a gap, and marks the findings that it could affect', async () => {
     const [name = ''] = Object.keys(files);
     const events = story.hsms[0]?.events ?? [];
     const left = events.filter((_, row) => row < 30 || row > 33);
@@ -179,7 +179,7 @@ describe('the report of an audit', () => {
     );
   });
 
-  it('is the same twice, in every format, and as it comes from standard input @slow', async () => {
+  it('is reproducible in every format, and has the same evidence from standard input @slow', async () => {
     for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
       assert.equal(await audit(['--format', format]), await audit(['--format', format]));
     }
@@ -196,7 +196,7 @@ describe('the report of an audit', () => {
     );
   });
 
-  it('keeps to its schema, also for no more than a few events @slow', async () => {
+  it('matches its schema, even for a single event @slow', async () => {
     assert.deepEqual(schemaFaults('audit', await audit(['--format', 'json'])), []);
     const few = { 'a.log': auditLog(auditText()) };
     assert.deepEqual(schemaFaults('audit', await audit(['--format', 'json'], few)), []);
@@ -216,7 +216,7 @@ describe('the report of an audit', () => {
 });
 
 describe('the findings of an audit', () => {
-  it('are told as incidents for a person, the most important first', async () => {
+  it('are printed as incidents in text, the most important first', async () => {
     const text = await audit([]);
     assert.match(text, /^From 2026-03-02 07:59:59 to 2026-/);
     assert.match(text, /\nhigh: .* \[.*login-after-failures.*\]\n {2}2026-/);
@@ -250,7 +250,7 @@ describe('the findings of an audit', () => {
     assert.ok(findings.some(({ exception }) => exception === 'An exercise'));
   });
 
-  it('are refused with the place of a fault in the rules', async () => {
+  it('are not printed if the rules file is invalid; the error gives its line and column', async () => {
     const input = { ...files, 'rules.json': '{\n  "levels": { "none": "low" }\n}' };
     const words = ['audit', '--rules', 'rules.json', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, input);
@@ -258,7 +258,7 @@ describe('the findings of an audit', () => {
     assert.match(complaints, /rules\.json:2:15: "none" is not allowed here/);
   });
 
-  it('are not looked for in a period without events', async () => {
+  it('are not printed for a period without events, which exits with 1', async () => {
     const words = ['audit', '--since', '2030-01-01', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, files);
     assert.deepEqual([code, output], [1, '']);
@@ -306,7 +306,7 @@ describe('the incidents of an audit', () => {
       const text = await audit(['--format', format, '--rules', 'rules.json'], reviewed);
       const order = new Set(text.match(/(?:exported|deleted) key [789]/g));
       const open = ['exported key 9', 'deleted key 8'];
-      // SARIF's notices, which tell of reviews, precede its results.
+      // SARIF's notifications, which list the reviews, precede its results.
       assert.deepEqual(
         [...order],
         open.toSpliced(format === 'sarif' ? 0 : 2, 0, 'exported key 7'),
@@ -332,7 +332,7 @@ describe('the incidents of an audit', () => {
     assert.doesNotMatch(await audit(['--format', 'csv'], input), /basis/);
   });
 
-  it('take no more room with ten times the routine, except for programs @slow', async () => {
+  it('take no more space with ten times the routine activity, while JSON lists every export @slow', async () => {
     const busier = busy(20);
     for (const format of ['text', 'html', 'md', 'sarif']) {
       const [little, much] = [
@@ -345,7 +345,7 @@ describe('the incidents of an audit', () => {
     assert.equal(keyMoves.filter(({ wrappingKey }) => wrappingKey === '77').length, 9 * 20 + 1);
   });
 
-  it('have no column for approvers in the formats for people', async () => {
+  it('have no column for approvers in HTML and Markdown', async () => {
     for (const format of ['html', 'md'])
       assert.doesNotMatch(await audit(['--format', format], input), /Approved by/, format);
   });
@@ -368,7 +368,7 @@ describe('the incidents of an audit', () => {
     }
   });
 
-  it('leave the released columns of CSV in their places', async () => {
+  it('keep the released CSV columns in their positions', async () => {
     const [head = ''] = (await audit(['--format', 'csv'], input)).split('\r\n');
     const released =
       'table,standard,requirement,asks,sections,name,events,bytes,sha256,unread,first,last,restarts,ended,replaces,begins,hsm,rebootCounter,count,after,before,evidence,role,made,madeBy,approvedBy,lastLogin,on,sure,time,change,by,user,logins,refused,handle,kind,origin,keys,rule,level,title,sentence,gaps,exception,unknown,ask,event,sequence,file,line,record,text';
@@ -392,7 +392,7 @@ describe('hostile names in the report of an audit', () => {
   );
   const hostile = { '<b>&"evil.log': log };
 
-  it('make no markup in HTML, which has no scripts and no links but its own', async () => {
+  it('inject no markup, script or external link into HTML', async () => {
     const html = await audit(['--format', 'html'], hostile);
     const [, body = ''] = html.split('</head>');
     const tags = new Set(
@@ -429,13 +429,13 @@ describe('hostile names in the report of an audit', () => {
     assert.doesNotMatch(text, /[^\P{Cc}\n]|[\u202a-\u202e\u2066-\u2069]/u);
   });
 
-  it('keep to the schemas for programs @slow', async () => {
+  it('leave JSON and SARIF valid against their schemas @slow', async () => {
     assert.deepEqual(schemaFaults('audit', await audit(['--format', 'json'], hostile)), []);
     assert.deepEqual(sarifFaults(JSON.parse(await audit(['--format', 'sarif'], hostile))), []);
   });
 });
 
-it('gives its times in UTC', async () => {
+it('the report of an audit gives its times in UTC', async () => {
   const { from } = await report();
   assert.equal(from, isoMicroseconds(story.hsms[0]?.events[0]?.usecs ?? 0n));
 });

@@ -35,7 +35,7 @@ describe('an audit as SARIF', () => {
   let files: Files;
   before(() => void (files = filesOf(clusterStory())));
 
-  it('puts each finding at its event, also for a rule without any text of its own @slow', async () => {
+  it('locates each finding at its event, even for a custom rule with only a title @slow', async () => {
     const rule = { id: 'logins', level: 'low', title: 'A login', table: 'logins', where: {} };
     const input = { ...files, rules: JSON.stringify({ rules: [rule] }) };
     const { results } = await sarif(input, '--rules', 'rules');
@@ -68,7 +68,7 @@ describe('an audit as SARIF', () => {
     }
   });
 
-  it('ranks each rule for code scanning by the highest of its results', async () => {
+  it('gives each rule the security-severity of its highest result', async () => {
     const logs = filesOf(play((cluster) => guess(cluster, 'signing_app', 6)));
     const rules = JSON.stringify({ levels: { 'refused-logins': 'critical' } });
     const { tool } = await sarif({ ...logs, rules }, '--rules', 'rules');
@@ -79,7 +79,7 @@ describe('an audit as SARIF', () => {
     assert.deepEqual([scoreOf('admin-changed'), scoreOf('key-exported')], ['3.0', '8.0']);
   });
 
-  it('doubles the braces in a name, which would be a placeholder', async () => {
+  it('doubles the braces in a name, so that SARIF does not read them as a placeholder', async () => {
     const { results } = await sarif(filesOf(play((cluster) => guess(cluster, 'tenant-{0}', 6))));
     assert.match(results[0]?.message.text ?? '', /^"tenant-\{\{0\}\}" was refused/);
   });
@@ -111,7 +111,7 @@ describe('an audit with a baseline', () => {
     Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(from, to), text]));
   const oneExport = (cluster: SimulatedCluster): void => exportKeys(cluster, [7], 77);
 
-  it('fails for a further key that leaves within the hour, and names it', async () => {
+  it('exits with 1 when another key is exported within the hour, and names that key', async () => {
     const cluster = play(oneExport);
     const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
     const next = (key: number): Promise<Outcome> => {
@@ -125,7 +125,7 @@ describe('an audit with a baseline', () => {
     assert.match(output, /^New since the baseline, in 2026\S+: key 8\.$/m);
   });
 
-  it('says that a reported incident is gone once its work has become routine', async () => {
+  it('says that a reported incident is gone once its activity has become routine', async () => {
     const cluster = play(oneExport);
     const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
     daily(cluster, 10, () => oneExport(cluster));
@@ -143,7 +143,7 @@ describe('an audit with a baseline', () => {
     assert.match(complaints, /last: it is the baseline of another cluster, cluster-a+, and/);
   });
 
-  it('hides nothing behind an old baseline that cannot be tied to the logs', async () => {
+  it('ignores an old baseline that cannot be matched to the cluster', async () => {
     const where = { role: 'crypto user' };
     const rule = { id: 'has-user', level: 'critical', title: 'A user', table: 'users', where };
     const files = { ...filesOf(play(() => undefined)), rules: JSON.stringify({ rules: [rule] }) };
@@ -166,7 +166,7 @@ describe('an audit with a baseline', () => {
     assert.match(complaints, /last: it is from an older version/);
   });
 
-  /** Returns a function that audits against its last answer, and says whether that failed. */
+  /** Returns a function that audits with the previous result as its baseline, and returns the exit code. */
   function nights(cluster: SimulatedCluster): () => Promise<number> {
     let baseline: string | undefined;
     return async () => {
@@ -178,7 +178,7 @@ describe('an audit with a baseline', () => {
     };
   }
 
-  it('does not fail again while refusals go on, but when they double or come back', async () => {
+  it('exits with 1 again only when failed logins double, or return after a pause', async () => {
     const cluster = play(() => undefined);
     const night = nights(cluster);
     const codes = [await night()];
@@ -195,7 +195,7 @@ describe('an audit with a baseline', () => {
     assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 1, 0]);
   });
 
-  it('fails when refusals have doubled over several nights', async () => {
+  it('exits with 1 when failed logins have doubled over several nights', async () => {
     const cluster = play((one) => guess(one, 'signing_app', 6));
     const night = nights(cluster);
     const codes = [await night()];
@@ -206,7 +206,7 @@ describe('an audit with a baseline', () => {
     assert.deepEqual(codes.slice(1), [0, 1, 0]);
   });
 
-  it('fails for a further occasion that joins a reported finding', async () => {
+  it('exits with 1 for each new export that joins an already reported finding', async () => {
     const cluster = play(() => undefined);
     const night = nights(cluster);
     for (const key of times(8, (index) => 7 + index)) {
@@ -217,7 +217,7 @@ describe('an audit with a baseline', () => {
     assert.equal(await night(), 0);
   });
 
-  it('says in the text how much it leaves out', async () => {
+  it('says in text output how much is omitted as already reported', async () => {
     const files = filesOf(clusterStory());
     const last = (await audit(files, '--format', 'sarif')).output;
     const { output } = await audit({ ...files, last }, '--baseline', 'last');

@@ -34,7 +34,7 @@ describe('audit --checkpoint', () => {
     }
   });
 
-  it('fails on a renamed user with or without a gate, until that change is reviewed @slow', async () => {
+  it('exits with 1 for an edited user name, with or without --fail-on, until it is reviewed @slow', async () => {
     const { code, output } = await audit(renamed);
     assert.equal(code, 1);
     assert.match(
@@ -53,7 +53,7 @@ describe('audit --checkpoint', () => {
     assert.equal(await reviewed({ ...renamed, [first]: cut }), 1);
   });
 
-  it('verifies what comes through a pipe', async () => {
+  it('verifies a log from standard input', async () => {
     const own = (await runCommand(['checkpoint', first], logs)).output;
     const words = ['audit', '--checkpoint', 'kept.json', '--stream', hsms[0]!.name, '-'];
     const codeOf = async (text = ''): Promise<number> =>
@@ -61,7 +61,7 @@ describe('audit --checkpoint', () => {
     assert.deepEqual([await codeOf(logs[first]), await codeOf(renamed[first])], [0, 1]);
   });
 
-  it('never passes what it cannot compare, even if the rule is off', async () => {
+  it('exits with 2 if the log or the checkpoint cannot be compared, even if the rule is off', async () => {
     const decoded = (await runCommand(['decode', '--format', 'csv', first], logs)).output;
     const off = { 'rules.json': '{"levels":{"log-changed":"off"}}' };
     const { code, complaints } = await audit(

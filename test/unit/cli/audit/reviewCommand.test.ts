@@ -46,7 +46,7 @@ describe('review @slow', () => {
     assert.match(audit.output, new RegExp(`^Reviewed \\(1\\)\n  ${theft} .*Ticket 4711`, 'm'));
   });
 
-  it('takes several ids, keeps comments, and reviews no incident twice', async () => {
+  it('accepts several ids, keeps comments, and reviews no incident twice', async () => {
     fs.writeFileSync(rules, '// Ours\n{\n\t"reviews": [] // none yet\n}\n');
     await review('--incident', `00d8,${theft}`, '--incident', 'B5C0');
     const { code, output } = await review('--incident', '00d8,dfe1');
@@ -56,7 +56,7 @@ describe('review @slow', () => {
     assert.match(text(), /^\/\/ Ours\n[^]*\/\/ none yet/);
   });
 
-  it('closes only what a period or a search has shown', async () => {
+  it('reviews the whole incident, which audit also shows in full under --since or --where', async () => {
     const audit = (...words: string[]) => runOnDisk(['audit', '--sample', ...words]);
     const story = /^high: signing_app exported[^]*?\n(?= +This is the whole| +What to do)/m;
     const [whole = '?'] = story.exec((await audit()).output) ?? [];
@@ -73,7 +73,7 @@ describe('review @slow', () => {
     assert.deepEqual(counted, ['key-exported']);
   });
 
-  it('asks on a terminal before it acts on fewer than four characters', async () => {
+  it('asks for confirmation on a terminal if an id has fewer than four characters', async () => {
     const answered = (id: string, answer?: string) =>
       runOnDisk(
         ['review', '--sample', '--rules', rules, '--reason=x', '--incident', id],
@@ -89,7 +89,7 @@ describe('review @slow', () => {
     assert.equal((await answered('b5c0', 'no')).code, 0);
   });
 
-  it('answers an id in place of a file with the line that works', () => {
+  it('suggests the correct command if an id is given in place of a file', () => {
     const answer = (...words: string[]) => {
       const asked = parseCommandLine(['review', ...words], cliCommands);
       return asked.kind === 'mistake' ? asked.message : '';
@@ -102,7 +102,7 @@ describe('review @slow', () => {
     assert.match(answer('cluster-2kzrxm4nwde'), /specify --incident/);
   });
 
-  it('fills an empty file, and its saved output is not taken for a log', async () => {
+  it('writes to an empty rules file, and its saved output is not mistaken for a log', async () => {
     fs.writeFileSync(rules, '');
     const { output } = await review('--incident', '00d8');
     assert.ok(text().includes(theft));
@@ -127,7 +127,7 @@ describe('review @slow', () => {
     assert.match(complaints, /rules\.json:1:\d+/);
   });
 
-  it('closes a fault in the data', async () => {
+  it('closes a not-audited incident about unreadable events', async () => {
     const log = path.join(folder.path, 'hsm-a4tzqk7wnme.log');
     fs.writeFileSync(log, rawLog().replace(/^Response.*\n/gm, ''));
     const audit = () => runOnDisk(['audit', log, '--rules', rules]);

@@ -24,7 +24,7 @@ describe('the text of an audit @slow', () => {
         assert.ok(line.length <= 80, line);
   });
 
-  it('has everything in a pipe, as with --all', async () => {
+  it('prints everything to a pipe, as with --all', async () => {
     const text = await sample(undefined);
     assert.equal(text.match(/^(?:high|medium): .* \[.*\]$/gm)?.length, 11);
     assert.equal(text.match(/^ {2}Incident: /gm)?.length, 11);
@@ -33,7 +33,7 @@ describe('the text of an audit @slow', () => {
     assert.deepEqual(wordsOf(await sample(80, '--all')), wordsOf(text));
   });
 
-  it('opens one incident, with the reasons for its level and its events', async () => {
+  it('shows one incident with --incident, with the reasons for its level and its events', async () => {
     const text = await sample(undefined, '--incident', '00d8');
     assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260416-234109-00d8,']);
     assert.match(text, /^ {2}What to do: +Find out whether/m);
@@ -93,7 +93,7 @@ describe('the three groups of an audit @slow', () => {
     }
   });
 
-  it('calls nothing in a file ongoing, and keeps that member of JSON', async () => {
+  it('never says “ongoing” in text, Markdown or HTML, but keeps that member in JSON', async () => {
     const { incidents } = JSON.parse(await audit(['--format', 'json'])) as {
       incidents: { group: string; ongoing: boolean }[];
     };
@@ -103,7 +103,7 @@ describe('the three groups of an audit @slow', () => {
     assert.match(await audit(['--format', 'md']), / · Until the log ends · /);
   });
 
-  it('never takes a file for an HSM in a sentence', async () => {
+  it('never uses a file name as the name of an HSM', async () => {
     const [first = [], second = []] = tellStory(1).map(({ events }) =>
       events.map(({ message }) => `${message}\n\n`),
     );
@@ -125,7 +125,7 @@ describe('the three groups of an audit @slow', () => {
     assert.match(await audit([...march, '--format', 'md']), /Nothing is failing .*, 31 Mar 23/);
   });
 
-  it('does not say so if results cannot be read', async () => {
+  it('says that it is unknown whether anything is failing if responses cannot be read', async () => {
     const text = tellStory(1)[0]!
       .events.slice(0, 100)
       .map(({ message }) => `${message}\n\n`)

@@ -22,7 +22,7 @@ describe('check --shapes', () => {
     assert.match(output, /^ {2}Response: 163 RET_USER_LOGIN_FAILURE$/m);
   });
 
-  it('prints no name, handle, id or time, wherever they stand @slow', async () => {
+  it('prints no name, handle, id or time, wherever it appears in an event @slow', async () => {
     const word = fc.stringMatching(/^(?:CN_|RET_)?[A-Zq]{2}[qxzj]{3}[A-Z_]{0,6}$/);
     const number = fc.integer({ min: 1_000_000, max: 999_999_999 });
     await fc.assert(

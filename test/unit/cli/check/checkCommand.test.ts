@@ -25,7 +25,7 @@ const sarif = async (files: Readonly<Record<string, string>>): Promise<Sarif> =>
 };
 
 describe('the findings of a check as SARIF', () => {
-  it('fit the schema of SARIF 2.1.0, for logs with events left out, doubled and moved @slow', async () => {
+  it('match the SARIF 2.1.0 schema for logs with missing, duplicated and moved events @slow', async () => {
     await fc.assert(
       fc.asyncProperty(
         streamLogs,
@@ -49,7 +49,7 @@ describe('the findings of a check as SARIF', () => {
     );
   });
 
-  it('fit the schema if there are none', async () => {
+  it('match the schema if there are none', async () => {
     const log = await sarif({ 'a.log': event(0) + event(1) });
     assert.deepEqual(log.runs[0]?.results, []);
     assert.deepEqual(sarifFaults(log), []);
@@ -87,7 +87,7 @@ describe('the findings of a check as SARIF', () => {
     assert.equal(text.slice(byteOffset, byteOffset + byteLength), event(5).trimEnd());
   });
 
-  it('give the same text by lines and columns as by bytes, in any form', async () => {
+  it('locate the same text by line and column as by byte offset, in any input format', async () => {
     const records = [0, 5, 9].map((number) => ({
       note: 'é😀',
       timestamp: 1,
@@ -166,7 +166,7 @@ describe('the findings of a check as SARIF', () => {
 });
 
 describe('the findings of a check as JSON', () => {
-  it('are one object with a code, a sentence and a place each', async () => {
+  it('are one object, with a code, a sentence and a location for each finding', async () => {
     const files = { 'hsm-aaaaaaaaaaa.log': event(0) + event(3) };
     const { output, code } = await runCommand(
       ['check', '--format', 'json', 'hsm-aaaaaaaaaaa.log'],
@@ -260,7 +260,7 @@ describe('the check of several files', () => {
     assert.deepEqual(await codesOf(files), []);
   });
 
-  it('gives no warning for a comment that somebody has written beside an event of a table', async () => {
+  it('gives no warning for a comment column added to a CSV file', async () => {
     const text = Array.from({ length: 12 }, (_, at) => event(at)).join('');
     const { output } = await runCommand(['decode', '--format', 'csv', 'x'], { x: text });
     const commented = output
@@ -290,12 +290,12 @@ describe('the check of several files', () => {
   });
 });
 
-describe('the check of what was not all read', () => {
+describe('the check of damaged or changing files', () => {
   let folder: TemporaryFolder;
   before(async () => (folder = await temporaryFolder('cloudhsm-check')));
   after(() => folder.remove());
 
-  it('says where in a compressed file an event is, and that the rest is missing', async () => {
+  it('locates an event in a truncated gzip file by record, and reports the file as incomplete', async () => {
     const file = path.join(folder.path, 'hsm-aaaaaaaaaaa.gz');
     const packed = gzipSync(event(0) + event(3));
     await writeFile(file, packed.subarray(0, packed.length - 4));
@@ -351,7 +351,7 @@ describe('the check of what was not all read', () => {
     });
   }
 
-  it('finds the same in a log that is read in many parts as in one @slow', async () => {
+  it('gives the same output whether a log is read in many parts or in one @slow', async () => {
     const file = path.join(folder.path, 'parts.log');
     const lines = auditLogText(1500, 5).split('\n');
     await writeFile(file, lines.filter((_, at) => at % 397 !== 396).join('\n'));
@@ -389,7 +389,7 @@ describe('the check of what was not all read', () => {
     assert.equal(code, 1);
   });
 
-  it('says that a link leads nowhere', async function () {
+  it('reports a dangling symbolic link, and exits with 2', async function () {
     skipOnWindows(this, 'links');
     const link = path.join(folder.path, 'link.log');
     await symlink(path.join(folder.path, 'none.log'), link);

@@ -31,7 +31,7 @@ describe('fetch --output without events', () => {
     assert.deepEqual(await fetchOverFile(), [2, 'earlier']);
   });
 
-  it('empties the file for a quiet period', async () => {
+  it('empties the file if only the requested period has no events', async () => {
     assert.deepEqual(await fetchOverFile('--since', '1h'), [0, '']);
   });
 });

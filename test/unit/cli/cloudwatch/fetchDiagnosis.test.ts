@@ -20,7 +20,7 @@ describe('the diagnosis of a search that fetch applies itself', () => {
     assert.match((await fetch('login nosuchword')).complaints, /fetched matches “nosuchword”/);
   });
 
-  it('tells a script nothing about a user who was idle', async () => {
+  it('gives no warning for an excluded user that resembles no name in the log', async () => {
     assert.doesNotMatch((await fetch('login -user:nobody')).complaints, /nobody/);
   });
 });

@@ -7,7 +7,7 @@ import type { Endpoint } from '../../../endpoint/server';
 const wordsOf = (line: string): readonly string[] =>
   Array.from(line.matchAll(/'([^']*)'|\S+/g), ([word, quoted]) => quoted ?? word);
 
-describe('a command for CloudWatch with other operands than one log group', () => {
+describe('a CloudWatch command whose operands are not one log group', () => {
   for (const [typed, meant] of Object.entries({
     'fetch cluster-a hsm-b --since 2h': 'fetch cluster-a --since 2h --stream hsm-b',
     'tail cluster-a hsm-b hsm-c': 'tail cluster-a --stream hsm-b --stream hsm-c',
@@ -20,7 +20,7 @@ describe('a command for CloudWatch with other operands than one log group', () =
     'search --sample --key 7': 'decode --sample --where key:7',
     'fetch ./sample --format csv': 'decode ./sample --format csv',
   })) {
-    it(`answers “${typed}” with a line that works`, () => {
+    it(`suggests a valid command line for “${typed}”`, () => {
       const asked = parseCommandLine(wordsOf(typed), cliCommands);
       assert.ok(asked.kind === 'mistake');
       assert.equal(asked.message.split('\n').at(-1), `  cloudhsm-logs ${meant}`);

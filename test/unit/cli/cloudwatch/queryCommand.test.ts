@@ -130,7 +130,7 @@ describe('the query command', () => {
     assert.equal(output, 'events\n4\n');
   });
 
-  it('follows the header of a saved query, and prints its time range @slow', async () => {
+  it('applies the header of a saved query, and prints its time range @slow', async () => {
     await serve();
     const saved = `# connection: prod\n# log groups: ${groups[0]},\n#   ${groups[1]}\n# range: 2026-03-12 03:00-03:02\n# limit: 2\nfields @timestamp`;
     const { output, complaints } = await query(['--query', '-', '--format', 'ndjson'], {
@@ -144,7 +144,7 @@ describe('the query command', () => {
     assert.equal(other.output, '@timestamp\n2026-03-12 03:02:00.000\n');
   });
 
-  it('refuses a header that can be read in two ways, and says what to write', async () => {
+  it('rejects an ambiguous date in the header, and lists both readings', async () => {
     await serve();
     const saved = '# range: 12/03/2026\nfields @timestamp';
     const { code, complaints } = await query([groups[0], '--query', '-'], { '-': saved });
@@ -170,7 +170,7 @@ describe('the query command', () => {
     assert.equal(output, 'events\n1\n');
   });
 
-  it('begins the history of keys with the log, unless a time is given @slow', async () => {
+  it('runs key-history over the whole log, unless a time is given @slow', async () => {
     await serve();
     const text = login('ann', '0:HSM Return: SUCCESS');
     const message = `${text}\nPriv/Secret Key Handle : 262177`;
@@ -191,7 +191,7 @@ describe('the query command', () => {
     assert.match(complaints, /unexpected symbol found = \(line 2, column 21\)\n$/);
   });
 
-  it('exits with 1 and says what is missing', async () => {
+  it('exits with 1 and names the unread time range if the query times out', async () => {
     await serve();
     endpoint.faults.add({ kind: 'queryTimesOut' });
     const { code, complaints } = await query([
@@ -204,7 +204,7 @@ describe('the query command', () => {
     );
   });
 
-  it('stops the query at the service when it is interrupted, and says what is missing', async () => {
+  it('cancels the query at the service when interrupted, and names the unread time range', async () => {
     let running = (): void => undefined;
     const isRunning = new Promise<void>((resolve) => (running = resolve));
     await serve({

@@ -60,7 +60,7 @@ describe('the search command', () => {
     [['--failed', '--category', 'login'], { outcomes: ['failure'], categories: ['login'] }],
   ];
   for (const [words, filter] of filters) {
-    it(`finds what the log itself shows for ${words.join(' ')} @slow`, async () => {
+    it(`finds as many events as a local filter for ${words.join(' ')} @slow`, async () => {
       const { code, output, complaints } = await search(...words, ...range, '--format', 'ndjson');
       assert.deepEqual([code, complaints], [0, said]);
       const count = shown(filter);
@@ -83,7 +83,7 @@ describe('the search command', () => {
     ],
   ];
   for (const [where, filter, sent] of searches) {
-    it(`lets CloudWatch filter what it can of ${where}, and does the rest @slow`, async () => {
+    it(`sends CloudWatch the part of ${where} that it supports, and filters the rest locally @slow`, async () => {
       for (const command of ['search', 'fetch']) {
         const words = ['--where', `${where} since:2026-01-01`, '--format', 'ndjson'];
         const { code, output, complaints } = await run(command, ...words);
@@ -95,7 +95,7 @@ describe('the search command', () => {
     });
   }
 
-  it('finds users, keys and texts, also those whose names are hostile @slow', async () => {
+  it('finds events by user, key, text and pattern, even with a hostile user name @slow', async () => {
     const hostile = 'a"b\u001b[31m$(x)';
     const message = (user: string, key: string): string =>
       `Time: 03/12/26 03:00:00.000000, usecs:1773284400000000\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)\nResponse : 0:HSM Return: SUCCESS\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)\nPriv/Secret Key Handle : ${key}`;
@@ -138,7 +138,7 @@ describe('the search command', () => {
     assert.ok(complaints.startsWith(`${said}cloudhsm-logs: Nothing was found. --since searches`));
   });
 
-  it('finds the events of every stream that it is given, in one order @slow', async () => {
+  it('finds the events of every given stream, merged in time order @slow', async () => {
     const found = async (...names: string[]): Promise<string[]> => {
       const named = names.flatMap((name) => ['--stream', name]);
       const { output } = await search('--failed', ...named, ...range, '--format', 'ndjson');
@@ -156,7 +156,7 @@ describe('the search command', () => {
     assert.deepEqual(times, [...times].sort());
   });
 
-  it('names the stream that does not exist, of several', async () => {
+  it('names only the missing stream if one of several does not exist', async () => {
     const [known = ''] = streams.map(({ name }) => name);
     const named = ['--stream', known, '--stream', 'hsm-missing'];
     const { code, complaints } = await search('--failed', ...named, ...range);

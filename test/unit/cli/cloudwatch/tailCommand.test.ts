@@ -25,14 +25,14 @@ describe('the tail command', () => {
     await files.remove();
   });
 
-  /** Adds a login dated `ago` ms in the past. */
+  /** Adds a login dated `agoMs` in the past. */
   const write = (user: string, ago = 0, response = '0:HSM Return: SUCCESS'): void => {
     const timestamp = Date.now() - ago;
     const message = `Time: 03/12/26 03:00:00.000000, usecs:${timestamp}000\nSequence No : 0x${(sequence++).toString(16)}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)`;
     endpoint.store.seed(group, 'hsm-a', [{ timestamp, message }]);
   };
 
-  /** Writes a login for each user once the previous one is printed, and returns the output. */
+  /** Runs tail, calls each step once its key appears in the output, and returns the output. */
   async function tailed(
     words: readonly string[],
     steps: Readonly<Record<string, () => void>>,
@@ -93,7 +93,7 @@ describe('the tail command', () => {
     ['--until', ''],
     ['--where', 'until:'],
   ] as const) {
-    it(`waits for the next time of day given with ${option}`, async () => {
+    it(`runs until the next occurrence of a time of day given with ${option}`, async () => {
       const end = new Date(Date.now() + 60 * minute).toISOString().slice(0, 16);
       const { lines, complaints } = await tailed(
         [option, term + end.slice(11), '--format', 'raw'],
@@ -104,7 +104,7 @@ describe('the tail command', () => {
       assert.ok(complaints.includes(` to ${end}:00`), complaints);
     });
 
-    it(`starts ten minutes before an end in the past given with ${option}`, async () => {
+    it(`starts ten minutes before a past end time given with ${option}`, async () => {
       const { complaints } = await tailed([option, `${term}2026-03-12T03:12Z`], { never: nothing });
       assert.match(complaints, /Time: 2026-03-12T03:02:00\S* to 2026-03-12T03:12:00/);
     });
@@ -114,7 +114,7 @@ describe('the tail command', () => {
     ['--until', '1m'],
     ['--where', 'until:1m'],
   ]) {
-    it(`ends by itself with ${end.join(' ')}, and prints nothing later`, async () => {
+    it(`ends by itself with ${end.join(' ')}, and prints no event after that time`, async () => {
       let isWritten = false;
       const { lines } = await tailed(
         [...end, '--format', 'raw'],

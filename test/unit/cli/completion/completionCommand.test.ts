@@ -40,8 +40,8 @@ words=("$@") CURRENT=$# PREFIX=\${@[-1]}; _cloudhsm_logs`,
     ),
 };
 
-describe('the completion of shells', () => {
-  it('loads as its help says in the bash of macOS, which sources nothing from a pipe', async function () {
+describe('shell completion', () => {
+  it('loads with the line in its help even in macOS’s bash, which cannot source a pipe', async function () {
     skipOnWindows(this, 'shell');
     const help = cliCommands.find(({ name }) => name === 'completion')?.about() ?? '';
     const [, line] = /\.bashrc:\n(.*)/.exec(help) ?? [];
@@ -79,7 +79,7 @@ describe('the completion of shells', () => {
     });
   }
 
-  it('has every command, option and value for PowerShell too, in its quotes', async () => {
+  it('lists every command, option and value in the PowerShell script, with balanced quotes', async () => {
     const { output: script } = await runCommand(['completion', 'powershell'], {});
     for (const { name, options } of cliCommands) {
       const place = script.split('\n').find((line) => line.includes(`'${name} *'`)) ?? '';

@@ -69,7 +69,7 @@ describe('the order of credentials and regions on the command line', () => {
     [{ AWS_REGION: 'us-west-2' }, [...audit, '--region', 'eu-west-2'], 'AKIAAUDIT eu-west-2'],
   ] as const) {
     const given = [...Object.keys(environment), ...options].join(' ');
-    it(`uses ${used} with ${given}, and says ${note === undefined ? 'nothing' : 'so'}`, async () => {
+    it(`uses ${used} with ${given}, ${note === undefined ? 'without a note' : 'and notes that the AWS CLI would differ'}`, async () => {
       files.setEnvironment(environment);
       assert.deepEqual(await notesOf('clusters', ...options), note === undefined ? [] : [note]);
       const [request] = endpoint.requests;
@@ -77,7 +77,7 @@ describe('the order of credentials and regions on the command line', () => {
     });
   }
 
-  it('says so once for several log groups', async () => {
+  it('prints that note only once for several log groups', async () => {
     files.setEnvironment({ ...keys, AWS_PROFILE: 'audit' });
     assert.equal((await notesOf('audit', 'cluster-a', 'cluster-b')).length, 1);
   });

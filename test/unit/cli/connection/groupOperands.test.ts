@@ -62,7 +62,7 @@ describe('a log group that is named by its ARN', () => {
   };
 
   for (const words of commands) {
-    it(`is read by ${words[0]} in that region and account, or not at all @slow`, async () => {
+    it(`is read by ${words[0]} only in the region and account of the ARN @slow`, async () => {
       const before = endpoint.requests.length;
       const read = await run(...words, `${arn}:*`);
       assert.deepEqual([read.code, read.output !== ''], [0, true], read.complaints);
@@ -97,7 +97,7 @@ describe('a log group that is named by its ARN', () => {
     assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
   });
 
-  it('is verified by audit as it is now, never from a cache @slow', async () => {
+  it('is verified by audit against CloudWatch, never against the cache @slow', async () => {
     const files = { 'kept.json': (await run('checkpoint', arn)).output };
     const words = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
     const audit = (...more: readonly string[]) =>
@@ -112,7 +112,7 @@ describe('a log group that is named by its ARN', () => {
     assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
   });
 
-  it('is checked by the service if log groups may not be listed @slow', async () => {
+  it('has its account checked by the service if DescribeLogGroups is denied @slow', async () => {
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
     const read = await run('fetch', arn);
     const foreign = await run('fetch', arnOf('eu-west-1', other));
@@ -126,7 +126,7 @@ describe('a log group that is named by its ARN', () => {
     assert.equal((await run('fetch', linked, '--linked-accounts')).output, 'linked\n');
   });
 
-  it('is offered once if a name alone fits two accounts', async () => {
+  it('is suggested once if a plain name exists in two accounts', async () => {
     const name = `${group}3`;
     const linked = arnOf('eu-west-1', other, name);
     const options = ['--linked-accounts', '--region', 'eu-west-1'];
@@ -145,7 +145,7 @@ describe('a log group that is named by its ARN', () => {
     assert.ok(json.includes(`"logGroup":"${name}","arn":"${linked}"`));
   });
 
-  it('is not queried together with log groups of another region or a namesake', async () => {
+  it('cannot be queried together with a log group in another region, or of the same name', async () => {
     for (const [second, sentence] of [
       [arnOf('eu-west-2', own), /two regions, eu-west-1 and eu-west-2/],
       [arnOf('eu-west-1', other), /in two accounts/],

@@ -25,7 +25,7 @@ async function run(...words: readonly string[]) {
   return { code, output, complaints, suggestion: /^ {2}cloudhsm-logs (.*)/m.exec(complaints)?.[1] };
 }
 
-describe('the command that was meant', () => {
+describe('the suggested command', () => {
   let endpoint: Endpoint;
   const connection = () => ['--region', 'us-east-1', '--endpoint', endpoint.url];
   useGroupEndpoint(group, (started) => {
@@ -70,7 +70,7 @@ describe('the command that was meant', () => {
     ],
     ['the home page', 'decode', home, 'clusters --region eu-west-1'],
   ] as const) {
-    it(`is shown for the console’s address of ${what}`, async () => {
+    it(`is shown for the console URL of ${what}`, async () => {
       const { code, suggestion } = await run(command, address);
       assert.deepEqual([code, suggestion], [2, meant]);
     });
@@ -90,7 +90,7 @@ describe('the command that was meant', () => {
     });
   }
 
-  it('says so if no cluster has the HSM', async () => {
+  it('is replaced by an error if no cluster has the HSM', async () => {
     const { code, complaints } = await run('fetch', 'hsm-zzzzzzzzzzz', ...connection());
     assert.equal(code, 1);
     assert.match(complaints, /No cluster in this account and region has its log/);

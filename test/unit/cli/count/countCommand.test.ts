@@ -57,7 +57,7 @@ describe('counting events', () => {
     return (JSON.parse(output) as { rows: Row[] }).rows;
   }
 
-  it('gives the numbers of decode, with and without copies on other HSMs @slow', async () => {
+  it('gives the same counts as decode, with and without copies on other HSMs @slow', async () => {
     const { output } = await runCommand(['decode', '--who', '--format', 'ndjson', 'logs'], cluster);
     const events = output
       .trimEnd()

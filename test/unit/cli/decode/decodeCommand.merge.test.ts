@@ -46,7 +46,7 @@ describe('merging files @slow', () => {
 });
 
 describe('merging files on the command line', () => {
-  it('puts their events in the order of time, then of stream, then of sequence', async () => {
+  it('sorts their events by time, then by stream, then by sequence number', async () => {
     assert.deepEqual(
       await sequences({
         'hsm-bbbbbbbbbbb.log': at(1, 1) + at(5, 0x15) + at(9, 9),
@@ -57,7 +57,7 @@ describe('merging files on the command line', () => {
     );
   });
 
-  it('shows the names of files that do not say their HSM', async () => {
+  it('shows the file name if a file names no HSM', async () => {
     const { output } = await decoded({ 'hsm-a.log': at(1, 1), 'hsm-b.log': at(2, 2) });
     assert.match(output, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
   });

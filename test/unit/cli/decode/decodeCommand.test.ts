@@ -24,7 +24,7 @@ describe('decoding files on the command line', () => {
       ['hsm-a', 'hsm-b', 'hsm-c'],
     ],
   ] as const) {
-    it(`gives each event of ${form} its stream, and its place without the prefix @slow`, async () => {
+    it(`gives each event of ${form} its stream, and a byte range that excludes the prefix @slow`, async () => {
       const events = auditLogText(900, 3)
         .trim()
         .split('\n\n')
@@ -67,7 +67,7 @@ describe('decoding files on the command line', () => {
     assert.match(complaints, /a\.log: the first event has lost its beginning/);
   });
 
-  it('shows the time that it trusts, and mentions the conflicting one', async () => {
+  it('shows the more reliable of an event’s two times, and mentions the other', async () => {
     const cut = event.replace('140812\n', '\n');
     const moved = event.replace('03:12:07', '04:12:07');
     const { code, output, complaints } = await decoded({ 'a.log': `${cut}${moved}` });
@@ -159,7 +159,7 @@ describe('decoding files on the command line', () => {
     for (const line of lines) assert.equal(line.indexOf('  0x') + 2, header.indexOf('Sequence'));
   });
 
-  it('shows the first events of a long log before it goes on', async () => {
+  it('prints the first events of a long log before the rest is formatted', async () => {
     const text = Array.from({ length: 12_000 }, (_, index) => at(7, index)).join('');
     const pieces: string[] = [];
     const { output } = await runCommand(
@@ -172,7 +172,7 @@ describe('decoding files on the command line', () => {
     assert.ok(lines > 2 && lines < 6000, `${lines} lines came first`);
   });
 
-  it('prints local times where they are wanted', async () => {
+  it('prints local times with --local', async () => {
     const { output } = await decoded({ 'a.log': event }, '--local');
     const local = /^\S+/.exec(output.split('\n')[1] ?? '')?.[0] ?? '';
     assert.equal(Date.parse(local), 1773285127140);
@@ -258,7 +258,7 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('numbers the events where bytes would mean nothing', async () => {
+  it('gives record numbers instead of byte offsets for UTF-16 input', async () => {
     const bytes = utf16(event + event, false);
     const { output } = await decoded({ 'a.log': bytes }, '--format', 'ndjson');
     assert.deepEqual(
@@ -357,7 +357,7 @@ describe('decoding files on the command line', () => {
     });
   }
 
-  it('skips files of a folder that hold no audit event, but not one that is named', async () => {
+  it('skips files without audit events in a folder, but fails for one that is named explicitly', async () => {
     const { code, complaints } = await runCommand(['decode', 'logs', 'b.txt'], {
       'logs/hsm-aaaaaaaaaaa.log': event,
       'logs/notes.txt': 'hello',

@@ -56,7 +56,7 @@ async function* decodeWithStalls(text: string, step: number, ...words: readonly 
 describe('decode on a pipe that stalls', function () {
   this.timeout(300_000);
 
-  it('shows the newest event with its sender, and only once', async () => {
+  it('shows the newest event and its sender during the stall, and does not repeat it', async () => {
     const many = Array.from({ length: 200 }, () => prefix + login).join('') + prefix + keyPair;
     const texts = [forms.raw, forms.prefixed, login, prefix + login, login.trimEnd(), many];
     await Promise.all(
@@ -88,7 +88,7 @@ describe('decode on a pipe that stalls', function () {
     ['prefixed', forms.prefixed, 1],
     ['raw', forms.raw, 11],
   ] as const) {
-    it(`adds a row to the table of ${form} text only for a key pair without its last line`, async () => {
+    it(`repeats a row of ${form} text only if it stalls before the last line of a key pair`, async () => {
       const whole = await decode(text, undefined);
       const repeated: number[] = [];
       for await (const { at, output, code, complaints } of decodeWithStalls(text, step)) {

@@ -22,7 +22,7 @@ describe('the table on a terminal', () => {
   const titles = defaultColumns.map(columnTitle);
 
   for (const width of [40, 80, 120, 160, 200, 300]) {
-    it(`has no line that is longer than ${width} columns, and names the columns that it lacks`, async () => {
+    it(`has no line longer than ${width} columns, and names the table columns that it omits`, async () => {
       const [header = '', ...events] = await lines({ isTerminal: true, width });
       const shown = header.split(/ {2,}/);
       // A narrow table marks inferred names with ? and explains that in the header.
@@ -57,7 +57,7 @@ describe('the table on a terminal', () => {
     assert.match(complaints, /Not shown: By, HSM\. /);
   });
 
-  it('fits for state and life too, which name the columns that they leave out @slow', async () => {
+  it('fits the width in state and life too, and names the omitted columns @slow', async () => {
     const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
     const [state = '', life = ''] = await Promise.all(
       [['state'], ['life', '--user', 'payments_app', '--all']].map(
@@ -90,13 +90,13 @@ describe('the table on a terminal', () => {
     assert.match(last ?? '', /^0x3 .*x{200}.* 2026-03-12T03:12:03\.140812Z$/);
   });
 
-  it('keeps the columns under each other where characters are wide', async () => {
+  it('keeps the columns aligned with double-width characters', async () => {
     const shown = await lines({}, '--columns', 'subject,sequence');
     const places = shown.slice(0, 3).map((line) => textWidth(line.slice(0, line.search(/\S+$/))));
     assert.equal(new Set(places).size, 1);
   });
 
-  it('colours failures, and nothing where colours are not wanted', async () => {
+  it('colours failures, unless colours are off or the output is a pipe', async () => {
     const terminal = { isTerminal: true, width: 120, hasColours: true };
     const isRed = (line = ''): boolean =>
       line.startsWith('\u001b[31m2026-') && line.endsWith('\u001b[39m');

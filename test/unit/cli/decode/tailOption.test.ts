@@ -51,7 +51,7 @@ describe('--tail', () => {
       assert.match(last.output, /failure 3/);
     });
 
-    it('is refused with --limit, and for 0 events, except in tail', () => {
+    it('is rejected together with --limit or with a count of 0, except in tail', () => {
       const kindOf = (line: string) => parseCommandLine(line.split(' '), cliCommands).kind;
       for (const command of ['decode a', 'fetch a', 'search a --failed']) {
         assert.equal(kindOf(`${command} -n 1`), 'run');
@@ -109,7 +109,7 @@ describe('--tail', () => {
     }
 
     for (const command of ['decode', 'fetch']) {
-      it(`lets ${command} make one request for each stream`, async () => {
+      it(`makes ${command} send only one request for each stream`, async () => {
         await run([command, ...ndjson, '-n', '20']);
         const reads = endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents');
         assert.equal(reads.length, 2);
@@ -130,7 +130,7 @@ describe('--tail', () => {
       assert.match(complaints, /1 entry is not an audit event/);
     });
 
-    it('begins tail with that many events, whatever other entries follow them', async () => {
+    it('starts tail with that many audit events, not counting other entries', async () => {
       endpoint.store.seed(
         group,
         'hsm-a',
@@ -140,7 +140,7 @@ describe('--tail', () => {
       assert.equal(linesOf(output).length, 2);
     });
 
-    it('does not take a log without a match for an empty one', async () => {
+    it('exits with 0 if the log has events but none matches', async () => {
       const { code, output } = await run(['decode', ...ndjson, '--where', 'key:7', '-n', '1']);
       assert.deepEqual([code, output], [0, '']);
     });
@@ -149,7 +149,7 @@ describe('--tail', () => {
       ['fetch', 1],
       ['tail', 1],
     ] as const) {
-      it(`fails ${command} if a stream cannot be read`, async () => {
+      it(`makes ${command} exit with 1 if a stream cannot be read`, async () => {
         const streams = ['--stream', 'hsm-a', '--stream', 'hsm-gone'];
         const outcome = await run([command, ...ndjson, ...streams, '-n', '2']);
         assert.deepEqual([outcome.code, linesOf(outcome.output).length], [code, 2]);
@@ -157,7 +157,7 @@ describe('--tail', () => {
       });
     }
 
-    it('begins tail with the last matches, and goes on without repeating them', async () => {
+    it('starts tail with the last matches, and continues without repeating them', async () => {
       const nowMs = Date.now() - 5000;
       const add = (sequence: number, timestamp: number): void =>
         endpoint.store.seed(group, 'hsm-a', [
@@ -178,7 +178,7 @@ describe('--tail', () => {
       assert.deepEqual(linesOf(output).slice(1), ['0x327', '0x3e8', '0x3e9']);
     });
 
-    it('is named by a tail that has nothing to show, with the time of the last event', async () => {
+    it('is suggested, with the time of the last event, when tail has nothing to show', async () => {
       const { complaints } = await run(['tail', '--until', '1m']);
       const time = new Date(endMs).toISOString().slice(0, 19);
       assert.match(complaints, new RegExp(`The last event was at ${time}Z\\. .*--tail 10`));

@@ -9,7 +9,7 @@ const explain = (words: readonly string[], input: Content = '') =>
   runCommand(['explain', ...words], { '-': input });
 
 describe('the explain command', () => {
-  it('names a code in each list that has it, and says how to tell them apart', async () => {
+  it('shows every meaning of an ambiguous code, and says how to tell them apart', async () => {
     const { code, output } = await explain(['0xB3']);
     assert.equal(code, 0);
     assert.match(output, /^PKCS #11 code 0xb3: CKR_SESSION_HANDLE_INVALID\n {2}There is no open/);
@@ -17,7 +17,7 @@ describe('the explain command', () => {
     assert.match(output, /“returning”.*“Internal error code”/);
   });
 
-  it('reads the user guide’s other spelling of an opcode', async () => {
+  it('accepts the user guide’s alternative spelling of an opcode', async () => {
     const { code, output } = await explain(['cn_session_close']);
     assert.equal(code, 0);
     assert.match(output, /It is read as CN_CLOSE_SESSION\.\s+Closes one session/);
@@ -33,7 +33,7 @@ describe('the explain command', () => {
     assert.equal((await explain(['no-such-rule'])).code, 1);
   });
 
-  it('takes decimal numbers, names and opcodes, and several of them', async () => {
+  it('accepts decimal numbers, names and opcodes, several at a time', async () => {
     const words = ['187', 'ckr_pin_incorrect', 'RET_USER_LOGIN_FAILURE', 'CN_LOGIN', 'wrap_key'];
     const { code, output } = await explain(words);
     assert.equal(code, 0);
@@ -49,7 +49,7 @@ describe('the explain command', () => {
     );
   });
 
-  it('explains the others where one code is unknown, and ends with 1', async () => {
+  it('explains the known codes if one is unknown, and exits with 1', async () => {
     const { code, output, complaints } = await explain(['0x777', '0x6']);
     assert.equal(code, 1);
     assert.match(output, /^PKCS #11 code 0x6: CKR_FUNCTION_FAILED\n/);
@@ -64,7 +64,7 @@ describe('the explain command', () => {
     'Error code: 187': '187',
     'error 0x777': '0x777',
   })) {
-    it(`takes “${phrase}” as ${code}`, async () => {
+    it(`reads “${phrase}” as ${code}`, async () => {
       const expected = await explain([code]);
       for (const words of [[phrase], phrase.split(' ')]) {
         const result = await explain(words);
@@ -75,7 +75,7 @@ describe('the explain command', () => {
     });
   }
 
-  it('gives only the meaning that a phrase asks for', async () => {
+  it('shows only the HSM or the PKCS #11 meaning if the phrase says which', async () => {
     const titles = async (phrase: string) =>
       (await explain([phrase])).output.match(/^\S.*? code \w+/gm);
     assert.deepEqual(await titles('HSM Error: 0xb3'), ['HSM code 179']);
@@ -83,7 +83,7 @@ describe('the explain command', () => {
     assert.deepEqual(await titles('PKCS #11 error 0xb3'), ['PKCS #11 code 0xb3']);
   });
 
-  it('takes a code from standard input', async () => {
+  it('reads a code from standard input', async () => {
     for (const code of ['0xb3', 'BP000']) {
       assert.deepEqual(await explain(['-'], `${code}\n`), await explain([code]));
     }
@@ -97,7 +97,7 @@ describe('the explain command', () => {
     assert.deepEqual(await explain(['-'], gzipSync(line)), expected);
   });
 
-  it('finds a response of the cluster as the tools print it', async () => {
+  it('recognises a cluster error as the tools print it', async () => {
     const { output } = await explain(['HSM CLUSTER ERROR: Server in cluster is unavailable']);
     assert.match(output, /^HSM code .*Server in cluster is unavailable/);
   });
@@ -114,7 +114,7 @@ describe('the explain command', () => {
     assert.equal((await explain(['ZZ000'])).code, 1);
   });
 
-  it('says how to explain a file', async () => {
+  it('suggests standard input if its argument is a file', async () => {
     const { code, complaints } = await runCommand(
       ['explain', 'a.log'],
       {},
@@ -132,7 +132,7 @@ describe('the explain command', () => {
     assert.match(output, /CKR_SESSION_HANDLE_INVALID/);
   });
 
-  it('takes a pasted line in one word or in many', async () => {
+  it('accepts a pasted line as one argument or as many', async () => {
     const line = clientRecord({ message: 'Key 7 does not meet the availability requirements - x' });
     const { code, output } = await explain([line]);
     assert.equal(code, 0);
@@ -175,7 +175,7 @@ describe('the explain command', () => {
     'com.amazonaws.cloudhsm.jce.jni.exception.InternalException: Something new',
     'Something new: pkcs11: 0x80000123: ',
   ]) {
-    it(`lists a failure that it cannot explain, and ends with 1: ${JSON.stringify(text)}`, async () => {
+    it(`lists a failure that it cannot explain, and exits with 1: ${JSON.stringify(text)}`, async () => {
       const { code, output, complaints } = await explain([text]);
       assert.equal(code, 1);
       assert.match(output, /Something new/);
@@ -191,12 +191,12 @@ describe('the explain command', () => {
     assert.match(output, /^C_Login: Something new\n[^]*a colon and the password/);
   });
 
-  it('names the call for each cause of a code that is given alone', async () => {
+  it('lists the causes of a bare code, each with the call that returns it', async () => {
     const { output } = await explain(['CKR_ARGUMENTS_BAD']);
     assert.match(output, /^ {2}From C_Login: .*colon.*\n {2}From C_OpenSession: .*callback/m);
   });
 
-  it('takes a connection error of KMS alone', async () => {
+  it('explains a bare KMS connection error code', async () => {
     assert.match((await explain(['USER_LOCKED_OUT'])).output, /locked kmsuser/);
   });
 

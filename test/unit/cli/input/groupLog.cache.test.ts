@@ -34,7 +34,7 @@ describe('--cache @slow', () => {
   after(() => awsFiles.remove());
   beforeEach(async () => {
     onRequest = () => undefined;
-    // The story is months old. Only the list can tell of events that are later than AWS allows.
+    // The simulated log is months old, so only the stream list can reveal events that arrive this late.
     endpoint = await startEndpoint({
       listLagMs: 0,
       pageLimits: { events: 100 },
@@ -101,7 +101,7 @@ describe('--cache @slow', () => {
     });
   }
 
-  it('reads a stream again if it got an event where no number is missing', async () => {
+  it('refetches a stream that received a late event outside any sequence gap', async () => {
     arrive(busiest.events);
     const first = await cached();
     const { timestamp, message } = busiest.events[20]!;
@@ -120,7 +120,7 @@ describe('--cache @slow', () => {
     assert.match(complaints, /logs:GetLogEvents/);
   });
 
-  it('reads a deleted stream beside its successor of the same name @slow', async () => {
+  it('reads a deleted stream together with a recreated one of the same name @slow', async () => {
     arrive(busiest.events);
     const whole = await plain();
     endpoint.store.deleteStream(group, busiest.name);
@@ -136,7 +136,7 @@ describe('--cache @slow', () => {
     ['reports a stream that was deleted before its events expired', 1, true],
     ['does not report a stream that was deleted after its events expired', -1, false],
   ] as const) {
-    it(`${what}, also later and without AWS`, async () => {
+    it(`${what}, in later runs and offline too`, async () => {
       arrive(busiest.events);
       await cached();
       endpoint.store.deleteStream(group, busiest.name);
@@ -166,7 +166,7 @@ describe('--cache @slow', () => {
     assert.match((await cached()).complaints, new RegExp(`${busiest.name} was deleted`));
   });
 
-  it('does not call a stream forged because the cache has an earlier one of its name', async () => {
+  it('reports a recreated stream as deleted, not as created late', async () => {
     arrive(busiest.events.slice(0, -50));
     await cached();
     endpoint.store.deleteStream(group, busiest.name);
@@ -177,7 +177,7 @@ describe('--cache @slow', () => {
     assert.doesNotMatch(output, new RegExp(`${busiest.name} was created`));
   });
 
-  it('names the cache as an input if the log group is gone', async () => {
+  it('suggests reading the cache directly if the log group is gone', async () => {
     await cached();
     const gone = ['state', ...asked().with(0, `${group}x`), '--cache', folder.path];
     const { code, complaints } = await runOnDisk(gone);
@@ -198,7 +198,7 @@ describe('--cache @slow', () => {
     assert.deepEqual(await cached(words), expected);
   });
 
-  it('serves two runs at once @slow', async () => {
+  it('gives correct output to two concurrent runs @slow', async () => {
     arrive(busiest.events);
     const expected = await plain();
     assert.deepEqual(await Promise.all([cached(), cached()]), [expected, expected]);
@@ -216,7 +216,7 @@ describe('--cache @slow', () => {
     assert.deepEqual(await cached(), await plain());
   });
 
-  it('fetches again what is damaged @slow', async () => {
+  it('refetches damaged or missing cache files @slow', async () => {
     arrive(busiest.events);
     const expected = await cached();
     const overwrite = (file: string): void =>
@@ -249,7 +249,7 @@ describe('--cache @slow', () => {
     assert.equal(fs.readFileSync(own, 'utf8'), 'mine');
   });
 
-  it('is needed for anything to stay on disk @slow', async () => {
+  it('is required for anything to be left on disk @slow', async () => {
     const child = spawn(process.execPath, [program, ...state, ...asked()], {
       cwd: folder.path,
       env: { ...process.env, TMPDIR: folder.path, TEMP: folder.path, HOME: folder.path },

@@ -63,7 +63,7 @@ describe('--refetch @slow', () => {
     return audit();
   }
 
-  it('makes as many requests as the recipe says, and none to CloudTrail', async () => {
+  it('makes as many requests as docs/nightly.md says, and none to CloudTrail', async () => {
     // A full run reads all 14 days once the list shows the delivery.
     await endpoint.stop();
     endpoint = await startEndpoint({ pageLimits: { events: 300 }, listLagMs: 0 });
@@ -101,7 +101,7 @@ describe('--refetch @slow', () => {
     assert.ok(asked.length <= 20, asked.join());
   });
 
-  it('leaves an older event that fills no gap to a run that goes back far enough', async () => {
+  it('finds an older late event that fills no gap only if the duration reaches back to it', async () => {
     await fill();
     arrive(hsms[0], event(count - 600, 'CN_ZEROIZE', 5000));
     assert.doesNotMatch((await quick()).output, /initialised-again/);

@@ -26,7 +26,7 @@ type Rows = readonly Readonly<Record<string, unknown>>[];
 const stateIn = (output: string) =>
   JSON.parse(output) as Record<'keys' | 'users' | 'listings', Rows>;
 
-describe('a list among the inputs', () => {
+describe('a key or user list among the inputs', () => {
   let scratch: TemporaryFolder;
   let log: string;
   let folder: string;
@@ -79,14 +79,14 @@ describe('a list among the inputs', () => {
     );
   });
 
-  it('leaves the columns of CSV in their places', async () => {
+  it('keeps the existing CSV columns in their positions', async () => {
     const csv = async (input: string) =>
       (await runOnDisk(['state', input, '--format', 'csv'])).output;
     const [head = ''] = (await csv(log)).split('\r\n');
     assert.ok((await csv(folder)).startsWith(`${head},mfa,locked,label,`));
   });
 
-  it('takes --listed-at for its time unless its name has a date', async () => {
+  it('takes its time from --listed-at unless its file name has a date', async () => {
     const words = ['state', folder, '--format', 'json', '--listed-at', '2026-03-05'];
     assert.deepEqual(
       stateIn((await runOnDisk(words)).output).listings.map(({ at, timeFrom }) => [at, timeFrom]),
@@ -106,7 +106,7 @@ describe('a list among the inputs', () => {
     assert.match(output, /7 +=root +AES-256 +bob +eve +yes/);
   });
 
-  it('stays a client log if it holds a failure', async () => {
+  it('is also read as a client log if it contains a failure', async () => {
     const failure = cliAnswer('Incorrect authentication credentials.', 1);
     const file = write(
       'terminal.txt',
@@ -186,7 +186,7 @@ describe('a list among the inputs', () => {
     assert.match(complaints, /pass it together with the audit logs/);
   });
 
-  it('reaches the record of a folder in the explorer', async () => {
+  it('supplies labels when the explorer opens its folder', async () => {
     const reading = new FileReading(new AbortController().signal);
     await reading.read([folder]);
     const record = atOnce(new LogSet(reading.logs).record());

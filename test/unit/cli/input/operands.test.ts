@@ -33,7 +33,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
       await writeFile(`${folder}/${name}`, text);
   }
 
-  it('is the folder, with a note on how to choose the cluster', async () => {
+  it('is read as the folder, with a note on how to choose the cluster', async () => {
     await save(id);
     const note = new RegExp(`${id}: reading the local .* Use ${group} for the log group`);
     for (const words of [['decode'], ['audit'], ['checkpoint'], ['verify', group, '--against']])
@@ -42,7 +42,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
     assert.equal((await run('decode', `./${id}`)).complaints, '');
   });
 
-  it('needs no note if it is no cluster id and no option is about AWS', async () => {
+  it('gets no note if it is not a valid cluster id and no AWS option is given', async () => {
     await save('cluster-logs');
     assert.equal((await runOnDisk(['decode', 'cluster-logs'])).complaints, '');
   });
@@ -60,7 +60,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
     });
   }
 
-  it('is the cluster if the folder is only a cache, which needs ./', async () => {
+  it('is read as the cluster if the folder holds only a cache, unless it starts with ./', async () => {
     await run('summary', group, '--cache', id);
     for (const [operand, asksAws] of [
       [id, true],
@@ -74,7 +74,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
     assert.match((await run('summary', id)).complaints, /^[^\n]*reading the local folder[^\n]*\n$/);
   });
 
-  it('is read without the cache, whether that is an operand or inside one', async () => {
+  it('is read without the files of the cache, even if the cache is in or among the operands', async () => {
     await save('logs');
     const words = ['summary', id, 'logs', '--cache', 'logs/cache'];
     const first = await run(...words);
@@ -82,7 +82,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
     assert.deepEqual(await run(...words, 'logs/cache'), first);
   });
 
-  it('is called a missing folder if it is neither', async () => {
+  it('is reported as a missing file or folder if it is neither', async () => {
     for (const { code, complaints } of [
       await run('decode', 'cluster-lgos'),
       await run('decode', 'cluster-lgos', '--stream', 'hsm-a'),

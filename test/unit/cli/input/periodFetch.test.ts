@@ -31,7 +31,7 @@ describe('a period of a log group @slow', () => {
     return outcome;
   }
 
-  it('counts a search from now in every command', async () => {
+  it('is relative to now, not to the end of the log, in --where of every command', async () => {
     seed(...hsms);
     for (const command of [ndjson, ['summary'], ['count', '--by', 'hsm'], ['check'], ['audit']]) {
       const { complaints } = await run([...command, '--where', 'since:1s']);
@@ -66,7 +66,7 @@ describe('a period of a log group @slow', () => {
     ['decode', '--format', 'csv', '--where', `opcode:login since:${day(5)} until:${day(7)}`],
     ['decode', '--columns', 'time,subject', ...period],
   ]) {
-    it(`is fetched without history for ${words.slice(0, 3).join(' ')}`, async () => {
+    it(`is fetched without earlier events for ${words.slice(0, 3).join(' ')}`, async () => {
       seed(hsms[0]!);
       const { output, complaints } = await compared(words);
       assert.notEqual(output, '');
@@ -81,7 +81,7 @@ describe('a period of a log group @slow', () => {
     [...ndjson, '--where', 'payments'],
     ['count', '--by', 'who'],
   ]) {
-    it(`is fetched with its history, and one hint, for ${words.join(' ')}`, async () => {
+    it(`is fetched with earlier events, and one hint about --cache, for ${words.join(' ')}`, async () => {
       seed(...hsms);
       const { complaints } = await compared([...words, ...period]);
       assert.ok(wasFetched(0));
@@ -101,7 +101,7 @@ describe('a period of a log group @slow', () => {
     });
   }
 
-  it('is empty, and no error, if the cluster was idle', async () => {
+  it('is empty, with exit code 0, if the cluster was idle', async () => {
     seed(...hsms);
     const words = [...ndjson, '--since', day(20)];
     assert.match(

@@ -70,7 +70,7 @@ describe('--since and --until', () => {
     });
   }
 
-  it('take a time of day from the log in state, but never let a stale log pass for today’s', async () => {
+  it('date a time of day from the log in state, but from today in audit, so a stale log fails', async () => {
     assert.match((await ask('state --until=03:05')).output, /^At 2026-03-12T03:04:59Z/);
     const { code, complaints } = await ask('audit --since=03:05 --fail-on=critical');
     assert.equal(code, 1);
@@ -88,14 +88,14 @@ describe('--since and --until', () => {
     }
   });
 
-  it('count a duration from now, and say when the log ends if that leaves nothing', async () => {
+  it('count a duration from now, and say when the log ends if nothing matches', async () => {
     for (const command of readers) {
       const { complaints } = await ask(`${command} --since=2h`);
       assert.match(complaints, /log ends at 2026-03-12T03:09:00Z/, command);
     }
   });
 
-  it('match nothing if only the age of the log reverses the period', async () => {
+  it('match nothing, without a usage error, if an old log puts the end before the start', async () => {
     for (const options of [
       '--since=1d --where=until:06:00',
       '--since=1s --where=until:06:00',
@@ -110,7 +110,7 @@ describe('--since and --until', () => {
     assert.equal((await ask('state --since=1d --at=03:05')).code, 0);
   });
 
-  it('are repeated with their microseconds', async () => {
+  it('are echoed with their microseconds', async () => {
     const { complaints } = await ask('decode --since=2026-03-12T03:00Z --until=03:01:00.000900');
     assert.match(complaints, /Time: \S+T03:00:00\.000Z to \S+T03:01:00\.000900Z\./);
   });
@@ -130,7 +130,7 @@ describe('--since and --until', () => {
     assert.match(output, /^Events {4}2\n/);
   });
 
-  it('make no gap for check, and hide none that reaches into their time', async () => {
+  it('cause no false gap in check, and hide no gap that overlaps the period', async () => {
     assert.equal((await run(1, 2, 'check')).code, 0);
     for (const [from, to] of [
       [1, 4],
@@ -143,12 +143,12 @@ describe('--since and --until', () => {
     }
   });
 
-  it('do not let check call the whole log clean', async () => {
+  it('make check say that its result covers only the selection', async () => {
     const { output } = await run(1, 2, 'check');
     assert.equal(output, 'Checked 5 events. In the selection: no errors, no warnings, no notes.\n');
   });
 
-  it('fail check for a time without events, as they fail audit', async () => {
+  it('make check exit with 1 for a period without events, like audit', async () => {
     for (const option of ['--since=2026-03-13', '--until=2026-03-12']) {
       const { code, complaints } = await runCommand(
         ['check', option, ...Object.keys(files)],
@@ -159,7 +159,7 @@ describe('--since and --until', () => {
     }
   });
 
-  it('tell state that changes outside the log are unknown', async () => {
+  it('make state warn that nothing is known outside the log’s time range', async () => {
     const since = (day: string) =>
       runCommand(['state', '--since', day, ...Object.keys(files)], files);
     const [early, late] = [await since('2026-03-01'), await since('2026-03-13')];
@@ -169,7 +169,7 @@ describe('--since and --until', () => {
     assert.deepEqual([early.code, late.code], [1, 0]);
   });
 
-  it('keep what earlier events show in a story @slow', async () => {
+  it('keep facts from earlier events in the output of life @slow', async () => {
     const output = await sample('life', '--key', '262155', ...period);
     assert.match(
       output,
@@ -177,7 +177,7 @@ describe('--since and --until', () => {
     );
   });
 
-  it('give the whole state at the end, and then the changes @slow', async () => {
+  it('make state print the full state at the end of the period, and then the changes @slow', async () => {
     const [whole, cut] = [
       await sample('state', '--until', '2026-04-17'),
       await sample('state', ...period),

@@ -26,7 +26,7 @@ import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from '../fakeIo';
 import { program } from '../program';
 
-describe('the server for assistants', () => {
+describe('the MCP server', () => {
   let scratch: TemporaryFolder;
   const running: (() => Promise<void>)[] = [];
   const stopAll = (): Promise<unknown> => Promise.all(running.splice(0).map((stop) => stop()));
@@ -90,7 +90,7 @@ describe('the server for assistants', () => {
     });
   }
 
-  it('lists the events of decode, newest first, each named by a search that finds it @slow', async () => {
+  it('lists the same events as decode, newest first, each with a search that finds it @slow', async () => {
     const assistant = await start(['--sample']);
     const words = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
     const decoded = (await runOnDisk(words)).output.trim().split('\n').reverse();
@@ -106,7 +106,7 @@ describe('the server for assistants', () => {
     assert.deepEqual((await assistant.lists('events', { where: newest?.event })).events, [newest]);
   });
 
-  it('answers for a period as the commands do, and says so @slow', async () => {
+  it('gives the same answers for a period as the commands, with a note on the period @slow', async () => {
     const words = ['--sample', '--since', '2026-03-09', '--until', '2026-03-21'];
     const assistant = await start(words);
     const json = async (...command: readonly string[]) => {
@@ -146,7 +146,7 @@ describe('the server for assistants', () => {
     }
   });
 
-  it('takes the times of a search for the period, as audit does @slow', async () => {
+  it('uses the times in a search as the audit period, as audit does @slow', async () => {
     const where = 'until:2026-04-16T23:44:00Z';
     const { incidents = [] } = await (await start(['--sample'])).lists('findings', { where });
     const headlines = incidents.map(({ headline }) => String(headline)).join();
@@ -160,7 +160,7 @@ describe('the server for assistants', () => {
     assert.equal((await assistant.page('events')).totals.events, 0);
   });
 
-  it('suggests only a time for the state that is before --until @slow', async () => {
+  it('suggests only a time before --until if the time for state is out of range @slow', async () => {
     const early = await start(['--sample', '--until', '2026-01-01']);
     assert.match(await early.error('state'), /no events in the period/);
     const within = await start(['--sample', '--until', '2026-03-21']);
@@ -190,7 +190,7 @@ describe('the server for assistants', () => {
     );
   });
 
-  it('corrects a wrong field, a misspelt name and an unknown input @slow', async () => {
+  it('suggests corrections for a wrong field or a misspelt name, and rejects invalid input @slow', async () => {
     const assistant = await start(['--sample']);
     assert.match(await assistant.error('events', { where: 'actor:admin' }), /by:/);
     assert.match(
@@ -209,7 +209,7 @@ describe('the server for assistants', () => {
     assert.match(await assistant.error('events', { cursor: '99-1' }), /expired/);
   });
 
-  it('takes what a model is likely to send, but not the cursor of another tool @slow', async () => {
+  it('accepts a numeric key and an empty cursor, but rejects the cursor of another tool @slow', async () => {
     const assistant = await start(['--sample']);
     const { tools } = await assistant.client.listTools();
     assert.match(JSON.stringify(tools), /The categories: [a-z, ]*key deletion/);
@@ -230,7 +230,7 @@ describe('the server for assistants', () => {
     assert.match(await assistant.error('findings', { incident: 'x' }), /No incident has this id/);
   });
 
-  it('tells when a key was last exported, and when a user was probably locked', async () => {
+  it('reports when a key was last exported, and when a user was probably locked out', async () => {
     const { keys = [], users = [] } = await (await start(['--sample'])).lists('state');
     assert.deepEqual(
       [...keys.map((key) => key.lastExport), ...users.map((user) => user.lockedOut)]
@@ -268,7 +268,7 @@ describe('the server for assistants', () => {
     assert.match(untrusted.notes.join('\n'), /No event matches[^]*gone\.log[^]*earlier events/);
   });
 
-  it('does not call logs fully read if an event has lost its result', async () => {
+  it('does not report logs as fully read if an event has no readable response', async () => {
     const text = logins(5, 6, 7).replace(/^Response.*\n/m, '');
     const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': text })]);
     const { covers, untrusted } = await assistant.page('events');
@@ -288,7 +288,7 @@ describe('the server for assistants', () => {
     assert.equal((await covers())?.events, 4);
   });
 
-  it('takes the pages of an answer from the same events while the log grows', async () => {
+  it('pages through a fixed set of events while the log grows', async () => {
     const sequences = Array.from({ length: 80 }, (_, at) => at);
     const file = path.join(folderWith({ 'hsm-aaaaaaaaaaa.log': logins(...sequences) }), '');
     const assistant = await start([file]);
@@ -300,7 +300,7 @@ describe('the server for assistants', () => {
     assert.equal(both.length, 80);
   });
 
-  it('follows the rules file, and refuses while it is broken', async () => {
+  it('returns an error while the rules file is invalid, and applies it once corrected', async () => {
     const rules = path.join(folderWith({ 'rules.json': '{' }), 'rules.json');
     const assistant = await start(['--sample', '--rules', rules]);
     assert.match(await assistant.error('findings'), /rules\.json:1:/);
@@ -348,7 +348,7 @@ describe('the server for assistants', () => {
     assert.match(untrusted.notes.join(), /No explanation is known/);
   });
 
-  it('answers malformed lines with errors, and open requests after the input has ended', async () => {
+  it('answers malformed lines with errors, and finishes pending requests after its input ends', async () => {
     const _meta = {
       'io.modelcontextprotocol/protocolVersion': '2026-07-28',
       'io.modelcontextprotocol/clientCapabilities': {},
@@ -399,7 +399,7 @@ describe('the server for assistants', () => {
     params,
   });
 
-  it('answers a batch as one, but only in the revision that has batches', async () => {
+  it('answers a batch with one array, but only in the protocol revision that has batches', async () => {
     const begin = (protocolVersion: string) =>
       request(1, 'initialize', {
         protocolVersion,
@@ -470,7 +470,7 @@ describe('the server for assistants', () => {
       assert.ok(cache !== '' && !existsSync(path.join(temporary, cache)));
     });
 
-    it('answers from a reading that took longer than a minute, without starting another', async () => {
+    it('reuses a read that took longer than a minute, without starting another', async () => {
       const file = path.join(
         folderWith({ 'hsm-bbbbbbbbbbb.log': logins(0) }),
         'hsm-bbbbbbbbbbb.log',

@@ -21,11 +21,11 @@ describe('the ids of incidents', () => {
     assert.deepEqual(named(...short), ids);
   });
 
-  it('are also taken whole, in a list, and as they were before the log grew', () => {
+  it('are also accepted in full, in a list, and in their form from before the log grew', () => {
     assert.deepEqual(named(`${ids[2]}, former-1`, '25C3307B'), [ids[2], ids[1]]);
   });
 
-  it('are never guessed', () => {
+  it('are rejected if they are ambiguous or unknown', () => {
     assert.match(String(named('00d8')), /several incidents: 20260416-\S+, 20260310-/);
     assert.match(String(named('307b', '2026')), /no incident has the id "2026"/);
   });

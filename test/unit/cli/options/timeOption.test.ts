@@ -45,7 +45,7 @@ describe('a time on the command line', () => {
     ['', undefined],
   ];
   for (const [text, time] of rows) {
-    it(`"${text}" is ${time === undefined ? 'none' : new Date(time).toISOString()}`, () => {
+    it(`"${text}" is ${time === undefined ? 'rejected' : new Date(time).toISOString()}`, () => {
       const words = { values: { since: text }, operands: [] };
       assert.equal(validateTimeRange(words) ? undefined : resolveFetchRange(words, now).from, time);
     });
@@ -60,7 +60,7 @@ describe('a time on the command line', () => {
     ['3h', '+1h', '2026-03-12T07:00:00.000Z 2026-03-12T08:00:00.000Z'],
     ['3h', '1h', '2026-03-12T07:00:00.000Z 2026-03-12T09:00:00.000Z'],
   ] as const) {
-    it(`from ${since} until ${until} gives the right start and end`, () => {
+    it(`from ${since} until ${until} resolves to the expected start and end`, () => {
       const { from, to } = resolveFetchRange({ values: { since, until }, operands: [] }, now);
       assert.equal([from, to].map((time) => new Date(time).toISOString()).join(' '), expected);
     });

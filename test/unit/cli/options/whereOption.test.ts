@@ -59,7 +59,7 @@ describe('--where', () => {
     assert.deepEqual(await lines(merged, '--where', 'who:PAY*s_app outcome:succeeded'), whole);
   });
 
-  it('prints the events that match as they are printed without it, in files of any form @slow', async () => {
+  it('prints matching events exactly as it does without a search, in files of any form @slow', async () => {
     const [json] = recordForms;
     assert.ok(json);
     const records: Files = { 'a.json': json.write(sampleEvents(1, 40)) };
@@ -73,7 +73,7 @@ describe('--where', () => {
     }
   });
 
-  it('knows who sent a command that does not print it, whatever the format @slow', async () => {
+  it('matches the inferred sender of a command, in JSON lines and in the table @slow', async () => {
     const parsed = (all: readonly string[]) => all.map((line) => JSON.parse(line) as Row);
     const all = parsed(await lines(merged, '--who'));
     const name = all.find(({ by, user }) => by?.sure === 'inferred' && user === undefined)?.by
@@ -165,7 +165,7 @@ describe('--where', () => {
     assert.doesNotMatch(await checked('nobody'), /\[/);
   });
 
-  it('tells a script whether anything matched', async () => {
+  it('exits with 0 for a match, 1 for none and 2 for an error, given --exit-code', async () => {
     const codes = ['login', 'nobody-at-all'].map(
       async (word) => (await where(word, undefined, '--exit-code')).code,
     );
@@ -174,7 +174,7 @@ describe('--where', () => {
     assert.equal((await where('nobody-at-all', missing, '--exit-code')).code, 2);
   });
 
-  it('is refused where it is not understood, with the reason', async () => {
+  it('rejects an invalid value and an incident: term', async () => {
     await assert.rejects(where('seq:x'), /mistake/);
     await assert.rejects(where('incident:20260417-183124-9f2c'), /mistake/);
   });

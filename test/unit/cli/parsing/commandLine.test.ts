@@ -62,7 +62,7 @@ describe('the command line', () => {
     assert.match(formatUsage([print]), / {2}print {2}prints it\n/);
   });
 
-  it('has a help with its options and exit codes for every command', () => {
+  it('lists the options and exit codes of every command in its help', () => {
     for (const command of cliCommands) {
       const help = formatCommandHelp(command);
       assert.match(
@@ -74,7 +74,7 @@ describe('the command line', () => {
     }
   });
 
-  it('has the exit codes of every command in the documents', () => {
+  it('has the exit codes of every command documented in docs/command-line.md', () => {
     const page = readFileSync('docs/command-line.md', 'utf8').replaceAll(/ +/g, ' ').split('\n');
     for (const command of cliCommands) {
       const row = page.find((line) => line.endsWith(`| ${command.exits().join(' | ')} |`));
@@ -87,7 +87,7 @@ describe('the command line', () => {
     }
   });
 
-  it('says which word it does not know', () => {
+  it('names the unknown command or option', () => {
     assert.equal(mistake('encode', 'a.log'), 'there is no command "encode"');
     assert.equal(mistake('help', 'encode'), 'there is no command "encode"');
     assert.equal(mistake('print', '--slow', 'a.log'), 'print: there is no option "--slow"');
@@ -120,7 +120,7 @@ describe('the command line', () => {
     assert.equal(meant('decode', 'a.log', '--x'), undefined);
   });
 
-  it('says its version wherever it is asked for it', () => {
+  it('accepts --version with or without a command', () => {
     for (const words of [['--version'], ['print', '--version']]) {
       assert.deepEqual(parsed(...words), { kind: 'version' });
     }

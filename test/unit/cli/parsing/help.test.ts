@@ -31,7 +31,7 @@ describe('the help', () => {
     for (const line of text.split('\n')) assert.ok(line.length <= 80, line);
   });
 
-  it('fits a narrow terminal, except for commands, which stay whole to be copied', async () => {
+  it('wraps to a narrow terminal, but keeps example commands on one line for copying', async () => {
     const help = async (words: readonly string[], width: number): Promise<string> => {
       let text = '';
       const write = (more: string): Promise<void> => Promise.resolve(void (text += more));
@@ -53,7 +53,7 @@ describe('the help', () => {
     }
   });
 
-  it('offers both ends of a period wherever events are read', () => {
+  it('offers --since and --until for every command that reads events', () => {
     const lacking = cliCommands.filter(
       ({ options }) => !('since' in options && 'until' in options),
     );
@@ -65,7 +65,7 @@ describe('the help', () => {
     ]);
   });
 
-  it('lists the values of an option on one line, and names the right default', () => {
+  it('lists the values of an option on one line, with the default first', () => {
     for (const command of cliCommands) {
       for (const [name, { choices, value, about }] of Object.entries(command.options)) {
         if (choices === undefined || value !== undefined) continue;

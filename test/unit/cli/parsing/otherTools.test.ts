@@ -33,7 +33,7 @@ describe('the options and commands of other tools', () => {
     ['logs a', 'Use “cloudhsm-logs fetch GROUP”.'],
     ['decode a --hold', undefined],
   ] as const) {
-    it(`refuses “${line}” with ${answer ?? 'no suggestion'}`, () => {
+    it(`rejects “${line}” with ${answer ?? 'no suggestion'}`, () => {
       const parsed = parseCommandLine(line.split(' '), cliCommands);
       assert.ok(parsed.kind === 'mistake');
       assert.equal(/"\. (.*)/.exec(parsed.message)?.[1], answer);

@@ -37,7 +37,7 @@ describe('the format of --output', () => {
     });
   }
 
-  it('writes CSV beside a folder, and lets a run into the folder be repeated', async () => {
+  it('writes CSV beside an input folder, and can be rerun with its output inside that folder', async () => {
     const folder = await temporaryFolder('format');
     try {
       const logs = path.join(folder.path, 'logs');

@@ -8,7 +8,7 @@ import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand } from '../fakeIo';
 
-describe('a pattern among the arguments', () => {
+describe('a glob pattern among the arguments', () => {
   let folder: TemporaryFolder;
   const at = (name: string): string => `${folder.path}/my logs/${name}`;
   const run = (platform: NodeJS.Platform, ...words: readonly string[]) =>
@@ -28,13 +28,13 @@ describe('a pattern among the arguments', () => {
   });
   after(() => folder.remove());
 
-  it('gives on Windows what its files would', async () => {
+  it('is expanded on Windows, with the same result as naming its files', async () => {
     const named = await run('linux', 'decode', at('a.log'), at('b.LOG'));
     assert.equal(named.code, 0);
     assert.deepEqual(await run('win32', 'decode', at('*.log')), named);
   });
 
-  it('is left to the shell elsewhere', async () => {
+  it('is not expanded on other platforms, where the shell does that', async () => {
     const { code, output } = await run('linux', 'decode', at('*.log'));
     assert.deepEqual([code, output], [2, '']);
   });
@@ -45,7 +45,7 @@ describe('a pattern among the arguments', () => {
     assert.ok(complaints.includes(`${at('*.gz')}: `), complaints);
   });
 
-  it('is expanded in its place for every command that reads logs', async () => {
+  it('is expanded in place for every command that reads logs', async () => {
     const plain = ['decode', 'summary', 'check', 'audit', 'state', 'checkpoint', 'mcp'];
     const others = [
       ['count', '--by', 'who'],
@@ -63,7 +63,7 @@ describe('a pattern among the arguments', () => {
     assert.deepEqual((await expanded('explain', '*')).operands, ['*']);
   });
 
-  it('may stand for the one file of an option', async () => {
+  it('is expanded in an option that takes one file', async () => {
     for (const [name, option] of [
       ['audit', 'rules'],
       ['audit', 'baseline'],

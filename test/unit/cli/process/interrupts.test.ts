@@ -41,12 +41,12 @@ describe('Interrupts', () => {
     ['on a signal just before their removal', `send('SIGTERM'); folder.remove()`, 'SIGTERM'],
     ['on an early exit', 'process.exit(3)', 3],
   ] as const) {
-    it(`ends the process without temporary files ${when}`, async () => {
+    it(`ends the process and removes its temporary files ${when}`, async () => {
       assert.deepEqual(await runWithTemporaryLog(script), { end, stdout: '', left: [] });
     });
   }
 
-  it('stops every reading with one Ctrl-C, even a later one, and lets them use their files', async () => {
+  it('notifies every listener of one Ctrl-C, even a later one, before it removes their files', async () => {
     const result = await runWithTemporaryLog(`
       interrupts.onInterrupt(() => fs.writeSync(1, fs.readFileSync(folder.path + '/log')));
       interrupts.onInterrupt(() => interrupts.onInterrupt(() => process.exit(2)));

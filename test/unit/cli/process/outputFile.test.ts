@@ -32,7 +32,7 @@ describe('--output', () => {
   afterEach(() => folder.remove());
 
   for (const command of ['audit', 'decode', 'summary', 'check', 'state', 'checkpoint']) {
-    it(`writes what ${command} prints to a pipe, even from a terminal`, async () => {
+    it(`writes the same text as ${command} prints to a pipe, even when run in a terminal`, async () => {
       const now = (): number => Date.UTC(2026, 3);
       const piped = await runOnDisk([command, at('logs')], now);
       const terminal = { isTerminal: true, width: 40, hasColours: true };
@@ -42,7 +42,7 @@ describe('--output', () => {
     });
   }
 
-  it('writes more than it copies at once @slow', async () => {
+  it('writes output that is larger than its copy buffer @slow', async () => {
     writeFileSync(at('logs/a.log'), `${text}\n`.repeat(3000));
     const words = ['decode', '--format', 'ndjson', at('logs')];
     const { output } = await runOnDisk(words);
@@ -79,7 +79,7 @@ describe('--output', () => {
     });
   }
 
-  it('replaces an earlier output that quotes errors, as a client log does @slow', async () => {
+  it('replaces its earlier output even if that quotes errors and so resembles a client log @slow', async () => {
     writeFileSync(
       at('logs/a.log'),
       text.replace('0:HSM Return: SUCCESS', '163:HSM Error: RET_USER_LOGIN_FAILURE'),
@@ -101,7 +101,7 @@ describe('--output', () => {
     }
   });
 
-  it('refuses any file among the logs that is read, or may hold events', async () => {
+  it('refuses to overwrite a file in the log folder that is an input or may hold events', async () => {
     const zip = zipOf({ 'a.log': text });
     const { output } = await runOnDisk(['decode', at('logs'), '--format=ndjson']);
     for (const content of [
@@ -144,7 +144,7 @@ describe('--output', () => {
     assert.deepEqual([code, read('out')], [1, '']);
   });
 
-  it('refuses an input by any name: an operand, a file of a folder or that of an option', async () => {
+  it('refuses to overwrite an input, whether a hard link, a file in a folder or an option’s file', async () => {
     linkSync(at('logs/a.log'), at('link'));
     for (const words of [
       [at('logs/a.log'), '-o', at('link')],
@@ -164,7 +164,7 @@ describe('--output', () => {
     assert.doesNotMatch(read('logs/report.html'), /\P{ASCII}/u);
   });
 
-  it('names a place that it cannot write to, before it reads anything', async () => {
+  it('reports an unwritable path before it reads anything', async () => {
     for (const [file, reason] of [
       ['logs', /folder/],
       ['no/out', /ENOENT/],
@@ -176,7 +176,7 @@ describe('--output', () => {
     }
   });
 
-  it('is not taken for the format, as in the AWS CLI', () => {
+  it('rejects a format name, as the AWS CLI would take it, and suggests --format', () => {
     const asked = parseCommandLine(['clusters', '--output', 'json'], cliCommands);
     assert.match(asked.kind === 'mistake' ? asked.message : '', /use --format/);
   });

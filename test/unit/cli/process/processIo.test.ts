@@ -8,7 +8,7 @@ describe('a terminal', () => {
   const { env } = process;
   afterEach(() => (process.env = env));
 
-  it('is told that a silent pipe is being waited for, unlike a file', async () => {
+  it('gets a notice while standard input is silent, but redirected standard error does not', async () => {
     const complaintsOf = async (isTTY: boolean, silentMs: number): Promise<string> => {
       const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY })];
       const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
@@ -28,7 +28,7 @@ describe('a terminal', () => {
     }
   });
 
-  it('loses its colours only to a NO_COLOR that is not empty', () => {
+  it('has its colours turned off by NO_COLOR only if that is not empty', () => {
     const stdout = Object.create(WriteStream.prototype) as typeof process.stdout;
     const streams = { stdin: process.stdin, stdout, stderr: process.stderr };
     const colours = ['', '1'].map((NO_COLOR) => {

@@ -14,7 +14,7 @@ const sampleLog = path.join(
 );
 
 describe('a command that runs out of memory', () => {
-  it('says so in a sentence, with what to do @slow', () => {
+  it('exits with 2 and says how to raise the limit @slow', () => {
     const records = sampleEvents()
       .map((event) => `${JSON.stringify(event)}\n`)
       .join('');
@@ -67,7 +67,7 @@ describe('a command under a limit @slow', () => {
     assert.match(stdout, /CN_LOGIN/);
   });
 
-  it('ends with a sentence even if Node.js aborts', () => {
+  it('prints a plain message even if Node.js aborts', () => {
     // Fills the heap in one step, as a large table does, where nothing can check the memory.
     const fill = `process.env.${supervisedVariable} && (process.stdout.write = () => { for (const all = []; ; ) all.push({}); })`;
     const preload = `data:text/javascript,${fill}`;
@@ -93,7 +93,7 @@ describe('a command under a limit @slow', () => {
     }
   });
 
-  it('takes a search of 10,000 terms', function () {
+  it('accepts a search of 10,000 terms', function () {
     if (process.platform === 'win32') skip(this, 'a command line has at most 32,767 characters');
     const where = Array.from({ length: 10_000 }, (_, index) => `-key:${index + 9e5}`).join(' ');
     const count = (...words: readonly string[]): number =>

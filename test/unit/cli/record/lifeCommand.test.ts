@@ -8,12 +8,12 @@ import { runCommand, runOnDisk } from '../fakeIo';
 const life = async (...words: readonly string[]): Promise<string> =>
   (await runOnDisk(['life', '--sample', ...words])).output;
 
-describe('the story of a key or user @slow', () => {
+describe('the text output of life @slow', () => {
   let scratch: TemporaryFolder;
   before(async () => (scratch = await temporaryFolder('stories')));
   after(() => scratch.remove());
 
-  it('says what a key is, then tells its events and marks the incident', async () => {
+  it('describes a key, then lists its events and marks the incident', async () => {
     const output = await life('--key', 'release-signing');
     assert.match(output, /^Key release-signing 262155: EC private key of signing_app, created on /);
     assert.match(
@@ -23,7 +23,7 @@ describe('the story of a key or user @slow', () => {
     assert.doesNotMatch(output, /CN_/);
   });
 
-  it('writes every time in one form, also those of gaps and of the whole log', async () => {
+  it('prints every time in one format, including those of gaps and of the whole log', async () => {
     const log = auditLog(...[1, 2, 9].map((sequence) => loginOf('alice', { sequence })));
     for (const words of [[], ['--local']]) {
       const files = { 'hsm-a4tzqk7wnme.log': log };
@@ -56,7 +56,7 @@ describe('the story of a key or user @slow', () => {
     assert.match(await life('--key', '262155', '--rules', rules), /wrapping key 524400$/m);
   });
 
-  it('folds daily work without losing an export, and never folds that of a persistent key', async () => {
+  it('folds daily activity without losing an export, and never folds a persistent key’s export', async () => {
     const story = await life('--user', 'payments_app');
     const all = await life('--user', 'payments_app', '--all');
     assert.ok(story.split('\n').length * 4 < all.split('\n').length);

@@ -67,7 +67,7 @@ describe('the state of a cluster', () => {
       const found = (rows: readonly Row[], key: 'name' | 'handle'): unknown =>
         Object.fromEntries(rows.map((row) => [row[key], [...row.on].sort()]));
       assert.deepEqual(found(state.users, 'name'), held(users));
-      // A session key that nobody destroyed cannot be told from a token key, so it stays.
+      // A session key that was never destroyed looks like a token key, so it stays listed.
       const left = state.keys.filter(
         ({ handle, kind }) => kind !== null || keys.has(Number(handle)),
       );
@@ -76,7 +76,7 @@ describe('the state of a cluster', () => {
     }
   });
 
-  it('says who created what, and how sure that is', async () => {
+  it('says who created each user and key, and whether that is recorded or inferred', async () => {
     const { users, keys, quorum } = await report('state');
     for (const { name, madeBy, approvedBy, sure } of users) {
       const known = story.everyUser.findLast((user) => user.name === name);
@@ -126,7 +126,7 @@ describe('the state of a cluster', () => {
     assert.ok(!earlier.some(({ name }) => name === 'report_app'), before);
   });
 
-  it('puts a time of day on the log’s last day', async () => {
+  it('resolves a time of day to the log’s last day', async () => {
     const { at } = await report('state', '--at', 'end');
     const { at: same } = await report('state', '--at', at.slice(11, 16));
     assert.equal(same, `${at.slice(0, 16)}:00.000000Z`);
@@ -148,7 +148,7 @@ describe('the state of a cluster', () => {
     );
   });
 
-  it('names a gap, and knows what other HSMs recorded meanwhile', async () => {
+  it('lists a gap, and fills in from what other HSMs recorded meanwhile', async () => {
     const [, second] = story.hsms;
     const events = second?.events ?? [];
     const from = events.findIndex(({ text }) => text.includes('report_app'));
@@ -165,7 +165,7 @@ describe('the state of a cluster', () => {
     assert.deepEqual(on, [hsmNames.first, hsmNames.second, hsmNames.third]);
   });
 
-  it('is the same for the text of a whole cluster, which does not name its HSMs', async () => {
+  it('is the same for one merged file that does not name its HSMs', async () => {
     const events = story.hsms
       .flatMap((hsm) => hsm.events)
       .sort((one, other) => Number(one.usecs - other.usecs));
@@ -239,7 +239,7 @@ describe('the state of a cluster', () => {
     assert.match(complaints, /a\.log: its events have no times/);
   });
 
-  it('says that it knows nothing of the time before the log', async () => {
+  it('exits with 1 for a time before the log begins', async () => {
     const words = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, files);
     assert.equal(code, 1);
@@ -247,7 +247,7 @@ describe('the state of a cluster', () => {
     assert.deepEqual((JSON.parse(output) as Report).users, []);
   });
 
-  it('takes the logs of one cluster only', async () => {
+  it('exits with 2 for logs of several clusters', async () => {
     const [text = ''] = Object.values(files);
     const two = { 'cluster-aaaaaaaaaaa/hsm-a.log': text, 'cluster-bbbbbbbbbbb/hsm-b.log': text };
     const { code, output, complaints } = await runCommand(['state', ...Object.keys(two)], two);
@@ -304,7 +304,7 @@ describe('the life of a user or a key', () => {
   });
 });
 
-describe('the formats of the record', () => {
+describe('the output formats of state and life', () => {
   const all = { ...files, 'hostile.log': hostileLog, 'text.log': 'hello\n' };
   const reports: Readonly<Record<string, readonly string[]>> = {
     state: ['state'],
@@ -312,7 +312,7 @@ describe('the formats of the record', () => {
     life: ['life', '--user', 'admin'],
   };
   for (const [schema, words] of Object.entries(reports)) {
-    it(`keep to the schema of ${schema}, whatever a log holds`, async () => {
+    it(`match the ${schema} schema, whatever a log contains`, async () => {
       for (const input of [files, all, { 'text.log': 'hello\n' }]) {
         const { output } = await runCommand(
           [...words, '--format', 'json', ...Object.keys(input)],
@@ -322,7 +322,7 @@ describe('the formats of the record', () => {
       }
     });
 
-    it(`are text without control characters for ${schema}`, async () => {
+    it(`contain no control characters in text and CSV for ${schema}`, async () => {
       for (const format of ['text', 'csv']) {
         const { output } = await runCommand(
           [...words, '--format', format, ...Object.keys(all)],
@@ -336,7 +336,7 @@ describe('the formats of the record', () => {
 });
 
 describe('the logs of more than 1,000 HSMs', () => {
-  it('are refused as one cluster, but decoded @slow', async () => {
+  it('are rejected by state, but accepted by decode @slow', async () => {
     const message =
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
     const events = Array.from({ length: 1001 }, (_, at) => ({ logStreamName: `h${at}`, message }));

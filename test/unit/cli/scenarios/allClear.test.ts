@@ -69,7 +69,7 @@ describe('a log group that has gone quiet @slow', () => {
   };
 
   for (const days of [1, 9])
-    it(`says for how long, in the text and the report, with a log of ${days * 24} hours`, async () => {
+    it(`reports for how long, in text, Markdown and HTML, with a log of ${days * 24} hours`, async () => {
       seed(busy(days), 61);
       for (const format of ['text', 'md', 'html']) {
         const { output, code } = await audit('--format', format, '--fail-on', 'critical');
@@ -82,12 +82,12 @@ describe('a log group that has gone quiet @slow', () => {
       }
     });
 
-  it('says so if the pause is longer than the log', async () => {
+  it('is reported even if the silence is longer than the log', async () => {
     seed(busy(1), 3 * 1440);
     assert.match((await audit()).output, /The cluster has been quiet for 3 days/);
   });
 
-  it('says so although somebody else has logged in since', async () => {
+  it('reports the missing regular activity although another user has logged in since', async () => {
     const cluster = busy(9);
     cluster.pass(40 * 60);
     visit(cluster, 'signing_app');
@@ -98,7 +98,7 @@ describe('a log group that has gone quiet @slow', () => {
     );
   });
 
-  it('says nothing of a usual pause, or of a period that is over', async () => {
+  it('is not reported for a usual pause, or for a period in the past', async () => {
     seed(busy(9), 12);
     assert.match((await audit()).output, /Nothing is failing/);
     assert.doesNotMatch((await audit('--until', '1d')).output, /quiet/);
@@ -111,7 +111,7 @@ describe('a log group that has gone quiet @slow', () => {
     assert.doesNotMatch(output, /(?:lasted|for) 5 hours|Late delivery/);
   });
 
-  it('goes by the service’s clock if this host’s is days ahead', async () => {
+  it('uses the service’s clock if this host’s is days ahead', async () => {
     const behind = 3 * aDay * 1000;
     endpoint.faults.add({ kind: 'clockSkew', milliseconds: -behind });
     seed(busy(9), behind / minute + 2);
@@ -164,7 +164,7 @@ describe('an event that is dated a year ahead @slow', () => {
     ['in the middle of a recent log', -40, 0],
     ['in the middle of an old log', -40, 2 * year],
   ] as const)
-    it(`is reported, and is not the end, ${where}`, async () => {
+    it(`is reported, and does not count as the end of the log, ${where}`, async () => {
       const cluster = busy(2);
       const [odd, by] = [cluster.events[0]!.at(index)!.usecs, toAgo(cluster, 600) - ago];
       const plain = await auditFiles(filesOf(moved(cluster, () => by)));
@@ -176,7 +176,7 @@ describe('an event that is dated a year ahead @slow', () => {
       assert.doesNotMatch(output, /hsm-silent\]|routine-stopped\]/);
     });
 
-  it('is not seen in a log that only runs on beyond this host’s clock', async () => {
+  it('is not reported if the whole log merely runs ahead of this host’s clock', async () => {
     const cluster = busy(0.5);
     cluster.pass(4 * aDay);
     work(cluster, 0.5);
@@ -210,7 +210,7 @@ describe('an event that is dated a year ahead @slow', () => {
     assert.ok((await night(second.output)).news.includes('key-exported'));
   });
 
-  it('hides no further key if an earlier release took it for the end of the baseline', async () => {
+  it('hides no later key export if an earlier release stored it as the end of the baseline', async () => {
     const cluster = busy(1);
     const [key = 0, other = 0, wrapping = 0] = makeKeys(cluster, 3);
     exportKeys(cluster, [key], wrapping);
@@ -225,7 +225,7 @@ describe('an event that is dated a year ahead @slow', () => {
     assert.match(later.output, /New since the baseline.*further keys/);
   });
 
-  it('does not keep a checkpoint from being continued with newer files', async () => {
+  it('does not prevent continuing a checkpoint with newer files', async () => {
     const cluster = busy(2);
     const [odd, end] = [cluster.events[0]!.at(-40)!.usecs, lastOf(cluster)];
     work(cluster, 2);
@@ -277,12 +277,12 @@ describe('logins whose names cannot be read @slow', () => {
       ]),
     );
 
-  it('are not blamed on session handles', async () => {
+  it('are not reported as a problem with session handles', async () => {
     const { output } = await auditFiles(edited(/^User Name/gm, 'Principal'));
     assert.doesNotMatch(output, /Session handles do not tie|masked:/);
   });
 
-  it('show their label in the shapes, unlike one that a single login has', async () => {
+  it('have their unknown label shown by check --shapes, unless only one login has it', async () => {
     const shapes = async (files: Record<string, string>) =>
       (await runCommand(['check', '--shapes', ...Object.keys(files)], files)).output;
     assert.match(await shapes(edited(/^User Name/gm, 'Principal')), /Principal: <text>/);
@@ -291,7 +291,7 @@ describe('logins whose names cannot be read @slow', () => {
     assert.doesNotMatch(once, /Principal/);
   });
 
-  it('are not named by their asterisks if the log is masked', async () => {
+  it('are reported as masked, without treating the asterisks as a user name', async () => {
     const { output } = await auditFiles(edited(/payments_app/g, '************'));
     assert.match(output, /values are masked[^]*logs:Unmask/);
     assert.doesNotMatch(
@@ -301,7 +301,7 @@ describe('logins whose names cannot be read @slow', () => {
     assert.match(output, /exported key/);
   });
 
-  it('are not the only masked values that are reported: key handles are too', async () => {
+  it('are not the only masked values: masked key handles are reported too', async () => {
     const { output } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
     assert.match(output, /values are masked/);
   });

@@ -18,13 +18,13 @@ describe('a copy of a log group in another account @slow', () => {
   const audit = (...words: string[]) => group.run(['audit', '--fail-on', 'critical', ...words]);
   beforeEach(() => group.seed(...suffixed));
 
-  it('has the rules on CloudTrail tested if the cluster is listed', async () => {
+  it('has the CloudTrail rules tested if DescribeClusters lists the cluster', async () => {
     const { code, output } = await audit();
     assert.equal(code, 0);
     assert.doesNotMatch(output, doubt);
   });
 
-  it('is a finding if the cluster is not listed, unless CloudTrail is not asked for', async () => {
+  it('is a finding if the cluster is not listed, except with --no-cloudtrail', async () => {
     endpoint.surroundings.clusters.length = 0;
     const { output } = await audit();
     assert.match(output, /^high: .* deleted, or the log group may be a copy.*\[not-audited\]/m);
@@ -33,7 +33,7 @@ describe('a copy of a log group in another account @slow', () => {
     assert.doesNotMatch((await audit('--no-cloudtrail')).output, /may be a copy/);
   });
 
-  it('stays in the baseline of a run that does not ask CloudTrail', async () => {
+  it('stays in the baseline through a run with --no-cloudtrail', async () => {
     endpoint.surroundings.clusters.length = 0;
     const since = async (baseline: string, ...words: string[]): Promise<string> =>
       (await group.run(['audit', '--baseline', 'baseline', ...words], { baseline })).output;
@@ -42,7 +42,7 @@ describe('a copy of a log group in another account @slow', () => {
     assert.match(await since(frequent), /No new incidents/);
   });
 
-  it('is told from the original by a call on the cluster, but not by a refused one or a backup', async () => {
+  it('counts as the original after a successful call on the cluster, not a failed or backup call', async () => {
     const { trail } = endpoint.surroundings;
     const added = (day: number, more = {}) =>
       call(today - day, 'CreateHsm', { clusterId: own }, {}, more);
@@ -68,7 +68,7 @@ describe('a copy of a log group in another account @slow', () => {
     assert.doesNotMatch(output, /may be a copy/);
   });
 
-  it('is known to be linked although its settings may not be read', async () => {
+  it('is recognised as being in a linked account even if DescribeLogGroups is denied', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
     const arn = `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${own}`;
     const words = ['audit', arn, '--linked-accounts', '--endpoint', endpoint.url];

@@ -97,7 +97,7 @@ describe('a client log on the disk', () => {
       ['lines of the same length', secret],
       ['other line ends', 'pin=hunter22 '.repeat(3)],
     ] as const) {
-      it(`stops decode at ${what}`, async () => {
+      it(`makes decode stop with an error if it now has ${what}`, async () => {
         writeFileSync(file, head + usual.repeat(40_000));
         let writes = 0;
         const { output, complaints, code } = await runCommand(
@@ -119,7 +119,7 @@ describe('a client log on the disk', () => {
     /** Each password is where a line started, so that nothing marks it as one. */
     const shifted = `${head.slice(0, -4)}pin=${'hunter22 is not for the logs \n pin='.repeat(5000)}`;
 
-    it('gives no text of a piece that was read before', async () => {
+    it('throws instead of returning text for a piece that was indexed earlier', async () => {
       writeFileSync(file, head + usual.repeat(4000));
       for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
         if (piece.firstLine === 1) continue;
@@ -131,7 +131,7 @@ describe('a client log on the disk', () => {
       assert.fail('no second piece');
     });
 
-    it('is not read on from the middle of a new line', async () => {
+    it('throws instead of continuing in the middle of a new line', async () => {
       writeFileSync(file, head + usual.repeat(4000));
       await assert.rejects(async () => {
         for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
@@ -141,7 +141,7 @@ describe('a client log on the disk', () => {
       }, /deleted or replaced/);
     });
 
-    it('gives the explorer no text, unless lines were only appended', async () => {
+    it('throws when the explorer asks for text, unless lines were only appended', async () => {
       writeFileSync(file, head + usual.repeat(4000));
       const { log } = (await readClientLog(file, { signal: new AbortController().signal }))!;
       appendFileSync(file, usual);
@@ -176,7 +176,7 @@ describe('a client log on the disk', () => {
     }
   });
 
-  it('keeps its own name and line numbers in a merge with logs like it @slow', async () => {
+  it('keeps its file name and line numbers when merged with a similar log @slow', async () => {
     const log = clientLogLines(1);
     const files = { a: '', b: '' };
     for (let at = 0; at < 3000; at++) files[at % 2 === 0 ? 'a' : 'b'] += `${log.next().value}\n`;

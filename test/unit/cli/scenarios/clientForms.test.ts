@@ -75,7 +75,7 @@ describe('a client log', () => {
     assert.deepEqual(run.messages.slice(2200), messages);
   });
 
-  it('loses no record of a line that is too long to hold @slow', async () => {
+  it('loses no record of a line that is too long to buffer @slow', async () => {
     const message = 'long '.repeat(200);
     const records = new Array<string>(2500).fill(clientRecord({ message }));
     for (const log of [records.join(''), JSON.stringify(events(records))]) {
@@ -103,14 +103,14 @@ describe('a client log', () => {
     assert.deepEqual([run.rows.length, run.complaints], [5, '']);
   });
 
-  it('is not seen in the user name of an exported audit event', async () => {
+  it('is not detected from a user name in an exported audit event', async () => {
     const event = auditLogText(20, 1).replace(/(User Name\s*: ).*/, '$1aws-cloudhsm>');
     const { output } = await decoded((await decoded(event)).output);
     assert.match(output, /"kind":"audit".*aws-cloudhsm>/);
     assert.doesNotMatch(output, /"kind":"client"/);
   });
 
-  it('gives a line from a pipe without waiting for the next', async () => {
+  it('yields a line from a pipe without waiting for the next', async () => {
     async function* pipe() {
       yield Buffer.from(`${clientRecord()}\n`);
       await new Promise(() => undefined);

@@ -38,7 +38,7 @@ describe('a client log beside the audit log', () => {
     return clientLinks.map(({ what }) => what).join('\n');
   }
 
-  it('gives the life of a key up to the failure @slow', async () => {
+  it('links a failure to the history of its key up to that time @slow', async () => {
     const on = (day: string) =>
       links([clientRecord({ time: `2026-${day}T00:00:00.000Z`, message: 'Key 262152 failed' })]);
     assert.match(await on('03-01'), /shows no key 262152/);
@@ -54,7 +54,7 @@ describe('a client log beside the audit log', () => {
     assert.match(await on('04-12'), new RegExp(`deleted at ${deleted}Z by payments_app`));
   });
 
-  it('links no session, object handle or node @slow', async () => {
+  it('does not link session handles, object handles or node numbers @slow', async () => {
     const messages = [
       'Invalid session handle: 262152',
       'Bad object handle: 262152',
@@ -71,7 +71,7 @@ describe('a client log beside the audit log', () => {
     assert.match(await links(logins(3_600_000).slice(0, 1)), /^Failed logins without/);
   });
 
-  it('notices a clock that is off, and still finds the events @slow', async () => {
+  it('detects clock skew, and still finds the matching events @slow', async () => {
     assert.match(await links(logins(7_200_000)), /2 h.* ahead of .*\n.*of payments_app by time.*$/);
     assert.match(
       (await run(['decode'], logins(-7_200_000))).complaints,
@@ -90,22 +90,22 @@ describe('the offset of a client’s clock', () => {
       [100, 100.03, 107, 107.03, 136],
       45,
     ],
-    ['is not taken from two logins', [145, 152], [100, 107], undefined],
-    ['is not taken from evenly spaced retries', [505, 515, 525], [10, 20, 30], undefined],
-    ['is not taken from one burst', [145, 145.1, 145.2], [100], undefined],
+    ['is not inferred from two logins', [145, 152], [100, 107], undefined],
+    ['is not inferred from evenly spaced retries', [505, 515, 525], [10, 20, 30], undefined],
+    ['is not inferred from one burst', [145, 145.1, 145.2], [100], undefined],
     [
-      'is not taken from retries that fit twice',
+      'is not inferred from retries that match at two offsets',
       [505, 506, 510],
       [10, 11, 15, 60, 61, 65],
       undefined,
     ],
     [
-      'is not taken from logs that cover other times',
+      'is not inferred from logs that cover other times',
       [20, 23, 30, 33],
       [10, 13, 20, 23],
       undefined,
     ],
-    ['is not taken from an audit log without refusals', [20, 33, 40], [], undefined],
+    ['is not inferred from an audit log without failed logins', [20, 33, 40], [], undefined],
   ];
   for (const [name, failed, refused, seconds] of cases) {
     it(name, () => {

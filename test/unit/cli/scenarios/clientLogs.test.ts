@@ -25,7 +25,7 @@ const lines = [
 const files = { 'hsm-aaaaaaaaaaa.log': event, 'client.log': `${lines.join('\n')}\n` };
 const names = Object.keys(files);
 
-describe('logs of the client', () => {
+describe('client logs', () => {
   it('are decoded beside audit logs, by time @slow', async () => {
     const { output, code } = await runCommand(['decode', '--format', 'ndjson', ...names], files);
     const printed = output.trimEnd().split('\n');
@@ -40,7 +40,7 @@ describe('logs of the client', () => {
     assert.equal(`${printed[1]}\n`, alone.output);
   });
 
-  it('take a remedy from the line that gives the cause, in place of a guess @slow', async () => {
+  it('get the remedy for the cause logged earlier in the same thread, instead of a guess @slow', async () => {
     const module = 'cloudhsm_pkcs11::key::C_GenerateKeyPair';
     const message = 'C_GenerateKeyPair failed, returning 0x00000013';
     const call = [
@@ -62,7 +62,7 @@ describe('logs of the client', () => {
     }
   });
 
-  it('count a line of JSON once, however many texts it has', async () => {
+  it('count a JSON line once, however many messages it contains', async () => {
     const stack = 'Pkcs11Error: CKR_PIN_INCORRECT\n    at login (index.js:12:9)';
     const log = JSON.stringify({ message: 'login failed', error: { stack } });
     assert.match((await runCommand(['summary', '-'], { '-': log })).output, /in 1 line /);
@@ -92,7 +92,7 @@ describe('logs of the client', () => {
     assert.match(output, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
   });
 
-  it('have the time in a headline in the zone of the times below it', async () => {
+  it('use the same time zone in a headline as in the times below it', async () => {
     const log = {
       a: `${connecting('10.0.1.10', { time: '2026-03-12T08:35:00.000+02:00' })}\n`.repeat(2),
     };
@@ -145,7 +145,7 @@ describe('logs of the client', () => {
     });
   }
 
-  it('count for --exit-code', async () => {
+  it('count as matches for --exit-code', async () => {
     for (const command of ['summary', 'decode']) {
       const run = (search: string) =>
         runCommand([command, '--exit-code', '--where', search, 'client.log'], files);
@@ -163,14 +163,14 @@ describe('logs of the client', () => {
     'state --at 03:12:09 -',
     'state --at 03:12:09 client.log hsm-aaaaaaaaaaa.log',
   ]) {
-    it(`have only some failures listed by ${words}`, async () => {
+    it(`have only the selected failures listed by ${words}`, async () => {
       const { output } = await runCommand(words.split(' '), { ...files, '-': files['client.log'] });
       assert.match(output, /2 attempts/);
       assert.doesNotMatch(output, /C_OpenSession/);
     });
   }
 
-  it('say where each line stands, however it comes', async () => {
+  it('give the byte range of each line, however the input is chunked', async () => {
     const text = files['client.log'];
     for (const chunkBytes of [7, 1 << 16]) {
       const { output } = await runCommand(
@@ -236,7 +236,7 @@ describe('logs of the client', () => {
         '\n',
       );
 
-    it(`have columns of their own at a width of ${width}`, async () => {
+    it(`have their own columns at a width of ${width}`, async () => {
       for (const words of [
         ['client.log'],
         ['--local', 'client.log'],
@@ -267,7 +267,7 @@ describe('logs of the client', () => {
     assert.match(bad, /^<red>- +FAILED +Cfm3FindKey: /);
   });
 
-  it('are counted by what failed, also when they are packed', async () => {
+  it('are summarised by failure, also when gzipped', async () => {
     const packed = { 'client.log.gz': gzipSync(files['client.log']) };
     const { output, code } = await runCommand(
       ['summary', '--format', 'json', 'client.log.gz'],
@@ -284,7 +284,7 @@ describe('logs of the client', () => {
     );
   });
 
-  it('tell what had failed by a time', async () => {
+  it('have the failures up to a time listed by state --at', async () => {
     const at = ['--at', '2026-03-12T03:12:09Z'];
     const { output } = await runCommand(['state', '--format', 'json', ...at, ...names], files);
     assert.deepEqual(schemaFaults('state', output), []);
@@ -295,7 +295,7 @@ describe('logs of the client', () => {
     );
   });
 
-  it('hold no event that could be checked', async () => {
+  it('are rejected by check, which suggests summary', async () => {
     const { complaints, code } = await runCommand(['check', 'client.log'], files);
     assert.match(complaints, /there are no audit events in it\. It is a client log: .*summary/);
     assert.equal(code, 1);
@@ -307,7 +307,7 @@ describe('logs of the client', () => {
     assert.equal(folder.code, 1);
   });
 
-  it('are skipped in a folder by check, life and audit, which fail if one is named', async () => {
+  it('are skipped in a folder by check, life and audit, which exit with 1 if one is named', async () => {
     const all = {
       'run/hsm-aaaaaaaaaaa.log': event.replace('No : 0x1', 'No : 0x0'),
       'run/client.log': files['client.log'],

@@ -58,7 +58,7 @@ describe('the CloudWatch commands', () => {
 
   const run = (...words: string[]) => runCommand([...words, ...connection()], {});
 
-  it('write raw text as it is stored, and without its control characters to a terminal @slow', async () => {
+  it('write raw text as stored, but escape its control characters on a terminal @slow', async () => {
     await serve();
     const message = `${event(start, 1)}\r\n\tnote\u001b]0;title\u0007 \u202e`;
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message }]);
@@ -85,7 +85,7 @@ describe('the CloudWatch commands', () => {
     assert.match((await run('search', '--failed', 'cluster-a')).complaints, ahead);
   });
 
-  it('print a table to a terminal, and raw text in a pipe, unless something else is asked for @slow', async () => {
+  it('print a table to a terminal and raw text to a pipe by default @slow', async () => {
     await serve();
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
     const fetched = async (isTerminal: boolean, ...options: string[]) =>
@@ -115,7 +115,7 @@ describe('the CloudWatch commands', () => {
     }
   });
 
-  it('say by --exit-code whether anything matched', async () => {
+  it('report with --exit-code whether anything matched', async () => {
     await serve();
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
     const code = async (...words: string[]) => (await run(...words, '--exit-code')).code;
@@ -129,7 +129,7 @@ describe('the CloudWatch commands', () => {
     assert.equal(await code('fetch', group), 2);
   });
 
-  it('list clusters and streams as JSON that keeps to its schema', async () => {
+  it('list clusters and streams as JSON that matches its schema', async () => {
     await serve();
     const hostile = 'hsm-"\u001b[31m\u202e';
     endpoint.store.seed(group, hostile, [{ timestamp: start, message: 'x' }]);
@@ -225,7 +225,7 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  it('fetch the text of every event and a line end, ordered by time and sequence over all streams @slow', async () => {
+  it('fetch every event with a trailing newline, ordered by time and sequence across streams @slow', async () => {
     await serve({ pageLimits: { events: 7 } });
     const stored: { timestamp: number; message: string; usecs: number; sequence: number }[] = [];
     for (const [stream, seed] of [
@@ -265,7 +265,7 @@ describe('the CloudWatch commands', () => {
     assert.deepEqual(output, 'hsm-c 1000\nhsm-a 1000\nhsm-c 2000\nhsm-a 2000\n');
   });
 
-  it('fetch decoded, each event with its cluster and its stream @slow', async () => {
+  it('fetch events in decoded formats, each with its cluster and stream @slow', async () => {
     await serve();
     const long = { timestamp: start, message: event(start, 1) };
     endpoint.store.seed(group, 'hsm-a', [long, { timestamp: start + 1, message: 'no event' }]);
@@ -298,7 +298,7 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  it('fetch all of the sample, with no event lost or double @slow', async () => {
+  it('fetch the whole sample, with no event lost or duplicated @slow', async () => {
     await serve({ pageLimits: { events: 50 } });
     const sample = new SampleSource();
     await fillWithSample(endpoint, sample);
@@ -354,7 +354,7 @@ describe('the CloudWatch commands', () => {
     ['an access key is gone', 'unrecognizedClient', /access key in use: .* correct the region\./],
     ['a permission is missing', 'accessDenied', /Ask for that permission, or change --profile\./],
   ] as const) {
-    it(`name their options, and no connection, when ${what}`, async () => {
+    it(`refer to command-line options, not to the editor’s connections, when ${what}`, async () => {
       await serve();
       endpoint.faults.add({ kind: fault });
       for (const words of [['clusters'], ['streams', 'cluster-a'], ['fetch', 'cluster-a']]) {
@@ -408,7 +408,7 @@ describe('the CloudWatch commands', () => {
         env: { ...process.env, [temporaryVariable]: folder.path, NODE_NO_WARNINGS: '1' },
       });
 
-    it('print what comes, until they are interrupted', async function () {
+    it('print new events until they are interrupted', async function () {
       skipOnWindows(this, 'signals');
       await serve();
       const now = Date.now();
@@ -454,7 +454,7 @@ describe('the CloudWatch commands', () => {
       assert.equal(stdout, 'only\n');
     });
 
-    it('say that they were interrupted, also while they are loaded', async function () {
+    it('report an interrupt that arrives while they are still loading', async function () {
       skipOnWindows(this, 'signals');
       await serve();
       // The signal arrives before any command is loaded.
@@ -478,7 +478,7 @@ describe('the CloudWatch commands', () => {
       assert.equal(code, 1);
     });
 
-    it('leave nothing behind when their reader goes away', async () => {
+    it('leave no temporary files when their output pipe is closed early', async () => {
       await serve();
       const events = Array.from({ length: 30_000 }, (_, index) => ({
         timestamp: start + index * 10,
@@ -495,7 +495,7 @@ describe('the CloudWatch commands', () => {
   });
 });
 
-describe('a complaint of a CloudWatch command', () => {
+describe('an error message of a CloudWatch command', () => {
   it('includes the cause that the editor would write to its log', () => {
     const said: string[] = [];
     const cause = new Error("Cannot find module './aws-logs.js'\nRequire stack:\n- cli.js");

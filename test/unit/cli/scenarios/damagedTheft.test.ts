@@ -164,7 +164,7 @@ describe('an audit of a folder @slow', () => {
     return { code, rules, complaints };
   }
 
-  it('has a theft whose events are damaged, or says that it could not audit them', () =>
+  it('reports a key theft whose events are damaged, or that it could not audit them', () =>
     fc.assert(
       fc.asyncProperty(thefts, async ({ place, form, damages, packing }) => {
         const texts = theft.map(({ text }, at) => damages[at]?.(text) ?? text);
@@ -180,7 +180,7 @@ describe('an audit of a folder @slow', () => {
       { numRuns: caseCount(100), endOnFailure: true },
     ));
 
-  it('says that it could not audit a download that failed before the theft', () =>
+  it('reports as not audited a download that failed before the theft', () =>
     fc.assert(
       fc.asyncProperty(fc.constantFrom(...failedDownloads), packings, async (files, packing) => {
         const { code, rules, complaints } = await audit(files, packing);
@@ -189,7 +189,7 @@ describe('an audit of a folder @slow', () => {
       { numRuns: caseCount(40), endOnFailure: true },
     ));
 
-  it('passes a quiet cluster, whatever harmless things are beside or in its logs', async () => {
+  it('passes a quiet cluster, whatever harmless files or text accompany its logs', async () => {
     const [own, log] = [await folderOf({}), textOf(textsOf(earlier))];
     const printed = async (...words: string[]): Promise<Files> => {
       const [name, { output }] = [words.join('_'), await runOnDisk([...words, own])];

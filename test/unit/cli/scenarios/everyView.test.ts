@@ -52,7 +52,7 @@ function sceneOf(seed: number) {
 
 type Scene = ReturnType<typeof sceneOf>;
 
-/** Asks the views of one scene, and fails at the first fact that two of them give differently. */
+/** Queries the views of one scenario, and fails at the first fact on which two of them disagree. */
 class Views {
   readonly agreed = new Map<string, unknown>();
 

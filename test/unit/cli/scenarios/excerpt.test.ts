@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { logsOf, onEach } from '../../cluster/findings/detect/scripts';
 import { runCommand } from '../fakeIo';
 
-describe('a log that skips events of HSMs which it does not name', () => {
+describe('a log with sequence gaps that does not name its HSMs', () => {
   const script = [
     '50 a 1.1 CREATE_USER bob',
     onEach('ab', 100),
@@ -28,7 +28,7 @@ describe('a log that skips events of HSMs which it does not name', () => {
     });
   }
 
-  it('lacks events for audit and state alike if it is an archive of several files', async () => {
+  it('is reported by audit and state as missing events if it is split over several files', async () => {
     const events = content.slice(0, content.length).split(/(?=^Time:)/m);
     const files = { 'a.log': events.slice(0, 3).join(''), 'b.log': events.slice(3).join('') };
     for (const [command, said] of [
@@ -41,7 +41,7 @@ describe('a log that skips events of HSMs which it does not name', () => {
     }
   });
 
-  it('does not pass --fail-on high, which says why and what to do', async () => {
+  it('fails --fail-on high, with the reason and a remedy', async () => {
     const { code, complaints } = await run('audit', '--fail-on', 'high');
     assert.equal(code, 1);
     assert.match(complaints, /may be an excerpt.*separate file, or add an exception/);

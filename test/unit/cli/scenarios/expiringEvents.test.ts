@@ -53,10 +53,10 @@ function temporaryAccount(cluster: SimulatedCluster, day: number, isThief = fals
   visit(cluster, 'security_officer', (client) => client.deleteUser(`ci_${day}`));
 }
 
-describe('a habit whose first day expires @slow', () => {
+describe('a daily activity whose first day expires @slow', () => {
   const habit = logsOf(temporaryAccount);
 
-  it('stays reported, even after every event of the first baseline has expired', async () => {
+  it('stays known to the baseline, even after every event of the first baseline has expired', async () => {
     let baseline = await sarif(habit(0, 15));
     for (const day of [1, 2, 10, 20]) {
       const night = await audit({ ...habit(day, day + 15), baseline }, '--format', 'sarif');
@@ -66,7 +66,7 @@ describe('a habit whose first day expires @slow', () => {
     assert.equal((await audit(habit(20, 35))).code, 1);
   });
 
-  it('stays reported by a baseline that does not say what it judged', async () => {
+  it('stays known to a baseline that does not record what it audited', async () => {
     const baseline = (await sarif(habit(0, 30))).replace('"judged"', '"unknown"');
     assert.equal((await audit({ ...habit(1, 31), baseline })).code, 0);
   });
@@ -79,7 +79,7 @@ describe('a habit whose first day expires @slow', () => {
     assert.deepEqual(codes, [0, 0, 0, 1]);
   });
 
-  it('does not lend its review to a theft during one of its repeats', async () => {
+  it('does not extend its review to a key export during one of its repeats', async () => {
     const theft = logsOf((cluster, day) => temporaryAccount(cluster, day, day === 5));
     const { incidents } = JSON.parse((await audit(theft(0, 15), '--format', 'json')).output) as {
       incidents: { id: string; headline: string; through: string }[];
@@ -141,7 +141,7 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
   });
 
   for (const version of ['0.3.0', '0.4.0']) {
-    it(`is not new to a baseline of ${version}, whose rules were worded differently`, async () => {
+    it(`is not new to a baseline from ${version}, whose rules were worded differently`, async () => {
       const file = `test/fixtures/released/rareRoutine-${version}.sarif.gz`;
       const baseline = gunzipSync(readFileSync(file)).toString();
       const code = await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own') });
@@ -158,7 +158,7 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
 });
 
 describe('a log of 30 days @slow', () => {
-  it('does not take a login every four weeks for the return of an unused account', async () => {
+  it('does not report a login every four weeks as the return of a dormant account', async () => {
     const logs = logsOf((cluster, day) => day % 28 === 1 && visit(cluster, 'signing_app'));
     assert.equal((await audit(logs(0, 30))).code, 0);
   });
@@ -174,18 +174,18 @@ describe('events without a result @slow', () => {
       ]),
     );
 
-  it('do not count as judged by a baseline', async () => {
+  it('do not count as already audited by a baseline', async () => {
     const baseline = await sarif(stripped(logs(0, 30)));
     assert.equal((await audit({ ...logs(1, 31), baseline })).code, 1);
   });
 
-  it('at the end of the log are taken neither for a job that has stopped nor for health', async () => {
+  it('at the end of the log give an unknown status, not a stopped job or an all-clear', async () => {
     const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
     assert.match(output, /Unresolved when the log ends\n {2}Unknown, because some/);
     assert.doesNotMatch(output, /routine-stopped/);
   });
 
-  it('fail the gate if they are new since the baseline', async () => {
+  it('fail --fail-on if they are new since the baseline', async () => {
     const baseline = await sarif(logs(0, 41));
     assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
     const { code, output } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });

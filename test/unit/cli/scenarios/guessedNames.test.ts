@@ -53,7 +53,7 @@ for (const [title, files] of Object.entries<Record<string, string>>({
       });
     }
 
-    it('ties a baseline of version 0.3.0 to the log', async () => {
+    it('matches a baseline from version 0.3.0 to the log', async () => {
       const baseline = (await run(['audit', '--format=sarif'])).output
         .replace(/"hsms": ?\[[^\]]*\]/, '"hsms":["all.log 0xa"]')
         .replace(/LineHash": ?"/g, '$&expired');
@@ -62,7 +62,7 @@ for (const [title, files] of Object.entries<Record<string, string>>({
       assert.doesNotMatch(output, /Nothing shows that the baseline/);
     });
 
-    it('keeps the name of version 0.3.0 in a rules file', async () => {
+    it('is still matched by its name from version 0.3.0 in a rules file', async () => {
       for (const hsm of ['all.log 0xa', 'all.log *', 'all.log', 'other.log 0xa']) {
         const rule = {
           id: 'own',

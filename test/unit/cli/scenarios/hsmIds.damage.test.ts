@@ -110,7 +110,7 @@ async function audit(files: Record<string, Content>, ...options: string[]) {
 describe('a damaged log that names its HSMs @slow', () => {
   for (const [title, damage] of Object.entries(damages)) {
     for (let seed = 1; seed <= caseCount(2); seed++) {
-      it(`has the verdict of logStreamName in every form, with a gap and ${title} (${seed})`, async () => {
+      it(`gets the same verdict in every form as with logStreamName, with a gap and ${title} (${seed})`, async () => {
         const at = seededRandom(seed).integer(40, 90);
         const damaged = damage(logOf(first), at).toSpliced(15, 10);
         const other = seed % 2 === 0 ? logOf(second, { partition: 5 }) : [];
@@ -137,7 +137,7 @@ describe('an id that several HSMs share', () => {
     'has a lower reboot counter': [logOf(first), logOf(second, { ...successor, boot: 34 })],
   };
   for (const [title, logs] of Object.entries(clusters)) {
-    it(`names nothing if another partition ${title}`, async () => {
+    it(`is not used as a name if another partition ${title}`, async () => {
       for (const folder of [first, 'hsm-replacement']) {
         for (const name of ['part#.log', '#.log']) {
           const form = filePerHsm((_, at) => `logs/${folder}/${name.replace('#', String(at))}`);
@@ -151,7 +151,7 @@ describe('an id that several HSMs share', () => {
 });
 
 describe('a wrong --stream', () => {
-  it('does not overflow the stack where the last backup is later than a restore', async () => {
+  it('does not overflow the stack if the last backup is later than a restore', async () => {
     const folder = 'sample/cluster-sampledemo2';
     const logs = readdirSync(folder).filter((name) => name.startsWith('hsm-'));
     const files = Object.fromEntries(
@@ -162,7 +162,7 @@ describe('a wrong --stream', () => {
   });
 });
 
-describe('a review that has the other id of a record', () => {
+describe('a review stored under the other HSM-like id of a record', () => {
   it('closes its incident, unless that id is another HSM’s', async () => {
     const files = forms.twoIds(logOf(first).toSpliced(15, 10).map(print));
     const [, incident] = /Incident: +(\S+),/.exec((await audit(files)).output) ?? [];
@@ -176,7 +176,7 @@ describe('a review that has the other id of a record', () => {
   });
 });
 
-describe('a checkpoint that has the other id of a record', () => {
+describe('a checkpoint stored under the other HSM-like id of a record', () => {
   it('verifies the same events, and reports one that is removed', async () => {
     const events = logOf(first).map(print);
     const former = underStreamName(events.map(({ text }) => ({ hsm: 'hsm-prd01useast', text })));

@@ -47,7 +47,7 @@ async function assertStreams(
   assert.deepEqual(new Set(await decodeStreams(files, ...options)), new Set(expected));
 }
 
-describe('an HSM id that is known by its form', () => {
+describe('an HSM id that is recognised by its pattern', () => {
   for (const [name, form] of Object.entries(formsWithIds)) {
     it(`names every event in the form ${name}`, async () => {
       assert.deepEqual(
@@ -67,24 +67,32 @@ describe('an HSM id that is known by its form', () => {
   }));
   const ofThird = twin.map(({ text }) => ({ text: text.replace(/(Handle\s*: 0x)\w/, '$1f') }));
   for (const [title, files] of Object.entries({
-    'a folder of several HSMs': inFolder(events),
-    'a folder of HSMs that only their sequence numbers tell apart': inFolder([...ofFirst, ...twin]),
-    'a file of several HSMs': oneFile('logs/hsm-investigation.log', ({ text }) => text)(events),
-    'a word as long as an id': filePerHsm((_, at) => `logs/hsm-maintenance-${at}.log`)(events),
-    'the last of a file, beside one that is refuted': oneFile('logs/all.json', ({ hsm, text }) => ({
+    'the folder name of several HSMs': inFolder(events),
+    'the folder name of HSMs that only their sequence numbers tell apart': inFolder([
+      ...ofFirst,
+      ...twin,
+    ]),
+    'the file name of several HSMs': oneFile(
+      'logs/hsm-investigation.log',
+      ({ text }) => text,
+    )(events),
+    'an ordinary word as long as an id': filePerHsm((_, at) => `logs/hsm-maintenance-${at}.log`)(
+      events,
+    ),
+    'in a field whose other id covers several HSMs': oneFile('logs/all.json', ({ hsm, text }) => ({
       from: hsm,
       text,
     }))([...events, ...ofThird.map(({ text }) => ({ hsm: first, text }))]),
-    'a member that several HSMs share': beside({ index: 'hsm-investigation' })(events),
+    'in a field that several HSMs share': beside({ index: 'hsm-investigation' })(events),
     'one of two in a record': beside({ from: first, to: second })(ofFirst),
     'one of two in a folder’s name': beside({}, `logs/${first}_${second}/all.json`)(ofFirst),
     'a host that forwards several HSMs': beside({ host: 'hsm-relayprd02a' })(events),
-    'a name below a host': beside({ host: { name: first } })(ofFirst),
+    'nested inside a host field': beside({ host: { name: first } })(ofFirst),
     'a user name': beside({ fields: { userName: first } })(ofFirst),
   }))
-    it(`names nothing as ${title}`, () => assertStreams(files, [null]));
+    it(`is not used as a name if it is ${title}`, () => assertStreams(files, [null]));
 
-  it('beats the file’s name only if it differs between records', async () => {
+  it('overrides the file name only if it differs between records', async () => {
     const file = `logs/${first}.json`;
     await assertStreams(beside({ index: 'hsm-investigation' }, file)(ofFirst), [first]);
     await assertStreams(oneFile(file, ({ hsm, text }) => ({ from: hsm, text }))(events), [
@@ -93,18 +101,18 @@ describe('an HSM id that is known by its form', () => {
     ]);
   });
 
-  it('is kept in the name of a source, beside a word in another member', () =>
+  it('is taken from the source field, not from an id-like word in another field', () =>
     assertStreams(beside({ source: first, index: 'hsm-investigation' })(ofFirst), [first]));
 
-  it('is taken from the first source of a record that has two', async () => {
+  it('is taken from the source or host field if a record has two ids', async () => {
     await assertStreams(beside({ index: 'hsm-prd01useast', source: first })(ofFirst), [first]);
     await assertStreams(beside({ host: first, tag: 'hsm-prd01useast' })(ofFirst), [first]);
   });
 
-  it('is taken from a source, not from a host that is named with a word', () =>
+  it('is taken from the source field, not from a host named with an id-like word', () =>
     assertStreams(beside({ host: 'hsm-bastionhost', source: first })(ofFirst), [first]));
 
-  it('is read from JSON rows that have no list around them', async () => {
+  it('is read from JSON rows that are not enclosed in an array', async () => {
     for (const time of [[], [1780390620000]]) {
       for (const write of [
         ({ hsm, text }: SavedEvent) => [...time, hsm, text],
@@ -115,22 +123,22 @@ describe('an HSM id that is known by its form', () => {
     }
   });
 
-  it('is taken from a folder around a word', async () => {
+  it('is taken from a parent folder if the file or subfolder has an id-like word', async () => {
     for (const name of ['hsm-investigation.log', 'hsm-maintenance/day.log'])
       await assertStreams(filePerHsm((hsm) => `logs/${hsm}/${name}`)(events), [first, second]);
   });
 
-  it('gives way to --stream if it is only that of a folder', () =>
+  it('is overridden by --stream if it comes only from a folder name', () =>
     assertStreams(inFolder(ofFirst), [first], '--stream', first));
 
-  it('does not make a second HSM of a copy', () =>
+  it('is not taken from the folder name of a copy of a named HSM’s log', () =>
     assertStreams({ ...inFolder(ofFirst), ...beside({ logStream: first })(ofFirst) }, [
       first,
       null,
     ]));
 
   for (const form of ['folders', 'csv'] as const) {
-    it(`keeps the ids of the form ${form} beside a copy that is named after a word`, () =>
+    it(`is kept in the form ${form} beside a copy in a folder with an id-like name`, () =>
       assertStreams({ ...formsWithIds[form](events), ...inFolder(ofFirst) }, [
         first,
         second,
@@ -138,7 +146,7 @@ describe('an HSM id that is known by its form', () => {
       ]));
   }
 
-  it('reports one log in the folders of two HSMs', async () => {
+  it('reveals that the folders of two HSMs contain the same log', async () => {
     const twice = [...ofFirst, ...ofFirst.map(({ text }) => ({ hsm: second, text }))];
     const { output } = await runCommand(['audit', 'logs'], formsWithIds.folders(twice));
     assert.match(output, /has the same events as/);
@@ -151,7 +159,7 @@ describe('an HSM id that is known by its form', () => {
     ]));
 
   for (const name of ['000000.gz.6eA3bF1c', '.000000.gz.Xy12Zq', 'tmp81k.partial']) {
-    it(`makes a failed download of an empty ${name}, if that is all of its HSM`, async () => {
+    it(`marks an empty ${name} as a failed download if it is its HSM’s only file`, async () => {
       const audit = async (hsm: string) =>
         (
           await runCommand(['audit', 'logs'], {
@@ -165,7 +173,7 @@ describe('an HSM id that is known by its form', () => {
     });
   }
 
-  it('makes no failed download of an empty file that keeps a folder or is beside a log', async () => {
+  it('does not mark .gitkeep, or an empty note beside a log, as a failed download', async () => {
     for (const folder of ['hsm-soc2evidence', 'hsm-prd01useast']) {
       const logs = filePerHsm((hsm) => `logs/${folder}/${hsm}.log`)(ofFirst);
       for (const file of [`${folder}/.gitkeep`, `${folder}/notes.md`, `${second}/.gitkeep`]) {
@@ -176,7 +184,7 @@ describe('an HSM id that is known by its form', () => {
     }
   });
 
-  it('makes no fault of an empty temporary file whose object was downloaded later', async () => {
+  it('does not mark an empty temporary file as failed if its object was downloaded later', async () => {
     const audit = async (leftover: string) =>
       (
         await runCommand(['audit', 'logs'], {
@@ -210,7 +218,7 @@ describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
       assert.doesNotMatch(reviewed.output, /^high: .*\[not-audited\]|New since review/m);
       const compared = [...words, '--baseline', 'baseline'];
       const { code, output } = await run(compared);
-      // Where that version could not tell the HSMs apart at all, their gaps are news.
+      // Where that version could not tell the HSMs apart at all, their gaps count as new.
       assert.equal(code, hsms.length > 1 ? 0 : 1, output);
       assert.equal((await run(compared, events.toSpliced(3, 1))).code, 1);
     });
@@ -236,7 +244,7 @@ describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
   });
 });
 
-describe('a second copy without names @slow', () => {
+describe('a second copy of a log without HSM names @slow', () => {
   const logs = new Map([
     ['AWS’s documented events', guideEvents().map((text): SavedEvent => ({ hsm: first, text }))],
     ['events with faults', events],
@@ -276,7 +284,7 @@ describe('a second copy without names @slow', () => {
 
   for (const [title, all] of logs) {
     for (const [name, form] of Object.entries(originals)) {
-      it(`leaves the counts, HSMs and verdict of ${title} in the form ${name}`, async () => {
+      it(`does not change the counts, HSMs or verdict of ${title} in the form ${name}`, async () => {
         const alone = await answer(form(all));
         assert.match(alone, /Findings: /);
         for (const copy of copies(all))

@@ -14,22 +14,22 @@ const logs = Object.fromEntries(
 );
 const files = Object.keys(logs);
 
-describe('what the log suggests about users and keys', () => {
+describe('the inferred facts about users and keys', () => {
   const printed = async (...words: readonly string[]): Promise<string> =>
     (await runCommand([...words, ...files], logs)).output;
 
-  it('is marked as inferred in the text of state', async () => {
+  it('are marked as inferred in the text of state', async () => {
     const text = await printed('state');
     assert.match(text, /Locked\n {2}bob .* yes \(inferred\)\n/);
     assert.match(text, /Last export +Owner +Extractable\n.*:02Z +bob \(inferred\) +yes \(inf/);
   });
 
-  it('is in neither the JSON nor the CSV of state', async () => {
+  it('are in neither the JSON nor the CSV of state', async () => {
     for (const format of ['json', 'csv'])
       assert.doesNotMatch(await printed('state', '--format', format), /lastExport|lockedOut/);
   });
 
-  it('is in the report, and in the last columns of its CSV', async () => {
+  it('are in the audit report, and in the last columns of its CSV', async () => {
     const text = await printed('audit', '--format', 'md');
     assert.match(text, /\| Role \| Locked \|.*\n.*\n\| bob \| Crypto user \| \WYes\W \|/);
     assert.match(text, /\| Last export \|.*\n.*\n\| 7 .*\Wbob\W \| \WYes\W .* 2 March \| 1 HSM \|/);
@@ -54,7 +54,7 @@ describe('a cryptoperiod in the rules file', () => {
   };
 
   for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
-    it(`names each old key in ${format}, or else the list that it needs`, async () => {
+    it(`names each old key in ${format}, or exits with 2 without a key list`, async () => {
       const listed = await audit(format, 'payments-wrap');
       assert.equal(listed.code, 1);
       assert.match(listed.output, /Key payments-wrap 7 is 40 days old\./);
@@ -65,7 +65,7 @@ describe('a cryptoperiod in the rules file', () => {
     });
   }
 
-  it('keeps a label from driving the terminal or the page @slow', async () => {
+  it('escapes a hostile label in text and HTML @slow', async () => {
     const label = `payments-\u001b[2J<script>${hostileTexts.map(({ text }) => text).join('')}`;
     assert.ok(!(await audit('text', label)).output.includes('\u001b'));
     assert.ok(!(await audit('html', label)).output.includes('<script>'));

@@ -7,7 +7,7 @@ import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { runCommand } from '../fakeIo';
 import { firstReview } from '../firstReview';
 
-describe('an audit of a folder as people keep it', () => {
+describe('an audit of a folder that holds more than logs', () => {
   const logs = logFiles(smallCluster(1, false).hsms);
   const folder = (others: Record<string, string>) =>
     Object.fromEntries(
@@ -24,7 +24,7 @@ describe('an audit of a folder as people keep it', () => {
       })
     ).code;
 
-  it('lets a review or a baseline cover the content of an unread file, not its name', async () => {
+  it('applies a review or baseline to an unreadable file only while its content is unchanged', async () => {
     const rules = await firstReview(['logs'], one);
     const { output: baseline } = await runCommand(['audit', 'logs', '--format', 'sarif'], one);
     for (const [option, stored] of Object.entries({ '--rules': rules, '--baseline': baseline }))
@@ -49,7 +49,7 @@ describe('an audit of a folder as people keep it', () => {
     assert.match(output, /not audit logs: &(?:lt|#60);b&(?:gt|#62);\.md, old.\.gitkeep\./);
   });
 
-  it('skips our CSV after a spreadsheet has saved it with semicolons', async () => {
+  it('skips its own CSV output after a spreadsheet has saved it with semicolons', async () => {
     const { output } = await runCommand(
       ['life', 'logs', '--user=admin', '--format=csv'],
       folder({}),
@@ -58,7 +58,7 @@ describe('an audit of a folder as people keep it', () => {
     assert.match((await runCommand(['audit', 'logs'], files)).complaints, /admin\.csv: skipped/);
   });
 
-  it('passes a page that ends in an error if a second try continues it', async () => {
+  it('passes a page that ends in an error if a retry continues it', async () => {
     const { events } = smallCluster(1, false).hsms[0]!;
     const error = '\nAn error occurred (Throttling) when calling the FilterLogEvents operation\n';
     const files = folder({ a: filterPage(events.slice(0, 3)) + error, b: filterPage(events) });
@@ -74,7 +74,7 @@ describe('an audit of a folder as people keep it', () => {
     );
   });
 
-  it('begins by saying that the log of an HSM seems absent', async () => {
+  it('warns at the top that the log of an HSM seems to be absent', async () => {
     const script = [
       '0 a 1.1 LOGIN app',
       '1 a 1.3 INSERT_MASKED_OBJECT_USER 700',

@@ -18,7 +18,7 @@ const rowsIn = (output: string, list: string, ...members: readonly string[]) =>
 const compare = ['state', '--compare', '2026-01-01'];
 
 describe('labels on the command line', () => {
-  it('give the history of one life of a handle', async () => {
+  it('select the history of only the labelled key if its handle was reused', async () => {
     const { output, code } = await run('life', '--key', 'tls-root', '--format', 'json');
     assert.deepEqual([code, schemaFaults('life', output, 2)], [0, []]);
     assert.deepEqual(rowsIn(output, 'lives', 'handle', 'label', 'deleted'), [
@@ -32,7 +32,7 @@ describe('labels on the command line', () => {
     assert.deepEqual(rowsIn(byHandle.output, 'lives', 'label'), [[null], ['tls-root']]);
   });
 
-  it('give the history of every key with a label, and say so', async () => {
+  it('select the history of every key with that label, and note that it is not unique', async () => {
     const { output, complaints } = await run('life', '--key', 'twin');
     assert.match(output, /^Key twin 9: .*\nKey twin 10: [^]*Created key twin 9 /);
     assert.match(complaints, /not unique/);
@@ -48,7 +48,7 @@ describe('labels on the command line', () => {
     assert.match(alone.complaints, /is not a key handle.*key list/);
   });
 
-  it('never become events, even in a list that is also a client log', async () => {
+  it('are never parsed as events, even in a list that is also a client log', async () => {
     const label =
       'x\nTime: 03/02/26 08:10:00.000000, usecs:1772439000000000\nOpcode : CN_LOGIN (0xd)';
     const list = keyList([verboseKey(8, label, 'bob', { sign: 'inconsistent' })]);
@@ -64,7 +64,7 @@ describe('labels on the command line', () => {
     }
   });
 
-  it('do not call a user locked before a later login', async () => {
+  it('do not show a user as locked at a time before a later login', async () => {
     const locked = async (at: string) => {
       const { output } = await runOnDisk(['state', '--sample', '--format=json', '--at', at]);
       return rowsIn(output, 'users', 'name', 'locked')?.find(([name]) => name === 'payments_app');
@@ -73,12 +73,12 @@ describe('labels on the command line', () => {
     assert.deepEqual(await locked('2026-04-17T18:39:00Z'), ['payments_app', true]);
   });
 
-  it('name the sample’s listing without its path', async () => {
+  it('are credited to the sample’s key list by its file name, without a path', async () => {
     const { complaints } = await runOnDisk(['state', '--sample']);
     assert.match(complaints, /^cloudhsm-logs: key-list-[\w.-]+: this list matches 6 of 6/);
   });
 
-  it('count the keys of a reused handle separately', async () => {
+  it('are used by count to separate the keys of a reused handle', async () => {
     const words = ['count', '--by', 'key', '--where', 'key:7'];
     const { output, complaints } = await run(...words, '--format', 'json');
     assert.deepEqual(schemaFaults('count', output), []);
@@ -93,7 +93,7 @@ describe('labels on the command line', () => {
     assert.match((await run(...words)).output, /^tls-root 7 +2 +2$/m);
   });
 
-  it('are in the changes between two times', async () => {
+  it('appear in the changes between two times', async () => {
     const { output } = await run(...compare, '--format', 'json');
     assert.deepEqual(schemaFaults('changes', output, 2), []);
     assert.deepEqual(rowsIn(output, 'keys', 'label')?.slice(0, 3), [[null], [null], ['tls-root']]);

@@ -21,14 +21,14 @@ describe('the nightly job @slow', () => {
     return log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'key-exported');
   };
 
-  it('does not start without a checkpoint, unless it is told to', async () => {
+  it('does not start without a checkpoint, unless --first is given', async () => {
     deliver();
     const { code, complaints } = await night();
     assert.deepEqual([code, commands], [2, []]);
     assert.match(complaints, /checkpoint\.json is missing\. Restore it, or use --first/);
   });
 
-  it('reports the incidents of the past on its first night, which it cannot have twice', async () => {
+  it('reports past incidents with --first, and refuses --first a second time', async () => {
     const { code, complaints } = await night(['--first']);
     assert.equal(code, 1);
     assert.match(complaints, /archive_app deleted key 6[^]*has a new incident/);
@@ -44,11 +44,11 @@ describe('the nightly job @slow', () => {
     assert.deepEqual(files, ['checkpoint.json', 'findings.sarif', 'report.html', 'verify.txt']);
   });
 
-  it('names the log group in full, so that a folder cannot stand in for it', () => {
+  it('uses the full log group name, so that a local folder cannot be read instead', () => {
     assert.deepEqual(new Set(commands.map(([, operand]) => operand)), new Set([logGroup]));
   });
 
-  it('fails once for an incident, whose alert stays the same', async () => {
+  it('fails only once for an incident, and keeps its alert’s fingerprint', async () => {
     const yesterday = Number(cluster.now / 1_000_000n);
     steal(7);
     const { code, complaints } = await nextNight();
@@ -118,7 +118,7 @@ describe('the nightly job @slow', () => {
     assertQuiet(await nextNight());
   });
 
-  it('finds a rewrite of old days within four weeks, and then fails every night', async () => {
+  it('detects a change to old events within four weeks, and then fails every night', async () => {
     const { name, events } = cluster.hsms[0]!;
     const at = events.findIndex(({ text }) => text.includes('archive_app'));
     const text = events[at]!.text.replace('archive_app', 'another_app');

@@ -41,7 +41,7 @@ export function assertQuiet({ code, complaints }: Outcome): void {
   assert.deepEqual([code, complaints], [0, '']);
 }
 
-/** @param past what happens before 20 days of ordinary work */
+/** @param earlierActivity what happens before 20 days of ordinary work */
 export function useNightlyJob(past: Scenario) {
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;

@@ -33,7 +33,7 @@ function sampleEvents() {
   return { own, all };
 }
 
-describe('an answer on files', () => {
+describe('the result of a command on files', () => {
   let scratch: TemporaryFolder;
   let logs: string;
 
@@ -51,7 +51,7 @@ describe('an answer on files', () => {
   });
   afterEach(() => scratch.remove());
 
-  describe('in a folder with other things', () => {
+  describe('in a folder that also holds other files', () => {
     for (const format of ['html', 'md', 'json', 'csv', 'sarif', 'text']) {
       it(`is not changed by its own report as ${format} @slow`, async () => {
         const before = await runOnDisk(['state', logs]);
@@ -98,7 +98,7 @@ describe('an answer on files', () => {
       );
     });
 
-    it('never skips a file that is given, or named after an HSM', async () => {
+    it('fails on a file without events that is named explicitly, or named after an HSM', async () => {
       const note = write('logs/note.txt', 'Call the team.');
       assert.equal((await runOnDisk(['audit', logs, note])).code, 1);
       write('logs/hsm-zzzzzzzzzzz.log', 'Call the team.');
@@ -189,14 +189,14 @@ describe('an answer on files', () => {
     });
   }
 
-  it('rests on a rules file in UTF-16, as PowerShell writes it', async () => {
+  it('follows a rules file in UTF-16, as PowerShell writes it', async () => {
     const rules = '\ufeff{"levels":{"key-created":"critical"}}';
     const file = write('rules.json', Buffer.from(rules, 'utf16le'));
     const { code } = await runOnDisk(['audit', '--rules', file, '--fail-on=critical', logs]);
     assert.equal(code, 1);
   });
 
-  it('finds the gap that a lost file leaves among files without a name @slow', async () => {
+  it('finds the gap that a lost file leaves among rotated files that name no HSM @slow', async () => {
     const { events } = sampleEvents().own[0]!;
     write('rotated/audit.log.2', joined(events.slice(0, 100)));
     write('rotated/audit.log', joined(events.slice(130)));
@@ -257,7 +257,7 @@ describe('an answer on files', () => {
       ]);
     });
 
-    it('tells HSMs apart across objects that have lost their stream names @slow', async () => {
+    it('tells HSMs apart across S3 objects that lack stream names @slow', async () => {
       const { all } = sampleEvents();
       for (let at = 0; at < all.length; at += 25)
         write(`s3/${1000 + at}`, joined(all.slice(at, at + 25)));
@@ -275,7 +275,7 @@ describe('an answer on files', () => {
       assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
     });
 
-    it('counts no missing events if the objects of two HSMs look alike @slow', async () => {
+    it('says that missing events cannot be counted if the objects of two HSMs look alike @slow', async () => {
       const { events } = sampleEvents().own[0]!;
       for (let at = 0; at < 60; at += 10) {
         const text = joined(events.slice(at, at + 10));
@@ -289,7 +289,7 @@ describe('an answer on files', () => {
       assert.match(output, /missing events cannot be counted/);
     });
 
-    it('takes more objects than a cluster can have HSMs @slow', async () => {
+    it('accepts more objects than the limit of 1,000 HSMs @slow', async () => {
       const { all } = sampleEvents();
       for (let at = 0; at < 1001; at++) write(`s3/${1000 + at}`, all[at % all.length]!);
       const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
@@ -311,7 +311,7 @@ describe('an answer on files', () => {
     });
   });
 
-  describe('that change meanwhile', () => {
+  describe('that change while they are read', () => {
     const text = joined(hsms[0]!.events);
     const forged = text.replace(/(User Name\s*: )\w/, '$1X');
     const changes: Readonly<Record<string, (file: string) => void>> = {
@@ -338,7 +338,7 @@ describe('an answer on files', () => {
 
     for (const [what, change] of Object.entries(changes)) {
       for (const words of [['audit'], ['audit', '--format', 'html'], ['decode', '--who']]) {
-        it(`ends ${words.join(' ')} with 2 if a log is ${what}`, async () => {
+        it(`is exit code 2 from ${words.join(' ')} if a log is ${what}`, async () => {
           const { output, complaints, code } = await runWith(change, ...words);
           assert.match(complaints, /while it was read/);
           assert.equal(code, 2);

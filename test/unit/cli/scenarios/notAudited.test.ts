@@ -107,10 +107,10 @@ describe('input that could hide a command', () => {
     ],
   ];
 
-  it('is absent from the plain logs', async () => assert.equal((await audit(logs())).code, 0));
+  it('is not reported for undamaged logs', async () => assert.equal((await audit(logs())).code, 0));
 
   for (const [kind, files, headline] of kinds)
-    it(`is a high finding, which an exception for ${kind} excuses`, async () => {
+    it(`is a high finding, which an exception for ${kind} suppresses`, async () => {
       const { code, output } = await audit(files);
       assert.deepEqual([code, headlinesOf(output)], [1, [headline]]);
       const exception = { rule: 'not-audited', where: { kind }, reason: 'Known', until };
@@ -131,7 +131,7 @@ describe('input that could hide a command', () => {
     assert.equal((await audit({ ...files, baseline }, '--baseline', 'baseline')).code, 0);
   });
 
-  it('includes any message of an HSM’s stream in an export, and an unfinished query', async () => {
+  it('includes any non-audit message in an HSM’s stream, and an unfinished query', async () => {
     const records = own.map(({ text: message }) => ({ logStreamName: hsmA, message }));
     const note = { logStreamName: hsmA, message: 'wrapped key 7' };
     const results = own.map(({ text: value }) => [{ field: '@message', value }]);
@@ -144,7 +144,7 @@ describe('input that could hide a command', () => {
       assert.equal(await faultIn({ ...logs(), [`logs/${file}`]: JSON.stringify(answer) }), kind);
   });
 
-  it('includes a page of CloudTrail, unless another file has older events', async () => {
+  it('includes a CloudTrail page with a next token, unless another file has older events', async () => {
     const page = (day: number, NextToken?: string): string => {
       const call = { eventVersion: '1.08', eventSource: 'cloudhsm.amazonaws.com' };
       const event = { ...call, eventName: 'DescribeClusters', eventTime: dateOf(login(day)) };
@@ -163,7 +163,7 @@ describe('input that could hide a command', () => {
     assert.equal(await faultWith({ ...first, 'logs/2.json': page(3) }), undefined);
   });
 
-  it('is only a minor change if numbers repeat on an HSM that is guessed', async () => {
+  it('is only a minor change if sequence numbers repeat on a guessed HSM', async () => {
     const twin = login(3).text.replace('CN_LOGIN (0xd)', 'CN_LOGOUT (0xe)');
     const texts = cluster.hsms.flatMap(({ events }) => events.map(({ text }) => text));
     const text = [...texts, twin]
@@ -175,12 +175,12 @@ describe('input that could hide a command', () => {
     assert.equal(await faultIn({ 'logs/all.log': text }), 'renumbered');
   });
 
-  it('gives no all-clear if it is among the latest events', async () => {
+  it('prevents the all-clear if it is among the latest events', async () => {
     assert.doesNotMatch((await audit(noCommand(login(7, true)))).output, /Nothing is failing/);
     assert.match((await audit(noCommand(login(3)))).output, /Nothing is failing/);
   });
 
-  it('includes a list above the limit', async () => {
+  it('includes a key list above the size limit', async () => {
     const listing = oversizedListing('{"error_code":0,"data":{"matched_keys":[');
     const { code, output } = await runCommand(
       ['audit', 'logs', '--fail-on', 'high'],
@@ -198,7 +198,7 @@ describe('input that could hide a command', () => {
     assert.deepEqual([code, headlinesOf(output)], [1, [headline]]);
   });
 
-  it('leaves senders and the search for gaps intact after sequence numbers restart', async () => {
+  it('does not disturb sender inference or gap detection after sequence numbers restart', async () => {
     const text = String(renumbered[`logs/${hsmA}.log`]).split('\n\n').toSpliced(-4, 1).join('\n\n');
     const { output } = await audit({ ...renumbered, [`logs/${hsmA}.log`]: text });
     assert.match(output, new RegExp(`1 event is missing from the log of ${hsmA}`));
@@ -209,7 +209,7 @@ describe('input that could hide a command', () => {
     assert.equal((await audit(noResult(login(3)), '--where', 'user:archive_app')).code, 1);
   });
 
-  it('is excused only for the opcode and label of an exception', async () => {
+  it('is suppressed only by an exception whose opcode and label match', async () => {
     const codeWith = async (where: object): Promise<number> => {
       const rules = JSON.stringify({
         exceptions: [{ rule: 'not-audited', where, reason: 'Known', until }],
@@ -221,7 +221,7 @@ describe('input that could hide a command', () => {
   });
 });
 
-describe('a fault that was reported before', () => {
+describe('a data fault that was reported before', () => {
   const other = cluster.hsms[1]!.events.findLast(({ opcode }) => opcode === 'CN_LOGIN')!;
   const before = noCommand(login(3));
   const closers: Record<string, () => Promise<readonly [string, string]>> = {
@@ -249,12 +249,12 @@ describe('a fault that was reported before', () => {
       assert.equal(await codeOf({ ...before, ...more }), 1);
     });
 
-    it(`does not let a failure to read pass with its ${name}`, async () => {
+    it(`does not let its ${name} excuse an unreadable file`, async () => {
       assert.equal(await codeOf({ ...before, 'logs/secret': systemError('EACCES') }), 2);
     });
   }
 
-  it('is new despite its review if that text has expired, and more has come', async () => {
+  it('is new despite its review if the reviewed text has expired and more has arrived', async () => {
     const stray = (day: number, firstDay: number): Files =>
       logs((text, event) => {
         if (firstDay > 0 && event.usecs < login(firstDay).usecs) return '';
@@ -269,7 +269,7 @@ describe('a fault that was reported before', () => {
     assert.deepEqual([await codeOf(stray(1, 1)), await codeOf(stray(5, 3))], [0, 1]);
   });
 
-  it('still exits with 2 without either, at any level, in any period, and with the rule off', async () => {
+  it('still exits with 2 without a baseline or review, at any level or period, even with the rule off', async () => {
     const files = { ...before, off: '{ "levels": { "not-audited": "off" } }' };
     const options = [
       [],

@@ -31,13 +31,13 @@ describe('a user who cannot log in', () => {
   const audit = (...lines: (readonly string[])[]) =>
     shown(filesOf(visit(0, 'app'), ...lines, alive(aDay, 'ab')), 'audit');
 
-  it('is named as locked, however long ago that happened', async () => {
+  it('is reported as locked, however long ago that happened', async () => {
     const output = await audit(refused(100, 'app', 5));
     assert.match(output, /At the end of the audit log, .*, app is probably locked\./);
     assert.match(output, /What to do: .* app is probably locked\. To unlock/);
   });
 
-  it('is named beside another in plain English', async () => {
+  it('is listed with another locked user in one sentence', async () => {
     const output = await audit(refused(100, 'app', 5), refused(900, 'web', 5));
     assert.match(output, /app and web are probably locked/);
   });
@@ -50,12 +50,12 @@ describe('a user who cannot log in', () => {
     }
   });
 
-  it('is named if it is refused up to the end, even too seldom for a finding', async () => {
+  it('is reported if logins fail up to the end, even too rarely for a finding', async () => {
     for (const lines of [refused(aDay - 60, 'app', 1), refused(anHour, 'app', 3, 9 * anHour)])
       assert.match(await audit(lines), /, the last login attempt by app had failed\./);
   });
 
-  it('is not named for an old mistake, or one that was corrected', async () => {
+  it('is not reported for an old failed login, or one followed by a success', async () => {
     const mistakes = [
       refused(100, 'app', 2),
       [...refused(aDay - 90, 'app', 2), ...visit(aDay - 30, 'app')],
@@ -81,7 +81,7 @@ describe('a user who cannot log in', () => {
   });
 });
 
-describe('a user whom no HSM knows any more', () => {
+describe('a user who no longer exists on any HSM', () => {
   const unknown = (hsms: string) => on(hsms, aDay, '2.1 LOGIN billing !206');
   const used = visit(200, 'billing');
   const created = [...byAdmin(100, 'CREATE_USER billing'), ...used];
@@ -114,14 +114,14 @@ describe('a user whom no HSM knows any more', () => {
     assert.match(output, /^high: .*billing is unknown on every HSM/m);
   });
 
-  it('has a change that the released schema allows', async () => {
+  it('is listed by state --compare as an inferred deletion, which the released schema allows', async () => {
     assert.match(
       await shown(filesOf(created, unknown('ab')), ...compare, '--format', 'json'),
       /"change":"deleted","name":"billing","role":"crypto user","by":null,"approvedBy":\[\],"sure":"inferred"}/,
     );
   });
 
-  it('is not reported if it was deleted, is back, or may be on an HSM whose first events are missing', async () => {
+  it('is not reported if deleted, created again, or possibly on an HSM whose first events are missing', async () => {
     for (const lines of [
       [byAdmin(300, 'DELETE_USER billing'), unknown('ab')],
       [unknown('ab'), byAdmin(aDay + 60, 'CREATE_USER billing')],
@@ -142,7 +142,7 @@ describe('a log of logins only', () => {
     );
   const unnamed = (files: Files): Files => ({ 'grep.log': Object.values(files).join('') });
 
-  it('looks filtered to the audit exactly if it does to the check, and fails either way @slow', async () => {
+  it('is called filtered by audit exactly when check calls it so, and fails --fail-on either way @slow', async () => {
     for (const count of [5, 6, 40])
       for (const files of [logins(count), unnamed(logins(count))]) {
         const { output, code } = await run(files, 'audit', '--fail-on', 'high');
@@ -187,17 +187,17 @@ describe('the logs of two HSMs, one after the other in a file', () => {
   });
 });
 
-describe('the words of an audit', () => {
+describe('the wording of an audit', () => {
   const activation = (second: number) =>
     `${second} a 9.1 CHANGE_PSWD | User Name : admin | User Type : CN_CRYPTO_PRE_OFFICER (6)`;
 
-  it('do not take an activation for a change of staff', async () => {
+  it('does not describe a cluster activation as a change of staff', async () => {
     const output = await shown(filesOf(['0 a 0.1 -', activation(1)]), 'audit');
     assert.match(output, /Confirm that your team activated the cluster/);
     assert.doesNotMatch(output, /joined or left|that this is routine/);
   });
 
-  it('give a connection no past', async () => {
+  it('says that the sender is unknown if a connection has no logged login', async () => {
     const files = filesOf(['0 a 0.1 -', '1 a 9.1 DELETE_USER admin2'], alive(30 * aDay));
     assert.match(
       await shown(files, 'audit'),
@@ -205,22 +205,22 @@ describe('the words of an audit', () => {
     );
   });
 
-  it('send nobody to an admin if the only one is locked', async () => {
+  it('says that no admin is left if the only one is locked', async () => {
     const files = filesOf(['0 a 0.1 INIT_TOKEN', activation(1)], refused(2 * aDay, 'admin', 5));
     assert.match(await shown(files, 'audit'), /admin is probably locked\. No admin is left/);
   });
 
-  it('do not ask for HSMs that the cluster has again', async () => {
+  it('gives the current number of HSMs if a deleted one was replaced', async () => {
     const files = filesOf(alive(0, 'ab'), ['100 b 0.1 END_MARKER_OPCODE'], alive(aDay, 'ac'));
     assert.match(await shown(files, 'audit'), /DeleteHsm\. The cluster now has 2 HSMs\./);
   });
 
-  it('do not ask to stop a client whose logout is the last event', async () => {
+  it('advises a password change, not stopping the client, if its logout is the last event', async () => {
     const files = filesOf(visit(0, 'app', 'a'), ['2 a 1.1 WRAP_KEY 7']);
     assert.match(await shown(files, 'audit'), /If it was not, change the password of app/);
   });
 
-  it('give the rate of whole days, although the log begins and ends within one', async () => {
+  it('gives a daily rate from whole days, although the log begins and ends mid-day', async () => {
     const files = filesOf(...times(8 * 24, (at) => visit(at * anHour, 'app', 'a')));
     assert.match(await shown(files, 'audit'), /app logs in, about 24 a day/);
   });

@@ -23,7 +23,7 @@ function rows(script: Script, search = ''): readonly string[] {
   return eventLinesOf(model).map(sentenceOf);
 }
 
-describe('sessions in one line', () => {
+describe('repeated sessions folded into one row', () => {
   const sessions = (work: (second: number) => Script = () => [], begin = 0): Script =>
     [0, 600, 1200, 1800, 2400]
       .map((second) => begin + second)
@@ -38,12 +38,12 @@ describe('sessions in one line', () => {
     `${second + 2} a 1.3 DESTROY_OBJECT 7`,
   ];
 
-  it('count once each, at the interval of their logins', async () => {
+  it('are counted once each, with the interval between their logins', async () => {
     assert.deepEqual(rows(sessions()), ['app: Logged in and out 5× until 08:45:00, every 10 min']);
     assert.match(await printed(sessions(), 'life', '--user', 'app'), /out · 5× .* every 10 min/);
   });
 
-  it('count once each whatever is done in them', () => {
+  it('are counted once each, even if they use session keys', () => {
     assert.match(
       rows(sessions(keys)).join(),
       /^app: Logged in and out, used session keys 5× .* 10 min$/,
@@ -55,7 +55,7 @@ describe('sessions in one line', () => {
     assert.match(await printed(script, 'life', '--user', 'app'), /out · 15× until/);
   });
 
-  it('give way to the number of keys if no login is shown', () => {
+  it('are replaced by a count of session keys if the search hides the logins', () => {
     assert.match(
       rows(sessions(keys), '-opcode:CN_LOGIN').join(),
       /^app: Created and deleted session keys 5× /,
@@ -64,7 +64,7 @@ describe('sessions in one line', () => {
 });
 
 describe('the number of events in a report @slow', () => {
-  it('adds up to that of the summary with the certificate events', async () => {
+  it('adds up to the summary’s total once the certificate events are included', async () => {
     const { output } = await runOnDisk(['audit', '--sample', '--format', 'md']);
     assert.match(output, /889 events from 3 HSMs[^]*Not counted: 11 certificate events\./);
   });
@@ -107,7 +107,7 @@ describe('a synchronised key', () => {
     ]);
   });
 
-  it('counts as received if the search hides the other HSM', () => {
+  it('is not marked as undelivered if the search hides the receiving HSM', () => {
     assert.deepEqual(rows(copy(0, 7), 'hsm:aaaa'), ['nobody: Synchronised key 7']);
   });
 
@@ -143,16 +143,16 @@ describe('a shared key', () => {
     assert.match(await printed(script, 'audit', '--format', 'md'), /^\| 9 .*shared with bob \|/m);
   });
 
-  it('keeps its users after a failure, and loses those who are deleted', () => {
+  it('keeps its users after a failed unshare, and loses those who are deleted', () => {
     assert.equal(whom([share(120, 'unshare', '5', ' !1')]), 'bob, eve');
     assert.equal(whom(['120 a 4.3 DELETE_USER eve', '180 a 4.3 CREATE_USER eve']), 'bob');
   });
 
-  it('does not pass its users on with its handle', () => {
+  it('does not pass its users on to a new key with the same handle', () => {
     assert.equal(whom(['120 a 1.3 TOMBSTONE_OBJECT 9', '180 a 1.3 GENERATE_KEY 9']), undefined);
   });
 
-  it('says what the log leaves open', () => {
+  it('marks users as uncertain if the log does not fully identify them or the operation', () => {
     assert.equal(whom([share(120, 'unshare', '4 5'), '180 a 1.3 SHARE_OBJECT 9']), 'nobody known');
     assert.equal(
       whom([share(120, 'other', '5'), share(180, 'share', '8')]),
@@ -160,7 +160,7 @@ describe('a shared key', () => {
     );
   });
 
-  it('follows a list, and the shares after it', () => {
+  it('takes its users from a key list, plus any shares after the list', () => {
     const list = keyList([verboseKey(9, 'tls', 'app')]);
     const later = [share(3 * 86_400, 'share', '5')];
     assert.equal(whom(later, { 'keys-2026-03-03.json': list }), 'eve');

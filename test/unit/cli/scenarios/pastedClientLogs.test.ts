@@ -37,7 +37,7 @@ interface Pasted {
 }
 
 const pasted: Readonly<Record<string, Pasted>> = {
-  'answers of the CLI': {
+  'responses of the CloudHSM CLI': {
     lines: [
       ...answer(1, 'Nobody has seen this'),
       ...answer(0, 'Fine'),
@@ -49,7 +49,7 @@ const pasted: Readonly<Record<string, Pasted>> = {
       [11, /mTLS/],
     ],
   },
-  'answers on one line, and one that is cut off': {
+  'responses on one line, and one that is cut off': {
     lines: [
       JSON.stringify({ error_code: 2, data: 'Nobody has seen this' }),
       '{',
@@ -61,7 +61,7 @@ const pasted: Readonly<Record<string, Pasted>> = {
       [3, /answered with an error/],
     ],
   },
-  'answers that a script printed again': {
+  'responses that a script printed again': {
     lines: [
       "the CLI said {'error_code': 1, 'data': 'As Python prints it'}",
       `FAILED! => ${JSON.stringify({ stdout: answer(1, 'As Ansible prints it').join('\n') })}`,
@@ -185,7 +185,7 @@ const wrappers: Readonly<Record<string, (line: string) => string>> = {
   'from Docker': (line) => JSON.stringify({ log: `${line}\n`, time: '2026-03-12T03:12:07.140Z' }),
 };
 
-describe('what people paste', () => {
+describe('pasted client output', () => {
   const explained = async (...lines: readonly string[]): Promise<readonly string[]> =>
     (await explainArguments([lines.join('\n')])).descriptions.map((one) => JSON.stringify(one));
 
@@ -193,7 +193,7 @@ describe('what people paste', () => {
     '2026/05/04 14:30:00 [emerg] 7#7:',
     '[Mon May 04 14:30:00.000123 2026] [ssl:emerg]',
   ]) {
-    it(`joins what an engine prints to the cause that its server logs: ${header}`, async () => {
+    it(`merges an OpenSSL engine’s messages with the cause that its server logs: ${header}`, async () => {
       const [only = '', ...others] = await explained(
         'Login to token failed, returning NULL...',
         'The private key was not found at: pkcs11:token=hsm1;object=tls',
@@ -231,7 +231,7 @@ describe('what people paste', () => {
 
   for (const [name, { lines, failed, failures, findings }] of Object.entries(pasted)) {
     for (const [form, wrap] of Object.entries(wrappers)) {
-      it(`has the same failures everywhere: ${name}, ${form}`, async () => {
+      it(`has the same failures in every view: ${name}, ${form}`, async () => {
         const text = `${lines.map(wrap).join('\n')}\n`;
         const expected = failures.map(([line]) => line);
 

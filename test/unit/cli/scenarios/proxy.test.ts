@@ -65,7 +65,7 @@ describe('the CloudWatch commands behind a proxy', () => {
     assert.equal(proxy.authorization(), `Basic ${Buffer.from('person:secret').toString('base64')}`);
   });
 
-  it('open a tunnel to AWS through it, and report if it answers instead', async () => {
+  it('open a tunnel to AWS through it, and report if it refuses the tunnel', async () => {
     files.setEnvironment({ HTTPS_PROXY: proxy.url });
     const { code, complaints } = await run('clusters', ...region);
     assert.equal(code, 1);

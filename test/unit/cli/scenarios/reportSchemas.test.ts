@@ -3,7 +3,7 @@ import { hostileLog } from '../../../fixtures/hostileTexts';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { runCommand, systemError } from '../fakeIo';
 
-describe('the reports for programs', () => {
+describe('the JSON reports', () => {
   const certificate = '{"timestamp":1773285127140,"opCode":"StoreCert","response":"OK"}\n';
   const files = {
     'hsm-aaaaaaaaaaa.log': hostileLog,
@@ -17,7 +17,7 @@ describe('the reports for programs', () => {
   };
   for (const [what, input] of Object.entries(inputs)) {
     for (const command of ['summary', 'check']) {
-      it(`keep to the schema of ${command} for ${what}`, async () => {
+      it(`match the schema of ${command} for ${what}`, async () => {
         const words = [command, '--format', 'json', ...Object.keys(input)];
         assert.deepEqual(schemaFaults(command, (await runCommand(words, input)).output), []);
       });

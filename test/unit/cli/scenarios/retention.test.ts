@@ -42,7 +42,7 @@ describe('a log group whose events expire @slow', () => {
 
   const served = useGroupEndpoint(group, (started) => (endpoint = started), {
     pageLimits: { events: 10 },
-    // Only the list can tell of an event that is later than AWS allows.
+    // Only the stream list can reveal an event that arrives later than AWS allows.
     listLagMs: 0,
   });
   beforeEach(async () => {
@@ -125,7 +125,7 @@ describe('a log group whose events expire @slow', () => {
       assert.equal((await next(output)).code, 0);
     });
 
-    it('passes a shorter retention of a year or more that costs no event', async () => {
+    it('passes a retention shortened to a year or more if no event is lost', async () => {
       const saved = await first(days(100));
       holds(days(100), 400);
       assert.equal((await next(saved)).code, 0);
@@ -156,7 +156,7 @@ describe('a log group whose events expire @slow', () => {
     const reads = (): number =>
       endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
 
-    it('keeps what expires, also where the beginning had already expired', async () => {
+    it('keeps expired events, even if the start of the log had expired before the first run', async () => {
       for (const ago of [15, 10, 5, 0]) {
         holds(days(30 + ago, ago), 30);
         assert.equal(await count(), 45 - ago);
@@ -186,14 +186,14 @@ describe('a log group whose events expire @slow', () => {
       assert.equal(await count(), 5);
     });
 
-    it('does not excuse a gap as expired if no time has passed since the last run', async () => {
+    it('reports a gap as missing, not expired, if no time has passed since the last run', async () => {
       holds(days(80, 50), 30);
       await count();
       holds(days(30), 30);
       assert.match((await cached('audit')).output, /^high: 20 events are missing/m);
     });
 
-    it('says that a cached stream was deleted or created again, until its folder is gone', async () => {
+    it('says that a cached stream was deleted or recreated, until its cache folder is removed', async () => {
       holds(days(20, 10));
       await count();
       holds(days(10), undefined, now - 10 * day);

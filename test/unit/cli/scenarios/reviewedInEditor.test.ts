@@ -17,7 +17,7 @@ import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runOnDisk } from '../fakeIo';
 import { stored } from './nightlyJob';
 
-describe('a fault that is reviewed in the editor', () => {
+describe('a data fault that is reviewed in the editor', () => {
   const cluster = smallCluster(1, false);
   cluster.pass(2 * aDay);
   daily(cluster, 4, () => visit(cluster, 'payments_app'));

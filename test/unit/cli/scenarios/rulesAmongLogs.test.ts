@@ -24,7 +24,7 @@ describe('a rules file among logs', () => {
   const write = (name: string, text: string) => writeFileSync(path.join(folder.path, name), text);
   const decode = () => runOnDisk(['decode', '--format', 'ndjson', folder.path]);
 
-  it('gives no event', () => {
+  it('yields no events', () => {
     for (const text of rulesFiles) assert.deepEqual(readBytes(text).records, [], text);
   });
 

@@ -21,7 +21,7 @@ const own = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: { 
 const exception = { rule: 'key-exported', reason: 'Escrow', until: '2026-12-31' };
 
 describe('the hash of the rules in a report', () => {
-  it('stands beside the version in every form for people', async () => {
+  it('appears beside the version in text, HTML and Markdown', async () => {
     const hash = await hashOf();
     assert.match(hash, /^[0-9a-f]{64}$/);
     assert.ok((await audit('text')).includes(`logs 0.0.0 with rules ${hash.slice(0, 12)}.`));

@@ -137,7 +137,7 @@ describe('a random search @slow', () => {
 
   const sendable = [...printed, 'user:admin', 'user:payments_app', 'hsm:a4tz', 'hsm:b6'];
 
-  it('sends a pattern and asks streams that lose none of its events', () => {
+  it('loses no matching event through its CloudWatch filter pattern or choice of streams', () => {
     let alternatives = 0;
     fc.assert(
       fc.property(searchTrees(sendable), (tree) => {

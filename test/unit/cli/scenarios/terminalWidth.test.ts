@@ -18,7 +18,7 @@ const commands = [
   ['count', '--by', 'who,opcode,response,hsm'],
 ];
 
-describe('the text of the commands @slow', () => {
+describe('the text output of the commands @slow', () => {
   let scratch: TemporaryFolder;
   before(async () => (scratch = await temporaryFolder('stories')));
   after(() => scratch.remove());
@@ -39,7 +39,7 @@ describe('the text of the commands @slow', () => {
     });
   }
 
-  it('cuts other cells before the name of a row', async () => {
+  it('truncates other cells before the name of a row', async () => {
     const { output } = await runOnDisk(['state', '--sample'], undefined, {
       isTerminal: true,
       width: 80,
@@ -60,7 +60,7 @@ describe('the text of the commands @slow', () => {
     assert.match((await runOnDisk(verify)).output, /^Verdict +HSM +Boot /);
   });
 
-  it('begins with an overview, to the second and without empty sections', async () => {
+  it('begins with an overview in state and summary, with whole seconds and no empty sections', async () => {
     const state = (await runOnDisk(['state', '--sample'])).output;
     const summary = (await runOnDisk(['summary', '--sample'])).output;
     assert.match(

@@ -6,7 +6,7 @@ import { visit } from '../../cluster/findings/scenarios/scenario';
 import { assertQuiet, logGroup, stored, useNightlyJob } from './nightlyJob';
 
 /** The tests are consecutive days of one cluster, which the nightly and the frequent job watch together. */
-describe('a week in which nobody watches the jobs @slow', () => {
+describe('a week of unattended nightly and frequent jobs @slow', () => {
   const job = useNightlyJob((cluster) => visit(cluster, 'archive_app'));
   const { cluster, commands, deliver, hooks, state, steal, work } = job;
   /** The headline of each incident that has been mailed. */
@@ -26,7 +26,7 @@ describe('a week in which nobody watches the jobs @slow', () => {
   const cut = ({ text, by, opcode }: KnownEvent): string =>
     by === 'archive_app' && opcode === 'CN_LOGOUT' ? text.slice(0, text.indexOf('Opcode')) : text;
 
-  it('fails the first night for a cut event from weeks before, and writes all its files', async () => {
+  it('fails the first night for a truncated event from weeks before, and writes all its files', async () => {
     deliver(cut);
     const { code, complaints, output } = await run('--first');
     assert.equal(code, 1);
@@ -69,7 +69,7 @@ describe('a week in which nobody watches the jobs @slow', () => {
     assertQuiet(await nextNight());
   });
 
-  it('lets a frequent run give way, and makes a night wait for its turn', async () => {
+  it('skips a frequent run, and delays a nightly run, while another run is active', async () => {
     steal(8, 'payments_app');
     deliver();
     let others: Promise<Outcome>[] = [];
@@ -85,7 +85,7 @@ describe('a week in which nobody watches the jobs @slow', () => {
     assert.match(night!.output, /The new checkpoint/);
   });
 
-  it('leaves the incident of a killed run to the next, and no lock', async () => {
+  it('reports the incident of a killed run in the next run, and leaves no lock', async () => {
     work(1);
     steal(9, 'archive_app');
     deliver();
@@ -122,7 +122,7 @@ describe('a week in which nobody watches the jobs @slow', () => {
     assert.doesNotMatch(complaints, /new incident/);
   });
 
-  it('has mailed each incident, and once', () => {
+  it('has mailed each incident exactly once', () => {
     const expected = [
       /1 event .* the command cannot be read/,
       /exported key 7/,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { aDay, exportKeys, guess, makeKeys, play } from '../../cluster/findings/scenarios/scenario';
 import { runCommand } from '../fakeIo';
 
-describe('the results of commands', () => {
+describe('the response codes of events', () => {
   const events = play((cluster) => {
     const [wrapping = 0, ...keys] = makeKeys(cluster, 13);
     cluster.pass(2 * aDay);
@@ -42,9 +42,9 @@ describe('the results of commands', () => {
 
   for (const [how, edit, cause] of [
     ['left out', leftOut, /<no Response line: the result cannot be read>/],
-    ['in unknown words', reworded, /Response: <text: the result cannot be read>/],
+    ['in an unknown wording', reworded, /Response: <text: the result cannot be read>/],
   ] as const)
-    it(`let no audit pass if they are ${how}`, async () => {
+    it(`fail --fail-on at any level if they are ${how}`, async () => {
       const { code, output, complaints } = await run(gate, edit);
       assert.equal(code, 2);
       assert.match(output, /^high: \d+ events of hsm.log could not be audited: the result/m);
@@ -57,7 +57,7 @@ describe('the results of commands', () => {
       assert.doesNotMatch(report.output, /No open incidents/);
     });
 
-  it('fail a gate of any level from a tenth on, and are a finding below that', async () => {
+  it('fail --fail-on at any level once a tenth is missing, and are a finding below that', async () => {
     const lacking = (count: number) =>
       run(gate, (text, at) => (at < count ? leftOut(text) : text), events.slice(-40));
     const [few, tenth] = [await lacking(3), await lacking(4)];
@@ -65,14 +65,14 @@ describe('the results of commands', () => {
     assert.match(few.output, /3 events of hsm.log could not be audited/);
   });
 
-  it('are on page 1 of the report, however few they are, beside its other faults', async () => {
+  it('are noted on page 1 of the report if even one is missing, beside other faults', async () => {
     const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
     const { output } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
     assert.match(output, /audited only in part:\*\* in 1 event, the result cannot be read\./);
     assert.match(output, /The log may be incomplete:\*\* it is that of one HSM/);
   });
 
-  it('count within the audited period', async () => {
+  it('are counted as missing relative to the audited period', async () => {
     const since = new Date(Number(events.at(-20)!.usecs / 1000n)).toISOString();
     const edit = (text: string, at: number) => (at >= events.length - 4 ? leftOut(text) : text);
     assert.equal((await run(gate, edit)).code, 0);

@@ -44,8 +44,8 @@ async function lines(given: Files): Promise<readonly Line[]> {
     .map((line) => JSON.parse(line) as Line);
 }
 
-describe('who did it, on the command line', () => {
-  it('names the one who acted, and the login that it rests on', async () => {
+describe('decode --who', () => {
+  it('names the sender of each command, and the login that it was inferred from', async () => {
     const all = await lines(files);
     const logins = new Map(all.map((line) => [id(line), line]));
     assert.equal(all.length, known.length);
@@ -73,7 +73,7 @@ describe('who did it, on the command line', () => {
     }
   });
 
-  it('keeps to the schema of version 2, whatever a log holds @slow', async () => {
+  it('matches version 2 of the schema, whatever a log contains @slow', async () => {
     const schema = new PublishedSchema(2);
     const given = { ...files, 'hostile.log': hostileLog };
     const output = await decoded(given, '--who', '--format', 'ndjson');
@@ -113,7 +113,7 @@ describe('who did it, on the command line', () => {
     );
   });
 
-  it('is a column of the table, in which inferred names are marked', async () => {
+  it('has a By column in the table, in which inferred names are marked', async () => {
     const output = await decoded(files);
     assert.match(output, /^Time \(UTC\) +Outcome +Opcode +By /);
     assert.match(output, / CN_DELETE_USER +security_officer \(inferred\) +user "maintenance"/);
@@ -123,7 +123,7 @@ describe('who did it, on the command line', () => {
     assert.match(chosen, /^CN_DELETE_USER +security_officer \(inferred\)\n/m);
   });
 
-  it('is marked shortly where a terminal has little room @slow', async () => {
+  it('marks inferred names with ? on a narrow terminal @slow', async () => {
     const { output } = await runCommand(['decode', ...Object.keys(files)], files, {
       isTerminal: true,
       width: 100,

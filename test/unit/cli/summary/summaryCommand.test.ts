@@ -62,7 +62,7 @@ const login = (second: number, user: string, failed = false) =>
   `Time: 03/12/26 03:12:${String(second).padStart(2, '0')}.000000, usecs:${1_773_285_120_000_000 + second * 1_000_000}\nSequence No : 0x${second.toString(16)}\nOpcode : CN_LOGIN (0xd)\nResponse : ${failed ? '163:HSM Error: RET_USER_LOGIN_FAILURE' : '0:HSM Return: SUCCESS'}\nUser Name : ${user}\n`;
 
 describe('the summary of logs', () => {
-  it('says where an event holds text, or a label that others do not have', async () => {
+  it('reports the line of stray text or an unusual label within an event', async () => {
     const logins = [1, 2, 3, 4, 5, 6].map((second) => login(second, 'bob'));
     const text = logins.with(1, `${logins[1]}hello\n`).with(4, `${logins[4]}Note : x\n`).join('');
     const { complaints } = await runCommand(['summary', 'a.log'], { 'a.log': text });
@@ -70,7 +70,7 @@ describe('the summary of logs', () => {
     assert.match(complaints, /: a line in 1 event \(from line 22 on\) has a label/);
   });
 
-  it('lists files that do not say their HSM as streams of their own', async () => {
+  it('lists each file that names no HSM as a stream of its own', async () => {
     const files = { 'hsm-a.log': login(1, 'bob'), 'hsm-b.log': login(2, 'alice', true) };
     const { output } = await runCommand(words(files), files);
     assert.match(output, /1 +0 +\(not named\) hsm-a\.log\n +1 +1 +\(not named\) hsm-b\.log\n/);
@@ -103,7 +103,7 @@ describe('the summary of logs', () => {
     ]);
   });
 
-  it('counts an event for its user and for the user that it is about', async () => {
+  it('counts an event for both its user and its target user', async () => {
     const about = `${login(1, 'admin')}Target User Name : bob\n`;
     const { users } = await summaryOf({ 'a.log': about + login(2, 'admin') });
     assert.deepEqual(users, [
@@ -152,7 +152,7 @@ describe('the summary of logs', () => {
     }
   });
 
-  it('does not attribute a failure to the next command in grep output, and warns about the previous one', async () => {
+  it('does not attribute a failure to the next command in grep output, and warns if it may be wrong', async () => {
     const lines = ['Response : 163:HSM Error: Login failure\n', 'Opcode : CN_LOGOUT (0xe)\n'];
     const { opcodes } = await summaryOf({ 'a.log': lines.join('') });
     assert.equal(opcodes.find(({ name }) => name === 'CN_LOGOUT')?.failures, 0);
@@ -258,7 +258,7 @@ describe('the summary of logs', () => {
     );
   });
 
-  it('says in words what a file holds besides events', async () => {
+  it('says for each file how much of it is not events, or could not be read', async () => {
     const { output, complaints, code } = await runCommand(
       ['summary', 'a.log', 'gone.log', 'b.log'],
       {
@@ -274,7 +274,7 @@ describe('the summary of logs', () => {
     assert.equal(code, 2);
   });
 
-  it('lets no control character of a name through', async () => {
+  it('escapes control characters in file and user names', async () => {
     const files = { 'a\u001b[2J.log': login(1, '\u001b]0;x\u0007\u202e') };
     for (const format of ['text', 'json']) {
       const { output } = await runCommand(words(files, '--format', format), files);
@@ -285,7 +285,7 @@ describe('the summary of logs', () => {
   });
 });
 
-describe('the summary of what is in a container', () => {
+describe('the summary of logs in a container format', () => {
   let folder: TemporaryFolder;
   before(async () => (folder = await temporaryFolder('cloudhsm-summary')));
   after(() => folder.remove());
@@ -391,7 +391,7 @@ describe('the summary of what is in a container', () => {
     assert.deepEqual(more, []);
   });
 
-  it('says that a file is a compressed bomb @slow', async () => {
+  it('reports a decompression bomb, and exits with 2 @slow', async () => {
     const bytes = gzipSync(
       Buffer.concat([Buffer.from(`${login(1, 'x')}\n`), Buffer.alloc(40 << 20)]),
     );
@@ -405,7 +405,7 @@ describe('the summary of what is in a container', () => {
     assert.deepEqual(more, []);
   });
 
-  it('says once that a line is too long, and again of another one @slow', async () => {
+  it('reports an overlong line once, and lists further ones in the same message @slow', async () => {
     const tailed = (event: string): string => `2026-03-12T03:12:07+00:00 hsm-aaaaaaaaaaa ${event}`;
     const long = (mebibytes: number): string => tailed(`Time: ${'x'.repeat(mebibytes << 20)}\n`);
     const events = tailed(login(1, 'x')) + tailed(login(2, 'x'));

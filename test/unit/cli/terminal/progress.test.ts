@@ -64,7 +64,7 @@ describe('the progress of long work', () => {
     }
   });
 
-  it('names a computation while it runs', () => {
+  it('shows the name and elapsed time of a running computation', () => {
     let now = 0;
     function* steps(): Generator<number, string, undefined> {
       for (now of [100, 1000, 1100, 3000]) yield now;
@@ -76,7 +76,7 @@ describe('the progress of long work', () => {
     assert.deepEqual(lines, ['Replaying, 1 s', 'Replaying, 3 s', '']);
   });
 
-  it('is not updated faster than a person can read', () => {
+  it('is updated at most a few times a second', () => {
     assert.equal(tellings([3000, 1], [3010, 2], [3100, 3], [3300, 4]).length, 2);
   });
 });

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { styled } from '../../../../src/cli/terminal/colours';
 import { wrapParagraph, wrapEachLine } from '../../../../src/cli/terminal/terminalText';
 
-describe('wrapped', () => {
+describe('text wrapping', () => {
   const text = 'one two three four five';
 
-  it('leaves one line in a pipe', () => {
+  it('does not wrap in a pipe', () => {
     assert.equal(wrapParagraph({}, text.repeat(20), '- '), `- ${text.repeat(20)}`);
   });
 
-  it('continues below the text, or at the given indent', () => {
+  it('indents continuation lines under the text, or by the given amount', () => {
     assert.equal(
       wrapParagraph({ width: 16 }, text, 'high  '),
       'high  one two\n      three four\n      five',
@@ -20,7 +20,7 @@ describe('wrapped', () => {
     );
   });
 
-  it('counts the columns that text takes, without its colours', () => {
+  it('measures text in terminal columns, ignoring colour codes', () => {
     const head = styled({ hasColours: true }, 'red', 'high ');
     assert.equal(
       wrapParagraph({ width: 12 }, 'one two 鍵鍵 鍵鍵', head),

@@ -35,7 +35,7 @@ describe('checkpoint', () => {
     });
   }
 
-  it('has hashes that plain SHA-256 recomputes, also for a day that takes many reads @slow', async () => {
+  it('has hashes that plain SHA-256 reproduces, even for a day that takes many reads @slow', async () => {
     const { message } = events.find(({ stream }) => stream === hsmA)!;
     const texts = Array.from({ length: 6000 }, (_, number) =>
       message.trim().replace('No : 0x0', `No : 0x${number.toString(16)}`),
@@ -58,7 +58,7 @@ describe('checkpoint', () => {
       return runCommand(['checkpoint', ...Object.keys(files), ...words], { ...files, previous });
     };
 
-    it('hashes the events before then, also within a day, and verifies the whole log', async () => {
+    it('hashes only earlier events, even within a day, and the whole log still verifies', async () => {
       const { code, output, complaints } = await made(own, ['--until', `${before(13)}`]);
       assert.deepEqual(bootsIn(output), bootsIn(await checkpointOf(rawFiles(upTo(before(13))))));
       assert.match(complaints, /Events from 2026-03-02T\S+ on were not added/);
@@ -68,7 +68,7 @@ describe('checkpoint', () => {
       assert.equal((await verdicts(rawFiles(without(1)), output))[0], 1);
     });
 
-    it('continues a day of the previous checkpoint only up to then', async () => {
+    it('continues a day of the previous checkpoint only up to that time', async () => {
       const previous = await checkpointOf(rawFiles(own.slice(0, 2)));
       const words = ['--previous', 'previous', '--until', `${before(13)}`];
       const { output } = await made(own, words, previous);
@@ -77,7 +77,7 @@ describe('checkpoint', () => {
       assert.equal((await verdicts(rawFiles(own), output))[0], 0);
     });
 
-    it('keeps and compares what the previous checkpoint has of a later time', async () => {
+    it('keeps and compares the later blocks of the previous checkpoint', async () => {
       const previous = await checkpointOf(rawFiles(own));
       const words = ['--previous', 'previous', '--until', '2026-03-03'];
       const { code, output } = await made(own.slice(0, -1), words, previous);
@@ -123,7 +123,7 @@ describe('checkpoint', () => {
     assert.deepEqual({ different, refused }, { different: [], refused: [] });
   });
 
-  it('holds no text of the log', async () => {
+  it('contains no text of the log', async () => {
     assert.doesNotMatch(await checkpointOf(rawFiles(events)), /CN_|admin|officer|Object/);
   });
 
@@ -163,7 +163,7 @@ describe('checkpoint', () => {
     }
   });
 
-  it('is skipped with a note if it is named among the logs, but is no log by itself @slow', async () => {
+  it('is skipped with a note among log files, and fails as the only input @slow', async () => {
     const logs = rawFiles(events);
     const files = { ...logs, 'saved.json': await checkpointOf(logs) };
     for (const command of ['check', 'summary', 'decode', 'audit', 'checkpoint']) {
@@ -202,7 +202,7 @@ describe('checkpoint', () => {
       ['a finished', 2, '03-02 0x0 0x12'],
       ['the unfinished', 0x14, '03-03 0x13 0x17'],
     ] as const) {
-      it(`never accepts a rewrite of ${day} day`, async () => {
+      it(`reports a rewrite of ${day} day, and keeps the original hash`, async () => {
         const rewritten = edited(hsmA, sequence, 'Handle : 0x', 'Handle : 0x1');
         const { code, output, complaints } = await next(without(0x18, 0x2c), rewritten);
         assert.equal(code, 1);
@@ -224,7 +224,7 @@ describe('checkpoint', () => {
       }
     });
 
-    it('fails if events are gone from the start, the middle or the end, or with their HSM', async () => {
+    it('fails if events are missing from the start, the middle or the end, or a whole HSM is', async () => {
       const alone = events.filter(({ stream }) => stream === hsmA);
       for (const now of [without(0), without(5), without(0x18, 0x2c), alone]) {
         const { code, complaints } = await next(events, now);

@@ -55,7 +55,7 @@ describe('checkpoint and verify of a log group', () => {
       await run('verify', logGroup, '--against', against, '--format', 'json', ...words),
     ).map((one) => (typeof one === 'string' ? one.replace(/ hsm-a \S+/, '') : one));
 
-  it('gives the hashes of its files, and serves as either side', async () => {
+  it('give the same hashes as for its files, and accept it as log or as reference', async () => {
     store(events);
     const { output } = await run('checkpoint', logGroup);
     assert.deepEqual(bootsIn(output), bootsIn(files.saved as string));
@@ -64,7 +64,7 @@ describe('checkpoint and verify of a log group', () => {
     assert.equal((await run('verify', 'logs', '--against', logGroup)).code, 0);
   });
 
-  it('passes an expired beginning, and says so', async () => {
+  it('pass an expired beginning, and say so', async () => {
     store(events.slice(5), 7);
     const whole = [0, 'expired 0x0 0x1', 'expired 0x2 0x3'];
     assert.deepEqual(await verdicts('saved'), [...whole, 'expired 0x4 0x5']);
@@ -76,18 +76,18 @@ describe('checkpoint and verify of a log group', () => {
     assert.deepEqual(bootsIn(next.output), bootsIn(files.saved as string));
   });
 
-  it('fails if more is gone than has expired', async () => {
+  it('fail if more is missing than has expired', async () => {
     store(events.slice(6), 7);
     assert.deepEqual((await verdicts('saved')).slice(3), ['missing 0x4 0x5']);
     assert.deepEqual((await verdicts('logs')).slice(3), ['expired 0x4 0x4', 'missing 0x5 0x5']);
   });
 
-  it('fails if the beginning is gone without a retention period', async () => {
+  it('fail if the beginning is missing and there is no retention period', async () => {
     store(events.slice(2));
     assert.deepEqual(await verdicts('saved'), [1, 'missing 0x0 0x1']);
   });
 
-  it('finds a stream that was deleted, or written anew since the last run', async () => {
+  it('detect a stream that was deleted or rewritten since the last run', async () => {
     store(events);
     assert.deepEqual(await verdicts('saved'), [0]);
     endpoint.store.deleteStream(logGroup, hsmA);
@@ -96,14 +96,14 @@ describe('checkpoint and verify of a log group', () => {
     assert.deepEqual(await verdicts('saved'), [1, 'changed 0x2 0x3']);
   });
 
-  it('does not pass if everything has expired, or the log group cannot be read', async () => {
+  it('exit with 2 if everything has expired, or the log group cannot be read', async () => {
     const { code, output } = await run('verify', logGroup, '--against', 'saved');
     assert.deepEqual([code, output], [2, '']);
     store([], 1);
     assert.deepEqual((await verdicts('saved')).slice(0, 2), [2, 'expired 0x0 0x1']);
   });
 
-  it('continues a checkpoint from recent days alone, with the same hashes', async () => {
+  it('continue a checkpoint from recent days alone, with the same hashes', async () => {
     store(events.slice(0, 7));
     files = { ...files, earlier: (await run('checkpoint', logGroup)).output };
     endpoint.store.deleteStream(logGroup, hsmA);
@@ -120,7 +120,7 @@ describe('checkpoint and verify of a log group', () => {
     assert.deepEqual(bootsIn(output), bootsIn(files.saved as string));
   });
 
-  it('fetches only recent days with --since', async () => {
+  it('fetch only recent days with --since', async () => {
     store(events);
     const [code, ...ranges] = await verdicts('saved', '--since', String(events[9]!.timestamp));
     assert.deepEqual([code, ranges.length], [0, 4]);

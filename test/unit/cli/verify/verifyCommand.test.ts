@@ -44,7 +44,7 @@ describe('verify', () => {
       [1, 'changed hsm-a 03-02 0x0 0x12'],
       [1, 'changed hsm-a 03-02 0xd 0xd'],
     ],
-    'a cut end': [rawFiles(without(0x2b, 0x2c)), [1, 'missing hsm-a 03-05 0x2b 0x2c']],
+    'a truncated end': [rawFiles(without(0x2b, 0x2c)), [1, 'missing hsm-a 03-05 0x2b 0x2c']],
     'the shortened copy together with the original': [
       rawFiles([...without(9, 0x2c), ...events]),
       [0],
@@ -82,7 +82,7 @@ describe('verify', () => {
     ],
   };
   for (const [title, [files, ofCheckpoint, ofCopy = ofCheckpoint]] of Object.entries(cases)) {
-    it(`judges ${title}`, async () => {
+    it(`gives the expected verdict, against a checkpoint and a copy, for ${title}`, async () => {
       assert.deepEqual(await verdicts(files, saved), ofCheckpoint);
       assert.deepEqual(await verdicts(files, events), ofCopy);
     });
@@ -100,7 +100,7 @@ describe('verify', () => {
     }
   });
 
-  it('passes a late event and a grown end as added', async () => {
+  it('passes a late event and new events at the end, and lists them as added', async () => {
     const earlier = without(0x18, 0x2c).filter((event) => !isEvent(event, hsmA, 5));
     for (const against of [await checkpointOf(rawFiles(earlier)), earlier]) {
       const found = await verdicts(rawFiles(without(0x26, 0x2c)), against);
@@ -266,7 +266,7 @@ describe('verify', () => {
       assert.deepEqual(await verdicts(logs, gzipSync(await checkpointOf(logs))), [0]);
     });
 
-    it('says which earlier events a checkpoint lacks, here and on the first page of the report', async () => {
+    it('says which earlier events a checkpoint lacks, in verify and on the report’s first page', async () => {
       const files = {
         ...rawFiles(events),
         hsm: await checkpointOf(rawFiles(events.filter(({ stream }) => stream === hsmA))),
@@ -290,7 +290,7 @@ describe('verify', () => {
       assert.match(output, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
     });
 
-    it('takes a checkpoint on its own from the folder of the logs', async () => {
+    it('accepts a lone checkpoint file inside the folder of the logs', async () => {
       const logs = { [`logs/${hsmA}.log`]: readFileSync(log, 'utf8') };
       const { output } = await runCommand(['checkpoint', 'logs'], logs);
       const files = { ...logs, 'logs/monday.json': output };
@@ -298,7 +298,7 @@ describe('verify', () => {
       assert.equal(code, 0);
     });
 
-    it('does not let evidence in the folder of the logs make up for their cut end', async () => {
+    it('rejects evidence inside the log folder, which could hide a truncated log', async () => {
       const folder = await temporaryFolder('cloudhsm-verify');
       try {
         const inside = path.join(folder.path, 'evidence');
@@ -329,7 +329,7 @@ describe('verify', () => {
       }
     });
 
-    it('does not pass if the evidence was cut along with the log', async () => {
+    it('exits with 2 if the evidence was truncated along with the log', async () => {
       const folder = await temporaryFolder('cloudhsm-verify');
       try {
         cpSync(evidence, folder.path, { recursive: true });

@@ -32,7 +32,7 @@ describe('a command that reads a log group @slow', () => {
       assert.equal(complaints.match(/hsm-gone does not exist/g)?.length, 1, complaints);
     });
 
-    it(`reports a failed stream, although the reader of ${words.join(' ')} has gone`, async () => {
+    it(`reports a failed stream, even if the pipe from ${words.join(' ')} is closed early`, async () => {
       const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
       const child = spawn(process.execPath, [
         program,
@@ -65,7 +65,7 @@ describe('a command that reads a log group @slow', () => {
     ['DescribeLogStreams', ['streams']],
     ['FilterLogEvents', ['search', '--failed', ...oneMillisecond]],
   ] as const) {
-    it(`ends if ${operation} gives empty pages for ever`, async () => {
+    it(`exits with 1 if ${operation} returns empty pages forever`, async () => {
       endpoint.faults.add({ kind: 'emptyPage' }, { operation });
       const { code, complaints } = await run(words);
       assert.equal(code, 1);
@@ -76,7 +76,7 @@ describe('a command that reads a log group @slow', () => {
     });
   }
 
-  it('fetches one event of an HSM that began after the period', async () => {
+  it('fetches only single events from an HSM whose log began after the period', async () => {
     endpoint.store.seed(group, 'hsm-old', numberedEvents(5, Date.now() - 20 * dayMs, 1000));
     const { code, output } = await run(['decode', '--until', '10d', '--format', 'ndjson']);
     assert.deepEqual([code, output.trim().split('\n').length], [0, 5]);
