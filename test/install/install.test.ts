@@ -78,7 +78,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     return path.join(folder, 'node_modules/.bin/cloudhsm-logs');
   }
 
-  it('has checksums of both packages, as sha256sum writes them', async () => {
+  it('lists the checksums of both packages in the format of sha256sum', async () => {
     const lines = [vsix, tarball].map((file) => {
       const hash = createHash('sha256').update(readFileSync(file)).digest('hex');
       return `${hash}  ${path.basename(file)}\n`;
@@ -93,7 +93,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.deepEqual(await readdir(job), ['nightly.sh']);
   });
 
-  it('installs no other package with it', async () => {
+  it('installs no package besides itself', async () => {
     const names = await readdir(path.join(scratch.path, 'packed/node_modules'));
     assert.deepEqual(
       names.filter((name) => !name.startsWith('.')),
@@ -101,7 +101,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     );
   });
 
-  it('bundles no package that is locked only for development', () => {
+  it('bundles no package that the lock file marks as a development dependency', () => {
     const notices = readFileSync(path.join(projectRoot, 'dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
     const bundled = Array.from(
       notices.matchAll(/^(\S+) (\d+\.\d+\.\d+) \(/gm),
@@ -121,15 +121,15 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     );
   });
 
-  it('has no script in that package for npm to warn about', async () => {
+  it('has no scripts in its package.json, so npm gives no warning', async () => {
     const file = path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer/package.json');
     assert.ok(!('scripts' in (JSON.parse(await readFile(file, 'utf8')) as object)));
   });
 
-  it('has no dead link or anchor in any page of that package', () =>
+  it('has no dead link or anchor in any page of the npm package', () =>
     assertLinksLead(path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer')));
 
-  it('gives an assistant the answers of the command line, from that package', async () => {
+  it('gives an assistant the same answers over MCP as on the command line', async () => {
     const endpoint = await startEndpoint();
     await fillWithSample(endpoint, new SampleSource());
     const env = { ...process.env, ...hermeticAws };
@@ -172,7 +172,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.deepEqual([counts.events, counts.duplicates], [5, 5 * (copies - 1)]);
   });
 
-  it('asks for the rest of dist/ to read from CloudWatch where it was copied alone', async () => {
+  it('asks for the rest of dist/ when a lone copy of cli.js needs CloudWatch', async () => {
     const alone = path.join(scratch.path, 'cli.js');
     await copyFile(path.join(projectRoot, 'dist/cli.js'), alone);
     const connection = ['--region', 'eu-central-1', '--endpoint', 'http://127.0.0.1:1'];
@@ -181,7 +181,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.equal(status, 1);
   });
 
-  it('runs from a git address', async function () {
+  it('runs when installed from a git URL', async function () {
     const hasGit = spawnSync('git', ['--version']).status === 0;
     if (!hasGit || !existsSync(path.join(projectRoot, '.git')))
       skip(this, 'it needs git and a clone');

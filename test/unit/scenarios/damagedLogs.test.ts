@@ -6,7 +6,7 @@ import { eventPool, mutatedLog } from '../../fuzz/mutatedLog';
 const events = 4000;
 
 describe('damaged logs @slow', () => {
-  it('are indexed as they are decoded, and lose nothing', () => {
+  it('give the same events from the index as from the decoder, and lose no text', () => {
     let seen = 0;
     for (const result of fuzzRun(20_260_312)) {
       assert.ok('events' in result, JSON.stringify(result));
@@ -15,7 +15,7 @@ describe('damaged logs @slow', () => {
     }
   });
 
-  it('are the same for the same seed', () => {
+  it('are generated identically from the same seed', () => {
     const made = (seed: number): string => mutatedLog(seededRandom(seed), eventPool(3));
     assert.equal(made(5), made(5));
     assert.notEqual(made(5), made(6));

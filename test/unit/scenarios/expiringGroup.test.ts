@@ -1,6 +1,6 @@
 /**
  * Random nights of a job with `--cache`, which is sometimes skipped or fails, while the retention changes and HSMs are
- * replaced. After each, events that expired unseen are said and are no finding, and any other missing event is one.
+ * replaced. After each, events that expired uncached get a note, and any other missing event is a finding.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -114,7 +114,7 @@ class Model {
   }
 }
 
-/** Returns what the run says, and the times of each stream's events. */
+/** Returns the notes of the run, and the times of each stream's events. */
 async function runJob({ endpoint, clock }: Model, folder: string) {
   const connection = { name: 'test', region: 'us-east-1', endpoint: endpoint.url };
   const source = new CloudWatchSource(connection, { rates: eagerRates() });
@@ -155,7 +155,7 @@ describe('a log group whose events expire between runs', () => {
   });
   after(() => awsFiles.remove());
 
-  /** @param firstKept where the retention period began at the first run */
+  /** @param firstKeptMs where the retention period began at the first run */
   async function check(model: Model, folder: string, known: Set<string>, firstKept: number) {
     const { cached, said, lapsed } = await runJob(model, folder);
     const audit = await auditCache(folder);
@@ -258,7 +258,7 @@ describe('a log group whose events expire between runs', () => {
       assert.equal((await auditCache(folder)).gaps.length, 1);
     }));
 
-  it('notices from vanished events that an unreadable retention has become shorter', () =>
+  it('infers from vanished events that a retention it cannot read was shortened', () =>
     withModel(30, async (model, folder) => {
       denyRetention(model);
       model.retain(3);
@@ -267,6 +267,6 @@ describe('a log group whose events expire between runs', () => {
       assert.deepEqual((await auditCache(folder)).gaps, []);
     }));
 
-  it('has each missing event either said to have expired, or as a finding @slow', () =>
+  it('has each missing event reported, either as expired or as a finding @slow', () =>
     fc.assert(isSaidOrFound, { numRuns: caseCount(25) }));
 });

@@ -31,7 +31,7 @@ function explored(ask: (model: ExplorerModel, mark: string, key: number) => unkn
   };
 }
 
-describe('a hostile label is text', () =>
+describe('a hostile key label is shown as plain text', () =>
   isTextIn({
     'the table of decode': printed('decode'),
     'the table of count': printed('count', '--by', 'key'),

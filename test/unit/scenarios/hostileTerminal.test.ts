@@ -18,7 +18,7 @@ async function printed(...words: readonly string[]): Promise<readonly string[]> 
   );
 }
 
-/** What an expired sign-in says of a profile of this name. */
+/** The error for an expired sign-in with a profile of this name. */
 function expired(profile: string): HumanError {
   const thrown = Object.assign(
     new Error(
@@ -35,10 +35,10 @@ function expired(profile: string): HumanError {
 }
 
 const surfaces: Readonly<Record<string, Surface>> = {
-  'the table of the command line': { holds: 'all', longest: 2000, shown: () => printed('decode') },
-  'the check of the command line': { holds: 'none', shown: () => printed('check') },
-  'the summary of the command line': { holds: 'some', shown: () => printed('summary') },
-  'the check of the command line for programs': {
+  'the table of decode': { holds: 'all', longest: 2000, shown: () => printed('decode') },
+  'the output of check': { holds: 'none', shown: () => printed('check') },
+  'the output of summary': { holds: 'some', shown: () => printed('summary') },
+  'the JSON and SARIF output of check': {
     holds: 'none',
     async shown() {
       const json = await printed('check', '--format', 'json');
@@ -48,18 +48,18 @@ const surfaces: Readonly<Record<string, Surface>> = {
       return [...json, ...sarif];
     },
   },
-  'the command that signs in': {
+  'the suggested sign-in command': {
     holds: 'some',
     also: (command) =>
       // One word, in which no shell of any system finds a quote, a variable or a command.
       assert.match(command, /^aws sso login --profile (?:\w[\w.@+-]*|"[^"\u201c-\u201f`$!%\\]*")$/),
     shown: () => hostileTexts.map(({ text }) => expired(text).terminal ?? ''),
   },
-  'the sentence of an error': {
+  'an error message': {
     holds: 'some',
     longest: 1100,
     shown: () => hostileTexts.map(({ text }) => expired(text).message),
   },
 };
 
-describe('hostile text is text', () => isTextIn(surfaces));
+describe('hostile text on a terminal is shown as plain text', () => isTextIn(surfaces));

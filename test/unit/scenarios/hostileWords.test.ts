@@ -52,7 +52,7 @@ function wordsIn(value: unknown): readonly string[] {
 }
 
 const surfaces: Readonly<Record<string, Surface>> = {
-  'the lines of the explorer, what stands around them and what is said of each': {
+  'the rows, overview and details of the explorer': {
     holds: 'all',
     shown: () => {
       const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
@@ -167,7 +167,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
       return lines;
     },
   },
-  'what a filtered view says of itself': {
+  'the note at the top of a filtered view': {
     holds: 'some',
     longest: 1000,
     shown: () =>
@@ -184,7 +184,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         return [...view.text.split('\n').slice(0, 2)];
       }),
   },
-  'the words of the health page': {
+  'the text of the health page': {
     holds: 'all',
     shown: () => {
       const page = pageOf(
@@ -223,7 +223,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         return stringsIn(buildTimelineEvents([{ stream: text, log }], [called]).timeline);
       }),
   },
-  'a decoded view, of lines without a label': {
+  'the note on stray lines in a decoded view': {
     holds: 'some',
     longest: 200,
     shown: () =>
@@ -233,7 +233,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         return lines.slice(0, 1);
       }),
   },
-  'a decoded view, of what was not searched': {
+  'the note on an incomplete search in a decoded view': {
     holds: 'all',
     longest: 2000,
     shown: () =>
@@ -244,7 +244,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         return decoded(auditLog(auditText()), missing);
       }),
   },
-  'the words of a search': {
+  'the description of a search': {
     holds: 'some',
     longest: 500,
     shown: () =>
@@ -252,7 +252,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         formatSearchQuery({ filter: searchedBy({ users: [text] }), text, pattern: text }),
       ),
   },
-  'what CloudTrail recorded': {
+  'the CloudTrail events': {
     holds: 'all',
     shown: () => {
       const events = texts.map((text) =>
@@ -281,7 +281,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
       return text.trimEnd().split('\n');
     },
   },
-  'what a result says of its query': {
+  'the description of the query in its result': {
     holds: 'all',
     longest: 2100,
     shown: () =>
@@ -307,7 +307,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
     shown: () => resultNdjson(table).trimEnd().split('\n'),
   },
-  'the head of a query': {
+  'the header of a query document': {
     holds: 'all',
     also: (line) => assert.match(line, /^#|^fields$|^$/),
     shown: () =>
@@ -323,4 +323,4 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
 };
 
-describe('hostile text is text', () => isTextIn(surfaces));
+describe('hostile text in the views is shown as plain text', () => isTextIn(surfaces));

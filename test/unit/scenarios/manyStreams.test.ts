@@ -90,7 +90,7 @@ describe('a log group with several streams @slow', () => {
       assert.equal(seen.map(({ notes }) => notes).join(''), '');
     });
 
-    it('shows the gap of a retired HSM, although the others are not read that far back', async () => {
+    it('shows the gap of a retired HSM, although the other streams are not read that far back', async () => {
       const tab = await tabOf(retired, { allowance: 100_000 }).read();
       assert.match(tab.notes, /^Not read in the other streams: before [\d :-]+\.$/);
       const model = new ExplorerModel({ now: () => now, locale: 'en', zone: undefined });
@@ -101,7 +101,7 @@ describe('a log group with several streams @slow', () => {
       assert.match(JSON.stringify(model.overview.coverage.notes), /"1 missing"/);
     });
 
-    it('opens from the cache after a delivery, and reloads an event that fills no gap', async () => {
+    it('opens from the cache, and picks up a late event that fills no gap on reload', async () => {
       await tabOf().read();
       seed(1, [numberedEvent(now - 5 * day + 1, 9000), numberedEvent(now, 8000)]);
       const listed = await listAllStreams(source, cluster);
@@ -112,7 +112,7 @@ describe('a log group with several streams @slow', () => {
       assert.equal((await tab.reload()).count(), 12_008);
     });
 
-    it('says that a stream was deleted, and shows only its successor', async () => {
+    it('says that a stream was deleted, and shows only the recreated one', async () => {
       const tab = await tabOf().read();
       endpoint.store.deleteStream(cluster.logGroup, labHsm(0));
       seed(0, [numberedEvent(now, 0)]);
@@ -132,7 +132,7 @@ describe('a log group with several streams @slow', () => {
       assert.deepEqual(times, times.toSorted());
     });
 
-    it('reads the small ones among them together', async () => {
+    it('reads its small streams together, in few requests', async () => {
       for (let hsm = 3; hsm < 60; hsm++) seed(hsm, numberedEvents(2, now - hsm * day, minute));
       assert.equal(timesIn((await served.run(['fetch'])).output).length, 12_006 + 2 * 57);
       assertRequests(25);
@@ -148,7 +148,7 @@ describe('a log group with several streams @slow', () => {
 
     for (const [how, most] of [
       ['a few requests', 20],
-      ['two requests each if it may not be searched', 2 * count + 20],
+      ['two requests per stream if FilterLogEvents is denied', 2 * count + 20],
     ] as const) {
       it(`is read with ${how}, also again from a cache`, async () => {
         if (most > 20) denySearch();
@@ -167,7 +167,7 @@ describe('a log group with several streams @slow', () => {
       });
     }
 
-    it('has the new event of one that woke up, before the list shows it', async () => {
+    it('shows the new event of a stream that resumed, before the stream list shows it', async () => {
       const tab = await tabOf().read();
       seed(100, [numberedEvent(now - 5 * minute, 3)]);
       const listed = await listAllStreams(source, cluster);
@@ -192,7 +192,7 @@ describe('a log group with several streams @slow', () => {
       assert.equal(await polled({ since: () => now, onCurrent: waking(now - 20 * minute) }), 1);
     });
 
-    it('says which streams a tail does not ask if it may not be searched', async () => {
+    it('says how many streams tail skips if FilterLogEvents is denied', async () => {
       denySearch();
       const { complaints } = await served.run(['tail', '--since', '1h', '--until', '1m']);
       assert.match(complaints, /not asked for new events: 100\..*logs:FilterLogEvents/);

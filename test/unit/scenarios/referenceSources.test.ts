@@ -62,7 +62,7 @@ function sentencesOf(row: Fact): string[] {
 
 for (const [name, rows] of Object.entries(tables)) {
   describe(`the reference table ${name}`, () => {
-    it('should name every row once', () => {
+    it('has a unique name for every row', () => {
       const names = rows.map((row) => row.name);
       assert.deepEqual(
         names.filter((each, index) => each === '' || names.indexOf(each) !== index),
@@ -70,51 +70,51 @@ for (const [name, rows] of Object.entries(tables)) {
       );
     });
 
-    it('should give no code twice', () => {
+    it('has no duplicate code', () => {
       const codes = rows.flatMap(({ code }) => (code === undefined ? [] : [code]));
       assert.equal(new Set(codes).size, codes.length);
     });
 
-    it('should give the source and the confidence of every row', () => {
+    it('gives the source and the confidence of every row', () => {
       for (const row of rows) {
         assert.ok(row.source in factSources, row.name);
         assert.ok(confidences.includes(row.confidence), row.name);
       }
     });
 
-    it('should link to secure pages only', () => {
+    it('links only to HTTPS pages', () => {
       for (const { name: row, link } of rows) {
         if (link !== undefined) assert.equal(new URL(link).protocol, 'https:', row);
       }
     });
 
-    it('should be written in whole sentences that are short enough to read at a glance', () => {
+    it('is written in whole, short sentences', () => {
       for (const sentence of rows.flatMap(sentencesOf)) {
         assert.match(sentence, /^(?:\(\d\) )?[A-Z].*\.$/);
         assert.ok(sentence.length <= maxSentenceLength, `${sentence.length}: ${sentence}`);
       }
     });
 
-    it('should explain every row in one sentence', () => {
+    it('explains every row in one sentence', () => {
       for (const { meaning } of rows) {
         assert.doesNotMatch(meaning, /\.\s+[A-Z]/);
       }
     });
 
-    it('should say “probably” in every inferred meaning', () => {
+    it('says “probably” in every inferred meaning', () => {
       for (const { meaning, confidence } of rows) {
         if (confidence === 'inferred') assert.match(meaning, /\bprobably\b/i);
       }
     });
 
-    it('should keep research notes out of what users read', () => {
+    it('keeps research notes out of what users read', () => {
       assert.deepEqual(
         rows.flatMap(sentencesOf).filter((sentence) => researchNotes.test(sentence)),
         [],
       );
     });
 
-    it('should cite the source of whatever AWS does not document, and its provenance', () => {
+    it('cites the source and provenance of whatever AWS does not document', () => {
       for (const row of rows) {
         if (row.confidence === 'documented' && row.provenance === undefined) continue;
         const { citations: [citation] = [] } = factSentences(row);
@@ -124,14 +124,14 @@ for (const [name, rows] of Object.entries(tables)) {
       }
     });
 
-    it('should be frozen', () => {
+    it('is frozen', () => {
       for (const row of rows) assert.ok(Object.isFrozen(row), row.name);
     });
   });
 }
 
 describe('the advice on PKCS #11 codes', () => {
-  it('should keep research notes out of what users read', () => {
+  it('keeps research notes out of what users read', () => {
     assert.deepEqual(
       pkcs11Advice.flatMap(sentencesOf).filter((sentence) => researchNotes.test(sentence)),
       [],
@@ -140,7 +140,7 @@ describe('the advice on PKCS #11 codes', () => {
 });
 
 describe('a remedy with its cause', () => {
-  it('should be short enough to reach an assistant uncut', () => {
+  it('is short enough to reach an assistant without being truncated', () => {
     const rows = [...clientMessages, ...pkcs11Advice, ...responses];
     const long = rows.filter((row) => (remedyOf(row)?.length ?? 0) > maxSentenceOfTools);
     assert.deepEqual(
@@ -151,14 +151,14 @@ describe('a remedy with its cause', () => {
 });
 
 describe('the sources of the reference tables', () => {
-  it('should have a title and a secure address each', () => {
+  it('each have a title and an HTTPS URL', () => {
     for (const { title, url } of Object.values(factSources)) {
       assert.ok(title.length > 0);
       assert.equal(new URL(url).protocol, 'https:');
     }
   });
 
-  it('should each be cited by a row', () => {
+  it('are each cited by a row', () => {
     const named = new Set(Object.values(tables).flatMap((rows) => rows.map((row) => row.source)));
     const unnamed = Object.keys(factSources).filter(
       (key) => !named.has(key as keyof typeof factSources),
@@ -166,7 +166,7 @@ describe('the sources of the reference tables', () => {
     assert.deepEqual(unnamed, []);
   });
 
-  it('should have a name for each page of AWS that a hover links to', () => {
+  it('have a name for each AWS page that a hover links to', () => {
     const { metrics: _withoutHovers, ...hovered } = tables;
     const links = [...Object.values(hovered).flat(), ...pkcs11Advice].map(({ link = '' }) => link);
     assert.deepEqual(
@@ -175,7 +175,7 @@ describe('the sources of the reference tables', () => {
     );
   });
 
-  it('should be cited with a link into the source that is named', () => {
+  it('are cited with a link that points into the named source', () => {
     // These have pages in several places.
     const places: Partial<Record<FactSourceId, RegExp>> = {
       'aws-reference': /\/cloudhsm-audit-log-reference\.(?:html|md)$/,

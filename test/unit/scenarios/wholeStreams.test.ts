@@ -1,6 +1,6 @@
 /**
  * Random steps of CloudWatch Logs and of a user. After each of the user's, what is shown equals what
- * the service holds, or the difference is said.
+ * the service holds, or the difference is reported.
  */
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
@@ -75,7 +75,7 @@ class User {
     this.cache = new CacheRuns(endpoint, group, path.join(scratch.folder, 'own'), options);
   }
 
-  /** An error is a statement too. The user tries again, and that must not lose anything. */
+  /** A reported temporary error is acceptable. The user tries again, and that must not lose anything. */
   async act(step: UserStep): Promise<void> {
     try {
       await this.attempt(step);
@@ -211,7 +211,7 @@ describe('a log group that changes', () => {
     done < Number(process.env[testEnvironment.stories] ?? numRuns);
     done += numRuns
   ) {
-    it(`is shown whole in stories ${done + 1} to ${done + numRuns} @slow`, () =>
+    it(`is shown without losing an event in random runs ${done + 1} to ${done + numRuns} @slow`, () =>
       fc.assert(isShownWhole, { numRuns, seed: seed + done }));
   }
 });

@@ -6,8 +6,8 @@ async function partsFor(...tests: string[]): Promise<Map<string, Part>> {
   return new Map(fileParts(tests).map((part) => [part.name, part]));
 }
 
-describe('the parts for some test files', () => {
-  it('only compile before unit and grammar tests, and run just those files', async () => {
+describe('the parts of npm test for given test files', () => {
+  it('run only the given unit and grammar tests, after compiling but without a build', async () => {
     const parts = await partsFor('test/unit/a.test.ts', 'test/grammar/b.test.ts');
     assert.deepEqual([...parts.keys()], ['assembly', 'compile', 'files']);
     assert.deepEqual(
@@ -16,14 +16,14 @@ describe('the parts for some test files', () => {
     );
   });
 
-  it('run all tests of a file in VS Code, whatever their marks', async () => {
+  it('run all tests of a file in VS Code, whatever their tags', async () => {
     const parts = await partsFor('test/extension/a/b.test.ts', 'test/window/c.test.ts');
     assert.deepEqual(parts.get('extension')?.env, { CLOUDHSM_TEST_ONLY: 'a/b.test.js' });
     assert.deepEqual(parts.get('window')?.env, { CLOUDHSM_TEST_ONLY: 'c.test.js' });
     assert.equal(parts.has('files'), false);
   });
 
-  it('include everything that they wait for', async () => {
+  it('include every part that they depend on', async () => {
     for (const folder of ['unit', 'extension', 'window', 'install']) {
       const parts = await partsFor(`test/${folder}/a.test.ts`);
       const awaited = [...parts.values()].flatMap(({ after = [], needs = [] }) => [

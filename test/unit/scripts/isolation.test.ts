@@ -34,7 +34,7 @@ describe('the environment of the tests', () => {
     assert.equal(seen.AWS_EC2_METADATA_DISABLED, 'true');
   });
 
-  it('keeps everything else, and leaves npm its way to the registry', async () => {
+  it('keeps everything else, and passes the proxy and user configuration on to npm', async () => {
     const seen = await environmentOfTests({
       TZ: 'a',
       HTTPS_PROXY: 'b',

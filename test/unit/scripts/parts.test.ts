@@ -9,7 +9,7 @@ async function chosen(...names: string[]): Promise<readonly Part[]> {
 const namesOf = (parts: readonly Part[]): readonly string[] => parts.map(({ name }) => name);
 
 describe('the parts of npm test', () => {
-  it('leave to release exactly the window tests that they omit, in the same VS Code', async () => {
+  it('run the window journeys by default, and the other window tests in release, in the same VS Code', async () => {
     const [part, ...others] = (await chosen()).filter(({ run }) =>
       run.join().includes('runWindowTests'),
     );
@@ -21,13 +21,13 @@ describe('the parts of npm test', () => {
     );
   });
 
-  it('leave to release all extension tests', async () => {
+  it('run the extension tests only in release', async () => {
     assert.ok(!namesOf(await chosen()).includes('extension'));
     const part = (await chosen('release')).find(({ name }) => name === 'extension');
     assert.deepEqual([part?.run[0], part?.env], ['out/test/host/runExtensionTests.js', undefined]);
   });
 
-  it('try fewer generated cases, all of which release and a named part try', async () => {
+  it('run fewer generated cases by default, and all of them in release or a named part', async () => {
     const shortened = async (...names: string[]) =>
       namesOf((await chosen(...names)).filter(({ env }) => env?.CLOUDHSM_TEST_FEWER_CASES));
     assert.deepEqual(await shortened(), ['quick-1', 'quick-2']);
@@ -36,7 +36,7 @@ describe('the parts of npm test', () => {
     assert.ok(released.includes('out/test/unit/**/*.test.js'));
   });
 
-  it('say what they leave to release', async () => {
+  it('list what only release runs', async () => {
     const { omissions } = await script<{
       omissions: (parts: readonly Part[]) => string | undefined;
     }>('testReport.mjs');

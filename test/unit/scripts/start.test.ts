@@ -16,7 +16,7 @@ function refusal(...words: readonly string[]) {
 describe('the folder of npm start', () => {
   const inDocs = (name: string): string => path.join(projectRoot, 'docs', name);
 
-  it('must exist where the command was typed', () => {
+  it('must exist, relative to where the command was typed', () => {
     assert.deepEqual(refusal('logs'), [2, `The folder ${inDocs('logs')} does not exist.`]);
   });
 
@@ -27,7 +27,7 @@ describe('the folder of npm start', () => {
     ]);
   });
 
-  it('cannot be one of several', () => {
+  it('must be the only folder given', () => {
     assert.deepEqual(refusal('.', '..'), [2, 'Name one folder, not 2.']);
   });
 });

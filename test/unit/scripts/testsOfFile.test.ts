@@ -54,34 +54,54 @@ describe('the tests of a file', () => {
   after(() => root.remove());
 
   for (const [what, file, tests] of [
-    ['a source are those with its name', 'src/log/read.ts', ofRead],
+    ['a source file are those with its name', 'src/log/read.ts', ofRead],
     ['a test file are that file alone', ofRead[1]!, [ofRead[1]]],
-    ['the editor include extension tests', 'src/vscode/hover.ts', ['test/extension/hover.test.ts']],
+    [
+      'editor code include extension tests',
+      'src/vscode/hover.ts',
+      ['test/extension/hover.test.ts'],
+    ],
     ['a script are those with its name', 'scripts/pack.mjs', ['test/unit/scripts/pack.test.ts']],
     ['a grammar are its tests', 'syntaxes/audit.tmLanguage.json', ['test/grammar/grammar.test.ts']],
     [
-      'a grammar case are the same',
+      'a grammar case are the grammar tests',
       'test/grammar/events.hsmaudit',
       ['test/grammar/grammar.test.ts'],
     ],
-    ['a source folder mirror it', 'src/log/', [...ofRead, 'test/unit/log/readAll.test.ts']],
-    ['a test folder are all in it', 'test/unit/scenarios', ['test/unit/scenarios/day.test.ts']],
+    [
+      'a source folder are those in the matching test folder',
+      'src/log/',
+      [...ofRead, 'test/unit/log/readAll.test.ts'],
+    ],
+    [
+      'a test folder are all the tests in it',
+      'test/unit/scenarios',
+      ['test/unit/scenarios/day.test.ts'],
+    ],
   ] as const) {
     it(`for ${what}`, () => assert.deepEqual(testsOf(file), { tests }));
   }
 
   for (const [what, file, tests] of [
     ['the tests of the source that imports it', 'src/log/cut.ts', ofRead],
-    ['the same through several sources and a circle', 'src/log/deep.ts', ofRead],
-    ['the same through a dynamic import', 'src/log/late.ts', ['test/unit/log/readAll.test.ts']],
+    ['the tests of its importers, through several sources and a cycle', 'src/log/deep.ts', ofRead],
+    [
+      'the tests of the source that imports it dynamically',
+      'src/log/late.ts',
+      ['test/unit/log/readAll.test.ts'],
+    ],
     [
       'unit tests rather than slower ones',
       'src/log/shared.ts',
       ['test/unit/scenarios/day.test.ts'],
     ],
-    ['the users of a fixture', 'test/fixtures/logs.ts', ['test/unit/scenarios/day.test.ts']],
+    [
+      'the tests that import it, for a fixture',
+      'test/fixtures/logs.ts',
+      ['test/unit/scenarios/day.test.ts'],
+    ],
   ] as const) {
-    it(`without its name are ${what}, with a note`, () => {
+    it(`that no test is named after are ${what}, with a note`, () => {
       const found = testsOf(file);
       assert.deepEqual(found.tests, tests);
       assert.ok(found.note?.startsWith(`No test has the name of ${file}.`), found.note);
@@ -92,7 +112,7 @@ describe('the tests of a file', () => {
     assert.throws(() => testsOf('src/log/shape.ts'), /No test has the name of src\/log\/shape\.ts/);
   });
 
-  it('are an error if a test only loads the table of commands that leads to it', () => {
+  it('are an error if tests reach it only through the table of commands', () => {
     assert.throws(() => testsOf('src/vscode/save.ts'), /npm test -- extension window/);
   });
 
