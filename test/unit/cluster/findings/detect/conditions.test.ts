@@ -25,7 +25,7 @@ function found(id: string, script: Script, rules: object = {}) {
 const logins = [onEach('ab', 0, '1.1 LOGIN bob'), onEach('ab', 1, '2.1 LOGIN carol')];
 
 describe('a team’s rule', () => {
-  it('has one finding for each row, headed by its title', () => {
+  it('gives one finding for each matching row, with the rule’s title as the headline', () => {
     const all = found(
       'own',
       [...logins, '60 a 3.1 LOGIN bob'],
@@ -42,7 +42,7 @@ describe('a team’s rule', () => {
     );
   });
 
-  it('raises the level of the rows that meet its second condition, however its values are written', () => {
+  it('raises the level of rows that match its “raise” condition, also for a key in hexadecimal', () => {
     const raise = { level: 'critical', where: { key: '0x8' } };
     const script = [...logins, '50 a 1.1 WRAP_KEY 7', '60 a 1.1 WRAP_KEY 8'];
     assert.deepEqual(
@@ -53,7 +53,7 @@ describe('a team’s rule', () => {
     );
   });
 
-  it('is not applied if its second condition has a value that cannot occur', () => {
+  it('is reported as untested if its “raise” condition has a value that cannot occur', () => {
     const rules = teamRule(
       'actions',
       { by: 'bob' },
@@ -96,7 +96,7 @@ describe('the condition of a built-in rule', () => {
     );
   });
 
-  it('has a finding for each sender, but describes them together', () => {
+  it('gives a finding for each sender, with a shared merge key but separate repeat keys', () => {
     const [one, other] = found(
       'key-exported',
       [...keys, wrap(100, 7), wrap(110, 8, 'a 2.1')],
@@ -106,7 +106,7 @@ describe('the condition of a built-in rule', () => {
     assert.notEqual(one.repeatKey, other.repeatKey);
   });
 
-  it('keeps session keys apart from persistent keys', () => {
+  it('does not merge exports of session keys with exports of persistent keys', () => {
     const script = [
       ...keys,
       wrap(100, 7),
@@ -135,7 +135,7 @@ describe('the condition of a built-in rule', () => {
     ],
   );
 
-  it('has a finding for each user, and does not describe them together', () => {
+  it('gives a finding for each dormant user, and does not merge them', () => {
     const all = found('dormant-user', [
       ...logins,
       '5 a 1.1 LOGOUT bob',
@@ -151,7 +151,7 @@ describe('the condition of a built-in rule', () => {
     );
   });
 
-  it('says how often something other than a command happened, and who did it', () => {
+  it('says who logged in and how often', () => {
     const said = (...seconds: readonly number[]) =>
       found('shared-account', adminLogins(...seconds)).map(({ who, sentence }) => [who, sentence]);
     assert.deepEqual(said(100), [['admin', 'admin logged in to hsm-aaaaaaaaaaa.']]);
@@ -160,7 +160,7 @@ describe('the condition of a built-in rule', () => {
     ]);
   });
 
-  it('does not count a match during the set-up towards a habit', () => {
+  it('does not count a match during the set-up when it looks for repeats', () => {
     const all = found('shared-account', ['-1 a 0.0 INIT_TOKEN', ...adminLogins(100, 2 * aDay)]);
     assert.deepEqual(
       all.map(({ repeatKey }) => repeatKey),
@@ -168,7 +168,7 @@ describe('the condition of a built-in rule', () => {
     );
   });
 
-  it('dates a user who is missing on an HSM from its creation, and names it in the headline', () => {
+  it('dates the finding about a user that an HSM lacks from its creation, and names the user', () => {
     const [one] = found('user-on-some-hsms', [
       onEach('ab', 0, '1.1 LOGIN admin'),
       '100 a 1.1 CREATE_USER bob',

@@ -31,7 +31,7 @@ export function second(count: number): number {
   return scriptStart + count * 1e6;
 }
 
-/** The inverse of `second`; NaN without a time. */
+/** The inverse of `atSecond`; NaN without a time. */
 export function secondOf(time = NaN): number {
   return (time - scriptStart) / 1e6;
 }

@@ -43,7 +43,7 @@ describe('what a detector finds', () => {
     assert.deepEqual(listReasons(one), [ruleText(one.rule.description)]);
   });
 
-  it('is explained by the set-up only if it is work on keys or users', () => {
+  it('gives the set-up as a reason only if it is work on keys or users', () => {
     const script = [...newCluster, newKey(100, 7), '200 a 1.1 MADE_UP'];
     assert.deepEqual(
       ['key-created', 'unknown-command'].map((id) =>
@@ -60,7 +60,7 @@ describe('what a detector finds', () => {
     );
   });
 
-  it('is described together with the same work of other senders', () => {
+  it('shares a merge key with the same work of other senders', () => {
     const script = [
       login,
       onEach('ab', 1, '2.1 LOGIN carol'),
@@ -74,7 +74,7 @@ describe('what a detector finds', () => {
     assert.deepEqual(keys, [keys[0], keys[0]]);
   });
 
-  it('is described on its own if it is about work that stopped', () => {
+  it('has no merge key if it is about work that stopped', () => {
     const work = times(200, (at) => [
       `${at * anHour + 10} a 1.1 GENERATE_KEY ${at + 1}`,
       `${at * anHour + 11} a 1.1 DESTROY_OBJECT ${at + 1}`,
@@ -93,7 +93,7 @@ describe('a burst', () => {
   const ownGuidance = (one: Finding) => one.describe(one.rows).guidance;
   const adviceOf = (id: 'key-exported' | 'surge') => guidanceOf(contextFor([login]).rule(id)!);
 
-  it('is also excused by an exception for one of its acts, and has the same advice', () => {
+  it('of exports is also covered by an exception for key-exported, and has that rule’s advice', () => {
     const one = first('burst', exports);
     assert.deepEqual(
       [one.alsoExcusedBy, ownGuidance(one)],
@@ -110,7 +110,7 @@ describe('a burst', () => {
     assert.deepEqual(ownGuidance(first('burst', script)), adviceOf('surge'));
   });
 
-  it('takes its advice from another rule, unlike a plain finding about a new key', () => {
+  it('differs from a plain key-created finding, which has only its own rule’s advice', () => {
     assert.equal(ownGuidance(first('key-created', [login, newKey(9 * aDay, 7)])), undefined);
   });
 });

@@ -37,7 +37,7 @@ describe('a finding that loses rows', () => {
     return [findingTime(part), part.occasions?.(), part.isOngoing, part.level];
   };
 
-  it('begins later, and no longer stands for a habit, if it loses its first row', () => {
+  it('begins later, and drops its count of occasions, if it loses its first row', () => {
     assert.deepEqual(left(1, 3), [at(2), undefined, true, 'high']);
   });
 
@@ -76,7 +76,7 @@ describe('a finding', () => {
     );
   });
 
-  it('is notable if it is serious, or is low only because it shares a login with another finding', () => {
+  it('is notable if it is serious, or is rated low only because it shares a login with another finding', () => {
     const all = [
       { level: 'medium' },
       { level: 'low', lowered: ['same-login'] },
@@ -88,7 +88,7 @@ describe('a finding', () => {
     );
   });
 
-  it('stands for later occasions only if it is serious, even after it is cut to the period', () => {
+  it('keeps its later occasions only if it is above low, even after it is cut to the period', () => {
     const laterRows = () => [row(30)];
     const [serious, low] = (['high', 'low'] as const).map((level) =>
       finding('key-exported', [1], { level, laterRows }),
@@ -100,7 +100,7 @@ describe('a finding', () => {
     );
   });
 
-  it('has no acts if it is about logins, failures or a difference between HSMs', () => {
+  it('counts as having actions unless it is about logins, failures or HSMs that differ', () => {
     const verbs = (['export', 'login', 'fail'] as const).map((verb) => ({
       activity: activity('bob', verb, 'cluster'),
     }));
@@ -113,7 +113,7 @@ describe('a finding', () => {
   });
 });
 
-describe('the harm of a finding', () => {
+describe('the harm score of a finding', () => {
   const detected = (id: string, ...script: Script) =>
     atOnce(runDetectors(contextFor([onEach('ab', 0, '1.1 LOGIN bob'), ...script]))).find(
       ({ rule }) => rule.id === id,
@@ -171,7 +171,7 @@ describe('the harm of a finding', () => {
   });
 });
 
-describe('a finding from outside the events', () => {
+describe('a finding from a source other than the audit log', () => {
   const rule = 'log-changed';
   const script = [onEach('a', 0), onEach('a', 100)];
   const seen = (more: Partial<Observation>) => {
@@ -209,7 +209,7 @@ describe('a finding from outside the events', () => {
     );
   });
 
-  it('involves its user, key and HSM, but joins no other finding through them', () => {
+  it('involves its user, key and HSM, but is not linked to other findings by them', () => {
     const [one] = seen({ user: 'bob', key: '7', hsm: 'hsm-a' });
     assert.deepEqual(
       [one?.involvement, one?.plain.joins],
@@ -244,7 +244,7 @@ describe('a finding from outside the events', () => {
     assert.deepEqual(causes, [undefined, 'log']);
   });
 
-  it('cannot be reported under a rule on events', () => {
+  it('is dropped if it names a rule that applies to audit log events', () => {
     assert.deepEqual(seen({ rule: 'key-exported' }), []);
   });
 });

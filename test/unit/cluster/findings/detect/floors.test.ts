@@ -55,8 +55,8 @@ function failingNights(cluster: SimulatedCluster, nights: number): number {
   }).filter(Boolean).length;
 }
 
-describe('the floor for exports of older keys', () => {
-  it('makes one incident of three keys or more, at any pace', () => {
+describe('the minimum level for routine exports of older keys', () => {
+  it('gives one medium incident for three keys or more, at any pace', () => {
     for (const [count, pause] of [
       [3, 4],
       [8, 4],
@@ -70,7 +70,7 @@ describe('the floor for exports of older keys', () => {
     }
   });
 
-  it('leaves alone two keys, and keys that were created in the same login', () => {
+  it('does not apply to two keys, or to keys that were created in the same login', () => {
     const two: Scenario = (cluster) => daily(cluster, 9, () => exportKeys(cluster, [7, 8], 77));
     const own: Scenario = (cluster) =>
       daily(cluster, 9, () =>
@@ -79,7 +79,7 @@ describe('the floor for exports of older keys', () => {
     assert.deepEqual([alarms(judge(two)), alarms(judge(own))], [[], []]);
   });
 
-  it('counts accounts together that each export fewer', () => {
+  it('adds up the keys of accounts that each export fewer than three', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 9, () => {
         exportKeys(cluster, [7, 8], 77);
@@ -89,14 +89,14 @@ describe('the floor for exports of older keys', () => {
     assert.deepEqual(alarms(verdict), ['medium key-exported', 'medium key-exported']);
   });
 
-  it('holds in a later period, and fails no further night', () => {
+  it('still applies in a later period, but fails no further nightly run with a baseline', () => {
     const cluster = play((own) => steal(own, 8, 4));
     const late = verdictOn(cluster.events, {}, { from: daysBefore(cluster, 5) });
     assert.deepEqual([alarms(late), failingNights(cluster, 20)], [['medium key-exported'], 0]);
     assert.match(late.incidents[0]?.advice ?? '', /replace the 8 keys/);
   });
 
-  it('fails a night at four times the rate, though no night has much', () => {
+  it('fails a nightly run if the rate quadruples, even at only one key a day', () => {
     const cluster = play((own) => {
       steal(own, 10, 4);
       steal(own, 9, 1, 200);
@@ -104,7 +104,7 @@ describe('the floor for exports of older keys', () => {
     assert.ok(failingNights(cluster, 9) > 0);
   });
 
-  it('gives way to an exception, and to a level in the rules file', () => {
+  it('is overridden by an exception, and by a level in the rules file', () => {
     const { events } = play((cluster) => steal(cluster, 8, 4));
     const exception = {
       rule: 'key-exported',
@@ -133,7 +133,7 @@ describe('the floor for exports of older keys', () => {
       return alarms(verdictOn(events, reviewsOf(verdictOn(events, {}, { to })))).length > 0;
     };
 
-    it('reopens at three times the rate, however late the routine began', () => {
+    it('reopens the incident at three times the rate, however late the routine began', () => {
       for (const wait of [0, 20])
         assert.deepEqual(
           [6, 3, 2].map((pause) => isOpenAfter((cluster) => steal(cluster, 6, pause, 200), wait)),
@@ -141,7 +141,7 @@ describe('the floor for exports of older keys', () => {
         );
     });
 
-    it('reopens for another wrapping key or user', () => {
+    it('reopens the incident for another wrapping key or user', () => {
       assert.ok(isOpenAfter((cluster) => steal(cluster, 1, 6, 200, 78)));
       assert.ok(
         isOpenAfter((cluster) =>
@@ -152,7 +152,7 @@ describe('the floor for exports of older keys', () => {
   });
 });
 
-describe('the floor for an export after wrong passwords', () => {
+describe('the minimum level for a routine export after wrong passwords', () => {
   const after =
     (count: number, pause = 0): Scenario =>
     (cluster) => {
@@ -164,14 +164,14 @@ describe('the floor for an export after wrong passwords', () => {
       exportKeys(cluster, [7], 77);
     };
 
-  it('is high from three on, however slowly they came', () => {
+  it('is high after three or more, however slowly they came', () => {
     assert.deepEqual(
       [after(2), after(3), after(3, 5 * anHour)].map((happens) => alarms(judge(happens))),
       [[], ['high key-exported'], ['high key-exported']],
     );
   });
 
-  it('is not covered by the review of the routine', () => {
+  it('still applies after the routine has been reviewed', () => {
     const cluster = play((own) => {
       own.pass(20 * aDay);
       after(3)(own);
@@ -180,7 +180,7 @@ describe('the floor for an export after wrong passwords', () => {
     assert.deepEqual(alarms(verdictOn(cluster.events, rules)), ['high key-exported']);
   });
 
-  it('makes one incident if it happens every day', () => {
+  it('gives one high incident if it happens every day', () => {
     const { incidents } = judge((cluster) =>
       daily(cluster, 9, () => {
         guess(cluster, user, 3);
@@ -194,7 +194,7 @@ describe('the floor for an export after wrong passwords', () => {
   });
 });
 
-describe('the floor for refused names', () => {
+describe('the minimum level for a slow password spray', () => {
   const spray =
     (count: number, hours: number): Scenario =>
     (cluster) =>
@@ -203,7 +203,7 @@ describe('the floor for refused names', () => {
         cluster.pass(hours * anHour);
       });
 
-  it('takes five names within 30 days', () => {
+  it('is medium once five names are refused within 30 days', () => {
     assert.deepEqual(
       [spray(4, 24), spray(5, 7 * 24), spray(9, 8 * 24)].map((happens) => alarms(judge(happens))),
       [[], ['medium password-spray'], []],
@@ -225,7 +225,7 @@ describe('the floor for refused names', () => {
       assert.ok(!alarms(judge(happens)).includes('medium password-spray'));
   });
 
-  it('keeps its incident on every day, and fails no further night @slow', () => {
+  it('keeps the incident’s id from day to day, and fails no further nightly run @slow', () => {
     const cluster = play(spray(40 * 8, 3));
     const ids = times(
       38,
@@ -247,18 +247,18 @@ describe('the floor for refused names', () => {
         });
     });
 
-  it('is one incident while it is still a surge', () => {
+  it('gives one incident in the first ten days, and fails no further nightly run', () => {
     const cluster = sprays([10 * 8, 3]);
     assert.deepEqual(alarms(verdictOn(cluster.events)), ['medium password-spray']);
     assert.equal(failingNights(cluster, 7), 0);
   });
 
-  it('fails a night if it gets much faster, or begins again', () => {
+  it('fails a nightly run if the spray gets much faster, or begins again', () => {
     assert.ok(failingNights(sprays([20, 24], [5 * 8, 3]), 5) > 0);
     assert.ok(failingNights(sprays([16, 6], [1, 240], [24, 6]), 6) > 0);
   });
 
-  it('is closed by a review until a further name is refused', () => {
+  it('gives an incident that a review closes until a further name is refused', () => {
     const cluster = play(spray(8, 48));
     const openAfter = (days: number) =>
       alarms(

@@ -27,7 +27,7 @@ describe('a damaged archive among the logs', () => {
   }
 
   for (const stored of ['alone-0.4.0', 'mixed-0.4.0', 'alone-0.5.0', 'mixed-0.5.0']) {
-    it(`is closed by the review and baseline ${stored}, unlike a second one of its name`, async () => {
+    it(`is closed by the review and baseline ${stored}, but a second one with the same name is not`, async () => {
       assert.deepEqual(await auditWith(stored), [0, 0]);
       fs.cpSync(at('logs/download.zip'), at('logs/next/download.zip'));
       assert.deepEqual(await auditWith(stored), [2, 2]);
@@ -54,7 +54,7 @@ describe('a damaged archive among the logs', () => {
     }
   });
 
-  it('fails verify only if it was named, or events are not found elsewhere', async () => {
+  it('makes verify exit with 2 only if it is named as an argument, or events are missing', async () => {
     const verify = (...logs: string[]) =>
       runOnDisk(['verify', ...logs.map(at), '--against', at('checkpoint-0.4.0.json')]);
     const { code, complaints } = await verify('logs');

@@ -46,7 +46,7 @@ function reason(id: string, happens: Scenario, options?: Options): string {
 }
 
 describe('the level of a detection', () => {
-  it('is low during the set-up, but not for an export', () => {
+  it('is rated low during the set-up, but not for an export', () => {
     const happens: Scenario = (cluster) =>
       visit(cluster, user, (client) =>
         client.exportKey(client.makeTokenKey(opcodes.unwrapKey), 77),
@@ -87,7 +87,7 @@ describe('the level of a detection', () => {
 });
 
 describe('the requirement of a detector', () => {
-  it('keeps it from running if only a part of the log is loaded', () => {
+  it('keeps the detector from running if only a part of the log is loaded', () => {
     const happens: Scenario = (cluster) => exportKeys(cluster, makeKeys(cluster, 10), 77);
     assert.deepEqual(levels('burst', happens), ['high']);
     assert.deepEqual(levels('burst', happens, { isPart: true }), []);
@@ -181,11 +181,11 @@ describe('a built-in condition', () => {
     ]);
   });
 
-  it('is low during the set-up if its rule expects it then', () => {
+  it('is rated low during the set-up if its rule expects it then', () => {
     assert.deepEqual(adminLogins(5, longSetUp), [['low', 2]]);
   });
 
-  it('keeps its level during the set-up otherwise, with one finding for each sender', () => {
+  it('keeps its level during the set-up if its rule does not expect it, with one finding for each sender', () => {
     const { findings: found } = applied(
       'masked-copy-out',
       (cluster) => {

@@ -95,7 +95,7 @@ describe('a team’s rule that the log cannot decide', () => {
   );
 
   outcomes(
-    'cannot tell whether a copy was received if the only HSM copies new keys',
+    'is untested for “takenIn” if the only HSM in the log extracts its new keys',
     (script: Script) =>
       judged('actions', { takenIn: false }, script).reason.includes('only one HSM'),
     [
@@ -106,7 +106,7 @@ describe('a team’s rule that the log cannot decide', () => {
   );
 
   outcomes(
-    'on quorumAge needs a quorum that was set before the end of the audited period',
+    'on quorumAge is tested only if a quorum was set before the end of the audited period',
     (to: number) =>
       judged('actions', { quorumAge: { atLeast: '1h' } }, [...tenDays, '100 a 1.1 SET_M_VALUE'], {
         to: second(to),
@@ -117,7 +117,7 @@ describe('a team’s rule that the log cannot decide', () => {
     ],
   );
 
-  it('still matches what the log does show', () => {
+  it('still reports the rows that do match', () => {
     const { found, reason } = judged(
       'actions',
       { opcode: 'extract_masked_object_user', takenIn: true },
@@ -127,7 +127,7 @@ describe('a team’s rule that the log cannot decide', () => {
     assert.deepEqual([found, reason], [1, part]);
   });
 
-  it('blames the rules file for a value that cannot occur', () => {
+  it('is untested with the cause “rule” if it has a value that cannot occur', () => {
     const { cause, found } = judged('actions', { opcode: 'no_such_command' }, tenDays);
     assert.deepEqual([cause, found], ['rule', 0]);
   });
@@ -160,7 +160,7 @@ describe('a built-in rule', () => {
     assert.deepEqual(untestedIn({ isGuessed: true }), ['hsm-silent', 'few-hsms', 'key-inserted']);
   });
 
-  it('on what one HSM did is tested in a part of the log', () => {
+  it('is tested in a part of the log unless it is about gaps, deleted users or several HSMs', () => {
     assert.deepEqual(untestedIn({ isPart: true }), [
       'events-missing',
       'deleted-user-login',
@@ -195,8 +195,8 @@ describe('a built-in rule', () => {
   });
 });
 
-describe('results that cannot be read', () => {
-  it('turn no rule off', () => {
+describe('responses that cannot be read', () => {
+  it('give a not-audited finding, and the other rules are still tested', () => {
     const verdict = verdictFor([times(5, (at) => `${at} a 1.1 GENERATE_KEY ${at + 1}`)], {
       edit: (text) => text.replace('0:HSM Return: SUCCESS', '?'),
     });
@@ -219,7 +219,7 @@ describe('the notes on a log group', () => {
     ]);
   });
 
-  it('name the HSMs whose events are awaited', () => {
+  it('name the HSMs whose events have not arrived yet', () => {
     assert.deepEqual(notes([onEach('a', 10 * aDay + 600)], { readAt: second(10 * aDay + 660) }), [
       'From 2026-03-12 08:00:00 UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of hsm-bbbbbbbbbbb, for at most 1 hour.',
     ]);

@@ -24,7 +24,7 @@ function scopeOf(observations: Observation[], more: Partial<SourceCheck> = {}): 
 
 const quiet = (): undefined => undefined;
 
-describe('findings from outside the events', () => {
+describe('findings from sources other than the audit log', () => {
   it('leave their rule out of the verdict if their source was not read', () => {
     const has = (scope?: VerdictScope): boolean =>
       judge(quiet, {}, scope).rules.rules.some(({ id }) => id === rule);
@@ -96,7 +96,7 @@ describe('findings from outside the events', () => {
     );
   });
 
-  it('keep the gate from passing only if their input was unusable', () => {
+  it('make the gate “untested” if their input was unusable, but not if the log was insufficient', () => {
     const results = (['log', 'input'] as const).map((cause) =>
       decideGate(
         judge(quiet, {}, scopeOf([], { notTested: [{ rule, reason: 'No.', cause }] })),

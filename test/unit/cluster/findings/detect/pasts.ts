@@ -1,4 +1,4 @@
-/** Pasts that an account can have: expired, in a family, or written by hand. */
+/** Histories for an account: expired events, a family of job accounts, or hand-written activity. */
 import {
   Activity,
   type Act,
@@ -31,7 +31,7 @@ export function loseEverywhere<Result>(cluster: SimulatedCluster, work: () => Re
   return result;
 }
 
-/** Logs in on the connection that `command` uses, so that its commands have a sender. */
+/** Logs in on the connection that `writeCommand` uses, so that its commands have a sender. */
 export function sendAs(cluster: SimulatedCluster, name: string): void {
   const hsm = cluster.hsms[0]!;
   hsm.write({
@@ -57,7 +57,7 @@ export function dailyJobs(
   });
 }
 
-/** Acts a second apart: for each batch, so many acts so many days after the start of the log. */
+/** An activity in batches. Each has `count` commands a second apart, `days` after the log's start. */
 export function batches(
   subject: ActivitySubject,
   act: Act,

@@ -55,7 +55,7 @@ describe('a rule on the current keys that cannot be decided', () => {
     assert.match(onKeys({ label: 'k*', age: { atLeast: '20d' } }, script), /^input: /);
   });
 
-  it('blames the input only if no list of keys matches the log', () => {
+  it('is untested with the cause “input” only if no list of keys matches the log', () => {
     const lists = [plainKey(7, 'k7'), plainKey(99, 'k99')].map((key) => listing(keyList([key])));
     assert.deepEqual(
       lists.map((one) => onKeys({ type: 'AES*' }, fromStart, [one]).split(':')[0]),
@@ -64,7 +64,7 @@ describe('a rule on the current keys that cannot be decided', () => {
   });
 
   outcomes(
-    'blames the input for keys that are older than the log only if it tests what only a list shows',
+    'has the cause “input” for keys older than the log only if it tests what only a list shows',
     (where: object) => onKeys(where, tenDays).replace(/ It needs the output .*/, ''),
     [
       [
@@ -88,7 +88,7 @@ describe('a rule on the current keys that cannot be decided', () => {
   });
 
   outcomes(
-    'allows for unknown keys in a new cluster only if some of its log is missing or mixed',
+    'warns of unknown keys in a new cluster only if some of its log is missing or mixed',
     ([script, scope]: readonly [Script, ScriptScope]) => mayLack({ key: 7 }, script, [], scope),
     [
       [[fromStart, {}], false],

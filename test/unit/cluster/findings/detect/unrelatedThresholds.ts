@@ -1,4 +1,4 @@
-/** The thresholds of other rules, which a detector's numbers are easily mistaken for. */
+/** For each detector, thresholds of other rules that it could use by mistake. */
 import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/returningAccounts';
 import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failingCommands';
 import {

@@ -69,7 +69,7 @@ describe('a failed assumption', () => {
       );
   });
 
-  it('is mild only if it is about unknown commands or the first byte of a session handle', () => {
+  it('is marked as mild only if it is about unknown commands or the first byte of a session handle', () => {
     const all = atOnce(checkAssumptions(contextFor([login])));
     assert.deepEqual(
       all.flatMap(({ id, isMild }) => (isMild ? id : [])),
@@ -133,7 +133,7 @@ describe('the summary of the assumptions', () => {
     ],
   );
 
-  it('counts as many untestable ones as the manual lists', () => {
+  it('gives the same number of untestable assumptions as the manual lists', () => {
     const [, section = ''] = readFileSync('docs/assumptions.md', 'utf8').split(
       '## What no log can test',
     );

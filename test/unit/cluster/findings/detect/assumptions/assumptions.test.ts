@@ -38,14 +38,14 @@ describe('the check of an assumption', () => {
     );
   });
 
-  it('fails once there are ten small gaps', () => {
+  it('fails the assumption rare-gaps at ten small gaps, but not at nine', () => {
     assert.deepEqual(
       [9, 10].map((days) => measured('rare-gaps', gaps(days, 1)).result === 'fails'),
       [false, true],
     );
   });
 
-  it('counts no gaps in a part of the log', () => {
+  it('counts no gaps if only a part of the log is loaded', () => {
     assert.equal(measured('rare-gaps', gaps(10, 1), { isPart: true }).occasions, 0);
   });
 

@@ -31,7 +31,7 @@ describe('the assumption', () => {
       );
     });
 
-    it('knows a documented command whose own name ends in a digit', () => {
+    it('treats a documented command whose name ends in a digit as known', () => {
       assert.equal(counts('known-opcodes', [login, '5 a 1.1 CLONE_SOURCE_STAGE1']), '3/3');
     });
   });
@@ -149,13 +149,13 @@ describe('the assumption', () => {
     );
   });
 
-  describe('that both halves of a copy are logged', () => {
+  describe('that both the extraction and the insertion of a key copy are logged', () => {
     const [creation = '', extraction = '', insertion = ''] = newKey(100, 7);
     const counted = (script: Script, scope?: ScriptScope) =>
       counts('logged-copies', [login, creation, ...script, onEach('ab', 5000)], scope);
 
     outcomes(
-      'looks for the other half of each extraction and insertion',
+      'expects an insertion for each extraction, and an extraction for each insertion',
       (lines: readonly string[]) => counted([lines]),
       [
         [[extraction, insertion], '2/2'],
@@ -173,7 +173,7 @@ describe('the assumption', () => {
       ],
     );
 
-    it('counts no copy whose other half may be in a gap', () => {
+    it('skips a copy whose insertion may be in a gap', () => {
       assert.equal(counted([extraction, onEach('b', 105), '106 b 0.0 -']), '0/0');
     });
 
@@ -195,7 +195,7 @@ describe('the assumption', () => {
     });
 
     outcomes(
-      'holds if at least half of the events have their other half',
+      'holds if at least half of the extractions and insertions have their counterpart',
       (halves: number) =>
         measured('logged-copies', [
           login,
@@ -267,7 +267,7 @@ describe('the assumption', () => {
       assert.equal(counts('rare-gaps', script, { to: second(2 * aDay) }), '5/6');
     });
 
-    it('counts neither an expired beginning nor the days after an HSM has ended', () => {
+    it('counts neither expired events at the start nor the days after an HSM’s log ends', () => {
       assert.equal(
         counts('rare-gaps', ['-1 a 0.0 -', onEach('ab', 0), onEach('a', 2 * aDay)]),
         '4/4',

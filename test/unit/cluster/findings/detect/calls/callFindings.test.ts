@@ -54,20 +54,20 @@ const copy = (day: number, destinationRegion = 'eu-west-1'): object =>
   call(day, 'CopyBackupToRegion', { backupId: 'backup-aaaaaaaaaaa', destinationRegion });
 
 describe('a call in CloudTrail', () => {
-  it('that sets the first known retention is low if that is at least the default of 90 days', () => {
+  it('that sets the first known retention is rated low if that is at least the default of 90 days', () => {
     assert.deepEqual(
       [89, 90].map((days) => levels('backup-expires-sooner', [retention(5, days)])),
       ['medium', 'low'],
     );
   });
 
-  it('that changes a known retention is found only if it shortens it', () => {
+  it('that changes a known retention is reported only if it shortens it', () => {
     const after = (days: number): string =>
       levels('backup-expires-sooner', [retention(5, 100), retention(9, days)]);
     assert.deepEqual([99, 100].map(after), ['medium low', 'low']);
   });
 
-  it('that is refused is low if it was harmless, or the service was at fault', () => {
+  it('that is refused is rated low if it was harmless, or the service was at fault', () => {
     const table = [
       ['DeleteHsm', 'AccessDenied', 'medium'],
       ['CreateHsm', 'AccessDenied', 'low'],
@@ -92,7 +92,7 @@ describe('a call in CloudTrail', () => {
     );
   });
 
-  it('that copies a backup is low if an earlier copy went to the same region', () => {
+  it('that copies a backup is rated low if an earlier copy went to the same region', () => {
     assert.deepEqual(
       ['eu-west-1', 'us-east-2'].map((region) =>
         levels('backup-copied', [copy(5), copy(6, region)]),
@@ -101,7 +101,7 @@ describe('a call in CloudTrail', () => {
     );
   });
 
-  it('that begins a routine is not reported if it comes within two of its intervals of the log’s start', () => {
+  it('that begins a routine is not reported if it comes within two intervals of the log’s start', () => {
     const from = (day: number): string =>
       levels(
         'backup-copied',
@@ -141,14 +141,14 @@ describe('a call in CloudTrail', () => {
 });
 
 describe('saved CloudTrail events', () => {
-  it('may begin up to a day after the log', () => {
+  it('leave a rule untested if they begin more than a day after the log', () => {
     assert.deepEqual(
       [0.9, 1.1].map((day) => isTested('backup-shared', audit([], [day, 21]))),
       [true, false],
     );
   });
 
-  it('need not include a region to which a copy was refused', () => {
+  it('must cover the destination region of a backup copy, unless the copy was refused', () => {
     assert.deepEqual(
       [copy(5), { ...copy(5), errorCode: 'AccessDenied' }].map((one) =>
         isTested('backup-shared', audit([one])),
@@ -157,7 +157,7 @@ describe('saved CloudTrail events', () => {
     );
   });
 
-  it('may end up to a day before the log', () => {
+  it('leave a rule untested if they end more than a day before the log', () => {
     assert.deepEqual(
       [19.1, 18.9].map((day) => isTested('backup-shared', audit([], [0, day]))),
       [true, false],
@@ -229,7 +229,7 @@ describe('the time that CloudTrail covers', () => {
     assert.equal(unread(files([0, 19.5], [2, 3])), '');
   });
 
-  it('is reported as missing only up to the end of the log', () => {
+  it('is reported as incomplete only for days up to the end of the log', () => {
     assert.match(unread(files([0, 5], [30, 31])), /from 2026-03-07 to 2026-03-22,/);
   });
 
@@ -268,7 +268,7 @@ describe('the deletion of an HSM in CloudTrail', () => {
     observe([saved(calls)], how).groups.map(({ rule }) => rule);
   const [changed, last] = ['hsm-changed', 'last-hsm-deleted'];
 
-  it('says which HSM was the last', () => {
+  it('has a headline that says whether it was the last HSM', () => {
     assert.deepEqual(
       observe([saved(both)]).said.map(({ headline }) => headline),
       [`operator deleted ${hsmNames.first}`, `operator deleted the last HSM, ${hsmNames.second}`],
@@ -305,12 +305,12 @@ describe('the deletion of an HSM in CloudTrail', () => {
     assert.equal(reason(changed), '');
   });
 
-  it('needs every log to be named after its HSM', () => {
+  it('is not checked for being the last HSM unless every log is named after its HSM', () => {
     const logs = scriptedLogs(...lines).map((log, at) => (at ? { ...log, name: 'b.log' } : log));
     assert.match(observe([saved([copy(1), ...both])], { logs }).reason(last), /named after/);
   });
 
-  it('needs the logs of the other HSMs only if keys were copied', () => {
+  it('needs the other HSMs’ logs for the last-HSM check only if keys were copied', () => {
     const alone = (opcode: string): string =>
       observe([saved(both)], {
         logs: scriptedLogs(lines[0]!, `${20 * aDay} a 1.1 ${opcode} 7`),
@@ -321,7 +321,7 @@ describe('the deletion of an HSM in CloudTrail', () => {
     ]);
   });
 
-  it('is low if the log itself raises an alarm about the empty cluster within the hour', () => {
+  it('is rated low for the last HSM if few-hsms reports the empty cluster within an hour', () => {
     const empty = (hours: number, more: Partial<Finding> = {}): Finding =>
       finding('few-hsms', [{ ...row(0), time: onDay(6 + hours / 24) }], {
         measure: { unit: 'HSMs', measured: 0 },
@@ -344,7 +344,7 @@ describe('the deletion of an HSM in CloudTrail', () => {
 describe('regular calls in CloudTrail', () => {
   const days = [1, 5, 9];
 
-  it('that share a backup are reported each time, and are low after the first', () => {
+  it('that share a backup are reported each time, and are rated low after the first', () => {
     const { groups } = observe([saved([share(1), share(5, 'AssociateResourceShare'), share(9)])]);
     assert.deepEqual(
       groups.map(({ level, why }) => level && `${level}: ${why}`),
@@ -352,7 +352,7 @@ describe('regular calls in CloudTrail', () => {
     );
   });
 
-  it('are identified without a date only if the habit may be older than CloudTrail’s history', () => {
+  it('get an undated finding only for backup shares that may have begun before the saved events', () => {
     const isDated = (from: number, calls: readonly object[]): boolean =>
       observe([saved(calls, [from, 21])]).groups[0]?.members[0]?.time !== undefined;
     const shares = days.map((day) => share(day));
@@ -384,7 +384,7 @@ describe('regular calls in CloudTrail', () => {
     assert.deepEqual(observe([saved(calls)], { from: onDay(10) }).routine, []);
   });
 
-  it('do not excuse a call whose time cannot be read', () => {
+  it('do not hide a call whose time cannot be read', () => {
     const undated = { ...deleteBackup(3), eventTime: 'unknown' };
     const { groups, routine } = observe([saved([...days.map(deleteBackup), undated])]);
     assert.deepEqual(
@@ -427,7 +427,7 @@ describe('the text for a call', () => {
     );
   });
 
-  it('says that the cluster is uncertain only if no call of the occasion can be tied to it', () => {
+  it('says that the cluster is uncertain only if none of the grouped calls names it', () => {
     const loose = deleteHsm(5, hsmNames.third, {});
     const isDoubted = (calls: readonly object[]) =>
       observe([saved(calls)]).said.map(({ sentence }) => sentence.includes('cannot be tied'));

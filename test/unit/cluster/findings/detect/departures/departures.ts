@@ -34,7 +34,7 @@ export function outcomes<const Value>(
   });
 }
 
-/** What a detector finds, with all that it says about it. */
+/** Runs one detector, and returns its findings with their text. */
 export function worded<Row extends FactRow>(
   detector: Detector<Row>,
   given: Scenario | AuditContext,
@@ -49,14 +49,14 @@ export function worded<Row extends FactRow>(
     });
 }
 
-/** Like `worded`, for a scenario with exactly one detection. */
+/** Like `detectorFindings`, for a scenario with exactly one detection. */
 export function only<Row extends FactRow>(detector: Detector<Row>, given: Scenario | AuditContext) {
   const all = worded(detector, given);
   assert.equal(all.length, 1, `Found ${all.length}: ${all.map((one) => one.headline).join('; ')}`);
   return all[0]!;
 }
 
-/** Audits only the time before `happens` ends, in a log that also has what happens `later`. */
+/** Audits only the time before `scenario` ends, in a log that also has what happens `later`. */
 export function contextBefore(happens: Scenario, later: Scenario): AuditContext {
   let end = Infinity;
   const { events } = play((cluster) => {
@@ -69,12 +69,12 @@ export function contextBefore(happens: Scenario, later: Scenario): AuditContext 
   return atOnce(readContext(facts, readRules('{}')));
 }
 
-/** So many hours after the start of a Monday, long after the quiet cluster's log. Unix µs. */
+/** The time `hours` after the start of a Monday that is long after the quiet cluster's log. Unix µs. */
 export function onHour(hours: number): number {
   return at(6 * 24) + Math.round(hours * hourUsecs);
 }
 
-/** The hours in [from, to), so many minutes apart. */
+/** The hours in [from, to), at intervals of `minutes`. */
 export function steadily(from: number, to: number, minutes = 60): number[] {
   return times(Math.ceil(((to - from) * 60) / minutes), (index) => from + (index * minutes) / 60);
 }

@@ -17,7 +17,7 @@ function resetWithout(cluster: SimulatedCluster, ...indexes: readonly number[]):
 }
 
 describe('a command that some HSMs lack', () => {
-  it('names those HSMs, and also involves the HSM that logged it', () => {
+  it('is reported with those HSMs in the headline, and also involves the HSM that logged it', () => {
     const { headline, why, rows } = only(differingHsms, (cluster) => resetWithout(cluster, 1, 2));
     assert.match(
       headline,
@@ -27,7 +27,7 @@ describe('a command that some HSMs lack', () => {
     assert.deepEqual(rows[0]?.involved.hsms, [hsmNames.second, hsmNames.third, hsmNames.first]);
   });
 
-  it('is one finding for each occasion, and counts as a repeat of the earlier ones', () => {
+  it('gives one finding for each occasion, with its activity as the repeat key', () => {
     const found = worded(differingHsms, (cluster) =>
       every(cluster, 2 * anHour, 2, (index) => times(index + 1, () => resetWithout(cluster, 2))),
     );
@@ -39,7 +39,7 @@ describe('a command that some HSMs lack', () => {
   });
 
   cases(
-    'is found for deleted keys unless most deletions miss that HSM',
+    'is reported for deleted keys unless most deletions miss that HSM',
     (cluster, missed) => {
       for (const [index, key] of makeKeys(cluster, 4).entries())
         without(cluster, index < missed ? [2] : [], () =>
@@ -53,7 +53,7 @@ describe('a command that some HSMs lack', () => {
     ],
   );
   cases(
-    'is not found for a deletion that is meant for only one HSM',
+    'is not reported for a deletion that is meant for only one HSM',
     (cluster, opcode: keyof typeof opcodes) => {
       const [first, ...rest] = makeKeys(cluster, 3);
       visit(cluster, user, (client) => {
@@ -68,7 +68,7 @@ describe('a command that some HSMs lack', () => {
     ],
   );
   cases(
-    'is not found if events of that HSM are missing within ten seconds',
+    'is not reported if events of that HSM are missing within ten seconds',
     (cluster, [index, seconds]: readonly [number, number]) => {
       const client = cluster.connect(cluster.hsms[0]).logIn('security_officer');
       client.lose(cluster.hsms[2]!);
@@ -93,7 +93,7 @@ describe('a command that some HSMs lack', () => {
     ],
   );
   cases(
-    'is not found if that HSM logs nothing afterwards',
+    'is not reported if that HSM logs nothing afterwards',
     (cluster, logsMore) => {
       cluster.hsms[2]!.isEnded = true;
       reset(cluster);
@@ -105,7 +105,7 @@ describe('a command that some HSMs lack', () => {
     ],
   );
   cases(
-    'is not found in the first ten minutes of a new HSM',
+    'is not reported in the first ten minutes of a new HSM',
     (cluster, minutes) => {
       addHsm(cluster);
       // Only its first event shows that it is new.
@@ -120,7 +120,7 @@ describe('a command that some HSMs lack', () => {
     ],
   );
   cases(
-    'is found in the first minutes of the log, when no HSM is new',
+    'is reported in the first minutes of the log, when no HSM is new',
     (cluster, minutes) => {
       expire(cluster);
       cluster.pass(minutes * 60);
@@ -129,7 +129,7 @@ describe('a command that some HSMs lack', () => {
     [[1, differ]],
   );
   cases(
-    'is not found between a restart of that HSM and ten seconds before its last earlier event',
+    'is not reported between a restart of that HSM and ten seconds before its last earlier event',
     (cluster, seconds) => {
       const third = cluster.hsms[2]!;
       const client = cluster.connect(cluster.hsms[0]).logIn('security_officer');
@@ -147,7 +147,7 @@ describe('a command that some HSMs lack', () => {
     ],
   );
   cases(
-    'is found right after the clock of that HSM was set back',
+    'is reported right after the clock of that HSM was set back',
     (cluster, minutes) => {
       for (const step of [0, -minutes, 2 * minutes]) {
         cluster.pass(step * 60);
@@ -166,7 +166,7 @@ describe('a command that some HSMs lack', () => {
     assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
   });
 
-  it('is found although a new HSM has it', () => {
+  it('is reported for the older HSMs even if a new HSM logged it', () => {
     const { rows } = only(differingHsms, (cluster) => {
       addHsm(cluster);
       resetWithout(cluster, 1, 2);
@@ -175,7 +175,7 @@ describe('a command that some HSMs lack', () => {
   });
 
   outcomes(
-    'is not found again when it is repeated on the HSM that lacked it',
+    'is not reported again when it is repeated on the HSM that lacked it',
     (verb: 'createUser' | 'deleteUser') => {
       const name = verb === 'createUser' ? 'new_app' : user;
       return worded(differingHsms, (cluster) => {

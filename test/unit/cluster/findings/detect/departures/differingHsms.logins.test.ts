@@ -21,9 +21,9 @@ function refuse(cluster: SimulatedCluster): void {
   cluster.hsms[2]!.users.add(user);
 }
 
-describe('logins that an HSM merely lacks', () => {
+describe('logins that one HSM did not log', () => {
   cases(
-    'are no difference between HSMs, but a refusal by one of them is',
+    'are not reported as a difference between HSMs, unlike a login that it refused',
     (cluster, isRefused) => {
       logIn(cluster, 10);
       without(cluster, [2], () => logIn(cluster, 6));
@@ -43,7 +43,7 @@ describe('logins that one HSM refuses and another accepts', () => {
     only(differingHsms, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
 
   outcomes(
-    'say how often, and within what time if there were several',
+    'are reported with their count, and with their time span if there were several',
     (count: number) => refusals(count).sentence,
     [
       [1, `payments_app was refused once by ${hsmNames.third} and let in by another HSM.`],
@@ -62,12 +62,12 @@ describe('logins that one HSM refuses and another accepts', () => {
     assert.equal(repeatKey, rows[0]?.activity);
   });
 
-  it('name only the HSM that refused, not one that was not asked', () => {
+  it('are reported only for the HSM that refused, not for one that the client did not reach', () => {
     const { rows } = only(differingHsms, (cluster) => without(cluster, [1], () => refuse(cluster)));
     assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
   });
 
-  it('are found even if the refusal is the last event of that HSM', () => {
+  it('are reported even if the refusal is the last event of that HSM', () => {
     const { rows } = only(differingHsms, (cluster) => {
       refuse(cluster);
       cluster.hsms[2]!.isEnded = true;
@@ -75,7 +75,7 @@ describe('logins that one HSM refuses and another accepts', () => {
     assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
   });
 
-  it('are found even if another HSM has just restarted', () => {
+  it('are reported even if another HSM has just restarted', () => {
     const { rows } = only(differingHsms, (cluster) => {
       cluster.restart(cluster.hsms[0]!);
       without(cluster, [1], () => refuse(cluster));

@@ -46,7 +46,7 @@ describe('a series of failures', () => {
     cluster.pass(2 * anHour);
   };
   cases(
-    'is serious if half of its commands are exports, whatever failed first or earlier',
+    'keeps its level if half of its commands are exports, whichever command failed first',
     (cluster, exports) => {
       fail(cluster, { count: 1, opcode: opcodes.generateKey });
       cluster.pass(2 * aDay);
@@ -59,7 +59,7 @@ describe('a series of failures', () => {
       [3, failed],
     ],
   );
-  cases('is not a repeat until the failures are routine', overOnDays(1), [
+  cases('is reported at full level on each day until the failures are routine', overOnDays(1), [
     [[3, 3], `${failed}, ${failed}`],
   ]);
   cases('is compared with the largest earlier series, not with the last', overOnDays(4), [
@@ -86,7 +86,7 @@ describe('a series of failures', () => {
     ],
   );
 
-  it('has its count, the earlier peak and the limit', () => {
+  it('is measured by its count, the earlier peak and the limit', () => {
     const found = worded(failingCommands, (cluster) => onDays(cluster, 4, [4, 1, 12]));
     assert.deepEqual(
       found.map(({ question, rows, measure }) => [question, rows.length, measure]),
@@ -98,7 +98,7 @@ describe('a series of failures', () => {
   });
 
   outcomes(
-    'shares a cause with other findings, unless it is short or is a refused attempt',
+    'can be linked to other findings by its cause, unless it is short or a refused attempt',
     (failures: Failures) => {
       const { cause, activity, rows } = series(failures);
       return cause && [cause.key === activity!.kind, cause.until === rows.at(-1)?.time];
@@ -237,7 +237,7 @@ describe('the advice on failed commands', () => {
     assert.deepEqual([isOutage, innocent], [true, undefined]);
   });
 
-  it('is left to the rule if the response is unknown', () => {
+  it('falls back to the rule’s advice if the response is unknown', () => {
     assert.equal(series({ opcode: opcodes.generateKey, code: unknownCode }).advice, undefined);
   });
 

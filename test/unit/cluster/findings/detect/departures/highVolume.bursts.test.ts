@@ -37,7 +37,7 @@ function lengthsOf(all: Batches): readonly number[] {
 }
 
 describe('the finding for a burst', () => {
-  it('has its size, the earlier peak, the limit and the days of earlier work', () => {
+  it('gives its size, the earlier peak, the limit and the days of earlier work', () => {
     const { question, measure, size, headline } = only(bursts, (cluster) =>
       daily(cluster, 3, (day) => exportMany(cluster, [4, 1, 13][day]!)),
     );
@@ -46,7 +46,7 @@ describe('the finding for a burst', () => {
     assert.match(headline, /^payments_app exported 13 /);
   });
 
-  it('has no usual peak if steady work has only just begun', () => {
+  it('gives a usual peak of 0 if steady work has only just begun', () => {
     const steady = times(12, (index) => [7 * index * minute, 1] as const);
     const [first] = burstsOf([...steady, [80 * minute, 1]]);
     assert.deepEqual([first?.measure?.measured, first?.measure?.usual], [10, 0]);
@@ -73,7 +73,7 @@ describe('the finding for a burst', () => {
     assert.equal(why, 'That is 10 keys within 1 hour.');
   });
 
-  it('says how often such bursts came back', () => {
+  it('says on how many later days a similar burst occurred', () => {
     const [found] = burstsOf([
       [15, 1],
       [20, 11],
@@ -96,7 +96,7 @@ describe('the finding for a burst', () => {
     assert.equal(found!.rows.length, 30);
   });
 
-  it('counts users if it is about users', () => {
+  it('counts users instead of keys for password resets', () => {
     const { why, measure } = only(bursts, (cluster) =>
       visit(cluster, 'security_officer', (client) => {
         for (const name of [user, 'signing_app', 'archive_app']) client.changePassword(name);
@@ -137,7 +137,7 @@ describe('the finding for a burst', () => {
 describe('a burst after earlier work', () => {
   const regular: Batches = [20, 24, 28].map((days) => [days, 10]);
   outcomes(
-    'that becomes routine is found only if it is harmful and followed smaller work',
+    'that becomes routine is reported only if it is harmful and followed smaller work',
     ([verb, before]: readonly [Act['verb'], number]) =>
       burstsOf([[1.5, before], ...regular], onKeys(verb)).length,
     [
@@ -199,7 +199,7 @@ describe('a burst after earlier work', () => {
     ],
   );
   outcomes(
-    'ends after a week, and a new one needs ten further acts',
+    'ends after a week, and a new burst needs ten more commands',
     (further: number) => {
       const nextAct = (index: number) => [20 + (index * 351) / 86_400, 1] as const;
       return lengthsOf(times(1733 + further, nextAct));
@@ -243,7 +243,7 @@ describe('a spree', () => {
   const spreesOf = (all: Batches, act = onKeys('export'), subject: ActivitySubject = user) =>
     worded(sprees, contextWith([batches(subject, act, ...all)]));
 
-  it('has all acts of its occasions, and counts the occasions', () => {
+  it('includes every command, but is measured in occasions', () => {
     const [found] = spreesOf(spreeOn(20));
     assert.equal(found?.rows.length, 20);
     assert.deepEqual(found.measure, {
@@ -260,7 +260,7 @@ describe('a spree', () => {
   });
 
   outcomes(
-    'is found only for harmful work and for changes to persistent keys',
+    'is reported only for harmful work and for changes to persistent keys',
     (act: Act) => spreesOf(spreeOn(20), act).length,
     [
       [onKeys('delete'), 1],
@@ -270,7 +270,7 @@ describe('a spree', () => {
     ],
   );
   outcomes(
-    'has the level of an export only if exports are rare',
+    'is rated high only if it consists of exports and those are rare',
     ([verb, before]: readonly [Act['verb'], Batches]) =>
       spreesOf([...before, ...spreeOn(20)], onKeys(verb)).map(({ level }) => level),
     [
@@ -285,13 +285,13 @@ describe('a spree', () => {
     [[15, 1], 1],
   ] as const;
   outcomes(
-    'that becomes routine is found only after smaller work and after the first two weeks',
+    'that becomes routine is reported only after smaller work and after the first two weeks',
     ([days, before]: readonly [number, number]) =>
       spreesOf([[2, before], ...[0, 5, 10].flatMap((later) => spreeOn(days + later))]).length,
     pasts,
   );
   outcomes(
-    'of a family is found only after smaller work and after the first two weeks',
+    'by a family of accounts is reported only after smaller work and after the first two weeks',
     ([days, before]: readonly [number, number]) =>
       spreesOf([[2, before], ...spreeOn(days)], undefined, { label: 'job_*', isShortLived: true })
         .length,

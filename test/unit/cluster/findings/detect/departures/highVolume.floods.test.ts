@@ -36,7 +36,7 @@ const [surge, flood] = ['surge surge', 'flood surge surge'];
 
 describe('a flood', () => {
   outcomes(
-    'is found only for logins and for imports of session keys',
+    'is reported only for logins and for imports of session keys',
     (act: Act) => rulesOf(after(100), act),
     [
       [login, flood],
@@ -65,17 +65,17 @@ describe('a flood', () => {
     ],
   );
 
-  it('is not found for failures', () => {
+  it('is not reported for failures', () => {
     const failures = batches(user, { verb: 'fail', object: 'cluster' }, ...after(100));
     assert.deepEqual(found(batches(user, login, ...after(1)), failures), []);
   });
 
-  it('is not found for commands whose sender is unknown', () => {
+  it('is not reported for commands whose sender is unknown', () => {
     assert.deepEqual(found(batches(undefined, login, ...after(100))), []);
   });
 
   outcomes(
-    'of logins shares its exceptions with a surge of the same logins',
+    'of logins has exceptions that also cover a surge of the same logins',
     (act: Act) => found(batches(user, act, ...after(100))).map((one) => one.alsoExcusedBy),
     [
       [login, [undefined, 'flood', 'flood']],
@@ -144,7 +144,7 @@ describe('a surge in the first days of an account', () => {
     ...eachDay(born + 8 - days, born + 7),
   ];
   outcomes(
-    'is found only if the account may be older than the log',
+    'is reported only if the account may be older than the log',
     (born: number) => rulesOf(first(born, 8)),
     [
       [13, surge],
@@ -152,14 +152,14 @@ describe('a surge in the first days of an account', () => {
     ],
   );
   outcomes(
-    'is found only if the account works on more than five days',
+    'is reported only if the account works on more than five days',
     (days: number) => rulesOf(first(2, days)),
     [
       [5, ''],
       [6, surge],
     ],
   );
-  outcomes('is not found during the set-up', (born: number) => rulesOf(first(born, 7)), [
+  outcomes('is not reported during the set-up', (born: number) => rulesOf(first(born, 7)), [
     [0.9, ''],
     [1.1, surge],
   ]);
@@ -173,7 +173,7 @@ describe('a surge in the first days of an account', () => {
   );
 
   outcomes(
-    'is found with no later work of its kind only if there was earlier work',
+    'that is never repeated is reported only if the account did such work before',
     (before: number) =>
       found(batches(user, login, ...eachDay(2, 12)), batches(user, creation, [2, before], [4, 20]))
         .length,
@@ -183,12 +183,12 @@ describe('a surge in the first days of an account', () => {
     ],
   );
 
-  it('is not compared with a window that reaches back into those days', () => {
+  it('is not compared with a later window that overlaps those first days', () => {
     assert.equal(rulesOf([[2, 20], ...eachDay(3, 6), [6.99, 10], [7.01, 1], [10, 1]]), surge);
   });
 
   outcomes(
-    'is not found in the account’s first two weeks if it becomes routine',
+    'is not reported in the account’s first two weeks if it becomes routine',
     (days: number) =>
       rulesOf([...eachDay(20, 26), ...[0, 4, 8].map((later) => [20 + days + later, 20] as const)]),
     [
@@ -221,7 +221,7 @@ describe('a surge under a rules file', () => {
     ) !== '';
 
   outcomes(
-    'is left to the rule for bursts or floods if the file sets a threshold of that rule',
+    'is not reported if the file sets a threshold of the matching rule for bursts or floods',
     isFound,
     [
       [['persistent keys', { thresholds: { burstKeys: 50 } }], false],
@@ -235,10 +235,14 @@ describe('a surge under a rules file', () => {
       [['logins', { thresholds: { burstKeys: 50 } }], true],
     ],
   );
-  outcomes('is not found if the file turns off the matching rule for bursts or floods', isFound, [
-    [['persistent keys', { levels: { burst: 'off' } }], false],
-    [['persistent keys', { levels: { flood: 'off' } }], true],
-    [['logins', { levels: { flood: 'off' } }], false],
-    [['logins', { levels: { burst: 'off' } }], true],
-  ]);
+  outcomes(
+    'is not reported if the file turns off the matching rule for bursts or floods',
+    isFound,
+    [
+      [['persistent keys', { levels: { burst: 'off' } }], false],
+      [['persistent keys', { levels: { flood: 'off' } }], true],
+      [['logins', { levels: { flood: 'off' } }], false],
+      [['logins', { levels: { burst: 'off' } }], true],
+    ],
+  );
 });

@@ -23,7 +23,7 @@ function importMany(cluster: SimulatedCluster, count: number): void {
 
 describe('a burst', () => {
   const cases = casesOf(bursts);
-  cases('needs ten keys', exportMany, [
+  cases('is reported at ten exported keys, but not at nine', exportMany, [
     [9, ''],
     [10, 'burst'],
   ]);
@@ -41,7 +41,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'must fit within an hour',
+    'is reported only if its ten keys fall within an hour',
     (cluster, seconds) =>
       every(cluster, seconds, 10, (index) => exportKeys(cluster, [100 + index], 77)),
     [
@@ -69,7 +69,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'of imports is harmless, and needs an earlier import',
+    'of imports is marked as harmless, and is reported only after an earlier import',
     (cluster, before) => daily(cluster, 2, (day) => importMany(cluster, day === 0 ? before : 10)),
     [
       [0, ''],
@@ -77,7 +77,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'of new keys needs ten times as many keys',
+    'of new keys is reported only at ten times the burstKeys threshold',
     (cluster, count) => daily(cluster, 2, (day) => makeKeys(cluster, day === 0 ? 1 : count)),
     [
       [29, ''],
@@ -102,7 +102,7 @@ describe('a burst', () => {
     [[1, 'burst, burst']],
   );
   cases(
-    'during the set-up is found only for exports',
+    'during the set-up is reported only for exports',
     (cluster, verb) => {
       const keys = makeKeys(cluster, 10);
       visit(cluster, user, (client) => {
@@ -127,7 +127,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'that becomes routine is found only if it begins after the first two weeks',
+    'that becomes routine is reported only if it begins after the first two weeks',
     (cluster, days) => {
       exportMany(cluster, 1);
       cluster.pass(days * aDay);
@@ -156,14 +156,18 @@ describe('a spree', () => {
   const cases = casesOf(sprees);
   const occasions = (cluster: SimulatedCluster, count: number, hours = 2): void =>
     every(cluster, hours * anHour, count, () => exportMany(cluster, 1));
-  cases('needs ten occasions', occasions, [
+  cases('is reported at ten occasions, but not at nine', occasions, [
     [9, ''],
     [10, 'spree'],
   ]);
-  cases('must fit within three days', (cluster, hours) => occasions(cluster, 10, hours), [
-    [7.9, 'spree'],
-    [8.1, ''],
-  ]);
+  cases(
+    'is reported only if its ten occasions fall within three days',
+    (cluster, hours) => occasions(cluster, 10, hours),
+    [
+      [7.9, 'spree'],
+      [8.1, ''],
+    ],
+  );
   cases(
     'counts commands within an hour of each other as one occasion',
     (cluster, hours) => occasions(cluster, 10, hours),
@@ -185,7 +189,7 @@ describe('a spree', () => {
     ],
   );
   cases(
-    'is found for crypto users, but not for admins',
+    'of password resets is reported for crypto users, but not for admins',
     (cluster, name) =>
       every(cluster, 2 * anHour, 10, () =>
         visit(cluster, 'security_officer', (client) => client.changePassword(name)),
@@ -213,7 +217,7 @@ describe('a surge', () => {
       sessionKeys(cluster, day < days ? usual : count),
     );
   cases(
-    'needs 20 commands, and is found both for the hour and for the day',
+    'needs 20 commands, and is reported both for the hour and for the day',
     (cluster, count) => after(cluster, 5, 1, count),
     [
       [19, ''],
@@ -229,7 +233,7 @@ describe('a surge', () => {
     [5, both],
   ]);
   cases(
-    'is found if it is spread over a day',
+    'is reported if it is spread over a day',
     (cluster, hours) => {
       after(cluster, 5, 1, 1);
       cluster.pass(2 * aDay);
@@ -252,7 +256,7 @@ describe('a surge', () => {
     [100, 'flood, surge, surge'],
   ]);
   cases(
-    'of logins is found again only if it is three times as large as the last',
+    'of logins is reported again only if it is three times as large as the last',
     (cluster, count) => {
       logins(cluster, 20);
       cluster.pass(10 * aDay);
@@ -264,7 +268,7 @@ describe('a surge', () => {
     ],
   );
   cases(
-    'of logins is not found if the rules file sets the size of a flood',
+    'of logins is reported only as a flood if the rules file sets floodCount',
     logins,
     [
       [29, ''],

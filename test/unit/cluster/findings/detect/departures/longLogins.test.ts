@@ -37,7 +37,7 @@ describe('the finding for a long login', () => {
     assert.equal(why, 'None of its 21 usual logins before lasted longer than 30 minutes.');
   });
 
-  it('has the login, its length and the limit', () => {
+  it('cites the login, and gives its length, the usual length and the limit', () => {
     const { question, rows, activity, measure, size } = found();
     const hours = [size, measure!.measured, measure!.usual, measure!.limit].map((one) =>
       (one! / hourUsecs).toFixed(1),
@@ -179,7 +179,7 @@ describe('a login without a logout', () => {
 
 describe('the usual length of a login', () => {
   cases(
-    'includes the longest login whose beginning is not in the log',
+    'includes the longest session whose login event is not in the log',
     (cluster, hours) => {
       const older = times(2, () => logIn(cluster));
       expire(cluster);

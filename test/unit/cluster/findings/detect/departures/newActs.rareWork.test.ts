@@ -65,7 +65,7 @@ describe('the first occasion of work on keys', () => {
   });
 
   outcomes(
-    'stands for the later occasions of a new routine, unless the routine creates keys',
+    'also covers the later occasions of a new routine, unless the routine creates keys',
     ([verb, days]: readonly [Act['verb'], number]) =>
       firstOf(eachDay(days, days + 8, 2), verb).laterRows?.().length,
     [
@@ -119,7 +119,7 @@ describe('the description of a routine that begins', () => {
     ],
   );
 
-  it('counts the later occasions that are incidents too', () => {
+  it('includes later occasions in its count even if they are incidents', () => {
     const context = contextOf(routine);
     const activity = context.routines.find(({ verb }) => verb === 'export')!;
     context.markIncidentActs([{ activity, rows: activity.rows().slice(-1) }]);
@@ -175,7 +175,7 @@ describe('the further occasions of rare work', () => {
     ],
   );
 
-  it('say what was done, and how rare it is', () => {
+  it('are reported with what was done and on how few days', () => {
     const [later] = worded(laterOccasions, (cluster) => {
       every(cluster, 8 * aDay, 2, () => exportKey(cluster));
     });
@@ -243,12 +243,12 @@ describe('the reason why work is rare', () => {
   };
   const createKey = (client: SimulatedClient): number => client.makeSessionKey();
 
-  it('also mentions the routine that has the same verb', () => {
+  it('also mentions the account’s routine that does the same to another kind of key', () => {
     const usual = usualWorkIn((client) => client.deleteKey(createKey(client)));
     assert.equal(usual, 'deletes session keys, about once a day');
   });
 
-  it('otherwise mentions the most significant routine', () => {
+  it('mentions the most significant routine if none does the same kind of work', () => {
     const usual = usualWorkIn(
       (client) => {
         const key = createKey(client);

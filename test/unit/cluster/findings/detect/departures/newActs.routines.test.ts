@@ -20,7 +20,7 @@ describe('the first occasion of a routine', () => {
   // Leaves out the users of the set-up.
   const rules = { levels: { 'user-changed': 'low' } };
   cases(
-    'is low only in the first 14 days of the log',
+    'is rated low only in the first 14 days of the log',
     routineAfter,
     [
       [13.9, 'key-exported from-the-start'],
@@ -35,7 +35,7 @@ describe('a later occasion of rare work', () => {
   const importKey = (cluster: SimulatedCluster): unknown =>
     visit(cluster, user, (client) => client.makeTokenKey(opcodes.unwrapKey));
   cases(
-    'begins after a pause of an hour',
+    'is a separate finding after a pause of over an hour',
     (cluster, minutes) => every(cluster, minutes * 60, 2, () => exportKeys(cluster, [7], 77)),
     [
       [59, ''],
@@ -87,7 +87,7 @@ describe('a command that an account has never sent', () => {
       client.deleteKey(key);
     });
   cases(
-    'is found after five days of other work',
+    'is reported after five days of other work',
     (cluster, days) => {
       logInDaily(cluster, days);
       cluster.pass(aDay);
@@ -99,7 +99,7 @@ describe('a command that an account has never sent', () => {
     ],
   );
   cases(
-    'is not found if it becomes routine and began in the first 14 days',
+    'is not reported if it becomes routine and began in the first 14 days',
     (cluster, days) => {
       logInDaily(cluster, days);
       cluster.pass(aDay);
@@ -114,20 +114,20 @@ describe('a command that an account has never sent', () => {
     daily(cluster, days, () => visit(cluster, user, (client) => client.makeSessionKey()));
     makeKeys(cluster, keys);
   };
-  cases('includes ten persistent keys after five days of session keys', keepKeys, [
+  cases('is reported if it creates ten persistent keys after five days of session keys', keepKeys, [
     [[5, 9], ''],
     [[4, 10], ''],
     [[5, 10], 'unusual-command'],
   ]);
 });
 
-describe('a routine with a pattern of keys', () => {
+describe('a routine that always uses the same keys', () => {
   const cases = casesOf(outOfPattern);
   const wrapWith = (cluster: SimulatedCluster, keys: readonly number[]): void =>
     daily(cluster, keys.length, (day) => exportKeys(cluster, [7], keys[day]!));
   const usual = (days: number, key = 77): number[] => times(days, () => key);
   cases(
-    'may use a second wrapping key in its first 12 hours',
+    'is not reported for a second wrapping key in its first 12 hours',
     (cluster, hours) => {
       exportKeys(cluster, [7], 77);
       cluster.pass(hours * anHour);
@@ -139,7 +139,7 @@ describe('a routine with a pattern of keys', () => {
     ],
   );
   cases(
-    'may add a permanent second wrapping key in its first 14 days',
+    'is not reported for a lasting change of wrapping key in its first 14 days',
     (cluster, days) => wrapWith(cluster, [...usual(days), ...usual(8, 78)]),
     [
       [13, ''],
@@ -147,7 +147,7 @@ describe('a routine with a pattern of keys', () => {
     ],
   );
   cases(
-    'is rotating keys if its wrapping key changes a second time and stays for three days',
+    'is marked as a rotation if its wrapping key changes a second time and stays for three days',
     (cluster, days) => wrapWith(cluster, [...usual(15), ...usual(3, 78), ...usual(days, 79)]),
     [
       [2, 'key-exported, key-exported'],
@@ -155,7 +155,7 @@ describe('a routine with a pattern of keys', () => {
     ],
   );
   cases(
-    'is rotating keys if its exported key changes a second time and stays for three days',
+    'is marked as a rotation if its exported key changes a second time and stays for three days',
     (cluster, days) => {
       const keys = [...usual(15, 7), ...usual(3, 8), ...usual(days, 9)];
       daily(cluster, keys.length, (day) => exportKeys(cluster, [keys[day]!], 77));
@@ -166,7 +166,7 @@ describe('a routine with a pattern of keys', () => {
     ],
   );
   cases(
-    'loses that pattern if three of its few days bring a new wrapping key',
+    'is no longer reported for new wrapping keys if three of its ten days bring one',
     (cluster, count) =>
       wrapWith(cluster, [77, ...times(count, (index) => 80 + index), ...usual(6)]),
     [
@@ -175,7 +175,7 @@ describe('a routine with a pattern of keys', () => {
     ],
   );
   cases(
-    'keeps that pattern if four times as many days bring no new wrapping key',
+    'is still reported for new wrapping keys if four times as many days bring none',
     (cluster, days) => wrapWith(cluster, [77, 80, 81, 82, ...usual(days)]),
     [
       [11, ''],

@@ -24,7 +24,7 @@ describe('a new kind of command', () => {
     worded(newCommands, contextWith([batches(user, login, ...eachDay(20, 25)), ...work]));
 
   outcomes(
-    'is an export or import of session keys, or a known command that no rule covers',
+    'is reported if it exports or imports session keys, or is a known command that no rule covers',
     (act: Act) => found(batches(user, act, [30, 1])).length,
     [
       [exports, 1],
@@ -45,7 +45,7 @@ describe('a new kind of command', () => {
     ],
   );
 
-  it('is not found for an unknown sender', () => {
+  it('is not reported for an unknown sender', () => {
     const work = [
       batches(undefined, login, ...eachDay(20, 25)),
       batches(undefined, exports, [30, 1]),
@@ -62,7 +62,7 @@ describe('a new kind of command', () => {
     ],
   );
   outcomes(
-    'covers its first occasion, for a day at most',
+    'is reported with the commands of its first occasion, for a day at most',
     (minutes: number) => {
       const all = times(60, (index) => [30 + (index * minutes) / 1440, 1] as const);
       return found(batches(user, exports, ...all))[0]?.rows.length;
@@ -73,7 +73,7 @@ describe('a new kind of command', () => {
     ],
   );
 
-  it('says how long the account worked without it, and is excused by an exception for session keys', () => {
+  it('is reported with the days of work without it, and a session-keys exception covers it', () => {
     const { headline, why, question, measure, alsoExcusedBy } = only(newCommands, (cluster) => {
       logInDaily(cluster, 6);
       cluster.pass(600);
@@ -105,7 +105,7 @@ describe('an account that switches from session keys to persistent keys', () => 
   });
 
   cases(
-    'is still found if it also created a persistent key on its first day',
+    'is still reported if it also created a persistent key on its first day',
     (cluster, hours) => {
       useSessionKeys(cluster, 1);
       cluster.pass((hours - 24) * anHour);
@@ -119,7 +119,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     ],
   );
   cases(
-    'is also found if it imports its keys',
+    'is also reported if it imports its keys',
     (cluster, count) => {
       sendAs(cluster, user);
       daily(cluster, 5, (day) => {
@@ -131,7 +131,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     [[10, unusual]],
   );
   cases(
-    'must create ten within a week, without a pause of three days',
+    'is reported only if it creates ten within a week, without a pause of three days',
     (cluster, [batchCount, days]: readonly [number, number]) => {
       useSessionKeys(cluster);
       every(cluster, days * aDay, batchCount, () => makeKeys(cluster, 10 / batchCount));
@@ -144,7 +144,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     ],
   );
   cases(
-    'is not found if that becomes routine and began in the first 14 days',
+    'is not reported if that becomes routine and began in the first 14 days',
     (cluster, days) => {
       useSessionKeys(cluster, days);
       every(cluster, 4 * aDay, 3, () => makeKeys(cluster, 10));
@@ -155,7 +155,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     ],
   );
   cases(
-    'counts the keys of several days together, even if routines are tuned',
+    'is reported for the keys of several days together, even if routineSpan is shortened',
     (cluster, days) => {
       useSessionKeys(cluster, 16);
       daily(cluster, days, () => makeKeys(cluster, 5));
@@ -167,7 +167,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     { rules: { thresholds: { routineSpan: '1h' } } },
   );
   cases(
-    'is not found if it only copies older keys',
+    'is not reported if it only copies older keys',
     (cluster, count) => {
       useSessionKeys(cluster);
       visit(cluster, user, (client) => times(count, (index) => client.takeCopy(100 + index)));
@@ -175,7 +175,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     [[10, '']],
   );
   cases(
-    'is not found until the cluster has had a second HSM for five days',
+    'is not reported until the cluster has had a second HSM for five days',
     (cluster, days) => {
       for (const hsm of cluster.hsms.slice(1)) cluster.fail(hsm);
       useSessionKeys(cluster, 2);

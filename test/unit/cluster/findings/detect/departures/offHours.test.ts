@@ -43,7 +43,7 @@ describe('the finding for an unusual hour', () => {
     );
   });
 
-  it('counts the logins, and is a repeat of earlier findings of the same account', () => {
+  it('counts the logins, and uses the account’s activity as its repeat key', () => {
     const { question, measure, rows, activity, repeatKey } = evening(user, user);
     assert.deepEqual(measure, { unit: 'logins', measured: 2, usual: 0, days: 10 });
     assert.deepEqual(
@@ -101,7 +101,7 @@ describe('an occasion at an unusual hour', () => {
     assert.equal(rows.length, 1);
   });
 
-  it('is split by a reconnection', () => {
+  it('is split into two findings by a client’s reconnection after a restart', () => {
     const found = worded(unusualHours, (cluster) => {
       untilEvening(cluster);
       cluster.connect(cluster.hsms[0]).logIn(user);
@@ -156,7 +156,7 @@ describe('the usual hours of an account', () => {
     { rules: { thresholds: { setUpPeriod: '3d' } } },
   );
   cases(
-    'are known from 100 logins, even if the work is irregular',
+    'are learned after 100 logins, even if the work is irregular',
     (cluster, count) => {
       onDays(cluster, 10, (day) => {
         cluster.pass((day % 4) * anHour);

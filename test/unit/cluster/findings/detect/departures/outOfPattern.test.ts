@@ -22,7 +22,7 @@ describe('a key other than the one that a routine always uses', () => {
   const usual = (days: number, key = 7): number[] => times(days, () => key);
 
   cases(
-    'is found for exports and shares, but not for copies',
+    'is reported for exports and shares, but not for copies',
     (cluster, opcode: keyof typeof opcodes) => workOn(cluster, opcode, [...usual(8), 8]),
     [
       ['wrapKey', 'key-exported'],
@@ -31,7 +31,7 @@ describe('a key other than the one that a routine always uses', () => {
     ],
   );
   cases(
-    'is not found for commands that create or delete a key',
+    'is not reported for commands that create or delete a key',
     (cluster, opcode: keyof typeof opcodes) => {
       const keys = makeKeys(cluster, 1);
       sendAs(cluster, user);
@@ -44,7 +44,7 @@ describe('a key other than the one that a routine always uses', () => {
     ],
   );
   cases(
-    'is not found if the routine used it before a pause',
+    'is not reported if the routine used it before a pause',
     (cluster, last) => workOn(cluster, 'wrapKey', [7, ...usual(15, 8), last]),
     [
       [7, ''],
@@ -52,7 +52,7 @@ describe('a key other than the one that a routine always uses', () => {
     ],
   );
   cases(
-    'is not found for a command that names no key',
+    'is not reported for a command that names no key',
     (cluster, last) => workOn(cluster, 'shareObject', [...usual(8), last]),
     [[0, '']],
   );
@@ -89,7 +89,7 @@ describe('a key that is older than those of a routine', () => {
   };
 
   cases(
-    'is found only after 30 earlier keys if some of those were over a day old',
+    'is reported only after 30 earlier keys if some of those were over a day old',
     (cluster, count) => {
       removeTwoDaysOld(cluster, count);
       removeAfter(cluster, 7);
@@ -100,7 +100,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'must be three times as old as the oldest earlier key',
+    'is reported only if it is three times as old as the oldest earlier key',
     (cluster, days) => {
       removeTwoDaysOld(cluster, 30);
       removeAfter(cluster, days);
@@ -111,7 +111,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'is found only after three earlier days of work',
+    'is reported only after three earlier days of work',
     (cluster, days) => {
       daily(cluster, days, () => removeNew(cluster, 5));
       removeAfter(cluster, 8);
@@ -122,7 +122,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
 
-  it('is called the first key if others were deleted with it', () => {
+  it('is called “the first key” in the reason if others were deleted with it', () => {
     const { why } = only(outOfPattern, (cluster) => {
       removeTwoDaysOld(cluster, 30);
       const keys = makeKeys(cluster, 2);
@@ -152,11 +152,11 @@ describe('a key that is older than those of a routine', () => {
     daily(cluster, after, () => removeNew(cluster, 2));
     every(cluster, 4 * aDay, count, (index) => remove(cluster, old[index]!));
   };
-  cases('is found each time until that is routine, and then only the first time', removeOld, [
+  cases('is reported each time until that is routine, and then only the first time', removeOld, [
     [[8, 2], `${deleted}, ${deleted}`],
     [[13, 3], deleted],
   ]);
-  cases('is low if that became routine and began in the first 14 days', removeOld, [
+  cases('is rated low if that became routine and began in the first 14 days', removeOld, [
     [[11, 3], 'key-deleted from-the-start'],
   ]);
 
@@ -170,7 +170,7 @@ describe('a key that is older than those of a routine', () => {
     return keys;
   };
   cases(
-    'is not found if the routine has worked on it before',
+    'is not reported if the routine has worked on it before',
     (cluster, isKnown) => {
       const other = makeKeys(cluster, 1);
       const keys = exportNew(cluster, 10);
@@ -182,7 +182,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'is found only after ten different keys, however often each was exported',
+    'is reported only after ten different keys, however often each was exported',
     (cluster, days) => {
       const other = makeKeys(cluster, 1);
       exportNew(cluster, days, 2);
@@ -194,7 +194,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'is found only after ten keys whose creation is in the log',
+    'is reported only after ten keys whose creation is in the log',
     (cluster, days) => {
       expire(cluster);
       const other = makeKeys(cluster, 1);
@@ -208,7 +208,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'is not looked for among session keys',
+    'is not reported if it is a session key',
     (cluster, days) => {
       const client = cluster.connect(cluster.hsms[0]).logIn(user);
       const old = client.makeSessionKey();

@@ -69,7 +69,7 @@ describe('the finding for another wrapping key', () => {
     ],
   );
 
-  it('says so if the log does not show the key', () => {
+  it('says that the log does not show the wrapping key if no event names it', () => {
     assert.match(
       oddOne([...usual(8), 'unnamed']).why,
       /^The log does not show its wrapping key, .* used\. All 8 earlier exports were/,
@@ -117,16 +117,16 @@ describe('the finding for another wrapping key', () => {
 });
 
 describe('another wrapping key', () => {
-  cases('is not found until the exports are routine', wrapDaily, [
+  cases('is not reported until the exports are routine', wrapDaily, [
     [[...usual(6), 78], ''],
     [[...usual(7), 78], exported],
   ]);
-  cases('is not assumed if the event that names the key may be missing', wrapDaily, [
+  cases('is not reported if the event that names the key may be missing', wrapDaily, [
     [[...usual(8), 'lost'], ''],
     [[...usual(8), 'unnamed'], exported],
   ]);
   cases(
-    'is not assumed for an export in the last two seconds of the log',
+    'is not reported for an export in the last two seconds of the log',
     (cluster, seconds) => {
       wrapDaily(cluster, usual(8));
       sendAs(cluster, user);
@@ -142,7 +142,7 @@ describe('another wrapping key', () => {
     ],
   );
   cases(
-    'is not assumed if events are missing within two seconds of the export',
+    'is not reported if events are missing within two seconds of the export',
     (cluster, seconds) => {
       wrapDaily(cluster, usual(8));
       sendAs(cluster, user);
@@ -192,7 +192,7 @@ describe('another wrapping key', () => {
     ],
   );
   cases(
-    'stays a finding if it follows five days with one key, however many new keys come after it',
+    'is still reported after five days with one key, however many new keys follow',
     (cluster, days) => wrapDaily(cluster, [...usual(days), ...times(6, (index) => 80 + index)]),
     [
       [4, ''],
@@ -202,12 +202,12 @@ describe('another wrapping key', () => {
     ],
   );
   cases(
-    'is found for persistent keys even if every run uses a new one',
+    'is reported for persistent keys even if every run uses a new one',
     (cluster, count) => every(cluster, 4 * aDay, count, (index) => wrap(cluster, 77 + index)),
     [[3, `${exported}, ${exported}`]],
   );
   cases(
-    'is found for persistent keys even if the log shows no sender',
+    'is reported for persistent keys even if the log shows no sender',
     (cluster, last) => {
       const send = senderOn(cluster, 0);
       daily(cluster, 9, (day) => {
@@ -253,7 +253,7 @@ describe('another wrapping key for session keys', () => {
     visit(cluster, 'signing_app', (client) => client.makeTokenKey(opcode));
 
   cases(
-    'is low for fewer than ten exports',
+    'is rated low for fewer than ten exports',
     (cluster, count) => {
       routine(cluster);
       exportWith(
@@ -267,7 +267,7 @@ describe('another wrapping key for session keys', () => {
     ],
   );
   cases(
-    'is not low if one of the keys was imported',
+    'is not rated low if one of the keys was imported',
     (cluster, isImported) => {
       routine(cluster);
       exportWith(cluster, [78, makeKey(cluster, isImported ? opcodes.unwrapKey : undefined)]);
@@ -303,7 +303,7 @@ describe('another wrapping key for session keys', () => {
     [[500, rotation]],
   );
   cases(
-    'is not found if the log does not even show a connection',
+    'is not reported if the log does not even show a connection',
     (cluster, isKnown) => {
       if (isKnown) sendAs(cluster, user);
       const send = senderOn(cluster, isKnown ? cluster.hsms[0]!.handle(900, 3) : 0);
@@ -320,7 +320,7 @@ describe('another wrapping key for session keys', () => {
     ],
   );
   cases(
-    'is found only if at least one day brought no new wrapping key',
+    'is reported only if at least one day brought no new wrapping key',
     (cluster, keys: readonly number[]) =>
       every(cluster, 4 * aDay, keys.length, (index) => exportWith(cluster, [keys[index]!])),
     [
@@ -329,7 +329,7 @@ describe('another wrapping key for session keys', () => {
     ],
   );
 
-  it('is found for a family whose accounts always generate their own', () => {
+  it('is reported for a family of accounts that always generate their own wrapping key', () => {
     const { why } = only(outOfPattern, (cluster) =>
       dailyJobs(cluster, 9, (client, day) =>
         exportNew(client, day < 8 ? client.makeTokenKey() : 77),

@@ -50,7 +50,7 @@ describe('the finding for an account that returns', () => {
     ],
   );
 
-  it('has the login, and compares the silence with the longest earlier pause', () => {
+  it('cites the login, and compares the silence with the longest earlier pause', () => {
     const { question, activity, rows, measure } = only(returningAccounts, (cluster) => {
       visit(cluster, user);
       cluster.pass(2 * aDay);
@@ -70,7 +70,7 @@ describe('the finding for an account that returns', () => {
 
 describe('the silence of an account', () => {
   cases(
-    'is not broken by commands that fail',
+    'is not ended by commands that fail',
     (cluster, fails) => {
       sendAs(cluster, user);
       cluster.pass(20 * aDay);
@@ -105,7 +105,7 @@ describe('the silence of an account', () => {
     ],
   );
   cases(
-    'begins with the last logout whose login is not in the log',
+    'is measured from the last logout, even if its login is not in the log',
     (cluster, days: readonly [older: number, lost: number]) => {
       const logIn = () => cluster.connect(cluster.hsms[0]).logIn(user);
       const older = logIn();
@@ -203,7 +203,7 @@ describe('an account that may rarely be needed', () => {
   const afterLogins = (cluster: SimulatedCluster, count: number, apart: number, name = user) =>
     every(cluster, apart * aDay, count, () => visit(cluster, name));
   cases(
-    'is ignored for 30 days, and is low after that',
+    'is not reported for up to 30 days of silence, and is rated low after that',
     (cluster, days) => {
       visit(cluster, admin);
       comeBack(cluster, days, admin);
@@ -236,7 +236,7 @@ describe('an account that may rarely be needed', () => {
     ],
   );
   cases(
-    'is low at any hour until the admins have worked on five days',
+    'is rated low at any hour until the admins have worked on five days',
     (cluster, days) => {
       // The set-up is their first day.
       logInDaily(cluster, days - 1, 'admin');
@@ -261,7 +261,7 @@ describe('an account that may rarely be needed', () => {
     ],
   );
   cases(
-    'must log in on three days to show that long pauses are normal for it',
+    'is rated low once it has logged in on three days with long pauses between them',
     (cluster, count) => {
       logInDaily(cluster, 3);
       cluster.pass(35 * aDay);
@@ -273,7 +273,7 @@ describe('an account that may rarely be needed', () => {
     ],
   );
   cases(
-    'is assumed from a single earlier day only if older logins may have expired',
+    'is not reported after a single earlier day of logins if older logins may have expired',
     (cluster, [hasExpired, days]: readonly [boolean, number]) => {
       if (hasExpired) expire(cluster);
       logInDaily(cluster, days);

@@ -19,7 +19,7 @@ const stretch = (from: number, to: number) => ({ from: onHour(from), to: onHour(
 describe('a silence', () => {
   const job = (): Activity => workAt(user, [0, 100]);
   outcomes(
-    'is explained by a time without events only if that covers most of it',
+    'is explained by a gap in the log only if the gap covers most of it',
     (unseen: readonly (readonly [number, number])[]) =>
       isExplained(
         job(),
@@ -160,7 +160,7 @@ describe('a handover to another account', () => {
   const successor = (delay: number, hours: number, verb?: 'export'): Activity =>
     workAt('signing_app', steadily(last + delay, last + hours), verb);
   outcomes(
-    'begins within an hour of the last work',
+    'is recognised only if the new account begins within an hour of the last work',
     (delay: number) => isTakenOver(48, successor(delay, 48)),
     [
       [0.9, true],
@@ -168,7 +168,7 @@ describe('a handover to another account', () => {
     ],
   );
   outcomes(
-    'must have lasted for over a day',
+    'is recognised only after it has lasted for over a day',
     (hours: number) => isTakenOver(hours, successor(0, hours)),
     [
       [23, false],
@@ -176,7 +176,7 @@ describe('a handover to another account', () => {
     ],
   );
   outcomes(
-    'is judged by its first week',
+    'is recognised if the new account works for the first week, but not for just three days',
     (days: number) => isTakenOver(30 * 24, successor(0, days * 24)),
     [
       [3, false],
@@ -184,7 +184,7 @@ describe('a handover to another account', () => {
     ],
   );
   outcomes(
-    'covers every kind of work that stopped',
+    'is recognised only if the new account takes over every kind of work that stopped',
     (exportsToo: boolean) =>
       isTakenOver(
         48,
@@ -246,7 +246,7 @@ describe('a holiday', () => {
     ],
   );
   outcomes(
-    'lasts at least four hours',
+    'is assumed only for a pause of at least four hours',
     (hours: number) =>
       isHoliday(
         without(weeks(steadily(9, 17, 30)), 10, 9.5 + hours),
@@ -258,7 +258,7 @@ describe('a holiday', () => {
     ],
   );
   outcomes(
-    'does not begin in the middle of work at full pace',
+    'is not assumed if the pause begins in the middle of steady work',
     (morning: readonly number[]) =>
       isHoliday([...without(office), ...morning.map((one) => holiday + one)]),
     [
@@ -267,7 +267,7 @@ describe('a holiday', () => {
     ],
   );
   outcomes(
-    'does not end in the middle of work at full pace',
+    'is not assumed if the pause ends in the middle of steady work',
     (afternoon: readonly number[]) =>
       isHoliday([...without(office), ...afternoon.map((one) => holiday + one)]),
     [
@@ -307,7 +307,7 @@ describe('a holiday', () => {
     });
 });
 
-describe('the first weekend of a schedule', () => {
+describe('the first pause of a daily job', () => {
   /** Whether a pause is a rest, for a daily job that does not run on some days. */
   const isRest = ([from, to, ...idle]: readonly [number, number, ...number[]]): boolean => {
     const days = times(35, (day) => day).filter(
@@ -319,15 +319,15 @@ describe('the first weekend of a schedule', () => {
     );
     return isFirstRest(job, stretch(24 * from, 24 * to), hourUsecs);
   };
-  outcomes('must recur a week later', isRest, [
+  outcomes('counts as a weekend only if it recurs a week later', isRest, [
     [[4, 7, 12, 13], true],
     [[4, 7, 12], false],
   ]);
-  outcomes('is in the first week', isRest, [
+  outcomes('counts as a weekend only if it is in the first week', isRest, [
     [[6, 9, 14, 15], true],
     [[8, 11, 16, 17], false],
   ]);
-  outcomes('is shorter than a week', isRest, [
+  outcomes('counts as a weekend only if it is shorter than a week', isRest, [
     [[4, 10, 12, 13, 14, 15, 16], true],
     [[4, 11, 12, 13, 14, 15, 16, 17], false],
   ]);

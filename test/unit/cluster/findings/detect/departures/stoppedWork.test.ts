@@ -15,7 +15,7 @@ describe('a daily job that stops', () => {
     logInDaily(cluster, 21);
     cluster.pass(days * aDay);
   };
-  cases('is found once it has missed two runs', stop, [
+  cases('is reported once it has missed two runs', stop, [
     [1.9, ''],
     [2.9, ongoing],
   ]);
@@ -24,7 +24,7 @@ describe('a daily job that stops', () => {
     [8.5, over],
   ]);
   cases(
-    'is over once it runs again',
+    'is reported as no longer ongoing once it runs again',
     (cluster, days) => {
       stop(cluster, days);
       visit(cluster, user);
@@ -59,7 +59,7 @@ describe('a daily job that stops', () => {
     ],
   );
   cases(
-    'is low and not ongoing if another account does the work at a similar rate',
+    'is rated low and not ongoing if another account does the work at a similar rate',
     (cluster, runs) => {
       stop(cluster, 0);
       every(cluster, (6 * aDay) / (runs - 1), runs, () => visit(cluster, 'signing_app'));
@@ -78,7 +78,7 @@ describe('an account that is always logged in', () => {
     cluster.pass(minutes * 60);
   };
   cases(
-    'is reported after an hour without a login',
+    'is reported once it has been logged out for an hour',
     (cluster, minutes) => leave(cluster, 6, minutes),
     [
       [58, ''],
@@ -94,7 +94,7 @@ describe('an account that is always logged in', () => {
     ],
   );
   cases(
-    'must be away five times as long as its longest earlier absence',
+    'is reported only if it is away five times as long as its longest earlier absence',
     (cluster, minutes) => {
       leave(cluster, 1, 15);
       leave(cluster, 5, minutes);
@@ -182,13 +182,13 @@ describe('steady work that stops', () => {
     ],
   );
 
-  it('is found again if it stops at the same time on the next days', () => {
+  it('is reported again if it stops at the same time on the next days', () => {
     const hours = steadily(0, last + 72).filter((one) => one < last || one % 24 > 5);
     assert.equal(silences(last + 72, workAt(user, hours)).length, 3);
   });
 
   outcomes(
-    'must be silent for 20 minutes, however busy it was',
+    'is reported only after 20 minutes of silence, however busy it was',
     (minutes: number) => {
       const hours = times(8, (day) => steadily(24 * day, 24 * day + 1, 0.25)).flat();
       const before = hours.filter((one) => one <= 7 * 24 + 0.25);
@@ -328,12 +328,12 @@ describe('clients that lose their connections', () => {
     [{ isBack: true, others: [] }, 'payments_app was not logged in for 2 hours'],
   ]);
 
-  it('get advice about the network only if all are cut off', () => {
+  it('get advice about the network only if all of them are disconnected', () => {
     assert.match(outage().advice ?? '', /security groups/);
     assert.equal(outage({ others: [] }).advice, undefined);
   });
 
-  it('are compared with the days on which they were always logged in', () => {
+  it('are reported with the number of days on which they were always logged in', () => {
     assert.equal(outage().why, 'In the 6 days before, it was normally logged in all the time.');
   });
 

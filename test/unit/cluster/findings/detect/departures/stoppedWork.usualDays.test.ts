@@ -27,7 +27,7 @@ describe('the schedule of a weekly job', () => {
     ],
   );
   outcomes(
-    'allows one long break as well as two early runs',
+    'is still recognised with two early runs and one long break, but not with two breaks',
     (rests: readonly number[]) => isOverdue([1, 1, ...rests, ...steady(9)]),
     [
       [[35], true],
@@ -35,7 +35,7 @@ describe('the schedule of a weekly job', () => {
     ],
   );
   outcomes(
-    'becomes more tolerant after missed runs, but not after longer outages',
+    'waits longer to report the job after earlier missed runs, but not after long outages',
     (slips: readonly number[]) => isOverdue([...slips, ...steady(20)]),
     [
       [[14, 14], false],
@@ -55,7 +55,7 @@ describe('a morning without the usual work', () => {
   };
 
   outcomes(
-    'is reported only if a typical day has at least 20 acts',
+    'is reported only if a typical day has at least 20 commands',
     (count: number) => isMissedAfter(6, () => count),
     [
       [19, false],
@@ -63,7 +63,7 @@ describe('a morning without the usual work', () => {
     ],
   );
   outcomes(
-    'is judged by the same day of the week once the log has one',
+    'is compared with the same day of the week once the log has one',
     ([same, others]: readonly [number, number]) =>
       isMissedAfter(14, (ago) => (ago % 7 === 0 ? same : others)),
     [

@@ -29,11 +29,11 @@ describe('the usual work for a quiet time of day', () => {
   const without = (days: number, ...quiet: number[]): number[] =>
     last(days).filter((ago) => !quiet.includes(ago));
 
-  it('gives the number of acts on other days, and when the first was due', () => {
+  it('gives the number of commands on other days, and when the first was due', () => {
     assert.deepEqual(usualOn(last(8)), { count: 2, due: at(1), days: 8 });
   });
 
-  it('needs five other days', () => {
+  it('is measured only if there are five other days to compare with', () => {
     assert.deepEqual(
       [4, 5].map((days) => usualOn(last(days))?.days),
       [undefined, 5],
@@ -52,26 +52,26 @@ describe('the usual work for a quiet time of day', () => {
     );
   });
 
-  it('must occur on 90% of the days', () => {
+  it('is measured only if it occurs on 90% of the days', () => {
     assert.deepEqual(
       [without(20, 2, 3), without(20, 2, 3, 4)].map((days) => usualOn(days)?.days),
       [20, undefined],
     );
   });
 
-  it('must occur on the same day of the week', () => {
+  it('is measured only if it also occurs on the same day of the week', () => {
     assert.deepEqual(
       [without(20, 13), without(20, 14)].map((days) => usualOn(days)?.days),
       [20, undefined],
     );
   });
 
-  it('leaves out earlier silences', () => {
+  it('skips the days on which an earlier silence covered that time', () => {
     const excluded = [{ from: at(-24 * 14), to: at(-24 * 14 + 3) }];
     assert.equal(usualOn(without(20, 14), { excluded })?.days, 19);
   });
 
-  it('leaves out up to three days off a week', () => {
+  it('skips up to three regular days off a week', () => {
     const resting = (count: number) =>
       usualOn(last(14).filter((ago) => ago % 7 === 0 || ago % 7 > count))?.days;
     assert.deepEqual([3, 4].map(resting), [8, undefined]);
@@ -87,7 +87,7 @@ describe('the usual work for a quiet time of day', () => {
     );
   });
 
-  it('counts acts that are close together as one', () => {
+  it('counts commands that are close together as one', () => {
     assert.deepEqual(
       [hourUsecs, hourUsecs + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
       [2, undefined],
@@ -138,7 +138,7 @@ describe('a surge within a one-hour window', () => {
     return atOnce(findSurges(Float64Array.from(acts), undefined, all, quietContext()));
   }
 
-  it('leaves out an act that is exactly one window earlier', () => {
+  it('does not count a command that is exactly one window earlier', () => {
     const withLast = (time: number): number => surges([...batch(0, 9), time]).length;
     assert.deepEqual([at(1) - 1, at(1)].map(withLast), [1, 0]);
   });

@@ -17,12 +17,12 @@ describe('a short-lived user', () => {
       cluster.pass(hours * anHour);
       client.deleteUser('temporary');
     });
-  cases('is one that is deleted within a day', live, [
+  cases('is reported if it is deleted within a day', live, [
     [23.9, 'short-lived-user'],
     [24.1, ''],
   ]);
   cases(
-    'is low if it is deleted during the set-up',
+    'is rated low if it is deleted during the set-up',
     (cluster, hours) => {
       cluster.pass(20 * anHour);
       live(cluster, hours);
@@ -46,7 +46,7 @@ describe('a login of a deleted user', () => {
     for (const hsm of cluster.hsms) hsm.users.add(user);
     visit(cluster, user);
   };
-  cases('is found unless the user was created again', logInAgain, [
+  cases('is reported unless the user was created again', logInAgain, [
     [true, ''],
     [false, 'deleted-user-login'],
   ]);

@@ -100,11 +100,11 @@ describe('a user who existed only briefly', () => {
     );
   });
 
-  it('is a habit of the admin who created it', () => {
+  it('has the admin who created it as its repeat key', () => {
     assert.equal(found([create(100), remove(700, 'bob', 2)])[0]?.repeatKey, 'admin');
   });
 
-  it('is a habit of its family, if an admin keeps creating such users', () => {
+  it('has its family of accounts as its repeat key if an admin keeps creating such users', () => {
     const script = times(8, (day) => {
       const [at, name] = [100 + day * aDay, `job_${day}`];
       return [create(at, name), `${at + 10} a ${day + 3}.1 LOGIN ${name}`, remove(at + 600, name)];
@@ -184,11 +184,11 @@ describe('a login after its user was deleted', () => {
   });
 });
 
-describe('a change of control', () => {
+describe('a change to admins or to the quorum', () => {
   const found = (script: Script, rules = {}) =>
     worded(changesOfControl, contextFor([admins, ...script], { rules }));
 
-  it('is found on every occasion, even as a routine', () => {
+  it('is reported on every occasion, even as a routine', () => {
     const resets = [100, 200, 2 * anHour, 4 * aDay, 8 * aDay].map(
       (at) => `${at} a 1.1 CHANGE_PSWD admin2`,
     );
@@ -198,14 +198,14 @@ describe('a change of control', () => {
     );
   });
 
-  it('includes a change to the quorum', () => {
+  it('is reported as quorum-changed for SET_M_VALUE', () => {
     assert.deepEqual(
       found(['100 a 1.1 SET_M_VALUE']).map(({ rule }) => rule),
       ['quorum-changed'],
     );
   });
 
-  it('says what was done and how rare that is', () => {
+  it('is reported with what was done and how rare that is', () => {
     const [one] = found([remove(100, 'admin2'), `${8 * aDay} a 1.1 LOGOUT`]);
     assert.deepEqual(
       [one?.sentence, one?.why],

@@ -41,7 +41,7 @@ describe('a restart', () => {
     ],
   );
 
-  it('is a recorded fact, shown at the first event after it', () => {
+  it('is marked as recorded, and points to the first event after it', () => {
     const verdict = verdictFor([onEach('a', 0), restart(5000)]);
     const [one] = findingsOf('hsm-restarted', verdict);
     assert.deepEqual(
@@ -51,7 +51,7 @@ describe('a restart', () => {
     assert.equal(one?.plain.isCircumstantial, true);
   });
 
-  it('belongs to its HSM, and shares a cause with the restarts of the next twelve hours', () => {
+  it('is grouped by its HSM, and shares a cause with the restarts of the next twelve hours', () => {
     const [{ joins, repeatKey, cause, mergeKey, why } = assert.fail()] = turns([
       restart(5000),
       restart(5100),
@@ -70,7 +70,7 @@ describe('a restart', () => {
   });
 
   outcomes(
-    'is low only if every restart of the occasion is in the HSM’s first hour',
+    'is rated low only if every restart of the occasion is in the HSM’s first hour',
     (seconds: readonly number[]) => turns(seconds.map((at) => restart(at))).map(isLowered),
     [
       [[3000, 3599], [true]],
@@ -79,7 +79,7 @@ describe('a restart', () => {
   );
 
   outcomes(
-    'is not low at the start of a log whose beginning has expired, unless only a part is loaded',
+    'is not rated low at the start of a log whose beginning has expired, unless only a part is loaded',
     (isPart: boolean) => turns(['-1 a 0.0 -', restart(100)], { isPart }).map(isLowered),
     [
       [false, [false]],
@@ -88,7 +88,7 @@ describe('a restart', () => {
   );
 
   outcomes(
-    'is found only within the audited period',
+    'is reported only within the audited period',
     (to: number) => turns([restart(5000)], { to: second(to) }).length,
     [
       [5000, 0],
@@ -98,7 +98,7 @@ describe('a restart', () => {
 });
 
 describe('a restore', () => {
-  it('of an HSM that is over an hour old belongs to that HSM', () => {
+  it('of an HSM that is over an hour old is reported as a restore, and grouped by that HSM', () => {
     assert.deepEqual(
       turns([restore(3000), restore(3600)]).map(({ sentence, joins, repeatKey, why }) => [
         sentence,
@@ -110,7 +110,7 @@ describe('a restore', () => {
     );
   });
 
-  it('of a new HSM is described as joining, and is one habit for all new HSMs', () => {
+  it('of a new HSM is described as joining, with the same repeat key for all new HSMs', () => {
     const [one, other] = turns([restore(5000, 'b'), restore(9000, 'c')]);
     assert.deepEqual(
       [one?.sentence, one?.why, one?.joins],
@@ -139,7 +139,7 @@ describe('a clock that goes back', () => {
   const jumps = (...seconds: readonly number[]) => worded(jumpingClocks, contextWith(...seconds));
 
   outcomes(
-    'is found if it jumps by at least a minute',
+    'is reported if it jumps by at least a minute',
     (by: number) => jumps(1000, 1000 - by).length,
     [
       [59, 0],
@@ -147,7 +147,7 @@ describe('a clock that goes back', () => {
     ],
   );
 
-  it('says by how much', () => {
+  it('is reported with the size of the jump', () => {
     assert.equal(
       jumps(1000, 700)[0]?.sentence,
       'The clock of hsm-aaaaaaaaaaa went back by 5 minutes.',
@@ -180,7 +180,7 @@ describe('a shortage of HSMs', () => {
   const told = (script: Script) => found(script).map(({ sentence, why }) => `${sentence} ${why}`);
   const oneLeft: Script = [onEach('ab', 0), end('b', 10_000), onEach('a', 17_200)];
 
-  it('says that one HSM is a risk', () => {
+  it('says that a single failure stops all work if only one HSM is left', () => {
     assert.deepEqual(told(oneLeft), [
       'The cluster has only one HSM left, after hsm-bbbbbbbbbbb ended. Before that, the logs show 2 HSMs at once. With only one, a single failure stops all work.',
     ]);
@@ -217,7 +217,7 @@ describe('a shortage of HSMs', () => {
   });
 
   outcomes(
-    'is found after exactly an hour with only one HSM',
+    'is reported after exactly an hour with only one HSM',
     (length: number) => found([onEach('ab', 0), end('b', 100), onEach('c', 100 + length)]).length,
     [
       [3599, 0],
@@ -243,7 +243,7 @@ describe('a shortage of HSMs', () => {
   });
 
   outcomes(
-    'is ongoing once the cluster has been empty for as long as its longest earlier empty time',
+    'is ongoing once the cluster has been without an HSM for as long as ever before',
     (length: number) => {
       const script = [
         onEach('a', 0),

@@ -62,7 +62,7 @@ describe('a clock that jumps', () => {
   });
 
   for (const seconds of [20, 180, -180, 5 * anHour, 3 * aDay]) {
-    it(`is not inferred from a shift of ${seconds} s, which loses no key or sender`, () => {
+    it(`is not inferred from a shift of ${seconds} s, and keys and senders are still matched`, () => {
       for (const [hsm, logs] of [
         [first, events],
         [third, events],
@@ -79,7 +79,7 @@ describe('a clock that jumps', () => {
     });
   }
 
-  it('does not make the logins of its HSM look as if the others lacked them', () => {
+  it('does not cause a finding that the other HSMs lack its logins', () => {
     assert.deepEqual(alarms(verdictOn(shifted(events, second, 180, before[20]))), []);
   });
 
@@ -95,7 +95,7 @@ describe('a clock that jumps', () => {
     assert.deepEqual(clockSentences(verdictOn(lacking)), []);
   });
 
-  it('leaves every event at its printed time', () => {
+  it('does not change the time of the HSM’s last event', () => {
     const logs = recordLogs(shifted(events, second, 180, before[20]));
     const record = new ClusterRecord(logs);
     assert.equal(record.hsms[1]?.last, logs[1]?.table.time(logs[1].table.length - 1));

@@ -31,7 +31,7 @@ const found = (script: Script, scope?: ScriptScope) =>
 
 describe('missing events', () => {
   outcomes(
-    'are named by their sequence numbers',
+    'are reported with their sequence numbers',
     (count: number) => found([missing('a', 100, count)])[0]?.sentence,
     [
       [1, '1 event is missing from the log of hsm-aaaaaaaaaaa (sequence 0x1), within 60 seconds.'],
@@ -53,7 +53,7 @@ describe('missing events', () => {
     assert.deepEqual(one.cause, { key: 'gap', until: second(700) });
   });
 
-  it('are a finding for each HSM, and a habit only of that HSM', () => {
+  it('give one finding for each HSM, with that HSM as its repeat key', () => {
     assert.deepEqual(
       found([missing('a', 100), missing('b', 110)]).map(({ repeatKey, joins }) => [
         repeatKey,
@@ -75,7 +75,7 @@ describe('missing events', () => {
     );
   });
 
-  it('are a recorded fact, shown at the event before the gap', () => {
+  it('are marked as recorded, and point to the event before the gap', () => {
     const verdict = verdictFor([missing('a', 100)]);
     const [one] = findingsOf('events-missing', verdict);
     assert.deepEqual(
@@ -94,7 +94,7 @@ describe('missing events', () => {
   });
 
   outcomes(
-    'are found if the gap begins within the audited period, even if it ends later',
+    'are reported if the gap begins within the audited period, even if it ends later',
     (to: number) => found([missing('a', 100)], { to: second(to) }).length,
     [
       [100, 0],
@@ -131,7 +131,7 @@ describe('missing events', () => {
     ],
   );
 
-  it('are not looked for in a log that mixes several HSMs', () => {
+  it('are not checked in a log that mixes several HSMs', () => {
     const verdict = verdictFor([missing('a', 100), missing('b', 110)], { isMixed: true });
     assert.equal(
       untested('events-missing', verdict),
@@ -140,11 +140,11 @@ describe('missing events', () => {
   });
 });
 
-describe('the gaps of guessed HSMs', () => {
+describe('gaps in a log whose HSMs are guessed from session handles', () => {
   const script = [missing('a', 100, 2), missing('b', 100), onEach('ab', 200), missing('a', 90_000)];
   const guessed = (rules = {}) => verdictFor(script, { isGuessed: true, rules });
 
-  it('are one minor change that blames nobody', () => {
+  it('are one low finding that says the log may be an excerpt', () => {
     const { incidents, changes } = guessed();
     assert.deepEqual(incidents, []);
     assert.deepEqual(
@@ -168,7 +168,7 @@ describe('the gaps of guessed HSMs', () => {
     assert.equal(decideGate(guessed({ exceptions }), 'low'), 'pass');
   });
 
-  it('stay one minor change whatever else was reviewed', () => {
+  it('stay one low finding if the rules file has reviews of other incidents', () => {
     const reviews = [
       { incident: '20260302-080000-0000', findings: 2, reason: 'Planned' },
       {
@@ -193,7 +193,7 @@ describe('the gaps of guessed HSMs', () => {
     assert.equal(decideGate(excepted('all 0xa', 'other 0xb'), 'high'), 'fail');
   });
 
-  it('stay closed by the reviews that version 0.3.0 wrote, and later gaps do not', () => {
+  it('stay closed by the reviews that version 0.3.0 wrote, but only if each gap has one', () => {
     const reviews = [
       {
         incident: '20260302-080140-17e0',
@@ -216,7 +216,7 @@ describe('the gaps of guessed HSMs', () => {
 });
 
 describe('the row for a gap or a silence', () => {
-  it('has an HSM and a sender for exceptions to test', () => {
+  it('has the columns “hsm” and “by” for exceptions to match', () => {
     const row = buildAbsenceRow({ time: 1, last: 2, hsm: 'hsm-a', by: 'bob' }, []);
     assert.deepEqual(
       ['hsm', 'by', 'user'].map((column) => row.value(column)),

@@ -31,7 +31,7 @@ const rulesOf = (all: readonly { rule: string }[]): string => all.map(({ rule })
 const off = (id: string) => ({ levels: { [id]: 'off' } });
 
 describe('a refusal', () => {
-  it('has a user, an HSM and a role for exceptions to test', () => {
+  it('has the columns “user”, “hsm” and “role” for exceptions to match', () => {
     const [row]: readonly FactRow[] = found(refused('bob', 100, 5))[0]?.rows ?? [];
     assert.deepEqual(
       ['user', 'hsm', 'role', 'key'].map((column) => row?.value(column)),
@@ -97,13 +97,13 @@ describe('the text for refused logins', () => {
     assert.equal(spray.describe(spray.rows.slice(0, 1)).headline, 'namea was refused once');
   });
 
-  it('gives their share of all refusals', () => {
+  it('says what share of all refusals they are', () => {
     const own = refused('bob', 100, 5);
     assert.match(String(found(own)[0]?.why), /^These 5 are the only refused logins in [^.]*\.$/);
     assert.match(String(found(own, refused('eve', 200, 2))[0]?.why), /^These are 5 of the 7 /);
   });
 
-  it('counts in that total a refusal by one HSM of a login that another accepted', () => {
+  it('includes in the total of refusals a login that only one HSM refused', () => {
     const partial = ['200 a 4.1 LOGIN eve', '200 b 4.1 LOGIN eve !162'];
     assert.match(String(found(refused('bob', 100, 5), partial)[0]?.why), /^These are 5 of the 6 /);
   });
@@ -172,7 +172,7 @@ describe('refusals after a change of the password', () => {
     ]);
   });
 
-  it('are not explained by the cluster’s activation', () => {
+  it('are not reported as old-password if the change was the cluster’s activation', () => {
     const soon: Scenario = (cluster) => {
       cluster.now -= BigInt((2 * aDay - 10) * 1e6);
       guess(cluster, 'admin', 5);
@@ -238,7 +238,7 @@ describe('a spray', () => {
   const others = ['cy', 'di', 'ed', 'flo'].map((name, at) => refused(name, 200 + at, 1));
   const spray = [refused('bob', 100, 5), ...others];
 
-  it('includes the guesses at one name, unless its rule is off', () => {
+  it('absorbs the repeated refusals of one name, unless password-spray is off', () => {
     assert.equal(rulesOf(found(...spray)), 'password-spray');
     assert.equal(
       rulesOf(worded(refusedLogins, contextFor(spray, off('password-spray')))),
@@ -246,7 +246,7 @@ describe('a spray', () => {
     );
   });
 
-  it('counts a name that then logs in', () => {
+  it('counts a name towards its threshold even if that user then logs in', () => {
     assert.equal(
       rulesOf(found(refused('bob', 100, 1), login('bob', 300), ...others)),
       'password-spray',
@@ -280,7 +280,7 @@ describe('slow refusals', () => {
 });
 
 describe('a login among refusals', () => {
-  it('is judged by the longest run of refusals before it', () => {
+  it('is measured by the longest run of refusals before it', () => {
     const [one] = found(
       refused('bob', 100, 1),
       login('bob', 150),
@@ -291,7 +291,7 @@ describe('a login among refusals', () => {
     assert.deepEqual([one?.rule, one?.size], ['login-after-failures', 3]);
   });
 
-  it('leaves them unreported if the rules file requires more refusals before a login', () => {
+  it('gives no finding at all if the rules file requires more refusals before a login', () => {
     const rules = { thresholds: { refusalsBeforeLogin: 8 } };
     const after = (...more: readonly string[][]): string =>
       rulesOf(worded(refusedLogins, contextFor([refused('bob', 100, 6), ...more], rules)));

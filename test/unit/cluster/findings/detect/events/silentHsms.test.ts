@@ -55,7 +55,7 @@ describe('a silence that is over', () => {
     );
   });
 
-  it('is inferred from the events on either side', () => {
+  it('is marked as inferred, and cites the events on either side', () => {
     const verdict = verdictFor([...ends, onEach('b', 7400)]);
     const [one] = findingsOf('hsm-silent', verdict);
     assert.deepEqual(
@@ -109,14 +109,14 @@ describe('a silence that is over', () => {
     assert.deepEqual([spans(all), all[0]?.measure?.measured], [['100-7300,7300-14500'], 6]);
   });
 
-  it('is found although events are missing just before and just after it', () => {
+  it('is reported although events are missing just before and just after it', () => {
     assert.deepEqual(spans(past([...ends, '50 b 0.0 -', '7350 b 0.0 -', onEach('b', 7400)])), [
       '100-7300',
     ]);
   });
 
   outcomes(
-    'is found in a part of the log unless the HSM restarted during it',
+    'is reported in a part of the log unless the HSM restarted during it',
     (restarts: readonly number[]) =>
       past([...ends, onEach('b', 7400), restarts.map((at) => `${at} b RESTART`)], { isPart: true })
         .length,
@@ -128,7 +128,7 @@ describe('a silence that is over', () => {
     ],
   );
 
-  it('is found in the whole log even if the HSM restarted during it', () => {
+  it('is reported in the whole log even if the HSM restarted during it', () => {
     assert.deepEqual(spans(past([...ends, '7000 b RESTART'])), ['100-7300']);
   });
 
@@ -169,14 +169,14 @@ describe('an ongoing silence', () => {
     assert.deepEqual(spans(open(begins)), ['100-5000']);
   });
 
-  it('includes one that ends only after the audited period', () => {
+  it('is reported if the HSM logs again only after the audited period', () => {
     assert.deepEqual(
       open(ends, { to: second(7300) }).map(({ isOngoing }) => isOngoing),
       [true],
     );
   });
 
-  it('includes one whose HSM is deleted only after the audited period', () => {
+  it('is reported if the HSM is deleted only after the audited period', () => {
     const script = [...lasts, '8000 b 0.0 END_MARKER_OPCODE'];
     assert.deepEqual([open(script, { to: second(8000) }).length, open(script).length], [1, 0]);
   });
@@ -230,14 +230,14 @@ describe('a silence before an HSM was deleted', () => {
     ],
   );
 
-  it('is not found in a part of the log', () => {
+  it('is not reported in a part of the log', () => {
     assert.deepEqual(past(script, { listings: [hsmDeletion('b', 7300)], isPart: true }), []);
   });
 });
 
-describe('a silence in which events may have expired unseen', () => {
+describe('a silence during which events may have expired before they were read', () => {
   outcomes(
-    'is a finding only if it had become one before that',
+    'is reported only if it was long enough before those events began',
     ([hsm, from]: readonly [string, number]) => {
       const expired = [{ hsm: nameOf(hsm), from: second(from), to: second(from + 10) }];
       const logs = logsOf(begins).map((log) => ({ ...log, expired }));

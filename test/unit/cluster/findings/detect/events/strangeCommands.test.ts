@@ -16,7 +16,7 @@ describe('an unknown command', () => {
   const send = (at: number, hsm = 'a'): string => `${at} ${hsm} 1.1 MADE_UP`;
   const found = (...script: Script) => worded(unknownCommands, contextFor([login, ...script]));
 
-  it('is new work of its sender, which an exception for unusual commands also covers', () => {
+  it('is reported as new for its sender, and an unusual-command exception also covers it', () => {
     const [one] = found(send(100));
     assert.deepEqual(
       [one?.sentence, one?.question, one?.alsoExcusedBy, one?.occasions],
@@ -24,7 +24,7 @@ describe('an unknown command', () => {
     );
   });
 
-  it('is one command for every rule, however many HSMs record it', () => {
+  it('is counted once in its sender’s activity, however many HSMs record it', () => {
     const context = contextFor([login, send(100), send(100.1, 'b')]);
     const own = context.activities.filter(({ detail }) => detail === 'CN_MADE_UP');
     assert.deepEqual(
@@ -45,7 +45,7 @@ describe('an unknown command', () => {
     ],
   );
 
-  it('is one finding as a routine, which stands for the later occasions', () => {
+  it('that is routine gives one finding, which also covers the later occasions', () => {
     const all = found(send(100), send(110), send(4 * aDay), send(8 * aDay));
     assert.deepEqual(
       all.map((one) => [secondsOf(one.rows), one.occasions?.(), secondsOf(one.laterRows?.())]),
@@ -53,11 +53,11 @@ describe('an unknown command', () => {
     );
   });
 
-  it('is a new occasion after a day, even without a pause', () => {
+  it('gives a second finding after a day, even without a pause', () => {
     assert.equal(found(times(60, (index) => send(100 + index * 1800))).length, 2);
   });
 
-  it('does not include a documented command, a new version of one, or an insertion', () => {
+  it('is not reported for a documented command, a new version of one, or an insertion', () => {
     const opcodes = [
       'GENERATE_KEY2 7',
       'INSERT_MASKED_OBJECT_USER 8',
@@ -67,7 +67,7 @@ describe('an unknown command', () => {
     assert.deepEqual(found(opcodes.map((opcode) => `100 a 1.1 ${opcode}`)), []);
   });
 
-  it('does not include one that failed', () => {
+  it('is not reported if it failed', () => {
     assert.deepEqual(found('100 a 1.1 MADE_UP 7 !168'), []);
   });
 });
@@ -80,7 +80,7 @@ describe('an inserted key', () => {
     contextFor([login, ...script, onEach('ab', 21 * aDay)]);
   const found = (...script: Script) => worded(insertedKeys, contextWith(...script));
 
-  it('is named with its sender', () => {
+  it('is reported with its handle and its sender', () => {
     assert.equal(found(insert(100))[0]?.sentence, 'bob inserted key 7 from outside these HSMs.');
   });
 
@@ -96,7 +96,7 @@ describe('an inserted key', () => {
   });
 
   outcomes(
-    'is an ordinary copy the first time that an HSM receives a key that another HSM created',
+    'is not reported the first time that an HSM receives a key that another HSM created',
     (seconds: readonly number[]) =>
       secondsOf(
         found(
@@ -153,13 +153,13 @@ describe('an inserted key', () => {
     assert.deepEqual(outcome(onEach('ab', 200)), [1, undefined]);
   });
 
-  it('is reported if only the log of its own HSM ends there', () => {
+  it('is reported if only the log of its own HSM ends at the insertion', () => {
     const script = [login, insert(100, 7, 'b 2.1'), '200 a 3.1 LOGIN bob', onEach('a', aDay)];
     assert.equal(worded(insertedKeys, contextFor(script)).length, 1);
   });
 
   outcomes(
-    'is low if copies on several days point to an HSM whose log is absent',
+    'is rated low if copies on several days point to an HSM whose log is absent',
     (script: Script) => found(...script).map(({ lowered }) => lowered?.includes('unseen-hsm')),
     [
       [
@@ -181,7 +181,7 @@ describe('an inserted key', () => {
     ],
   );
 
-  it('is reported if an HSM fell silent only later', () => {
+  it('is reported if another HSM stopped logging only after the insertion', () => {
     const script = [login, insert(100), onEach('a', 200), onEach('b', aDay)];
     assert.equal(worded(insertedKeys, contextFor(script)).length, 1);
   });
@@ -195,7 +195,7 @@ describe('an inserted key', () => {
     assert.deepEqual(findingsOf('unusual-command', verdict), []);
   });
 
-  it('is low as a routine that began with the log', () => {
+  it('is rated low as a routine that began with the log', () => {
     const all = found(
       [0, 4, 8].map((days) => insert(100 + days * aDay, 7 + days)),
       logout,

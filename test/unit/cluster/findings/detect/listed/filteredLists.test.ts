@@ -19,7 +19,7 @@ const edit = (text: string): string =>
     String(Number(own) + 1),
   );
 
-/** What becomes of the keys that a list lacks. */
+/** Whether the keys that a list lacks are reported as gone, or the list is treated as filtered. */
 function outcome(
   listed: readonly { 'key-reference': string }[],
   missing: readonly number[],
@@ -45,7 +45,7 @@ const half = (handle: number, type = 'ec') =>
 
 describe('a list that lacks keys', () => {
   outcomes(
-    'may be filtered if all its keys have the same label',
+    'is treated as filtered if all its keys have the same label',
     (label: string) => outcome([plainKey(1, label), plainKey(2, label)], [3]),
     [
       ['payments', 'filtered'],
@@ -54,7 +54,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'may be filtered if it has only secret keys, and a missing key is of another or an unknown class',
+    'is treated as filtered if it has only secret keys and lacks one of another or unknown class',
     (missing: readonly number[]) => outcome(plain(1, 2, 3, 4), missing),
     [
       [[5], 'gone'],
@@ -64,7 +64,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'is not filtered by class if it has keys of several classes',
+    'is not treated as filtered if it has keys of several classes',
     (missing: readonly number[]) => outcome(plain(1, 11, 12), missing),
     [
       [[2], 'gone'],
@@ -73,7 +73,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'may be filtered if it is verbose and has keys of only one class',
+    'is treated as filtered if it is verbose and has keys of only one class',
     (listed: readonly number[]) =>
       outcome(
         listed.map((handle) => half(handle)),
@@ -87,7 +87,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'may be filtered by type if it lacks a whole pair, and all its pairs have one type',
+    'is treated as filtered if it lacks a whole pair, and all its pairs have one type',
     ([type, missing]: readonly [string, number[]]) =>
       outcome([half(11), half(12), half(13, type)], missing),
     [
@@ -98,7 +98,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'is not filtered by type if it has both a pair and a secret key or a key of unknown class',
+    'is not treated as filtered if it has a pair and also a secret key or one of unknown class',
     (listed: readonly number[]) => outcome(plain(11, 12, ...listed), [13, 14]),
     [
       [[], 'filtered'],

@@ -14,7 +14,7 @@ import { cited, findingsOf, listing, newKey, onEach, untested, type Script } fro
 import { audit, deletion, end, key, keysOf, list } from '../threeKeys';
 
 describe('a listed key that the log deleted', () => {
-  it('cites the deletion', () => {
+  it('is reported with the deletion as evidence', () => {
     const verdict = audit([list([1, 2, 3], aDay)], [deletion(500, 3)]);
     const [one] = findingsOf('deleted-key-listed', verdict);
     assert.deepEqual(
@@ -45,7 +45,7 @@ describe('a listed key that the log deleted', () => {
   });
 
   outcomes(
-    'is found unless events are missing after the deletion',
+    'is reported unless events are missing after the deletion',
     (at: number) =>
       keysOf('deleted-key-listed', audit([list([1, 2, 3], aDay)], [deletion(500, 3), ...gap(at)])),
     [
@@ -54,7 +54,7 @@ describe('a listed key that the log deleted', () => {
     ],
   );
 
-  it('is not looked for in a log that mixes several HSMs', () => {
+  it('is not checked in a log that mixes several HSMs', () => {
     const verdict = audit([list([1, 2, 3], aDay)], [deletion(500, 3)], { isMixed: true });
     assert.equal(
       untested('deleted-key-listed', verdict),
@@ -66,13 +66,13 @@ describe('a listed key that the log deleted', () => {
 describe('a key that its owner’s list lacks', () => {
   const found = (...given: Parameters<typeof audit>) => keysOf('key-gone', audit(...given));
 
-  it('cites the creation', () => {
+  it('is reported with its creation as evidence', () => {
     const verdict = audit([list([1, 2], aDay)]);
     assert.deepEqual(cited(verdict, findingsOf('key-gone', verdict)[0]?.events), ['a 300']);
   });
 
   outcomes(
-    'is not gone if the log copies, exports or deletes it afterwards',
+    'is not reported as gone if the log copies, exports or deletes it afterwards',
     (script: Script) => found([list([1, 2], aDay)], script),
     [
       [[], 'medium 3'],
@@ -84,7 +84,7 @@ describe('a key that its owner’s list lacks', () => {
   );
 
   outcomes(
-    'is not gone if a later list has it',
+    'is not reported as gone if a later list has it',
     (at: number) => found([list([1, 2], 2 * aDay), list([1, 2, 3], at)]),
     [
       [aDay, 'medium 3'],
@@ -93,7 +93,7 @@ describe('a key that its owner’s list lacks', () => {
     ],
   );
 
-  it('is not gone if another list shows it to be a session key', () => {
+  it('is not reported as gone if another list shows it to be a session key', () => {
     const earlier = listing(keyList([key(1), key(2), key(3), key(7, { token: false })]), aDay);
     const verdict = audit([earlier, list([1, 2, 3], 2 * aDay)], ['500 a 1.1 GENERATE_KEY 7']);
     assert.deepEqual([keysOf('key-gone', verdict), untested('key-gone', verdict)], ['', '']);
@@ -104,7 +104,7 @@ describe('a key that its owner’s list lacks', () => {
     assert.equal(found([list([1, 2, 3], aDay), page]), '');
   });
 
-  it('is found in a list that has the keys of several owners', () => {
+  it('is reported in a list that has the keys of several owners', () => {
     const carol = [onEach('ab', 20, '2.1 LOGIN carol'), newKey(500, 7, 'GENERATE_KEY', 2)];
     assert.equal(
       found([listing(keyList([key(1), key(2), verboseKey(7, 'k7', 'carol')]), aDay)], carol),
@@ -113,7 +113,7 @@ describe('a key that its owner’s list lacks', () => {
   });
 
   outcomes(
-    'is low if the list has only one key, or lacks more keys than it has',
+    'is rated low if the list has only one key, or lacks more keys than it has',
     ([listed, more]: readonly [number[], number[]]) =>
       found(
         [list(listed, aDay)],
@@ -139,7 +139,7 @@ describe('a key that its owner’s list lacks', () => {
   );
 
   outcomes(
-    'is low if the list has no date and no newer key',
+    'is rated low if the list has no date and no newer key',
     ([listed, at]: readonly [number[], number | undefined]) => found([list(listed, at)]),
     [
       [[[1, 2], undefined], 'low 3'],
@@ -155,7 +155,7 @@ describe('a key on which the HSMs disagree', () => {
     aDay,
   );
 
-  it('is described with its own attributes only', () => {
+  it('is reported with only the attributes that differ for that key', () => {
     const [one] = findingsOf('key-inconsistent', audit([odd], [deletion(2 * aDay, 3)]));
     assert.deepEqual(
       [one?.headline, one?.sentence],
@@ -207,7 +207,7 @@ describe('the rules on key lists', () => {
     assert.equal(reason(listing(pages.join('\n'))), cut);
   });
 
-  it('give at most three reasons', () => {
+  it('give at most three reasons for not being tested', () => {
     const late = times(4, (day) => list([1, 2, 3], end + (2 + day) * aDay));
     assert.equal(
       untested('key-not-logged', audit(late)),

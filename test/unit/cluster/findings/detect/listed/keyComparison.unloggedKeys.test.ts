@@ -8,7 +8,7 @@ import { audit, deletion, end, keysOf, list } from '../threeKeys';
 describe('a listed key that the log never created', () => {
   const found = (...given: Parameters<typeof audit>) => keysOf('key-not-logged', audit(...given));
 
-  it('is inferred, and cites the first event that names it', () => {
+  it('is marked as inferred, and cites the first event that names it', () => {
     const verdict = audit([list([1, 2, 3, 7, 8], aDay)], ['500 a 1.1 WRAP_KEY 7']);
     const [one] = findingsOf('key-not-logged', verdict);
     assert.deepEqual(
@@ -40,7 +40,7 @@ describe('a listed key that the log never created', () => {
     assert.equal(found([{ ...rest, keys: sources }]), '');
   });
 
-  it('is not looked for if the initialised HSM was restored from the backup of an older cluster', () => {
+  it('is not checked if the initialised HSM was restored from the backup of an older cluster', () => {
     const verdict = audit([list([1, 2, 3, 7], aDay)], ['5 a 0.0 RESTORE_BEGIN']);
     assert.equal(
       untested('key-not-logged', verdict),
@@ -48,13 +48,13 @@ describe('a listed key that the log never created', () => {
     );
   });
 
-  it('is not looked for if another HSM logged before the initialisation', () => {
+  it('is not checked if another HSM logged before the initialisation', () => {
     const verdict = audit([list([1, 2, 3, 7], aDay)], [onEach('b', -100)]);
     assert.match(untested('key-not-logged', verdict), /first day/);
   });
 
   outcomes(
-    'is not looked for if events are missing before the list',
+    'is not checked if events are missing before the list',
     (at: number) => found([list([1, 2, 3, 7], aDay)], gap(at)),
     [
       [1000, ''],
@@ -63,7 +63,7 @@ describe('a listed key that the log never created', () => {
   );
 
   outcomes(
-    'names the days of its lists, unless one has no date',
+    'is reported with the dates of its lists, unless one has no date',
     (at: number | undefined) =>
       findingsOf(
         'key-not-logged',
@@ -92,7 +92,7 @@ describe('a listed key that the log never created', () => {
       seconds.map((at) => list([1, 2, 3, 7], at));
 
     outcomes(
-      'is low if keys were created on four of the last seven days',
+      'is rated low if keys were created on four of the last seven days',
       (days: readonly number[]) => found(lists(undefined), onDays(days)),
       [
         [[1, 2, 3], 'high 7'],
@@ -102,7 +102,7 @@ describe('a listed key that the log never created', () => {
     );
 
     outcomes(
-      'is low only if the list may be newer than the log',
+      'is rated low only if the list may be newer than the log',
       (at: number) => found(lists(at), busy),
       [
         [end, 'high 7'],
@@ -110,7 +110,7 @@ describe('a listed key that the log never created', () => {
       ],
     );
 
-    it('says how to rule out that the list is newer than the log', () => {
+    it('is reported with advice on how to rule out that the list is newer than the log', () => {
       assert.equal(
         findingsOf('key-not-logged', audit(lists(undefined), busy))[0]?.why,
         'Keys are created on most days, and the list may be newer than the log. Read a later log, or set the exact time of the list.',

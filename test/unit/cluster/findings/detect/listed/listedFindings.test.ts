@@ -52,7 +52,7 @@ describe('a list of keys that is compared with the log', () => {
   const listed = (text: string, date = day, rules = {}) =>
     judgeListed(cluster, { [`keys-${date}`]: text, [`others-${date}`]: others }, rules);
 
-  it('adds no rules to the verdict unless it is given', () => {
+  it('adds its rules to the verdict only if it is given', () => {
     const { rules, notTested } = judgeListed(cluster, {});
     assert.deepEqual(
       [rules.rules.filter((rule) => isListed({ rule })), notTested.filter(isListed)],
@@ -118,7 +118,7 @@ describe('a list of keys that is compared with the log', () => {
     assert.deepEqual([review(6, 5), review(5, 6, 7)], ['Known', undefined]);
   });
 
-  it('does not claim that there are other HSMs, only that keys were copied', () => {
+  it('leaves rules untested, with a reason, if keys were copied and only one HSM’s log is loaded', () => {
     const lone = { events: cluster.events.slice(0, 1) };
     const verdict = judgeListed(lone, { [`keys-${day}`]: keyList(own(kept, second)) });
     for (const id of ['key-not-logged', 'masked-copy-out'])
@@ -199,7 +199,7 @@ describe('a list of keys that is compared with the log', () => {
     );
   });
 
-  it('allows for keys that a busy cluster created after the log was saved', () => {
+  it('gives only a low finding for a key that a busy cluster may have created after the log was saved', () => {
     const keys: number[] = [];
     const busy = play((played) => daily(played, 6, () => keys.push(...makeKeys(played, 1))));
     const levelOn = (daysAgo: number): string => {
@@ -228,7 +228,7 @@ describe('a list of keys that is compared with the log', () => {
         assert.match(reason(listed(text), id), /not read whole/);
   });
 
-  it('does not treat a missing key as explained by the deletion of its owner', () => {
+  it('leaves key-gone untested for a missing key whose owner was deleted', () => {
     let theirs = 0;
     const played = play((one) => {
       visit(one, 'archive_app', (client) => client.makeTokenKey());
@@ -295,7 +295,7 @@ describe('a list of users', () => {
   });
   const mfa = [{ strategy: 'token-sign', status: 'enabled' }];
 
-  it('shows admins without MFA, and users who are locked or differ between HSMs', () => {
+  it('gives findings for admins without MFA, and for users who are locked or differ between HSMs', () => {
     const users = userList(
       { username: 'admin', role: 'admin' },
       { username: 'backup_officer', role: 'admin' },
@@ -354,7 +354,7 @@ describe('a list of users', () => {
       assert.match(reason(judgeListed(cluster, { users }), id), /not read whole/);
   });
 
-  it('does not report a locked user twice if refused logins explain the lock', () => {
+  it('adds only a low finding for a locked user if refused logins explain the lock', () => {
     const refused = play((own) => {
       visit(own, 'payments_app');
       guess(own, 'payments_app', 30);
@@ -379,7 +379,7 @@ describe('a list of users', () => {
     assert.match(told(verdict).join(), /^medium: payments_app is locked/);
   });
 
-  it('is superseded by a later login or a later list', () => {
+  it('no longer reports a lock after a later login, or a later list without it', () => {
     const before = `users-${formatUtc(Number(cluster.now) - 1.5 * aDay * 1e6).slice(0, 10)}`;
     const locked = userList(
       ...['signing_app', 'payments_app'].map((username) => ({ username, locked: 'true' })),

@@ -44,7 +44,7 @@ describe('a locked user', () => {
   const levelOf = (more: Script, scope?: ScriptScope) =>
     findingsOf('user-locked', audit([locked('bob', 5 * aDay)], more, scope))[0]?.level;
 
-  it('is one recorded finding with the other locked users', () => {
+  it('is reported in one finding with the other locked users, marked as recorded', () => {
     const [one] = findingsOf('user-locked', audit([locked('bob carol')]));
     assert.deepEqual(
       [one?.headline, one?.sure, one?.users],
@@ -53,7 +53,7 @@ describe('a locked user', () => {
   });
 
   outcomes(
-    'cites the last login, or else the creation',
+    'is reported with its last login as evidence, or else its creation',
     (script: Script) => {
       const verdict = audit([locked('bob')], script);
       return cited(verdict, findingsOf('user-locked', verdict)[0]?.events).join().slice(2);
@@ -81,7 +81,7 @@ describe('a locked user', () => {
     ],
   );
 
-  it('is low if an incident reports the refused logins, and says so', () => {
+  it('is rated low if an incident reports the refused logins, and says so', () => {
     const [one] = findingsOf(
       'user-locked',
       audit([locked('bob')], [refusals(2 * aDay), refusals(3 * aDay, 6, 'carol')]),
@@ -92,7 +92,7 @@ describe('a locked user', () => {
     );
   });
 
-  it('is low if an old password or a password spray led to it', () => {
+  it('is rated low if an old password or a password spray led to it', () => {
     const old = [
       login(aDay),
       onEach('ab', 2 * aDay, '9.1 CHANGE_PSWD bob'),
@@ -187,7 +187,7 @@ describe('a list of users', () => {
     ],
   );
 
-  it('cites the deletion of a deleted user that it still has', () => {
+  it('cites the deletion if it still lists a deleted user', () => {
     const verdict = audit([users('bob carol', aDay)], [deletion(5000)]);
     const [one] = findingsOf('user-not-logged', verdict);
     assert.deepEqual(
@@ -212,7 +212,7 @@ describe('a list of users', () => {
   });
 
   outcomes(
-    'leaves only the comparison with the log untested if the log may lack a creation',
+    'leaves only user-not-logged untested if the log may lack a creation',
     ([at, scope]: readonly [number, ScriptScope]) => {
       const verdict = audit([users('bob dave', at)], [], scope);
       return [
@@ -268,7 +268,7 @@ describe('a list of users', () => {
       );
     });
 
-    it('is asked for if the file has only keys, unless a list is of another cluster', () => {
+    it('is requested if the file has only keys, unless a list is from another cluster', () => {
       assert.deepEqual(
         [outcome(keys(1)), outcome(keys(1), { ...keys(1), otherCluster: 'cluster-other' })],
         [

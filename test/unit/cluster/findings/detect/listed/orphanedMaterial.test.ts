@@ -41,7 +41,7 @@ describe('key material that AWS KMS could not delete', () => {
     assert.deepEqual(found(trail(call('DeleteKey', 1, 1000))), []);
   });
 
-  it('is named by its KMS key', () => {
+  it('is reported with the id of its KMS key', () => {
     const [one] = found(trail(failure(1, 1000)));
     assert.match(
       one?.headline ?? '',
@@ -64,7 +64,7 @@ describe('key material that AWS KMS could not delete', () => {
     assert.deepEqual(found(trail(failure(1, 1000, { keyHandle: '99' })))[0]?.keys, ['99']);
   });
 
-  it('is tied by preference to the listed key that has its ARN as a label', () => {
+  it('is tied to the listed key that has its ARN as a label, rather than to the event’s handle', () => {
     const list = listing(keyList([plainKey(8, kmsArn(1))]));
     assert.deepEqual(found(trail(failure(1, 1000, { keyHandle: '99' })), list)[0]?.keys, ['8']);
   });
@@ -118,7 +118,7 @@ describe('the calls of AWS KMS', () => {
   });
 
   outcomes(
-    'must reach back to the start of the log, or of the audited period if that is later',
+    'leave the rule untested unless they reach back to the start of the log, or of a later period',
     ([known, from]: readonly [number, number]) =>
       untested(rule, audit([lookUp(known)], { from: second(from) })).includes(
         'only the last 90 days',
