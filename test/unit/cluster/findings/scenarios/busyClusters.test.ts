@@ -47,7 +47,7 @@ function exportsFurtherKeys({ lead, news }: Incident): boolean {
   );
 }
 
-/** Whether only a floor makes it serious. The releases had it as a minor change, which nobody reviewed. */
+/** Whether it is above low only because of a minimum level. The releases had it as a minor change, which nobody reviewed. */
 function isRaised({ plain }: DescribedFinding): boolean {
   return plain.lowered.includes('habit');
 }
@@ -94,7 +94,7 @@ for (const [what, recipes, planted, least] of sets) {
       for (const { name, verdict } of audits) assertStoredVerdict(name, verdict);
     });
 
-    it('gives only numbers that a recount of the simulated events confirms', () => {
+    it('gives only numbers that an independent count of the simulated events confirms', () => {
       const recounts = audits.map(({ name, events, verdict }) => recount(name, events, verdict));
       assert.deepEqual(
         recounts.flatMap(({ faults }) => faults),
@@ -103,7 +103,7 @@ for (const [what, recipes, planted, least] of sets) {
       assert.ok(recounts.every(({ numbers }) => numbers > 0));
     });
 
-    it('has a recount that catches a wrong number, a wrong time and an unreadable number', () => {
+    it('fails that independent count for a wrong number, a wrong time or an unreadable number', () => {
       const { name, events, verdict } = audits[0] ?? assert.fail();
       const incident = verdict.incidents.find(({ headline }) =>
         /\b\d+ (keys|times)/.test(headline),

@@ -24,7 +24,7 @@ describe('failed commands', () => {
     times(count, () => command(cluster, opcode, 7, code));
     cluster.pass(2 * anHour);
   };
-  cases('are low if there are three to nine, and keep their level at ten', fail, [
+  cases('are rated low if there are three to nine, and keep their level at ten', fail, [
     [2, ''],
     [3, few],
     [9, few],
@@ -39,7 +39,7 @@ describe('failed commands', () => {
     ],
   );
   cases(
-    'do not count as an attempt if the HSM was only busy',
+    'are rated low for exports too if the HSM was only busy',
     (cluster, code) => fail(cluster, 3, opcodes.wrapKey, code),
     [
       [140, few],
@@ -158,7 +158,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'after a password change is found at three refusals, and is an outage at ten',
+    'after a password change is reported at three refusals, and is an outage at ten',
     (cluster, count) => {
       reset(cluster);
       guess(cluster, user, count);

@@ -54,7 +54,7 @@ describe('a silent HSM', () => {
     ],
   );
   cases(
-    'is not reported if its events are merely missing',
+    'is not reported if a gap in its sequence numbers explains the silence',
     (cluster, count) => {
       lose(cluster, () => logIn(cluster, count, 90));
       cluster.pass(60);
@@ -62,7 +62,7 @@ describe('a silent HSM', () => {
     [[3, '']],
   );
   cases(
-    'is found even if events of another HSM are missing',
+    'is reported even if events of another HSM are missing',
     (cluster, lost) =>
       withoutThird(cluster, () => {
         logIn(cluster, 3, 90);
@@ -72,7 +72,7 @@ describe('a silent HSM', () => {
     [[2, 'hsm-silent']],
   );
   cases(
-    'is found in a part of the log only if it did not restart',
+    'is reported in a part of the log only if it did not restart',
     (cluster, restarts) => {
       withoutThird(cluster, () => logIn(cluster, 3, 90));
       if (restarts) cluster.restart(cluster.hsms[2]!);
@@ -105,7 +105,7 @@ describe('HSMs that differ', () => {
   const reset = (cluster: SimulatedCluster): void =>
     visit(cluster, 'security_officer', (client) => client.changePassword(user));
   cases(
-    'are not found in the ten minutes after a restart',
+    'are not reported in the ten minutes after a restart',
     (cluster, minutes) => {
       cluster.restart(cluster.hsms[2]!);
       cluster.pass((minutes - 1) * 60);
@@ -117,7 +117,7 @@ describe('HSMs that differ', () => {
     ],
   );
   cases(
-    'are not found in the ten minutes before an HSM is deleted',
+    'are not reported in the ten minutes before an HSM is deleted',
     (cluster, minutes) => {
       withoutThird(cluster, () => reset(cluster));
       cluster.backUp(cluster.hsms[2]!);
@@ -138,7 +138,7 @@ describe('a cluster with few HSMs', () => {
     cluster.pass(seconds);
   };
   cases(
-    'is found after an hour with only one HSM',
+    'is reported after an hour with only one HSM',
     (cluster, minutes) => remove(cluster, 2, minutes * 60),
     [
       [58, ''],
@@ -146,19 +146,19 @@ describe('a cluster with few HSMs', () => {
     ],
   );
   cases(
-    'is found after a day with two of its three HSMs',
+    'is reported after a day with two of its three HSMs',
     (cluster, hours) => remove(cluster, 1, hours * anHour),
     [
       [23.9, ''],
       [24.1, 'few-hsms some-left'],
     ],
   );
-  cases('is found at once if no HSM is left', (cluster, count) => remove(cluster, count, 0), [
+  cases('is reported at once if no HSM is left', (cluster, count) => remove(cluster, count, 0), [
     [2, ''],
     [3, 'few-hsms ongoing'],
   ]);
   cases(
-    'is not found after losing an HSM that it had for less than a week',
+    'is not reported after losing an HSM that it had for less than a week',
     (cluster, days) => {
       addHsm(cluster);
       cluster.pass(days * aDay);
@@ -175,7 +175,7 @@ describe('a restart or restore', () => {
   const cases = casesOf(hsmTransitions);
   const joined = 'hsm-restored new-hsm';
   cases(
-    'is low for a restart in the first hour of an HSM',
+    'is rated low for a restart in the first hour of an HSM',
     (cluster, minutes) => {
       const hsm = addHsm(cluster);
       cluster.pass((minutes - 2) * 60);
@@ -187,7 +187,7 @@ describe('a restart or restore', () => {
     ],
   );
   cases(
-    'is low for a restore only on a new HSM',
+    'is rated low for a restore only on a new HSM',
     (cluster, isNew) => {
       if (isNew) addHsm(cluster);
       else
@@ -219,7 +219,7 @@ describe('gaps in a log', () => {
   );
 });
 
-describe('a strange command', () => {
+describe('an unknown command or a key insertion', () => {
   const unknown = { name: 'CN_MADE_UP', code: 0x7e77 };
   const cases = casesOf(unknownCommands);
   cases(
@@ -231,7 +231,7 @@ describe('a strange command', () => {
     ],
   );
   cases(
-    'that is routine is low only if it began in the first 14 days',
+    'that is routine is rated low only if it began in the first 14 days',
     (cluster, days) => {
       cluster.pass(days * aDay);
       every(cluster, 4 * aDay, 3, () => command(cluster, unknown, 7));
@@ -254,7 +254,7 @@ describe('a strange command', () => {
     ],
   );
   insertions(
-    'that inserts a key is not found while an HSM that may have created the key is silent',
+    'that inserts a key is not reported while an HSM that may have created the key is silent',
     (cluster, isSilent) => {
       command(cluster, opcodes.insertMaskedObject, 7);
       cluster.hsms[2]!.isEnded = isSilent;

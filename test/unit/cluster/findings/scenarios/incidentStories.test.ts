@@ -100,7 +100,7 @@ describe('the steps of an incident', () => {
     );
   });
 
-  it('leave a gap to an incident of its own, even just after a command', () => {
+  it('do not include a gap just after a command, which is a separate incident', () => {
     const { events } = play((cluster) => {
       exportKeys(cluster, [7], 77);
       visit(cluster, 'payments_app', (client) => client.makeSessionKey());
@@ -158,7 +158,7 @@ describe('the steps of an incident', () => {
     assert.deepEqual(mentions, [true, false]);
   });
 
-  it('do not claim another wrapping key if the log shows none', () => {
+  it('say that the log does not show the wrapping key, rather than that it was another', () => {
     const incident = first((cluster) => {
       const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
       daily(cluster, 12, () => exportKeys(cluster, [key], wrapping));
@@ -174,7 +174,7 @@ describe('the steps of an incident', () => {
     assert.match(reasons(incident), /^The log does not show its wrapping key/);
   });
 
-  it('name a missing quorum, and do not blame a busy HSM', () => {
+  it('name a missing quorum as the cause of refused changes, with advice about the token', () => {
     const { headline, advice } = first((cluster) => {
       const hsm = cluster.hsms[0]!;
       times(4, () => {
@@ -266,7 +266,7 @@ describe('the advice on an incident', () => {
   });
 });
 
-describe('the routine of a verdict', () => {
+describe('the routine work in a verdict', () => {
   it('leaves out the commands of incidents', () => {
     const { routine, incidents } = judge((cluster) => {
       const [wrapping = 0, ...keys] = makeKeys(cluster, 41);

@@ -65,7 +65,7 @@ describe('an incident', () => {
     assert.ok(incident.innocent !== '' && incident.advice !== '');
   });
 
-  it('names who acted only once in its headline', () => {
+  it('names the user only once in its headline', () => {
     const verdict = judge((cluster) =>
       visit(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
@@ -188,7 +188,7 @@ describe('an incident', () => {
       [late?.id, late?.headline, late?.steps.length, late?.part?.findings.length],
       [whole.id, whole.headline, whole.steps.length, 1],
     );
-    // What came before the period is no news to a baseline.
+    // Findings from before the period do not count as new against a baseline.
     assert.deepEqual(withoutReported(verdict, new Set(verdict.findings)).incidents, []);
   });
 });
@@ -225,7 +225,7 @@ describe('a review', () => {
     );
   });
 
-  it('no longer holds once the incident gains a finding, whether it gives a count or a time', () => {
+  it('lapses once the incident gains a finding, whether it gives a count or a time', () => {
     const {
       reviews: [both],
     } = JSON.parse(rules) as { reviews: [object] };

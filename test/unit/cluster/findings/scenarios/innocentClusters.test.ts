@@ -85,7 +85,7 @@ function falseStatements(seed: number): readonly string[] {
 }
 
 describe('the audit of clusters that are composed of innocent parts @slow', () => {
-  it('states nothing that did not happen, and gives every event its printed time', () => {
+  it('reports nothing that did not happen, and gives every event its logged time', () => {
     const numRuns = Number(process.env[testEnvironment.clusters] ?? caseCount(200));
     fc.assert(
       fc.property(fc.noBias(fc.noShrink(fc.nat())), (seed) =>
@@ -96,15 +96,15 @@ describe('the audit of clusters that are composed of innocent parts @slow', () =
   });
 
   for (const [what, seed] of [
-    ['slow logins spoil the estimate of the clocks', 1_018_400_526],
+    ['slow logins suggest that the clocks differ', 1_018_400_526],
     ['running clients log in to a new HSM only', 1596],
     ['a key is created while an HSM is joining', 3149],
     ['running clients log in to a new HSM at once, which imitates a wrong clock', 1_182_004_862],
     ['both HSMs are deleted before their successors join', 1_868_551_650],
   ] as const)
-    it(`states nothing false if ${what}`, () => assert.deepEqual(falseStatements(seed), []));
+    it(`reports nothing false if ${what}`, () => assert.deepEqual(falseStatements(seed), []));
 
-  it('does report a user that one HSM lacks', () => {
+  it('still reports a user that one HSM lacks', () => {
     const found = Array.from({ length: 20 }, (_, seed) => innocentCluster(seed)).flatMap(
       ({ logs, lacking }) =>
         verdictOn(logs).findings.filter((one) => isAboutRepairedUser(one, lacking)),

@@ -60,7 +60,7 @@ describe('the audit', () => {
     assert.equal(logins, undefined);
   });
 
-  it('does not compare HSMs that it only infers from a mixed file, but does not pass their gaps', () => {
+  it('does not compare HSMs that it guesses from a mixed file, but fails the gate for their gaps', () => {
     const { events, now } = play((cluster) =>
       daily(cluster, 3, () => {
         for (let hour = 0; hour < 4; hour++) {

@@ -37,7 +37,7 @@ function target(name: string, id: number, type = 'CN_CRYPTO_USER (1)'): string {
   return `| Target User Name : ${name} | Target User Type : ${type} | Target User id : ${id}`;
 }
 
-describe('a cluster whose HSMs come and go', () => {
+describe('a cluster whose HSMs are added and deleted', () => {
   const backup = (second: number, hsm: string) => [
     `${second} ${hsm} 0.1 BACKUP_BEGIN`,
     `${second + 1} ${hsm} 0.1 BACKUP_END`,
@@ -52,7 +52,7 @@ describe('a cluster whose HSMs come and go', () => {
     '60 b 2.1 LOGIN admin',
   ];
 
-  it('keeps its users without an HSM, and says where they are', () => {
+  it('still lists its users after the last HSM is deleted, and says that no HSM is left', () => {
     const lines = [...start, '2 a 1.1 CREATE_USER ann', '9 a 0.1 END_MARKER_OPCODE'];
     const { state } = atOnce(buildStateAnswer(new LogSet(scriptedLogs(...lines))));
     assert.deepEqual(
@@ -75,7 +75,7 @@ describe('a cluster whose HSMs come and go', () => {
     }
   });
 
-  it('reports a difference that lasted until the teardown, but not one that had ended before', () => {
+  it('reports a user that an HSM lacked if all HSMs were then deleted, but not if the other stayed', () => {
     const found = (second: number) =>
       sentences(
         'user-on-some-hsms',
@@ -89,7 +89,7 @@ describe('a cluster whose HSMs come and go', () => {
     );
   });
 
-  it('keeps a user that was created on an HSM which logs no backup', () => {
+  it('shows a user on a restored HSM even if the HSM that created it logged no backup', () => {
     const record = scriptedRecord(
       ...start,
       ...backup(10, 'a'),
@@ -102,7 +102,7 @@ describe('a cluster whose HSMs come and go', () => {
     assert.deepEqual(buildClusterState(record, record.last).users.at(-1)?.on, [hsmC]);
   });
 
-  it('does not take an initialisation within a restore for an erasure', () => {
+  it('keeps the users if INIT_TOKEN is part of a restore, but not if it comes hours later', () => {
     const lines = [
       ...start,
       '2 a 1.1 CREATE_USER ann',
@@ -115,7 +115,7 @@ describe('a cluster whose HSMs come and go', () => {
     assert.ok(!after(9000).includes('ann: crypto user'));
   });
 
-  it('has no successor for an HSM that logs on after an end marker', () => {
+  it('does not mark an HSM as replaced if it keeps logging after an end marker', () => {
     const { hsms } = scriptedRecord(
       ...start,
       '10 a 0.1 END_MARKER_OPCODE',
@@ -128,7 +128,7 @@ describe('a cluster whose HSMs come and go', () => {
     );
   });
 
-  it('lacks no beginning if a restored HSM goes on with the numbers of its backup', () => {
+  it('reports no missing start when a restored HSM continues its backup’s sequence numbers', () => {
     const gaps = (counter: string) => {
       const skipped = ['3 b 0.1 -', '3 b 0.1 -'];
       const texts = scriptedTexts([
@@ -147,10 +147,10 @@ describe('a cluster whose HSMs come and go', () => {
   });
 });
 
-describe('the users of newer firmware', () => {
+describe('users in the log format of newer firmware', () => {
   const first = 'CN_CRYPTO_PRE_OFFICER (6)';
 
-  it('have the role that their creation prints', () => {
+  it('get the role that their creation event gives', () => {
     const lines = [
       '0 a 0.1 INIT_TOKEN',
       `1 a 0.1 CREATE_USER ${target('admin', 1, first)}`,
@@ -165,7 +165,7 @@ describe('the users of newer firmware', () => {
     assert.match(sentences('admin-changed', ...lines).join(), /created eve with the admin role/);
   });
 
-  it('activate the cluster, which then has one admin', () => {
+  it('activate the cluster by the first password change, which leaves one admin', () => {
     const lines = [
       '0 a 0.1 INIT_TOKEN',
       `1 a 1.1 LOGIN | User Name : admin | User Type : ${first}`,
@@ -177,7 +177,7 @@ describe('the users of newer firmware', () => {
     assert.match(verdictOn(...lines).incidents[0]?.id ?? '', /^20260302-080000-/);
   });
 
-  describe('that a share prints', () => {
+  describe('that a SHARE_OBJECT event lists', () => {
     const shared = (operation: string, ids: string, ...before: readonly string[]) =>
       sentences(
         'key-shared',
@@ -188,7 +188,7 @@ describe('the users of newer firmware', () => {
         `${2 * day + 1} a 2.1 SHARE_OBJECT 6 | Operation : ${operation} | UserIDs : ${ids}`,
       ).join();
 
-    it('are named, or else given by their ids', () => {
+    it('are shown by name, or by id if the name is unknown', () => {
       assert.deepEqual(
         [shared('share (1)', '4'), shared('UNSHARE (0)', '4,9'), shared('other (2)', '4')],
         [
@@ -199,7 +199,7 @@ describe('the users of newer firmware', () => {
       );
     });
 
-    it('are those who have the ids at that time', () => {
+    it('are resolved to the users who have those ids at that time', () => {
       const gone = `3 a 1.1 DELETE_USER ${target('ann', 4)}`;
       assert.deepEqual(
         [`4 a 1.1 CREATE_USER ${target('cy', 4)}`, `4 a 1.1 CREATE_USER ${target('ann', 5)}`].map(
@@ -211,11 +211,11 @@ describe('the users of newer firmware', () => {
   });
 });
 
-describe('the keys of a lab', () => {
+describe('the keys of a lab cluster', () => {
   const at = (second: number, command: string) => `${2 * day + second} a 2.1 ${command}`;
   const begin = [...start, at(0, 'LOGIN bob')];
 
-  it('are counted by their lives, whatever their handles', () => {
+  it('are counted separately even if they all reuse one handle', () => {
     const lives = Array.from({ length: 12 }, (_, life) => [
       at(60 * life + 1, 'GENERATE_KEY 6'),
       at(60 * life + 30, 'TOMBSTONE_OBJECT 6'),
@@ -225,7 +225,7 @@ describe('the keys of a lab', () => {
     ]);
   });
 
-  it('are not deleted by whoever gets their handle next', () => {
+  it('are shown as gone, not as deleted, when a new key gets their handle', () => {
     const record = scriptedRecord(...begin, at(1, 'GENERATE_KEY 6'), at(60, 'GENERATE_KEY 6'));
     const { keys } = listStateChanges(record, record.first, record.last);
     assert.deepEqual(
@@ -234,7 +234,7 @@ describe('the keys of a lab', () => {
     );
   });
 
-  it('are both named if the lines of a deletion differ, and the one that exists is deleted', () => {
+  it('are both named if a deletion gives two handles, and the one that exists is removed', () => {
     for (const [older, newer] of [
       [9, 6],
       [6, 9],
@@ -252,7 +252,7 @@ describe('the keys of a lab', () => {
     }
   });
 
-  it('are both to be replaced if either may have been exported', () => {
+  it('are both named in the advice to replace them if an export gives two handles', () => {
     for (const [older, newer] of [
       [7, 6],
       [6, 7],
@@ -275,7 +275,7 @@ describe('the keys of a lab', () => {
     }
   });
 
-  it('are each counted if one wrapping key may have exported them all', () => {
+  it('are counted separately if each export gives the same handle and a different second one', () => {
     const exports = Array.from({ length: 12 }, (_, key) =>
       at(key + 1, `WRAP_KEY 7 | Key Handle : ${key + 20}`),
     );
@@ -285,7 +285,7 @@ describe('the keys of a lab', () => {
     );
   });
 
-  it('are copied by any opcode that begins like the documented ones', () => {
+  it('count as copied for any opcode that starts with EXTRACT_MASKED or INSERT_MASKED', () => {
     const copy = [
       ...start,
       '5 b 0.1 RESTORE_BEGIN',

@@ -16,8 +16,8 @@ import {
 } from './scenario';
 
 /**
- * Plays a past, and then what an HSM does not deliver.
- * @returns audits of the log group, some minutes after that
+ * Plays `past`, and then `recent`, whose events the HSM with the index `late` does not deliver.
+ * @returns a function that audits the log group some minutes later
  */
 function lacking(late: number | undefined, recent: Scenario, past: Scenario = () => undefined) {
   const cluster = play(past);
@@ -49,7 +49,7 @@ describe('an HSM whose stream is late', () => {
     }
   });
 
-  it('is not waited for once it has caught up', () => {
+  it('no longer delays findings once it has caught up', () => {
     const after = lacking(undefined, (cluster) => {
       command(cluster, opcodes.insertMaskedObject, 9227);
       visit(cluster, 'signing_app');
@@ -131,7 +131,7 @@ describe('an HSM whose stream is late', () => {
     assert.deepEqual(alarms(after(61)), ['medium key-inserted']);
   });
 
-  it('looks like an idle HSM, so a key that is copied out is reported only after deliveryDelay', () => {
+  it('cannot be told from an idle HSM, so masked-copy-out is reported only after deliveryDelay', () => {
     const takeCopy: Scenario = (cluster) =>
       visit(cluster, 'payments_app', (client) => client.takeCopy(key));
     const after = lacking(undefined, takeCopy, withOldKeys);
@@ -139,7 +139,7 @@ describe('an HSM whose stream is late', () => {
     assert.deepEqual(alarms(after(61)), ['high masked-copy-out']);
   });
 
-  it('is reported only as silent once it has missed logins for longer than deliveryDelay', () => {
+  it('is reported as silent, and nothing else, once it has missed logins for over deliveryDelay', () => {
     const after = lacking(1, (cluster) =>
       times(4, (at) => {
         cluster.pass(anHour);

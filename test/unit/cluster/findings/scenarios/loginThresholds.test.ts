@@ -19,16 +19,16 @@ describe('an account that returns', () => {
       every(cluster, daysApart * aDay, count, () => visit(cluster, user));
       logInAfter(cluster, days * aDay);
     };
-  cases('is found after 14 days if it had worked on seven days', afterLogins(7, 1), [
+  cases('is reported after 14 days if it had worked on seven days', afterLogins(7, 1), [
     [13.9, ''],
     [14.1, unusual],
   ]);
-  cases('is found only after 21 days if it had worked on six days', afterLogins(6, 1), [
+  cases('is reported only after 21 days if it had worked on six days', afterLogins(6, 1), [
     [20.9, ''],
     [21.1, unusual],
   ]);
   cases(
-    'must have been away three times as long as its longest earlier pause',
+    'is reported only if it was away three times as long as its longest earlier pause',
     afterLogins(7, 11),
     [
       [32.9, ''],
@@ -40,7 +40,7 @@ describe('an account that returns', () => {
     [30.1, unusual],
   ]);
   cases(
-    'must have been away seven times its longest pause if it has little history',
+    'with little history is reported only if it was away seven times its longest pause',
     afterLogins(3, 4),
     [
       [27.9, ''],
@@ -73,7 +73,7 @@ describe('an account that returns', () => {
     ],
   );
   cases(
-    'is found at its first login if it was created 30 days before',
+    'is reported at its first login if it was created 30 days before',
     (cluster, days) => {
       cluster.pass(10 * aDay);
       visit(cluster, 'security_officer', (client) => client.createUser('new_app'));
@@ -85,7 +85,7 @@ describe('an account that returns', () => {
     ],
   );
   cases(
-    'is low if it is an admin, unless it comes at an hour at which no admin works',
+    'is rated low if it is an admin, unless it comes at an hour at which no admin works',
     (cluster, hours) => {
       logInDaily(cluster, 5, 'admin');
       logInAfter(cluster, 30 * aDay + hours * anHour, 'security_officer');
@@ -96,7 +96,7 @@ describe('an account that returns', () => {
     ],
   );
   cases(
-    'is low if its later pauses are at least a third as long',
+    'is rated low if its later pauses are at least a third as long',
     (cluster, days) => {
       logInDaily(cluster, 3);
       cluster.pass(35 * aDay);
@@ -118,7 +118,7 @@ describe('a long login', () => {
       times(Math.floor((count + day) / days), () => stay(cluster, minutes)),
     );
   cases(
-    'lasts at least an hour',
+    'is reported only if it lasts at least an hour',
     (cluster, minutes) => {
       past(cluster);
       stay(cluster, minutes);
@@ -129,7 +129,7 @@ describe('a long login', () => {
     ],
   );
   cases(
-    'lasts five times as long as any earlier login',
+    'is reported only if it lasts five times as long as any earlier login',
     (cluster, minutes) => {
       past(cluster, 20);
       stay(cluster, minutes);
@@ -152,7 +152,7 @@ describe('a long login', () => {
     ],
   );
   cases(
-    'becomes usual after four such logins',
+    'is no longer reported after four such logins',
     (cluster, count) => {
       past(cluster);
       times(count, () => stay(cluster, 120));
@@ -163,7 +163,7 @@ describe('a long login', () => {
     ],
   );
   cases(
-    'is not found if events are missing while it lasts',
+    'is not reported if events are missing while it lasts',
     (cluster, hasGap) => {
       past(cluster);
       visit(cluster, user, () => {
@@ -177,7 +177,7 @@ describe('a long login', () => {
     ],
   );
   cases(
-    'is found while it is still open',
+    'is reported while it is still open',
     (cluster, minutes) => {
       past(cluster);
       cluster.connect(cluster.hsms[0]).logIn(user);
@@ -204,7 +204,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'is more than four hours from every usual hour, even across midnight',
+    'is reported if it is more than four hours from every usual hour, even across midnight',
     (cluster, hours) => {
       cluster.pass(14 * anHour);
       logInDaily(cluster, 10);
@@ -218,7 +218,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'becomes usual after four occasions',
+    'is no longer reported after four occasions',
     (cluster, count) => {
       logInDaily(cluster, 10);
       cluster.pass(12 * anHour);
@@ -251,7 +251,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'is found sooner if the work keeps to three hours of the day',
+    'is reported sooner if the work keeps to three hours of the day',
     (cluster, hours) => irregular(cluster, 12, hours),
     [
       [3, unusual],
@@ -259,7 +259,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'is found sooner if the work pauses at weekends',
+    'is reported sooner if the work pauses at weekends',
     (cluster, rests) => irregular(cluster, 14, 4, rests),
     [
       [true, unusual],

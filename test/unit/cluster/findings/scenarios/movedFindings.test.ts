@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { buildAlerts, describeAuditScope } from '../../../../../src/cli/audit/alerts';
 import { aDay, daily, judge, visit } from './scenario';
 
-describe('a silence that a baseline has with another start', () => {
+describe('a silence that the baseline has under another fingerprint and id', () => {
   function noveltyAfter(laterDays: number) {
     const verdict = judge((cluster) => {
       daily(cluster, 21, () => visit(cluster, 'payments_app'));
@@ -16,11 +16,11 @@ describe('a silence that a baseline has with another start', () => {
     return buildAlerts(verdict, baseline)[0]?.novelty;
   }
 
-  it('is recognised by the event that ended it', () => {
+  it('is matched as unchanged by the event that ended it', () => {
     assert.equal(noveltyAfter(2), 'unchanged');
   });
 
-  it('is new if it lasts until the end of the log, as any other silence may', () => {
+  it('is new if it lasts until the end of the log, since no event identifies it', () => {
     assert.equal(noveltyAfter(0), 'new');
   });
 });

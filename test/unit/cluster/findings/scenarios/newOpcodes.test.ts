@@ -12,7 +12,7 @@ async function auditMadeUpOpcodes(rules: object): Promise<readonly string[]> {
 }
 
 describe('a new row in the table of opcodes', () => {
-  it('is all that a new export and a new deletion need to be reported @slow', async () => {
+  it('is enough for a new export or deletion opcode to be reported @slow', async () => {
     const findings = await auditMadeUpOpcodes({});
     assert.match(
       findings[0]!,

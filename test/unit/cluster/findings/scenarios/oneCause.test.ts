@@ -203,7 +203,7 @@ describe('an outage', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
   });
 
-  it('is a guessed password instead if the user is an admin, or was logged in for only a working day', () => {
+  it('is reported as a guessed password for an admin, or a user logged in for only a working day', () => {
     for (const [user, hours] of [
       ['security_officer', 30],
       ['payments_app', 8],
@@ -236,7 +236,7 @@ describe('an outage', () => {
     assert.deepEqual(cutOff(1), ['payments_app was not logged in for 4 hours']);
   });
 
-  it('begins on Monday for a job that rests at weekends', () => {
+  it('is dated Monday for a job that does not run at weekends', () => {
     const { incidents } = judge((cluster) =>
       onDays(cluster, 21, (day, isWeekend) => {
         if (!isWeekend && (day < 14 || day > 16)) visit(cluster, 'payments_app');
@@ -250,7 +250,7 @@ describe('an outage', () => {
 });
 
 describe('routine deletions just after a reset of kmsuser’s password', () => {
-  it('belong to its incident, which then needs attention', () => {
+  it('are part of the reset’s incident, which is grouped under “Needs attention”', () => {
     const { incidents } = judge((cluster) => {
       const remove = (key: number) => visit(cluster, 'kmsuser', (client) => client.deleteKey(key));
       visit(cluster, 'security_officer', (client) => client.createUser('kmsuser'));

@@ -96,7 +96,7 @@ describe('the assumptions about a log', () => {
     assert.deepEqual(alarms(verdict), ['high hsm-silent']);
   });
 
-  it('accuse no admin if approvals are never logged, but still fail the gate', () => {
+  it('report no user-without-quorum if approvals are never logged, but still fail the gate', () => {
     const logs = approvedChanges(4);
     assert.equal(resultOf(audit(logs), 'approval-tokens'), 'holds');
     const verdict = audit(logs, otherHardware.noTokens);
@@ -226,7 +226,7 @@ describe('a simulated cluster on other hardware @slow', () => {
 describe('an unknown command, or a key inserted from outside', () => {
   const policy = { ...opcodes.deleteUser, name: 'CN_SET_SOME_POLICY', code: 0x7abc };
 
-  it('is medium when it is new, and low as a routine', () => {
+  it('is rated medium when it is new, and low as a routine', () => {
     const once = judge((cluster) => command(cluster, policy, 0));
     assert.deepEqual(alarms(once), ['medium unknown-command']);
     assert.match(once.incidents[0]?.steps[0]?.sentence ?? '', /ran CN_SET_SOME_POLICY/);
@@ -235,7 +235,7 @@ describe('an unknown command, or a key inserted from outside', () => {
     assert.equal(decideGate(routine, 'low'), 'fail');
   });
 
-  it('does not include a copy that is logged just before its key is created', () => {
+  it('is not reported for a copy that is logged just before its key is created', () => {
     const { findings } = judge((cluster) => {
       const [last = 0] = makeKeys(cluster, 1);
       cluster.pass(aDay);
@@ -255,7 +255,7 @@ describe('an unknown command, or a key inserted from outside', () => {
     assert.equal(incidents[0]?.headline, 'Someone ran an unknown command once');
   });
 
-  it('includes an old key that is inserted from a saved copy', () => {
+  it('is reported for an old key that is inserted from a saved copy', () => {
     const verdict = judge((cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
       cluster.pass(12 * aDay);
@@ -264,7 +264,7 @@ describe('an unknown command, or a key inserted from outside', () => {
     assert.deepEqual(alarms(verdict), ['medium key-inserted']);
   });
 
-  it('includes a key that is inserted without an extraction', () => {
+  it('is reported for a key that is inserted without an extraction', () => {
     const { incidents } = judge((cluster) => {
       makeKeys(cluster, 2);
       cluster.pass(aDay);

@@ -48,7 +48,7 @@ describe('work that stops', () => {
     cluster.pass(11 * anHour);
   };
 
-  it('is medium once it is over, and says how much work was usual', () => {
+  it('is rated medium once it is over, and says how much work was usual', () => {
     const { findings } = judge((cluster) => {
       outage(cluster);
       hourly(cluster, 5);
@@ -60,7 +60,7 @@ describe('work that stops', () => {
     );
   });
 
-  it('names the refusals of a job that runs too rarely for them to be a finding', () => {
+  it('mentions the job’s refused logins if they are too few to be a finding', () => {
     const { findings } = judge((cluster) => {
       daily(cluster, 10, () => visit(cluster, 'signing_app'));
       daily(cluster, 3, () => cluster.tryPassword('signing_app', cluster.hsms[0]!));
@@ -71,7 +71,7 @@ describe('work that stops', () => {
     );
   });
 
-  it('is high for its first seven days and medium after that, under the same id', () => {
+  it('is rated high for its first seven days and medium after that, under the same id', () => {
     const [soon, late] = [0, 8].map(
       (days) =>
         judge((cluster) => {
@@ -86,7 +86,7 @@ describe('work that stops', () => {
     assert.equal(soon?.id, late?.id);
   });
 
-  it('is found in a log group with no later events, measured up to an hour before it was read', () => {
+  it('is reported in a log group with no later events, measured up to an hour before it was read', () => {
     const { events, now } = play((cluster) => hourly(cluster, 6 * 24));
     const readAfter = (hours: number, to?: number): Verdict =>
       verdictOn(events, {}, { readAt: Number(now) + hours * anHour * 1e6, to });
@@ -109,7 +109,7 @@ describe('work that stops', () => {
     assert.deepEqual(alarms(later), []);
   });
 
-  it('includes backups, even if they have no steady schedule', () => {
+  it('is reported for backups, even if they have no steady schedule', () => {
     const headlinesAfter = (days: number): readonly string[] => {
       const cluster = smallCluster(1, false);
       for (const hours of [5, 22, 9, 23, 3, 14, 21, 6, 23, 11, 20, 4, 22, 16, 8, 23]) {
@@ -137,7 +137,7 @@ describe('work that stops', () => {
     assert.deepEqual([verdict.incidents.length, alarms(verdict).length], [1, 2]);
   });
 
-  it('is low on a holiday, but medium if it stops abruptly or other accounts keep working @slow', () => {
+  it('is rated low on a holiday, but medium if it stops abruptly or other accounts keep working @slow', () => {
     const both = ['signing_app', 'archive_app'];
     const week = (onDay18: (cluster: SimulatedCluster) => void): readonly string[] =>
       alarms(
@@ -162,7 +162,7 @@ describe('work that stops', () => {
     );
   });
 
-  it('is found when an application that is always logged in disconnects', () => {
+  it('is reported when an application that is always logged in disconnects', () => {
     const verdict = judge((cluster) => {
       for (const pause of [5, 5, 5, 7 * anHour, 0]) {
         visit(cluster, 'signing_app', () => cluster.pass(2 * aDay));
@@ -179,7 +179,7 @@ describe('a finding about the HSMs', () => {
     for (const hsm of cluster.members) cluster.fail(hsm);
   };
 
-  it('is high and ongoing while no HSM is left', () => {
+  it('is rated high and ongoing while no HSM is left', () => {
     const [first] = judge(emptied).incidents;
     assert.deepEqual(
       [first?.headline, first?.level, first?.isOngoing],
@@ -187,7 +187,7 @@ describe('a finding about the HSMs', () => {
     );
   });
 
-  it('is low if AWS merely replaces an HSM', () => {
+  it('is rated low if AWS merely replaces an HSM', () => {
     const verdict = judge((cluster) => {
       cluster.backUp(cluster.hsms[0]!);
       cluster.fail(cluster.hsms[1]!);
@@ -272,7 +272,7 @@ describe('a finding about the HSMs', () => {
 });
 
 describe('an ongoing failure', () => {
-  it('is high, and comes before an older incident of a higher level', () => {
+  it('is rated high, and comes before an older incident of a higher level', () => {
     const verdict = judge(
       (cluster) => {
         exportKeys(cluster, [7], 77);

@@ -37,7 +37,7 @@ import {
 const noExceptions = () => undefined;
 
 describe('the passes over findings', () => {
-  it('name no rule', () => {
+  it('have no id of a built-in rule in their source', () => {
     const folder = path.join(projectRoot, 'src/cluster/findings/reduce');
     const source = readdirSync(folder).map((file) => readFileSync(path.join(folder, file), 'utf8'));
     assert.equal(source.length, 7);
@@ -52,7 +52,7 @@ describe('the pass for duplicates', () => {
   const run = (...findings: Finding[]) => atOnce(dropDuplicates(findings, quietContext()));
   const exports = () => ({ activity: activity('app', 'export', 'persistent keys') });
 
-  it('gives an act to the most serious finding, and leaves the others their remaining acts', () => {
+  it('keeps a command in the most serious finding, and removes it from the others', () => {
     const kept = run(finding('spree', [1, 2, 3], exports()), finding('burst', [1, 2], exports()));
     assert.deepEqual(summaries(kept), ['high burst 1,2', 'medium spree 3']);
     assert.deepEqual(
@@ -61,7 +61,7 @@ describe('the pass for duplicates', () => {
     );
   });
 
-  it('keeps the first of two findings with the same level and acts', () => {
+  it('keeps the first of two findings with the same level and commands', () => {
     const kept = run(finding('burst', [1], exports()), finding('key-exported', [1], exports()));
     assert.deepEqual(summaries(kept), ['high burst 1']);
   });
@@ -166,7 +166,7 @@ describe('the pass for repeats', () => {
     );
   });
 
-  it('does not let an excused occasion stand for the later ones', () => {
+  it('keeps the level of the first occasion that no exception covers', () => {
     const exception = { rule: 'refused-logins', where: {}, reason: 'Known', until: at(1) };
     const folded = foldRepeats(
       onDays([0, 1, 4, 8]),
@@ -206,7 +206,7 @@ describe('the pass for related work', () => {
     return related.map(({ level: own, rule, rows }) => `${own} ${rule.id} ${rows.length}`);
   };
 
-  it('adds the other acts of the same login, and the changes to users within a day', () => {
+  it('adds the other commands of the same login, and the changes to users within a day', () => {
     assert.deepEqual(added('medium'), [
       'low key-deleted 1',
       'low user-changed 1',
@@ -273,7 +273,7 @@ describe('the pass for exceptions', () => {
     );
   });
 
-  it('reports no later occasion if part of the first is still open, or if all are excused', () => {
+  it('reports no later occasion if part of the first is still open, or if exceptions cover all', () => {
     const parts = (first: string, later: number) =>
       summaries(
         run(
@@ -351,7 +351,7 @@ describe('the pass for failed assumptions', () => {
 describe('the pass for the period', () => {
   const run = (...findings: Finding[]) => cutToPeriod(findings, at(10));
 
-  it('drops what was over before the period, and cuts what reaches into it', () => {
+  it('drops findings that ended before the period, and trims those that reach into it', () => {
     const whole = finding('burst', [9, 10, 11], { began: at(8) });
     const cut = run(finding('spree', [1, 9.9]), whole, finding('flood', [12]));
     assert.deepEqual(summaries(cut), ['high burst 10,11', 'medium flood 12']);

@@ -41,18 +41,18 @@ describe('refused logins', () => {
         cluster.pass(wait * anHour);
       }).failing !== undefined;
 
-    it('are still going on for as long as their longest pause', () => {
+    it('stay ongoing for as long as their longest pause', () => {
       assert.deepEqual(
         [15, 17].map((wait) => isOngoing([6, 6, 6, 6], 16, wait)),
         [true, false],
       );
     });
 
-    it('are still going on after one further refusal', () => {
+    it('stay ongoing if the latest occasion has only one refusal', () => {
       assert.ok(isOngoing([6, 6, 6, 6, 1], 16, 15));
     });
 
-    it('are over if there were fewer than four long series, or over a day between them', () => {
+    it('are not ongoing if there were fewer than four long series, or over a day between them', () => {
       assert.deepEqual(
         [isOngoing([1, 6, 6, 6], 16, 15), isOngoing([6, 6, 6, 6], 25, 15)],
         [false, false],
@@ -60,7 +60,7 @@ describe('refused logins', () => {
     });
   });
 
-  it('that are slow say how many more a quick series between them had', () => {
+  it('that are spread over days mention the refusals of a quick series between them', () => {
     const { findings } = judge((cluster) =>
       times(12, (at) => {
         cluster.pass(2 * anHour);
@@ -73,7 +73,7 @@ describe('refused logins', () => {
     );
   });
 
-  it('that end in a login are low for three, medium for four and high for more', () => {
+  it('that end in a login are rated low for three, medium for four and high for more', () => {
     const after = (count: number): readonly string[] =>
       found((cluster) => {
         guess(cluster, user, count);
@@ -133,7 +133,7 @@ describe('refused logins', () => {
     assert.deepEqual(found(happens), []);
   });
 
-  it('after a password change are high while they last, and name who changed it', () => {
+  it('after a password change are rated high while they last, and name who changed it', () => {
     const { incidents } = judge((cluster) => {
       reset(cluster);
       guess(cluster, user, 8);
@@ -146,7 +146,7 @@ describe('refused logins', () => {
     );
   });
 
-  it('after a password change are low once they are over', () => {
+  it('after a password change are rated low once they are over', () => {
     const happens: Scenario = (cluster) => {
       reset(cluster);
       guess(cluster, user, 8);
@@ -165,7 +165,7 @@ describe('refused logins', () => {
     assert.deepEqual(found(happens), ['medium old-password']);
   });
 
-  it('are found if they are spread over days, for one name or many', () => {
+  it('are reported if they are spread over days, for one name or many', () => {
     const slowly = (nameOf: (index: number) => string): readonly string[] =>
       found((cluster) =>
         times(10, (index) => {
@@ -227,7 +227,7 @@ describe('the cause of a refusal', () => {
   const gradesOf = (refusals: Scenario, name = user) =>
     beforeLogin(refusals, name).map(({ level, rule }) => `${level} ${rule.id}`);
 
-  it('is harmless if someone is already logged in, whatever the number of the response', () => {
+  it('is ignored if it is “already logged in”, whatever the response code', () => {
     for (const type of ['This', 'Other']) {
       const response = error(9001, `${type} type of user has already logged in`);
       const { findings, facts } = judge((cluster) => refuse(cluster, 8, response));
@@ -238,7 +238,7 @@ describe('the cause of a refusal', () => {
     }
   });
 
-  it('may be a guess if the response is unknown, or has the number of a wrong password', () => {
+  it('counts as password guessing if the response is unknown, or has the code of a wrong password', () => {
     for (const response of [
       error(9001, 'No'),
       error(163, 'This type of user has already logged in'),
@@ -271,7 +271,7 @@ describe('the cause of a refusal', () => {
     assert.deepEqual(found(happens), ['high refused-logins ongoing']);
   });
 
-  it('is no guess if the account was created afterwards', () => {
+  it('is not password guessing if the account was created afterwards', () => {
     const [finding, ...more] = beforeLogin((cluster) => {
       refuse(cluster, 6, responses.unknownUser, cryptoUser, 'ana');
       visit(cluster, 'security_officer', (admin) => admin.createUser('ana'));
@@ -280,7 +280,7 @@ describe('the cause of a refusal', () => {
     assert.match(finding?.sentence ?? '', /as an unknown user, .* created in the meantime\.$/);
   });
 
-  it('stays a wrong password if the account is made again, but does not explain the login', () => {
+  it('gives refused-logins, not login-after-failures, if the account is recreated before the login', () => {
     const grades = [3, 4, 8].map((count) =>
       gradesOf((cluster) => {
         guess(cluster, user, count);
@@ -305,7 +305,7 @@ describe('the cause of a refusal', () => {
     assert.ok(!alarms(judge(happens, { rules })).includes('critical own'));
   });
 
-  it('cannot hide guesses among wrong roles, or behind a new account', () => {
+  it('still counts as guessing if wrong passwords are mixed with wrong roles, or follow a new account', () => {
     for (const disguise of [makeAgain, (cluster: SimulatedCluster) => wrongRole(cluster, 1)]) {
       const [finding, ...more] = beforeLogin((cluster) => {
         wrongRole(cluster, 9);
@@ -321,7 +321,7 @@ describe('the cause of a refusal', () => {
     }
   });
 
-  it('leaves an incident closed whose review began at a failed login that is no guess', () => {
+  it('keeps an incident closed whose reviewed id came from a refusal that was not a wrong password', () => {
     const second = error(9001, 'Other type of user has already logged in');
     for (const response of [second, responses.unknownUser]) {
       let start = 0;
@@ -339,7 +339,7 @@ describe('the cause of a refusal', () => {
     }
   });
 
-  it('does not keep unknown names or wrong roles out of a spray', () => {
+  it('counts towards a spray even if it is an unknown name or a wrong role', () => {
     const happens: Scenario = (cluster) => {
       wrongRole(cluster, 1);
       times(4, (at) => guess(cluster, `name${at}`, 1));

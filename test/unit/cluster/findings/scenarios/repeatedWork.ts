@@ -1,4 +1,4 @@
-/** Scenarios for which version 0.3.0 wrote `fixtures/released/verdicts-0.3.0/`. Its files fit only as long as these stay. */
+/** Scenarios for which version 0.3.0 wrote `fixtures/released/verdicts-0.3.0/`. Changing them invalidates those files. */
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { aDay, anHour, guess, makeKeys, times, visit } from './scenario';
 

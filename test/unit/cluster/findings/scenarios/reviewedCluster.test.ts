@@ -36,7 +36,7 @@ describe('the cluster of a review @slow', () => {
     assert.ok(!closes(rules, 'file', other[1]));
   });
 
-  it('is identified first by the HSMs that it had at the time of the incident', () => {
+  it('is listed with the HSMs that it had at the time of the incident first', () => {
     const { incidents, facts } = audit('{}', own[0]);
     for (const { cluster, extent } of incidents) {
       const present = facts.record.hsms.filter(
@@ -49,7 +49,7 @@ describe('the cluster of a review @slow', () => {
     }
   });
 
-  it('is any cluster if the review names none', () => {
+  it('matches any cluster if the review names none', () => {
     const rules = reviewed('{}', 'file');
     assert.doesNotMatch(rules, /"cluster"/);
     assert.ok(closes(rules, ...other));

@@ -323,7 +323,7 @@ describe('a review', () => {
     assert.deepEqual(news(verdict), ['payments_app has stopped logging in']);
   });
 
-  it('closes a silence that was named after the last act of another kind, but not after an earlier act', () => {
+  it('closes a silence if its id comes from the last command of another kind, but not from an earlier one', () => {
     const pausing: Scenario = (cluster) =>
       daily(cluster, 27, (at) => (at < 21 || at > 24) && makeKeys(cluster, 1));
     const { incidents, history } = judge(pausing);
@@ -417,7 +417,7 @@ describe('a review of an incident', () => {
   };
   const without = { levels: { 'unusual-login': 'off' } };
 
-  it('still holds, under its id, if another detector adds an earlier step', () => {
+  it('still applies, with the same id, if another detector adds an earlier step', () => {
     const [before = assert.fail()] = judge(theft, without).incidents;
     const [unreviewed] = judge(theft).incidents;
     const [now] = judge(theft, withReview('', before, 'Planned')).incidents;
@@ -428,7 +428,7 @@ describe('a review of an incident', () => {
     );
   });
 
-  it('does not hold if the added earlier step is a change to keys', () => {
+  it('lapses if the added earlier step is a change to keys', () => {
     const late =
       (isFound: boolean): Scenario =>
       (cluster) => {

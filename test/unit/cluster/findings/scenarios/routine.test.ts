@@ -56,7 +56,7 @@ describe('routine work', () => {
     );
   });
 
-  it('needs three days that span a week', () => {
+  it('is recognised only after three days that span a week', () => {
     const onDays = (...days: readonly number[]): readonly string[] =>
       alarms(
         judge((cluster) =>
@@ -106,7 +106,7 @@ describe('routine work', () => {
     assert.match(early.notes.join(), /no work on persistent keys counts as routine/);
   });
 
-  it('continues when its unnamed sender logs in under a name', () => {
+  it('raises no alarm when its sender, unnamed at first, logs in under a name', () => {
     const { events } = play((cluster) => {
       const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
       daily(cluster, 20, () => client.deleteKey(client.makeTokenKey()));
@@ -123,7 +123,7 @@ describe('routine work', () => {
     );
   });
 
-  it('is judged by the thresholds in the rules file', () => {
+  it('is recognised by the thresholds in the rules file', () => {
     assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 6);
     const burst = (cluster: SimulatedCluster): void =>
       exportKeys(cluster, makeKeys(cluster, 10), 77);
@@ -202,14 +202,14 @@ describe('a departure from routine', () => {
     ],
   ];
   for (const [what, happens, alarm, why] of departures) {
-    it(`is found for ${what}`, () => {
+    it(`is reported for ${what}`, () => {
       const verdict = judge(happens);
       assert.deepEqual(alarms(verdict), [alarm]);
       assert.match(verdict.findings[0]?.why ?? '', why);
     });
   }
 
-  it('is not found in a large job that is regular from the start', () => {
+  it('in a large job that is regular from the start is only one incident, lowered as a habit', () => {
     const verdict = judge((cluster) => {
       const keys = makeKeys(cluster, 12);
       daily(cluster, 15, (day) => day % 7 === 0 && exportKeys(cluster, keys, 77));
@@ -220,7 +220,7 @@ describe('a departure from routine', () => {
     );
   });
 
-  it('is found for a key that a weekly job has never exported before', () => {
+  it('is reported for a key that a weekly job has never exported before', () => {
     const verdict = judge((cluster) => {
       const keys = makeKeys(cluster, 4);
       daily(cluster, 29, (day) => {
@@ -230,7 +230,7 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), ['high key-exported', 'medium key-exported']);
   });
 
-  it('is found only once if a user keeps deleting keys that it has just created', () => {
+  it('is reported only once if a user keeps deleting keys that it has just created', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 4, () =>
         visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
@@ -239,7 +239,7 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), ['medium key-deleted']);
   });
 
-  it('is found each time a user deletes a new key that another user created', () => {
+  it('is reported each time a user deletes a new key that another user created', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 3, () => {
         const [key = 0] = makeKeys(cluster, 1);
@@ -249,7 +249,7 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), Array(3).fill('medium key-deleted'));
   });
 
-  it('is not found for a routine export if another login follows three refused ones', () => {
+  it('is not reported for a routine export if another login follows three refused ones', () => {
     const verdict = judge((cluster) => {
       const { key, wrapping } = escrow(cluster);
       guess(cluster, 'payments_app', 3);
@@ -260,7 +260,7 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), []);
   });
 
-  it('is not found if every export has its own wrapping key', () => {
+  it('is not reported if every export has its own wrapping key', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 12, (day) => exportKeys(cluster, [7], 100 + day)),
     );
@@ -274,11 +274,11 @@ describe('the set-up of a cluster', () => {
     client.exportKey(client.makeTokenKey(opcodes.unwrapKey), 77),
   );
 
-  it('is low, except for exports', () => {
+  it('is rated low, except for exports', () => {
     assert.deepEqual(alarms(verdictOn(cluster.events)), ['high key-exported']);
   });
 
-  it('is not assumed for the first day of a log', () => {
+  it('is not assumed if the first event of the log is missing', () => {
     const verdict = verdictOn(cluster.events.map((own) => own.slice(1)));
     assert.deepEqual(alarms(verdict).toSorted(), [
       'high key-exported',

@@ -112,7 +112,7 @@ describe('the tables that a rule can query', () => {
     );
   });
 
-  it('accept other spellings of a value that is excluded', () => {
+  it('match “not” against a key handle in hexadecimal', () => {
     const where = { opcode: 'CN_WRAP_KEY', key: { not: '0x10' } };
     assert.deepEqual(
       matches((cluster) => exportKeys(cluster, [16, 17], 77), 'actions', where).map(
@@ -122,7 +122,7 @@ describe('the tables that a rule can query', () => {
     );
   });
 
-  it('know that no HSM received a copy only if all logs were loaded', () => {
+  it('match “takenIn: false” only if all logs were loaded', () => {
     const copy: Scenario = (cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
       cluster.pass(anHour);
@@ -152,7 +152,7 @@ describe('the commands without a known sender', () => {
       .map(({ user }) => user);
   };
 
-  it('continue the work of a user only if that is routine', () => {
+  it('are attributed to the user who did the same work before only if that work is routine', () => {
     assert.deepEqual(
       [usersAfter(8), usersAfter(2)],
       [['payments_app'], ['payments_app', undefined]],

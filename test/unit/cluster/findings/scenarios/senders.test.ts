@@ -73,7 +73,7 @@ describe('several senders without a name', () => {
     );
   }
 
-  it('make one burst if their connections share the deletion of many keys', () => {
+  it('give one burst if their connections together delete many keys', () => {
     const found = headlinesAfter(
       0,
       times(4, () => 'payments_app'),
@@ -91,7 +91,7 @@ describe('several senders without a name', () => {
     assert.deepEqual(found, ['high: Someone exported 24 keys']);
   });
 
-  it('do not hide that one of them has stopped', () => {
+  it('still get a routine-stopped finding if only one of them stops', () => {
     const found = headlinesAfter(2, ['payments_app', 'signing_app'], (cluster, clients) =>
       daily(cluster, 25, (day) =>
         clients.slice(day < 21 ? 0 : 1).map((client) => client.makeTokenKey()),
@@ -100,7 +100,7 @@ describe('several senders without a name', () => {
     assert.match(found.join(), /^high: User id \d+ has stopped creating/);
   });
 
-  it('rule out “all clients were cut off” if one of them keeps working', () => {
+  it('prevent the headline “All clients lost their connections” if one of them keeps working', () => {
     const found = headlinesAfter(2, ['signing_app'], (cluster, [steady]) => {
       const others = times(2, () => cluster.connect().logIn('payments_app'));
       cluster.pass(6 * aDay);

@@ -29,7 +29,7 @@ function backup(at: number): readonly string[] {
   return [`${at} a 0.1 BACKUP_BEGIN`, `${at + 1} a 0.1 BACKUP_END`];
 }
 
-describe('the row of a user', () => {
+describe('a user’s row in the users table', () => {
   const annIn = (lines: readonly string[], scope?: Scope) => {
     const { facts } = scripted(['0 a 1.1 LOGIN admin', ...lines], scope);
     const row = rowsOf(readUserRows(facts)).find((one) => one.value('user') === 'ann')!;
@@ -159,7 +159,7 @@ describe('the row of a user', () => {
     assert.deepEqual([missingOn(lines), missingOn([...lines, ...gap(250, 260)])], [1, 0]);
   });
 
-  it('has the gaps since its creation if it is missing, or else since its last login', () => {
+  it('lists the gaps since its creation if an HSM lacks it, or else since its last login', () => {
     const { row } = annIn([
       ...skipped,
       ...gap(20, 30),
@@ -210,7 +210,7 @@ describe('the row of a user', () => {
   });
 });
 
-describe('the row of a new key', () => {
+describe('a new key’s row in the keys table', () => {
   const made = (at: number, key: number) => [
     `${at} a 1.1 GENERATE_KEY ${key}`,
     `${at + 0.01} a 1.1 EXTRACT_MASKED_OBJECT_USER ${key}`,
@@ -255,7 +255,7 @@ describe('the row of a new key', () => {
     assert.deepEqual([row.sentence, row.value('missingOn')], ['bob created key 7.', 0]);
   });
 
-  it('is not created for a key that is created at or after the end of the period', () => {
+  it('is omitted if the key is created at or after the end of the period', () => {
     assert.equal(keyIn(there, 2, { to: second(1000) }).row, undefined);
   });
 
@@ -303,7 +303,7 @@ describe('the row of a new key', () => {
     );
   });
 
-  it('is created for a session key only if the rule could match one', () => {
+  it('is included for a session key only if the rule could match one', () => {
     const { facts } = keyIn(['100 a 1.1 GENERATE_KEY 9', '101 a 1.1 DESTROY_OBJECT 9'], 0);
     assert.deepEqual(
       [{}, { kind: 'token' }].map((where) => rowsOf(readKeyRows(facts, where)).length),
@@ -363,7 +363,7 @@ describe('the row of a new key', () => {
   });
 });
 
-describe('the row of the cluster', () => {
+describe('the row in the cluster table', () => {
   const admins = (count: number) => [
     '0 a 1.1 LOGIN admin',
     ...times(count, (at) => `${100 * (at + 1)} a 1.1 CREATE_CO admin${at}`),
@@ -401,7 +401,7 @@ describe('the row of the cluster', () => {
     );
   });
 
-  it('is not created for a period that ends before the log', () => {
+  it('is omitted for a period that ends before the log', () => {
     assert.deepEqual(
       [0, 1].map((more) => rowFor(admins(0), { to: second(0) + more }).row !== undefined),
       [false, true],

@@ -54,7 +54,7 @@ describe('a rules file of the released version', () => {
     verdict = verdictOn(events, text);
   });
 
-  it('gets a finding for each row that its own rules match, routine or not', () => {
+  it('reports each row that its own rules match, routine or not', () => {
     const levels = of('payments-exports').map(({ level }) => level);
     assert.deepEqual(levels, [
       ...Array<string>(2).fill('critical'),
@@ -74,7 +74,7 @@ describe('a rules file of the released version', () => {
     assert.deepEqual(of('user-without-quorum'), []);
   });
 
-  it('gets every export at the level that it sets, one finding for each occasion', () => {
+  it('reports every export at the level that it sets, one finding for each occasion', () => {
     const exports = of('key-exported');
     assert.ok(exports.every(({ level }) => level === 'critical'));
     assert.equal(commands(exports), 19);
@@ -98,7 +98,7 @@ describe('a rules file of the released version', () => {
     assert.equal(routine.find(({ verb }) => verb === 'export')?.count, 12);
   });
 
-  it('still gets the cause of the first occasion that it does not excuse', () => {
+  it('still names the cause of the first occasion that its exceptions do not cover', () => {
     const happens: Scenario = (cluster) =>
       daily(cluster, 30, (day) => {
         visit(cluster, 'security_officer', (client) => client.changePassword('payments_app'));
@@ -112,7 +112,7 @@ describe('a rules file of the released version', () => {
     );
   });
 
-  it('excuses a burst of commands that it excuses individually', () => {
+  it('covers a burst if its exceptions cover each of the commands', () => {
     assert.deepEqual(
       [...of('key-deleted'), ...of('burst')].map(({ count, exception }) => [
         count,

@@ -43,7 +43,7 @@ describe('an unusually large amount of work', () => {
     assert.deepEqual([measured, usual, limit], [40, 5, 20]);
   });
 
-  it('is found in the first days of a log by comparing with the days after them', () => {
+  it('is reported in the first days of a log by comparing with the days after them', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 9, (day) => times(day === 1 ? 100 : 1, () => visit(cluster, 'signing_app'))),
     );
@@ -60,7 +60,7 @@ describe('an unusually large amount of work', () => {
     assert.deepEqual(alarms(judge(logins, { thresholds: { floodCount: 500 } })), []);
   });
 
-  it('is found again in a second theft of the same size', () => {
+  it('is reported again in a second theft of the same size', () => {
     const purge = (cluster: SimulatedCluster, count: number): unknown =>
       visit(cluster, 'payments_app', (client) =>
         times(count, () => client.deleteKey(client.makeTokenKey())),
@@ -132,7 +132,7 @@ describe('a new kind of work', () => {
 });
 
 describe('an account that returns', () => {
-  it('is medium after a month without any login, and no alarm for an admin', () => {
+  it('is rated medium after a month without any login, and no alarm for an admin', () => {
     const after = (days: number, user: string): readonly string[] =>
       alarms(
         judge((cluster) => {
@@ -176,7 +176,7 @@ describe('accounts that a job creates over and over', () => {
   const job = (cluster: SimulatedCluster, days = 12): void =>
     daily(cluster, days, (day) => run(cluster, `ci_${4263 + day}`));
 
-  it('are one subject and one incident, also in a short log', () => {
+  it('are treated as one account and give one incident, even in a short log', () => {
     const verdict = judge(job);
     assert.deepEqual(alarms(verdict), ['high short-lived-user']);
     assert.ok(
@@ -204,7 +204,7 @@ describe('accounts that a job creates over and over', () => {
     ],
   ];
   for (const [what, hides] of hiders) {
-    it(`do not hide one that ${what}`, () => {
+    it(`do not hide the export of an account that ${what}`, () => {
       const { incidents } = judge((cluster) => {
         job(cluster);
         hides(cluster);
