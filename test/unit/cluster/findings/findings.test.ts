@@ -112,7 +112,7 @@ describe('findings', () => {
     }
   });
 
-  it('cover only the audited period, but take earlier events into account', () => {
+  it('are limited to the audited period, but take earlier events into account', () => {
     const all = found(story.events);
     const login = all.find(({ rule }) => rule.id === 'login-after-failures') ?? assert.fail();
     const part = found(story.events, bundled, login.last, login.last + 1);
@@ -140,7 +140,7 @@ describe('findings', () => {
     );
   });
 
-  it('call a user dormant across a gap only if another HSM would have seen a login', () => {
+  it('report a user as dormant across a gap only if another HSM would have logged a login', () => {
     const cluster = smallCluster(1, false);
     for (let round = 0; round < 2; round++) {
       cluster.pass(50 * aDay);

@@ -10,10 +10,10 @@ import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { hourUsecs } from '../../../../src/log/time/units';
 import { judge } from './scenarios/scenario';
 
-/** That of a small cluster in which nothing happens. */
+/** The audit context of a small cluster in which nothing happens. */
 export const quietContext: () => AuditContext = once(() => judge(() => undefined).context);
 
-/** So many hours after a midnight that is long after the start of that cluster's log. Unix µs. */
+/** The time `hours` after a midnight that is long after the start of that cluster's log. Unix µs. */
 export function at(hours: number): number {
   return Date.parse('2030-01-01T00:00Z') * 1000 + hours * hourUsecs;
 }

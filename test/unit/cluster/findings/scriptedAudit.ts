@@ -43,7 +43,7 @@ export function secondsOf({ record }: RecordFacts, events: Iterable<EventRef>): 
   return Array.from(events, (event) => secondOf(record.timeOf(event)));
 }
 
-/** The successful commands other than logins and those of `alive`, in time order. */
+/** The successful commands other than logins and those of `heartbeat`, in time order. */
 export function commandsIn({ facts }: AuditContext): readonly ActionRow[] {
   return actionsIn(
     rowsOf(readActionRows(facts, { opcode: { not: ['CN_LOGIN', 'CN_FIPS_RAND'] } })),

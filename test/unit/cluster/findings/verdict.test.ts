@@ -42,7 +42,7 @@ const routine = (days: number, from = 0) =>
   times(days, (day) => `${(from + day) * aDay + 60} a 1.1 WRAP_KEY 7`);
 
 describe('a verdict', () => {
-  it('says what it covers', () => {
+  it('gives its period, and whether only a part was loaded', () => {
     const covered = ({ from, to, isPart }: Verdict) => ({ from, to, isPart });
     const scope = { from: second(0), to: second(5), isPart: true };
     assert.deepEqual(
@@ -102,7 +102,7 @@ describe('a verdict', () => {
     );
   });
 
-  it('notes a reviewed incident that it no longer has', () => {
+  it('adds a note about a reviewed incident that no longer exists', () => {
     const incident = idFromTime(second(0));
     const { notes } = audit([login], {}, { reviews: [{ incident, reason: 'Drill', findings: 1 }] });
     assert.equal(notes.at(-1), `Reported earlier, and no longer an incident: ${incident}.`);
@@ -285,7 +285,7 @@ describe('the groups of incidents', () => {
     );
   });
 
-  it('speak of now only for a log group whose period reaches the time of reading', () => {
+  it('are titled “Happening now” only for a log group whose period reaches the time of reading', () => {
     const readAt = second(200);
     assert.deepEqual(
       [{ readAt }, { readAt, to: second(300) }, { readAt, to: second(150) }].map(
@@ -316,7 +316,7 @@ describe('the groups of incidents', () => {
     );
   const readable = (from: number) => times(20, (index) => `${from + index} a 1.1 WRAP_KEY 7`);
 
-  it('make no claim if the results of the log’s last day cannot be read', () => {
+  it('say “Unknown” if responses in the log’s last day cannot be read', () => {
     assert.deepEqual(
       [
         isUnknown([unreadable(100), ...alive(9 * aDay)]),
@@ -328,7 +328,7 @@ describe('the groups of incidents', () => {
     );
   });
 
-  it('ignore unreadable results from before the period', () => {
+  it('ignore unreadable responses from before the period', () => {
     assert.equal(isUnknown([unreadable(100), ...alive(300)], { from: second(200) }), false);
   });
 });

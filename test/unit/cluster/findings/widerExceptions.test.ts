@@ -55,7 +55,7 @@ function tenants(cluster: SimulatedCluster): readonly (readonly number[])[] {
   return keys;
 }
 
-describe('an exception for a family', () => {
+describe('an exception for a family of accounts', () => {
   it('covers the same command by any of its accounts, from the first such finding', () => {
     const under = audit(tenants);
     const verdict = under();
@@ -136,7 +136,7 @@ describe('the effect of a proposed exception', () => {
     );
   });
 
-  it('closes a habit with all its occasions, and only then counts it', () => {
+  it('counts a habit as closed only if the exception covers all its occasions', () => {
     const under = audit((cluster) => {
       const keys = makeKeys(cluster, 25);
       cluster.pass(20 * aDay);

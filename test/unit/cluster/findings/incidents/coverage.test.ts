@@ -46,7 +46,7 @@ function played(
     const some = indexes.map((index) => rows[index]!);
     return listNews({ through: some.at(-1)!.time }, [finding('burst', some, more)], own);
   };
-  /** The same, if the first step stands for the others. */
+  /** The same, if the later steps are repeats of the first. */
   const newsOfHabit = ([first, ...later]: readonly number[], seen: Partial<SeenExtent> = {}) => {
     const habit = finding('burst', [rows[first!]!], {
       laterRows: () => later.map((index) => rows[index]!),
@@ -87,7 +87,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is covered if it exports its sender’s own new key, but only as the repeat of such a habit', () => {
+  it('is covered if it exports its sender’s own new key, but only if it repeats a habit of doing so', () => {
     const { news, newsOfHabit, rows } = exporting();
     assert.deepEqual(
       [newsOfHabit([4, 5]), news([4, 5]), newsOfHabit([0, 5])],
@@ -139,7 +139,7 @@ describe('a command after a review', () => {
 
   it('is covered if it deletes a session key', () => assert.deepEqual(deleting().news([0, 9]), []));
 
-  it('counts as a refusal, and not by its key, if it failed', () => {
+  it('is counted as a refusal, and not as a new key, if it failed', () => {
     const failing = { activity: activity('app', 'fail', 'cluster'), question: 'failing' } as const;
     const { rows, context } = deleting();
     const after = (count: number) =>
@@ -167,7 +167,7 @@ describe('a command after a review', () => {
     assert.deepEqual([news([0, 1]), newsOfHabit([0, 1])], [['further keys'], []]);
   });
 
-  it('is new if it creates another user, and so is the first grant of the admin role', () => {
+  it('is new if it creates another user or is the first to grant the admin role', () => {
     const { news, context } = played('createUser', 'admin', [
       (client) => client.createUser('alice'),
       (client) => client.createUser('bob'),
@@ -204,7 +204,7 @@ describe('the list of what is new since a review', () => {
     since,
   });
 
-  it('names the keys and HSMs of a state only if it began after the review, and never those of a login', () => {
+  it('names the keys and HSMs of a state finding only if it began after the review, and not those of a login', () => {
     const involved = { keys: ['7'], hsms: ['hsm-a'] };
     assert.deepEqual(
       [state(involved, at(10)), state(involved, at(9)), row(11, involved)].map((one) =>
@@ -214,7 +214,7 @@ describe('the list of what is new since a review', () => {
     );
   });
 
-  it('counts the keys and HSMs that a state has gained at an unknown time', () => {
+  it('counts the keys and HSMs that a state finding has gained at an unknown time', () => {
     const grown = state({ keys: ['7', '8'], hsms: ['hsm-a', 'hsm-b', 'hsm-c'] });
     assert.deepEqual(news([grown], { covers: { keys: 1, hsms: 1 } }), [
       'further keys (1)',
@@ -222,7 +222,7 @@ describe('the list of what is new since a review', () => {
     ]);
   });
 
-  it('ignores the time of a state, which moves with the end of the log', () => {
+  it('ignores the time of a state finding, which moves with the end of the log', () => {
     const lasting = { ...row(1), last: at(2) };
     assert.deepEqual(
       [state(alice), lasting].map((one) => listRowEnds(finding('burst', [one]))),
@@ -230,7 +230,7 @@ describe('the list of what is new since a review', () => {
     );
   });
 
-  it('names several users together', () =>
+  it('names several new users in one entry', () =>
     assert.deepEqual(news([row(11, alice), row(12, bob)]), ['alice and bob']));
 
   it('includes another lockout of the same user', () => {
@@ -264,7 +264,7 @@ describe('the list of what is new since a review', () => {
     assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
   });
 
-  describe('of version 0.1.0', () => {
+  describe('that version 0.1.0 wrote', () => {
     /** Whether the last act counts as new. The times are minutes after the review. */
     const isNew = (...minutes: number[]) =>
       news(
@@ -272,7 +272,7 @@ describe('the list of what is new since a review', () => {
         { isStart: true },
       ).length > 0;
 
-    it('begins at the first pause of ten minutes, however long the work goes on', () =>
+    it('begins only after the first pause of ten minutes, however long the work goes on', () =>
       assert.deepEqual([isNew(0, 3, 6, 9, 12, 21), isNew(0, 3, 6, 9, 12, 23)], [false, true]));
 
     it('tolerates a longer pause only if the same occasion had a long one before', () =>
@@ -286,8 +286,8 @@ describe('the list of what is new since a review', () => {
   });
 });
 
-describe('a key that got the handle of a reviewed one', () => {
-  it('is new, although the review counts handles', () => {
+describe('a new key that reuses the handle of a reviewed key', () => {
+  it('is new since the review, although the review counts both as one key', () => {
     const life = (second: number) => [
       `${second} a 1.1 GENERATE_KEY 6`,
       `${second + 1} a 1.1 WRAP_KEY 6`,

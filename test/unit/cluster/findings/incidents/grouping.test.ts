@@ -40,7 +40,7 @@ function baseline(name: string): Baseline {
   return parseBaseline(gunzipSync(released(`${name}.sarif.gz`)).toString());
 }
 
-describe('things that happen in the same hour', () => {
+describe('findings in the same hour', () => {
   it('are separate incidents if they share only an HSM', () => {
     const verdict = judge(coincidence);
     assert.deepEqual(headlines(verdict), [
@@ -56,7 +56,7 @@ describe('things that happen in the same hour', () => {
       assert.equal(headlines(judge(coincidence, withReview('', incident, 'Planned'))).length, 1);
   });
 
-  it('are one incident if they share a user, but one headline only if they share a login', () => {
+  it('are one incident if they share a user, but share the headline only if they share a login', () => {
     const { incidents } = judge((cluster) => {
       visit(cluster, 'payments_app', (client) => client.exportKey(7, 77));
       visit(cluster, 'payments_app', (client) => client.deleteKey(8));
@@ -67,7 +67,7 @@ describe('things that happen in the same hour', () => {
     );
   });
 
-  it('are one headline if the first changed the key that the second used', () => {
+  it('share the headline if the first deleted the wrapping key that the second used', () => {
     const verdict = judge((cluster) => {
       visit(cluster, 'signing_app', (client) => client.deleteKey(77));
       visit(cluster, 'payments_app', (client) => client.exportKey(7, 77));
@@ -77,7 +77,7 @@ describe('things that happen in the same hour', () => {
     ]);
   });
 
-  it('are not one headline just because the first created the crypto user who did the second', () => {
+  it('do not share the headline just because the first created the user of the second', () => {
     for (const isReset of [false, true]) {
       const verdict = judge((cluster) => {
         visit(cluster, 'security_officer', (client) => {
@@ -90,7 +90,7 @@ describe('things that happen in the same hour', () => {
     }
   });
 
-  it('are not one headline just because two keys had one handle', () => {
+  it('do not share the headline just because a key handle was reused', () => {
     const { incidents } = judge((cluster) => {
       const key = visit(cluster, 'signing_app', (client) => client.makeTokenKey());
       cluster.pass(2 * aDay);
@@ -101,7 +101,7 @@ describe('things that happen in the same hour', () => {
     assert.match(incidents[0]?.headline ?? '', /^payments_app exported key \d+$/);
   });
 
-  it('are joined only by the commands that share the login', () => {
+  it('include a change to a user only if it was made in the same login', () => {
     const verdict = judge((cluster) => {
       visit(cluster, 'security_officer', (client) => client.createUser('ana'));
       guess(cluster, 'security_officer', 5);
@@ -112,7 +112,7 @@ describe('things that happen in the same hour', () => {
     ]);
   });
 
-  it('are not one headline just because an account was deleted between two of the commands', () => {
+  it('leave an account’s deletion between two commands out of the headline', () => {
     const verdict = judge((cluster) => {
       for (const [at, user] of ['signing_app', 'archive_app'].entries()) {
         visit(cluster, user, (client) => client.deleteKey(7 + at));
@@ -122,7 +122,7 @@ describe('things that happen in the same hour', () => {
     assert.deepEqual(headlines(verdict), ['signing_app and archive_app deleted keys 7 and 8']);
   });
 
-  it('do not join a temporary account just because its admin did them', () => {
+  it('are not linked to a short-lived user just because they have the same admin', () => {
     const { incidents } = judge((cluster) => {
       visit(cluster, 'security_officer', (client) => client.createUser('temp'));
       cluster.pass(5 * anHour);
@@ -139,7 +139,7 @@ describe('users who are locked out by new passwords', () => {
   const reset = (cluster: SimulatedCluster, admin: string): void =>
     visit(cluster, admin, (client) => users.forEach((user) => client.changePassword(user)));
 
-  it('lead the headline, with the reset that did it and not the one that repaired it', () => {
+  it('come first in the headline, followed by the reset that locked them out and not the repair', () => {
     const verdict = judge((cluster) => {
       reset(cluster, 'security_officer');
       times(4, () => {
@@ -165,7 +165,7 @@ describe('users who are locked out by new passwords', () => {
       }),
     )[0];
 
-  it('lead it if they still are, and if the repair came within minutes', () => {
+  it('come first in the headline whether they are still locked out or were unlocked within minutes', () => {
     const repair: Scenario = (cluster) => {
       reset(cluster, 'security_officer');
       for (const user of users) visit(cluster, user);
@@ -177,17 +177,17 @@ describe('users who are locked out by new passwords', () => {
       );
   });
 
-  it('are not called so after four wrong passwords, or if they log in without a reset', () => {
+  it('are not called locked out after four wrong passwords, or if they log in without a reset', () => {
     const logIn: Scenario = (cluster) => users.forEach((user) => visit(cluster, user));
     for (const headline of [headlineAfter(4, () => undefined), headlineAfter(6, logIn)])
       assert.doesNotMatch(headline ?? 'locked', /locked/);
   });
 });
 
-describe('what version 0.3.0 wrote about three incidents that are now one', () => {
+describe('the reviews and baselines of version 0.3.0 for three incidents that are now one', () => {
   const reviews = reviewsOf('failing-job');
 
-  it('closes it only if each was reviewed', () => {
+  it('close the incident only if each of the three was reviewed', () => {
     const without = (at: number) => judge(failingJob, { reviews: reviews.toSpliced(at, 1) });
     assert.deepEqual(
       [0, 1, 2, 3].map((at) => [headlines(without(at)).length, decideGate(without(at), 'medium')]),
@@ -201,7 +201,7 @@ describe('what version 0.3.0 wrote about three incidents that are now one', () =
     assert.doesNotMatch(without(3).notes.join(), /no longer an incident/);
   });
 
-  it('covers no further repeat, as a review or as a baseline', () => {
+  it('do not cover a fourth occurrence', () => {
     const again = (rules?: object) => judge((cluster) => failingJob(cluster, 4), rules);
     assert.equal(decideGate(again({ reviews }), 'medium'), 'fail');
     assert.equal(
@@ -210,7 +210,7 @@ describe('what version 0.3.0 wrote about three incidents that are now one', () =
     );
   });
 
-  it('leaves nothing new against its baseline, even if that lacks a reviewed part', () => {
+  it('leave no new incident against the baseline, even if it lacks a reviewed part', () => {
     for (const [name, rules] of [
       ['failing-job', {}],
       ['failing-job-reviewed-once', { reviews: reviews.slice(0, 1) }],
@@ -220,21 +220,21 @@ describe('what version 0.3.0 wrote about three incidents that are now one', () =
     }
   });
 
-  it('closes it in a period that has only reviewed parts', () => {
+  it('close the incident in a period that has only reviewed parts', () => {
     const from = judge(failingJob).incidents[0]!.findings.at(-1)!.time;
     assert.deepEqual(headlines(judge(failingJob, { reviews: reviews.slice(2) }, { from })), []);
   });
 });
 
-describe('what version 0.3.0 wrote about an incident that is now two and a minor change', () => {
-  it('closes all three', () => {
+describe('the review and baseline of version 0.3.0 for an incident that is now two and a minor change', () => {
+  it('close both incidents and the change', () => {
     const verdict = judge(coincidence, { reviews: reviewsOf('coincidence') });
     assert.deepEqual([verdict.incidents.length, headlines(verdict)], [2, []]);
     assert.ok(!verdict.changes.some(({ users }) => users.includes('ana')));
     assert.doesNotMatch(verdict.notes.join(), /no longer an incident/);
   });
 
-  it('leaves nothing new against its baseline', () => {
+  it('leave no new incident against the baseline', () => {
     const news = subtractBaseline(judge(coincidence), baseline('coincidence'), []);
     assert.deepEqual([headlines(news), decideGate(news, 'low')], [[], 'pass']);
     assert.doesNotMatch(news.notes.join(), /no longer an incident/);

@@ -25,7 +25,7 @@ function stateAt(hours: number, involved: Involved = alice): FactRow {
 }
 
 describe('the id of an incident', () => {
-  it('gives the second in which it began', () => {
+  it('contains the second in which the incident began', () => {
     const id = idFor(finding('burst', [1.5]));
     assert.match(id, /^20300101-013000-[\da-f]{4}$/);
     assert.deepEqual([incidentIdTime(id), incidentIdTime('log-changed-5d41402a')], [at(1.5), NaN]);
@@ -39,12 +39,12 @@ describe('the id of an incident', () => {
     );
   });
 
-  it('skips a low finding, unless that is a change to a user', () => {
+  it('is not taken from a low finding, unless that is a change to a user', () => {
     assert.equal(idFor(finding('key-created', [1]), finding('burst', [2])), idFromTime(at(2)));
     assert.equal(idFor(finding('user-changed', [1]), finding('burst', [2])), idFromTime(at(1)));
   });
 
-  it('prefers an event to a state', () => {
+  it('is taken from a finding about an event rather than one about a state', () => {
     assert.equal(
       idFor(finding('few-officers', [stateAt(1)]), finding('burst', [2])),
       idFromTime(at(2)),
@@ -66,7 +66,7 @@ describe('the id of an incident', () => {
     assert.notEqual(of(1, 'a'), of(1, 'b'));
   });
 
-  it('dates a state from its last evidence', () => {
+  it('has the time of the last evidence for a finding about a state', () => {
     const { event, time } = quietContext()
       .activities.findLast(({ verb }) => verb === 'createUser')!
       .rowAt(0);
@@ -76,7 +76,7 @@ describe('the id of an incident', () => {
     assert.equal(incidentIdTime(id), time - (time % 1e6));
   });
 
-  it('dates a silence from the last act before it', () => {
+  it('has the time of the last command before a silence', () => {
     assert.equal(
       incidentIdTime(idFor(finding('routine-stopped', [1], { joins: 'start', began: at(3) }))),
       at(1),
@@ -117,7 +117,7 @@ describe('the id of an incident', () => {
     );
   });
 
-  it('may formerly have come from any act within an hour of a burst’s start, or three days of a spree’s', () => {
+  it('in earlier versions may come from any command within an hour of a burst’s start, or three days of a spree’s', () => {
     const hours = [27, 28, 98.5, 99, 100, 101, 101.5];
     const possible = (more: Partial<Finding>) => {
       const ids = listPossibleIds(
@@ -139,13 +139,13 @@ describe('the findings of one incident', () => {
   const sizes = (...findings: Finding[]) =>
     verdictOf(findings).incidents.map((one) => one.findings.length);
 
-  it('include at least one that is serious', () => {
+  it('must include one above low, or there is no incident', () => {
     const low = finding('key-created', [row(1, alice)]);
     assert.deepEqual([sizes(low), sizes(low, finding('flood', [row(2, alice)]))], [[], [2]]);
     assert.equal(verdictOf([low]).findings[0]?.incident, undefined);
   });
 
-  it('are not linked through a known exception', () => {
+  it('are not linked through a finding that an exception covers', () => {
     const exception = { rule: 'flood', where: {}, reason: 'Job', until: Infinity };
     const around = (more: Partial<Finding>) =>
       sizes(
@@ -172,7 +172,7 @@ describe('the findings of one incident', () => {
     );
   });
 
-  it('include a state only if its start is known', () => {
+  it('include a finding about a state only if its start is known', () => {
     const beside = (began?: number) =>
       sizes(finding('burst', [row(1, alice)]), finding('few-officers', [stateAt(1.5)], { began }));
     assert.deepEqual([beside(at(1.5)), beside()], [[2], [1, 1]]);

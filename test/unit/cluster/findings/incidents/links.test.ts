@@ -63,7 +63,7 @@ describe('two findings', () => {
     );
   });
 
-  it('are linked by a cause if they coincide', () => {
+  it('are linked by a shared cause within an hour', () => {
     const cause = { cause: { key: 'silence', until: at(0) } };
     assert.deepEqual(
       [areLinked(1, [{}], cause, cause), areLinked(2, [{}], cause, cause)],
@@ -115,7 +115,7 @@ describe('two findings', () => {
     );
   });
 
-  it('are linked by a state only around its start', () => {
+  it('are linked only within an hour of its start if one is about a state', () => {
     const alice = { users: ['alice'] };
     const state = { rows: [{ ...row(99, alice), event: undefined }], began: at(0) };
     assert.deepEqual(
@@ -124,7 +124,7 @@ describe('two findings', () => {
     );
   });
 
-  it('are linked by a silence only around its start, and never by a summary of a long period', () => {
+  it('are linked only near its start if one is a silence, and never if one summarises a long period', () => {
     const alice = { users: ['alice'] };
     const rows = [{ ...row(0, alice), last: at(9) }];
     assert.deepEqual(

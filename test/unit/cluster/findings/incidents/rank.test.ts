@@ -56,7 +56,7 @@ describe('the rank of an incident', () => {
       keys(finding('flood', [2])),
     ],
     [
-      'a flood above two newer oddities',
+      'a flood above a newer surge with an unusual login',
       keys(finding('flood', [1])),
       keys(finding('surge', [2]), finding('unusual-login', [2])),
     ],
@@ -66,12 +66,12 @@ describe('the rank of an incident', () => {
       keys(finding('key-exported', [1])),
     ],
     [
-      'a burst of deletions above a newer, harmless one',
+      'a burst above a newer burst that is marked as harmless',
       keys(finding('burst', [1])),
       keys(finding('burst', [2], { lowered: ['harmless'] })),
     ],
     [
-      'two rules that agree above three findings of one',
+      'findings of two rules above three findings of one rule',
       keys(finding('flood', [1]), finding('surge', [1])),
       keys(...times(3, () => finding('flood', [2]))),
     ],
@@ -135,7 +135,7 @@ describe('the lists of a verdict', () => {
     );
   });
 
-  it('show eight changes one by one, and nine as the latest of each rule', () => {
+  it('show up to eight changes one by one, and only the latest of each rule from nine on', () => {
     const shown = (count: number) =>
       summariseChanges(times(count, (index) => described('key-created', [9 - index])));
     assert.equal(shown(8).length, 8);
@@ -160,7 +160,7 @@ describe('the lists of a verdict', () => {
     assert.deepEqual(left, ['1,1,3,0', '1,1,2,1', '0,1,1,1', '0,0,0,1']);
   });
 
-  it('show the whole incident if a search matches only its low finding, but count only that', () => {
+  it('show the whole incident if a search matches only its low finding, but list only that finding', () => {
     const verdict = verdictOf([
       finding('key-created', [row(1, { keys: ['7'] })]),
       finding('burst', [row(2, { keys: ['7'] })]),
@@ -182,7 +182,7 @@ describe('the lists of a verdict', () => {
     assert.deepEqual(kept, [1, 0, 0]);
   });
 
-  it('call a rule silent only if it was tested and found nothing', () => {
+  it('list a rule as passed only if it was tested and found nothing', () => {
     const notTested = [{ rule: finding('flood', [1]).rule, cause: 'log', reason: '' }] as const;
     const ids = listPassedRules({ ...verdictOf([finding('burst', [1])]), notTested }).map(
       ({ id }) => id,

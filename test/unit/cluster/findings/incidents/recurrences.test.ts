@@ -37,7 +37,7 @@ describe('an incident that recurs', () => {
     );
   });
 
-  it('stays one incident if bursts are tuned', () => {
+  it('stays one incident if the thresholds for bursts are lowered', () => {
     const { incidents } = judge(failingJob, { thresholds: { burstKeys: 1, burstFactor: 1 } });
     assert.equal(incidents.length, 1);
   });
@@ -90,7 +90,7 @@ describe('an incident that recurs', () => {
     assert.equal(countOf(guessed, guessed), 2);
   });
 
-  it('stays separate if the rules file asks for every occurrence', () => {
+  it('is a separate incident each time if the rules file sets the rule’s level', () => {
     assert.equal(judge(failingJob, { levels: { 'refused-logins': 'high' } }).incidents.length, 3);
   });
 });
@@ -135,11 +135,11 @@ describe('the same change by members of a family', () => {
     assert.equal(verdict.incidents.length, 1);
   });
 
-  it('is an incident for each key that leaves', () => {
+  it('is a separate incident for each exported key', () => {
     assert.equal(tenants('exportKey').length, 3);
   });
 
-  it('leaves out a member whose password someone has just set', () => {
+  it('is reported separately for a member whose password has just been reset', () => {
     const found = tenants('deleteKey', (cluster) => {
       visit(cluster, 'security_officer', (client) => client.changePassword('tenant_5'));
       visit(cluster, 'tenant_5', (client) => client.deleteKey(9));
@@ -150,7 +150,7 @@ describe('the same change by members of a family', () => {
     );
   });
 
-  it('leaves out an account that another admin has named like a member', () => {
+  it('is reported separately for a similarly named account that another admin created', () => {
     const found = tenants('deleteKey', (cluster) => {
       visit(cluster, 'backup_officer', (client) => client.createUser('tenant_9'));
       cluster.pass(aDay);

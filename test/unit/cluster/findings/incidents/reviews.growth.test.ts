@@ -25,7 +25,7 @@ describe('what is new since a review', () => {
     more: Partial<Finding> = {},
   ) => listNews({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
 
-  it('begins at the very end of the reviewed time', () => {
+  it('includes an event at exactly the end of the reviewed time', () => {
     assert.deepEqual(
       [9.99, 10].map((hours) => news([row(1, alice), row(hours, bob)])),
       [[], ['user bob']],
@@ -80,7 +80,7 @@ describe('what is new since a review', () => {
     );
   });
 
-  it('includes a gap that extends past a review without counts, by three days if 0.1.0 wrote it', () => {
+  it('includes a gap that ends after a review without counts, or three days after one of version 0.1.0', () => {
     const isNew = (last: number, isStart: boolean) =>
       news([{ ...counted(9, { missing: 2 }), last: at(last) }], { isStart }).length > 0;
     assert.deepEqual(
@@ -175,7 +175,7 @@ describe('the reviews of an incident', () => {
     });
   });
 
-  it('cover an extra minor finding in the reviewed time, and list the candidates for an extra serious one', () => {
+  it('cover an extra low finding in the reviewed time, but list the findings if a serious one is added', () => {
     const news = (level: Finding['level']) =>
       applyReviews(
         [finding('burst', [1]), finding('flood', [2], { level })],
@@ -205,7 +205,7 @@ describe('the reviews of an incident', () => {
     assert.deepEqual([beside(1.5), beside(1.6)], [true, false]);
   });
 
-  it('are represented by the last one that holds, or else by the last one that has lapsed', () => {
+  it('give the last review that still applies, or else the last one that has lapsed', () => {
     const stateOf = (...counts: number[]) => {
       const state = applyReviews(
         two,
@@ -223,7 +223,7 @@ describe('the reviews of an incident', () => {
     );
   });
 
-  it('name at most three further findings', () => {
+  it('list at most three findings as new', () => {
     const members = (['burst', 'flood', 'spree', 'surge', 'key-shared'] as const).map((id, index) =>
       finding(id, [index]),
     );

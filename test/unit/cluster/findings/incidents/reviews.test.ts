@@ -90,7 +90,7 @@ describe('a review', () => {
     assert.deepEqual([from(-0.5), from(-0.2)], ['further users (1)', 'holds']);
   });
 
-  it('whose first event has expired holds only if the incident still has its last event', () => {
+  it('whose first event has expired still applies only if the incident has its last event', () => {
     const [early, last] = [finding('burst', [1]), finding('flood', [2])];
     const habit = { ...early, laterRows: () => [row(2)] };
     assert.deepEqual(
@@ -153,7 +153,7 @@ describe('a review', () => {
     );
   });
 
-  it('without a time counts minor findings too', () => {
+  it('without a time includes low findings when it compares its count', () => {
     const members = [finding('burst', [1]), finding('key-created', [2])];
     const counting = (findings: number) =>
       newsOf(members, reviewOf(1, 1, { through: undefined, findings }));
@@ -284,7 +284,7 @@ describe('the id under which an incident was reviewed', () => {
     );
   });
 
-  it('may be that of a later occasion only for refusals', () => {
+  it('may come from a later occasion only if the finding is about refusals', () => {
     const mayBe = (rows: readonly (number | FactRow)[]) =>
       listPossibleIds([finding('burst', rows)], quietContext()).includes(idFromTime(at(9)));
     assert.deepEqual([mayBe([1, 9].map(refusal)), mayBe([1, 9])], [true, false]);
@@ -316,7 +316,7 @@ describe('the baseline’s entry for a finding whose first event has expired', (
       contextWith({ expiredUntil: at(0) }),
     );
 
-  it('is the one that ended with one of the finding’s events, at the expired entry’s level and without counts', () => {
+  it('is matched by its last event, and is returned with the expired entry’s level and no counts', () => {
     assert.deepEqual(
       reportOf([
         { ...before, last: at(0.5) },

@@ -13,7 +13,7 @@ const run = (...findings: Finding[]) => atOnce(dropDuplicates(findings, quietCon
 const kept = (...findings: Finding[]) => summaries(run(...findings));
 const exporting = () => ({ activity: activity('app', 'export', 'persistent keys') });
 
-describe('an act that is in several findings', () => {
+describe('a command that is in several findings', () => {
   it('is kept in the finding for a silence that follows it', () => {
     const silence = finding('routine-stopped', [1], { ...exporting(), question: 'stopped' });
     assert.deepEqual(kept(finding('burst', [1], exporting()), silence), [
@@ -22,7 +22,7 @@ describe('an act that is in several findings', () => {
     ]);
   });
 
-  it('is removed from the lesser finding, which keeps its other acts unless it is a surge', () => {
+  it('is removed from the lower finding, which keeps its other commands unless it is a surge', () => {
     const rest = (...[id, question]: [Parameters<typeof finding>[0], Finding['question']]) =>
       kept(
         finding('burst', [1], exporting()),
@@ -37,14 +37,14 @@ describe('an act that is in several findings', () => {
     ]);
   });
 
-  it('records the dropped finding’s rule as an alias only if both findings begin with the same act', () => {
+  it('records the dropped finding’s rule as an alias only if both findings begin with that command', () => {
     const aliases = (hours: number) =>
       run(finding('burst', [1, 2], exporting()), finding('spree', [hours], exporting()))[0]!
         .aliases;
     assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', time: at(1) }], []]);
   });
 
-  it('goes to the same finding whether or not a failure is ongoing', () => {
+  it('is kept in the same finding even if the other is raised because it is ongoing', () => {
     const ongoing = { ...exporting(), level: 'high', isOngoing: true, lowered: ['few'] } as const;
     assert.deepEqual(kept(finding('flood', [1], ongoing), finding('spree', [1], exporting())), [
       'medium spree 1',
@@ -62,7 +62,7 @@ describe('a finding of a fallback rule', () => {
   const surge = (hours: number, more: Partial<Finding> = {}) =>
     finding('surge', [hours], of('import', more));
 
-  it('gives way to a specific finding within an hour on either side', () => {
+  it('is dropped if there is a specific finding within an hour on either side', () => {
     assert.deepEqual(
       [8.99, 9, 12, 12.01].map((hours) => run(surge(hours), flood()).length),
       [2, 1, 1, 2],
@@ -70,14 +70,14 @@ describe('a finding of a fallback rule', () => {
     assert.deepEqual(kept(surge(9), flood()), ['medium flood 10,11']);
   });
 
-  it('stays beside a specific finding of a lower level', () => {
+  it('is kept if the specific finding has a lower level', () => {
     assert.deepEqual(kept(surge(10), flood({ level: 'low' })), [
       'medium surge 10',
       'low flood 10,11',
     ]);
   });
 
-  it('gives way only to a finding with the same question, treating “new” and “more” as the same', () => {
+  it('is dropped for a specific finding about new work, but not for one about failures', () => {
     assert.deepEqual(
       (['new', 'failing'] as const).map((question) => run(surge(10), flood({ question })).length),
       [1, 2],
@@ -97,7 +97,7 @@ describe('a finding of a fallback rule', () => {
   });
 });
 
-describe('a match that a rules file asks for', () => {
+describe('a finding that exists because the rules file sets its rule’s level', () => {
   const pair = (rule: Finding['rule']) =>
     dropRequested([
       finding('key-exported', [1], { rule, isByCondition: true, why: () => 'It matches.' }),
@@ -105,7 +105,7 @@ describe('a match that a rules file asks for', () => {
       finding('key-exported', [2], { rule, why: () => 'It is new.' }),
     ]).flatMap((one) => listReasons(one));
 
-  it('replaces only the detector’s finding about the same event', () =>
+  it('takes the reason of the detector’s finding about the same event, and replaces only that one', () =>
     assert.deepEqual(pair(setRule('key-exported')), ['It is rare.', 'It is new.']));
 
   it('replaces nothing if the level is not set, or the rule has no detector', () => {

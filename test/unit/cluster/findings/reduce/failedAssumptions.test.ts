@@ -45,10 +45,10 @@ const gap = (hours: number, more: Partial<Finding> = {}) =>
 describe('an assumption that fails', () => {
   const untouched = ['high events-missing', 'medium assumption-fails'];
 
-  it('leaves a finding that it does not explain', () =>
+  it('keeps a finding that it does not explain', () =>
     assert.deepEqual(graded(fold([gap(1)], [{ explains: () => false }])), untouched));
 
-  it('leaves an excused finding, and that of a team’s rule with the same id', () => {
+  it('keeps a finding that an exception covers, and that of a team’s rule with the same id', () => {
     const exception = { rule: 'events-missing', where: {}, reason: 'Known', until: Infinity };
     for (const more of [{ exception }, { rule: { ...gap(1).rule, method: undefined } }])
       assert.deepEqual(graded(fold([gap(1, more)])), untouched);
@@ -72,7 +72,7 @@ describe('an assumption that fails', () => {
     );
   });
 
-  it('is low only if it is mild and replaces nothing higher', () => {
+  it('is rated low only if it is marked as mild and replaces no higher finding', () => {
     const level = (isMild: boolean, own: Finding['level']) =>
       fold([gap(1, { level: own })], [{ isMild }])[0]!.level;
     assert.deepEqual(

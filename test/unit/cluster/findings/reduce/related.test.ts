@@ -46,10 +46,10 @@ describe('the other work in the login of a finding', () => {
   const added = (...findings: Finding[]) =>
     indexesIn(deletions(), findSameLoginWork(findings, context()));
 
-  it('includes the acts before and after it, but not those of the next login', () =>
+  it('includes the commands before and after it, but not those of the next login', () =>
     assert.deepEqual(added(about(deletions(), [1])), [[0, 2]]));
 
-  it('is circumstantial, and is described together with the finding', () => {
+  it('is marked as circumstantial, and is merged with the finding', () => {
     const [work] = findSameLoginWork([about(deletions(), [1])], context());
     assert.deepEqual(
       [work!.lowered, work!.isContext, work!.isCircumstantial, work!.mergeKey],
@@ -57,7 +57,7 @@ describe('the other work in the login of a finding', () => {
     );
   });
 
-  it('includes each act once, and none that is already in a finding', () => {
+  it('includes each command once, and none that is already in a finding', () => {
     assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1])), [[2]]);
     assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1], { level: 'low' })), [
       [2],
@@ -77,7 +77,7 @@ describe('the other work in the login of a finding', () => {
     }
   });
 
-  it('is not added if the rules file asks for every such act anyway', () => {
+  it('is not added if the rules file already reports every such command', () => {
     const asking = judge(deleting, { levels: { 'key-deleted': 'high' } }).context;
     assert.deepEqual(findSameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
   });
@@ -104,7 +104,7 @@ describe('the other work in the login of a finding', () => {
     );
   });
 
-  describe('that is hours old', () => {
+  describe('if that login is hours old', () => {
     /** Five deletions and six exports, of which only the fourth names its wrapping key. */
     const old = once(
       () =>
@@ -169,7 +169,7 @@ describe('the routine changes to users around a finding', () => {
     );
   });
 
-  it('are only steps of an incident, described together', () => {
+  it('are added as one low finding that only gives context', () => {
     const [step, ...others] = work(at([0]));
     assert.deepEqual(
       [step!.rule.id, step!.level, step!.isContext, others],
@@ -178,7 +178,7 @@ describe('the routine changes to users around a finding', () => {
     assert.match(step!.mergeKey ?? '', /resetPassword.*security_officer/);
   });
 
-  it('are not added for a low finding, or one that joins no others', () => {
+  it('are not added for a low finding, or one that is never linked to others', () => {
     for (const more of [{ level: 'low' }, { joins: 'none' }] as const)
       assert.deepEqual(added(at([0], more)), []);
   });
@@ -191,7 +191,7 @@ describe('the routine changes to users around a finding', () => {
     );
   });
 
-  it('leave out the acts that a finding already reports, unless it is about the silence after them', () => {
+  it('leave out the commands that a finding already reports, unless it is about the silence after them', () => {
     assert.deepEqual(
       [about(resets(), [0]), about(resets(), [0, 1]), about(resets(), [1], { joins: 'start' })].map(
         (one) => added(one),

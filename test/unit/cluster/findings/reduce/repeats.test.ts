@@ -24,33 +24,33 @@ function unlowered(findings: readonly Finding[]): readonly number[] {
 }
 
 describe('a finding that keeps coming back', () => {
-  it('is not a habit without a repeat key, or if the rules file sets its level', () => {
+  it('is left unchanged without a repeat key, or if the rules file sets its level', () => {
     for (const more of [{ repeatKey: undefined }, { rule: setRule('flood') }]) {
       const findings = onDays([0, 3, 7], more);
       assert.deepEqual(fold(findings), findings);
     }
   });
 
-  it('is not a habit if its rule, its level or its question changes', () => {
+  it('is not lowered if its rule, its level or its kind of anomaly changes', () => {
     const { rule } = finding('spree', []);
     for (const more of [{ rule }, { level: 'high' }, { question: 'new' }] as const)
       assert.deepEqual(unlowered(fold([...onDays([0, 3]), ...onDays([7], more)])), [0, 3, 7]);
   });
 
-  it('keeps its level at three times the earlier size, even if bursts are tuned', () => {
+  it('keeps its level at three times the earlier size, even if burstFactor is raised', () => {
     const findings = [...onDays([0, 3, 7], { size: 1 }), ...onDays([40], { size: 3 })];
     const context = contextOf(() => undefined, { rules: { thresholds: { burstFactor: 50 } } });
     assert.deepEqual(unlowered(fold(findings, context)), [0, 40]);
   });
 
-  it('counts as a habit from the fourth time for a family of accounts, even within a week', () => {
+  it('is lowered as a repeat once it occurs four times for a family of accounts, even within a week', () => {
     const family = { repeatKey: { label: 'ci_*', isShortLived: true } };
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2], family))), [0, 1, 2]);
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3], family))), [0]);
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3]))), [0, 1, 2, 3]);
   });
 
-  it('stands for its repeats if an exception covers only some of its rows', () => {
+  it('still has its repeats lowered if an exception covers only some of its rows', () => {
     const findings = [finding('flood', [0, 0.5], { repeatKey: 'app' }), ...onDays([3, 7])];
     const folded = foldRepeats(
       findings,
@@ -85,7 +85,7 @@ describe('a finding that keeps coming back', () => {
     );
   });
 
-  it('gives each repeat the reasons for its level', () => {
+  it('adds “repeat” to the reasons for each repeat’s lower level', () => {
     const folded = fold(onDays([0, 3, 7], { lowered: ['harmless'] }));
     assert.deepEqual(
       folded.map(({ lowered }) => lowered.join()),

@@ -69,7 +69,7 @@ describe('while the events of an HSM are late', () => {
       );
     });
 
-  it('an export that is not routine is not held back, however new its key', () =>
+  it('an export that is not routine is reported at once, however new its key', () =>
     assert.equal(waits(exporting(1, 'key'), 'export', 7200), false));
 
   it('a new session key is held back unless its own connection has deleted it', () => {

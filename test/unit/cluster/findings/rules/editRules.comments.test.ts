@@ -19,7 +19,7 @@ describe('the comments and layout of a rules file', () => {
     ['a comma', `${first}, // CISO`, `${first}, // CISO\n    ${lines},`],
     ['nothing but a comment', '// none yet', `// none yet\n    ${lines}`],
   ] as const)
-    it(`stay when a review is added after ${name}, and removed again`, () => {
+    it(`are kept when a review is added after ${name}, and removed again`, () => {
       for (const end of ['\n', '\r\n', '\r']) {
         const text = fileOf(before).replaceAll('\n', end);
         assert.equal(added(text), fileOf(after).replaceAll('\n', end));
@@ -27,14 +27,14 @@ describe('the comments and layout of a rules file', () => {
       }
     });
 
-  it('stay when the list is new', () => {
+  it('are kept when the first review creates the list', () => {
     assert.equal(
       added('{\n  "exceptions":[ ] // none\n}'),
       `{\n  "exceptions":[ ], // none\n  "reviews": [\n    ${lines}\n  ]\n}`,
     );
   });
 
-  it('do not pass from a removed review to the one before', () => {
+  it('do not move a removed review’s comment onto the line of the review before', () => {
     assert.equal(
       removed(fileOf(`${first},\n    ${second} // CISO`)),
       fileOf(`${first}\n    // CISO`),

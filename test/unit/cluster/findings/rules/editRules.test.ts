@@ -15,12 +15,12 @@ describe('undoing an exception', () => {
   };
   const other = { ...own, reason: 'https://tickets/1, /* 2 */' };
 
-  it('restores the text, also if it had the same exception before', () => {
+  it('restores the original text, even if that already had the same exception', () => {
     for (const text of [withException('', other), withException('', own)])
       assert.equal(withoutException(withException(text, own), own), text);
   });
 
-  it('keeps the other exceptions and every comment, wherever they stand', () => {
+  it('keeps the other exceptions and every comment, wherever they are', () => {
     for (const list of [[own], [own, other], [other, own], [other, own, other]]) {
       for (const gap of [
         '',

@@ -45,7 +45,7 @@ describe('reading a rules file', () => {
     );
   });
 
-  it('lets a level replace the raised level too', () => {
+  it('drops a rule’s “raise” if “levels” sets its level', () => {
     const rule = read({
       rules: [{ ...own, raise: { level: 'high', where: {} } }],
       levels: { own: 'medium' },
@@ -82,7 +82,7 @@ describe('reading a rules file', () => {
     );
   });
 
-  it('lets thresholds replace the built-in ones, with a fraction only for a factor', () => {
+  it('replaces the built-in thresholds with those in the file, including a fractional factor', () => {
     const { burstKeys, burstFactor, burstWindow, occasionPause } = resolveThresholds(
       read({ thresholds: { burstKeys: 1, burstFactor: 1.5, burstWindow: '2h' } }),
     );
@@ -198,7 +198,7 @@ describe('reading a rules file', () => {
     ],
   ];
   for (const [what, file, message] of faults)
-    it(`refuses ${what}`, () => {
+    it(`rejects ${what}`, () => {
       assert.throws(
         () => (typeof file === 'string' ? readRules(file) : read(file)),
         (error) => error instanceof RulesError && error.message.includes(message),
@@ -213,7 +213,7 @@ describe('editing a rules file', () => {
     assert.deepEqual([' \n', '{\n    "rules": []\n}\n'].map(indent), ['  ', '    ']);
   });
 
-  it('refuses an item that would make it invalid', () => {
+  it('rejects an item that would make it invalid', () => {
     assert.throws(() => withItem('{}', 'reviews', { incident: 'a' }), RulesError);
   });
 

@@ -178,7 +178,7 @@ describe('an exception that is added to a rules file', () => {
 describe('a review', () => {
   const review = (incident: string) => ({ incident, findings: 1, reason: 'Drill' });
 
-  it('says who made it and when', () => {
+  it('is shown with its author and date, and is rejected if the date is invalid', () => {
     const text = JSON.stringify({
       reviews: [{ ...review('a'), by: 'Security', date: '2026-04-02' }],
     });

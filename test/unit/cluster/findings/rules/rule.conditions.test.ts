@@ -29,7 +29,7 @@ describe('a comparison in a rule', () => {
     assert.deepEqual([2, 3].map(compileCondition({ atLeast: 2, not: 2 })), [false, true]);
   });
 
-  it('holds for an age range only if it holds at both ends, and may hold if it holds at one', () => {
+  it('matches an age range only if both ends match, and may match it if one does', () => {
     const ages = [
       { least: 1, most: 4 },
       { least: 4, most: 5 },
@@ -231,7 +231,7 @@ describe('the values in a rules file', () => {
     assert.throws(() => readRules('{ "rules": [], "rules": [] }'), /"rules" appears twice/);
   });
 
-  it('may have any number of objects side by side', () => {
+  it('may include 40 reviews without hitting the limit on nesting', () => {
     assert.equal(
       readRules(JSON.stringify({ reviews: times(40, () => review) })).reviews?.length,
       40,

@@ -21,7 +21,7 @@ import { hourUsecs } from '../../../../../src/log/time/units';
 import { finding } from '../madeUpFindings';
 import { setRule } from '../madeUpContext';
 
-describe('the test of a value', () => {
+describe('a condition on a value', () => {
   it('includes the lower limit, but not the upper one', () => {
     assert.deepEqual([1, 2, 3, 4].map(compileCondition({ atLeast: 2, lessThan: 4 })), [
       false,
@@ -155,7 +155,7 @@ describe('a rule', () => {
     );
   });
 
-  it('has its text cut at 1,000 characters, and without control characters', () => {
+  it('has its text changed only if it is over 1,000 characters or has control characters', () => {
     assert.deepEqual(
       ['a'.repeat(1000), 'a'.repeat(1001), 'a\u001bb'].map((text) => ruleText(text) === text),
       [true, false, false],

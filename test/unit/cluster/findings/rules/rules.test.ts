@@ -323,7 +323,7 @@ describe('the built-in rules', () => {
   });
 
   for (const [id, [happens, finding]] of Object.entries(cases)) {
-    it(`find ${id} once, unless it is turned off`, () => {
+    it(`report ${id} once, unless it is turned off`, () => {
       const found = foundBy(id, happens);
       assert.equal(found.length, 1, found.join('\n'));
       assert.match(found[0] ?? '', finding);
@@ -336,7 +336,7 @@ describe('the built-in rules', () => {
     'the log of one HSM': ({ events }) => verdictOn(events.slice(0, 1)),
   };
   for (const [what, audit] of Object.entries(damages)) {
-    it(`find their test case in ${what}, or are reported as not tested @slow`, () => {
+    it(`report their test case, or are listed as not tested, with only ${what} @slow`, () => {
       const silent = Object.entries(cases).flatMap(([id, [happens]]) =>
         listPassedRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
       );
@@ -414,7 +414,7 @@ describe('the built-in rules', () => {
     }
   });
 
-  it('are in the manual, with the reasons for a lower level', () => {
+  it('are all named in the manual, as are the reasons for a lower level', () => {
     const manual = readFileSync(path.join(projectRoot, 'docs/findings.md'), 'utf8');
     const names = [...bundledRules.map(({ id }) => id), ...loweringNames];
     assert.deepEqual(
