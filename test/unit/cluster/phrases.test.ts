@@ -12,7 +12,7 @@ import { at } from './findings/madeUpFindings';
 import { times } from './findings/scenarios/scenario';
 
 describe('the phrases in a sentence', () => {
-  it('round a duration to the unit that reads best', () => {
+  it('round a duration to seconds, minutes, hours or days, depending on its length', () => {
     for (const [seconds, expected] of [
       [0, '1 second'],
       [1.4, '1 second'],
@@ -168,7 +168,7 @@ describe('a rate', () => {
     assert.doesNotMatch(withWeekend(20), /working/);
   });
 
-  it('is given per working day only if the work happens on five in six of them', () => {
+  it('is given per working day only if the work happens on at least five in six working days', () => {
     const without = (...free: number[]) =>
       rateOf((index) => (index % 7 < 5 && !free.includes(index) ? 20 : 0));
     assert.equal(without(2, 9, 16), 'about 17 each working day');
@@ -186,7 +186,7 @@ describe('a rate', () => {
     );
   });
 
-  it('is a count and a time until occasional work has happened on five days', () => {
+  it('is a count and a time span until occasional work has happened on five days', () => {
     assert.deepEqual(
       [4, 5].map((runs) => rateOf((index) => (index % 6 === 0 && index < 6 * runs ? 5 : 0))),
       ['20 times in 19 days', 'about 7 a week'],

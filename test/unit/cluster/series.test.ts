@@ -18,7 +18,7 @@ import { actsAt } from './findings/madeUpStages';
 describe('a series of times', () => {
   for (const [what, hours, longest, sizes] of [
     ['at a pause of more than the given length', [0, 1, 2.01], Infinity, [2, 1]],
-    ['once a run has reached its longest', [0, 1, 1.99, 2, 3], 2, [3, 2]],
+    ['once a run has reached its maximum length', [0, 1, 1.99, 2, 3], 2, [3, 2]],
   ] as const)
     it(`is split ${what}`, () => {
       assert.deepEqual(
@@ -38,7 +38,7 @@ describe('a series of times', () => {
       );
     });
 
-  it('measures a pause from the end of something that lasts', () => {
+  it('measures a pause from the end of an entry that has a duration', () => {
     assert.equal(splitRuns([{ time: at(0), last: at(5) }, { time: at(6) }], hourUsecs).length, 1);
   });
 
@@ -104,7 +104,7 @@ describe('routine work', () => {
     );
   });
 
-  it('may be older than the log if it begins in the first fourteen days', () => {
+  it('may predate the log if it begins in the log’s first fourteen days', () => {
     const end = quietContext().facts.first + 14 * dayUsecs;
     assert.deepEqual(
       [end - 1, end].map((time) => quietContext().isEarly(time)),
@@ -126,7 +126,7 @@ describe('routine work', () => {
   });
 });
 
-describe('the time up to which a silence counts', () => {
+describe('the time up to which the absence of events is judged', () => {
   it('is the end of the log, an hour before a log group was read, or the end of the period', () => {
     const { events } = play(() => undefined);
     const { end } = verdictOn(events).facts;

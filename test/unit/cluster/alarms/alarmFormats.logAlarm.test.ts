@@ -55,7 +55,7 @@ const configuration = (query: string, roleArn: unknown) => ({
 });
 
 describe('an alarm on a query', () => {
-  it('is a CloudFormation resource, whatever its query contains', () => {
+  it('is written as a CloudFormation resource, whatever its query contains', () => {
     for (const query of hostileValues) {
       const { Resources, Parameters } = load(writeCloudFormation(planOf(query))) as Template;
       assert.equal(Resources.SearchAlarm?.Type, 'AWS::CloudWatch::LogAlarm');
@@ -67,7 +67,7 @@ describe('an alarm on a query', () => {
     }
   });
 
-  it('is an AWS CLI call that requires QUERY_ROLE, whatever its query contains @slow', function () {
+  it('is written as an AWS CLI call that requires QUERY_ROLE, whatever its query contains @slow', function () {
     skipOnWindows(this, 'shell');
     const stub = 'aws() { printf "%s\\0" "$@"; printf "\\1\\0"; }\n';
     const run = (script: string, env: NodeJS.ProcessEnv) =>
@@ -88,7 +88,7 @@ describe('an alarm on a query', () => {
     assert.match(stderr, /Set QUERY_ROLE to the ARN/);
   });
 
-  it('is a stack of CloudFormation for Terraform, in which nothing is a template', () => {
+  it('is written for Terraform as a CloudFormation stack, with template sequences escaped', () => {
     const text = writeTerraform(planOf('${var.x} %{ if }'));
     assert.match(text, /resource "aws_cloudformation_stack" "log_alarms"/);
     const [, body = ''] = /<<-TEMPLATE\n(.*?)\n {2}TEMPLATE\n/s.exec(text) ?? [];

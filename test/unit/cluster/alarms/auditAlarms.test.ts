@@ -20,7 +20,7 @@ function actsOf(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
   );
 }
 
-describe('the acts that alarms watch in the audit log', () => {
+describe('the filters of the audit log alarms', () => {
   it('match the events that AWS documents and those that firmware prints', () => {
     assert.deepEqual(actsOf('CN_CREATE_CO'), ['CryptoOfficerCreated']);
     assert.deepEqual(actsOf('CN_CREATE_USER'), ['UserCreated']);

@@ -71,7 +71,7 @@ describe('alarms as AWS CLI', () => {
     assert.ok(call?.includes("--filter-pattern=-DEBUG -'x'"), String(call));
   });
 
-  it('are taken by the AWS command line where it is installed @slow', function () {
+  it('are accepted by the AWS CLI, if it is installed @slow', function () {
     const plan = plans[2]!;
     const short = {
       ...plan,

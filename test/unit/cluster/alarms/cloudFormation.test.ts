@@ -125,7 +125,7 @@ describe('alarms as CloudFormation', () => {
     ]);
   });
 
-  it('pass cfn-lint where it is installed @slow', function () {
+  it('pass cfn-lint, if it is installed @slow', function () {
     // Its alarms are on a metric and on several, with and without dimensions.
     const linted = spawnSync('cfn-lint', ['--non-zero-exit-code', 'informational'], {
       input: writeCloudFormation(plans[2]!),

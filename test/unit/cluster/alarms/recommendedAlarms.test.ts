@@ -4,7 +4,7 @@ import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommende
 import { cluster, published } from './alarmPlans';
 
 describe('the recommended alarms', () => {
-  it('watch what AWS advises, at its values', () => {
+  it('use the metrics, filter patterns and thresholds that AWS recommends', () => {
     const plan = planRecommendedAlarms(cluster);
     const { filters } = plan;
     assert.deepEqual(
@@ -71,7 +71,7 @@ describe('the recommended alarms', () => {
     );
   });
 
-  it('name each HSM where CloudWatch publishes metrics of HSMs only, and say that HSMs change', () => {
+  it('cover each HSM if CloudWatch has only per-HSM metrics, with a note that lists the HSMs', () => {
     const { alarms, notes } = planRecommendedAlarms({
       ...cluster,
       published: published('hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'),
@@ -94,7 +94,7 @@ describe('the recommended alarms', () => {
     assert.doesNotMatch(notes.join(' '), /assumed/);
   });
 
-  it('compare keys and users of the HSMs, as many as one alarm can', () => {
+  it('compare key and user counts across HSMs, but not for fewer than 2 or more than 10 HSMs', () => {
     const differ = (count: number) =>
       planRecommendedAlarms({
         ...cluster,
@@ -140,12 +140,12 @@ describe('the recommended alarms', () => {
     assert.match(notes.join(' '), /their dimensions are assumed/);
   });
 
-  it('name the rule of EventBridge that AWS advises beside them', () => {
+  it('mention the EventBridge rule that AWS also recommends', () => {
     const notes = planRecommendedAlarms(cluster).notes.join(' ');
     assert.match(notes, /EventBridge.*DeleteHsm, CopyBackupToRegion and ModifyCluster/);
   });
 
-  it('say so when the type of the HSMs is not known', () => {
+  it('include a note if the HSM type is unknown', () => {
     const { alarms, notes } = planRecommendedAlarms({ ...cluster, hsmType: undefined });
     assert.ok(alarms.some(({ id }) => id === 'HsmTemperature'));
     assert.match(notes[0]!, /could not be read/);

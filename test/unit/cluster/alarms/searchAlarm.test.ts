@@ -30,7 +30,7 @@ function planOf(query: SearchQuery | string, stream?: string): AlarmPlan {
   return plan;
 }
 
-describe('what the alarm of a search counts', () => {
+describe('the events that the alarm for a search counts', () => {
   const account = { partition: 'aws', region: 'us-east-1', accountId: '123456789012' };
   // Every failure and certificate event, and some of the rest.
   const entries = insightsStreams().flatMap(({ name, events, log: { table } }) =>
@@ -93,7 +93,7 @@ describe('what the alarm of a search counts', () => {
     ];
   }
 
-  it('is what the search finds, for any fields @slow', () => {
+  it('equal the search results for any list of field terms @slow', () => {
     const searches = fc.constantFrom(...entries).chain((entry) =>
       fc.array(fc.tuple(fc.constantFrom('', '', '', '-'), fc.constantFrom(...termsOf(entry))), {
         minLength: 1,
@@ -119,7 +119,7 @@ describe('what the alarm of a search counts', () => {
     assert.ok(telling > 60, `only ${telling} searches found something`);
   });
 
-  it('is what the search finds, for any tree of fields @slow', () => {
+  it('equal the search results for any nested expression of field terms @slow', () => {
     const terms = [
       'is:failed',
       'is:ok',
@@ -150,7 +150,7 @@ describe('what the alarm of a search counts', () => {
     assert.ok(planned > 80 && refused > 3, `${planned} were planned, and ${refused} refused`);
   });
 
-  it('is the events with exactly the quoted text, blanks included @slow', () => {
+  it('are those that contain exactly the quoted text, including its whitespace @slow', () => {
     const pieces = fc
       .tuple(fc.constantFrom(...entries), fc.nat(300), fc.integer({ min: 1, max: 12 }))
       .map(([{ event }, at, length]) => event.message.slice(at, at + length) || 'x');
@@ -184,14 +184,14 @@ describe('what the alarm of a search counts', () => {
     '"Opcode : CN_LOGOUT" OR is:failed',
     'opcode:login AND by:admin OR key:262155',
   ]) {
-    it(`is what ${search} finds`, () => {
+    it(`equal the search results for ${search}`, () => {
       const expected = found(search.replace(/^failed/, 'is:failed'));
       assert.ok(expected.length > 0);
       assert.deepEqual(counted(planOf(search)), expected);
     });
   }
 
-  it('is limited to one stream if the search was', () => {
+  it('are limited to one stream if the search was', () => {
     const { name } = entries[0]!;
     assert.deepEqual(
       counted(planOf({ text: 'HSM Error' }, name)),
@@ -200,8 +200,8 @@ describe('what the alarm of a search counts', () => {
   });
 });
 
-describe('the alarm of a search', () => {
-  it('says what it costs, and what it cannot know', () => {
+describe('the alarm for a search', () => {
+  it('has notes on its cost and its limitations', () => {
     const notes = (search: string): string => planOf(search).notes.join(' ');
     assert.match(notes('user:bob'), /only events that name the user.* every 5 minutes.* charges/);
     assert.doesNotMatch(notes('user:bob opcode:login'), /name the user/);
@@ -209,7 +209,7 @@ describe('the alarm of a search', () => {
     assert.doesNotMatch(notes('"bob"'), /query/);
   });
 
-  it('is refused, with the reason, if it would count other events', () => {
+  it('is refused with a reason if it cannot count the same events as the search', () => {
     const refusals: readonly (readonly [SearchQuery | string, RegExp])[] = [
       ['is:failed by:alice -user:bob backup', /cannot test by:alice -user:bob backup:/],
       ['opcode:WRAP_ what:wrapped response:password', /cannot test opcode:WRAP_ what:wrapped resp/],
@@ -230,7 +230,7 @@ describe('the alarm of a search', () => {
     for (const [query, sentence] of refusals) assert.match(alarmOf(query) as string, sentence);
   });
 
-  it('has a name that says the search, and that no other search has', () => {
+  it('has a name that is derived from the search and unique to it', () => {
     const nameOf = (query: SearchQuery | string): string => {
       const plan = planOf(query);
       return resourceName(plan, plan.alarms[0]!);
@@ -253,7 +253,7 @@ describe('the alarm of a search', () => {
     );
   });
 
-  it('is written in every form', () => {
+  it('can be written in every format', () => {
     for (const { write } of alarmFormats()) {
       for (const search of ['user:bob', '"bob"']) assert.match(write(planOf(search)), /\bbob\b/);
     }

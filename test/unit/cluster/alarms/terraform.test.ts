@@ -92,7 +92,7 @@ describe('alarms as Terraform', () => {
     assert.equal(new Set(names.map(([line]) => line)).size, names.length);
   });
 
-  it('are formatted as terraform fmt does it, where that is installed @slow', function () {
+  it('are left unchanged by terraform fmt, if it is installed @slow', function () {
     if (!isInstalled('terraform')) skip(this, 'Terraform is not installed');
     for (const plan of plans) {
       const formatted = spawnSync('terraform', ['fmt', '-'], {

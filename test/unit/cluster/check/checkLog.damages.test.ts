@@ -144,7 +144,7 @@ const generations: readonly (readonly [string, EventForm, Expected])[] = [
 
 describe('the check of a damaged event', () => {
   for (const [generation, form, expected] of generations) {
-    it(`finds what is cut, short, joined, mislabelled, doubled or missing in a ${generation} log @slow`, () => {
+    it(`reports cut, truncated, joined, mislabelled, repeated or missing lines in a ${generation} log @slow`, () => {
       const whole = eventsOf(form);
       assert.equal(found(whole), '');
       const labels = new Set<string>();
@@ -166,7 +166,7 @@ describe('the check of a damaged event', () => {
     });
   }
 
-  it('finds a line from other firmware if no other event of the HSM has it', () => {
+  it('reports a line from other firmware as added if no other event of the HSM has it', () => {
     const lines = ['Version No : 2', 'User id : 7', 'Mechanism : 4', 'Mfa enabled : yes'];
     const classic = eventsOf(classicForm).slice(0, 12);
     const newer = eventsOf(newerForm);

@@ -70,7 +70,7 @@ const upTo = (count: number, from = 0): readonly number[] =>
   Array.from({ length: count }, (_, index) => from + index);
 
 describe('the check of a log', () => {
-  it('finds nothing to worry about in what an HSM writes, in whichever form @slow', () => {
+  it('gives no warning for an intact log in any format @slow', () => {
     fc.assert(
       fc.property(streamLogs, (log) => {
         assert.deepEqual(alarms(written(log, log.events)), []);
@@ -78,7 +78,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds nothing to worry about when the newest event comes first, and says so @slow', () => {
+  it('reports newest-first order as information only @slow', () => {
     fc.assert(
       fc.property(streamLogs, (log) => {
         const findings = checkLog(written(log, [...log.events].reverse()));
@@ -88,7 +88,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds one event that was dropped, and only that @slow', () => {
+  it('reports a dropped event as a sequence gap, and nothing else @slow', () => {
     fc.assert(
       fc.property(logWithPlace, ({ log, at }) => {
         assert.deepEqual(alarms(written(log, log.events.toSpliced(at, 1))), [`sequence-gap@${at}`]);
@@ -96,7 +96,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds one event that was doubled, and only that @slow', () => {
+  it('reports a repeated event as a duplicate, and nothing else @slow', () => {
     fc.assert(
       fc.property(logWithPlace, ({ log, at }) => {
         const events = log.events.toSpliced(at, 0, log.events[at]!);
@@ -105,7 +105,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds two events that changed places, and only that @slow', () => {
+  it('reports two swapped events as a sequence decrease, and nothing else @slow', () => {
     fc.assert(
       fc.property(logWithPlace, ({ log, at }) => {
         const events = log.events.toSpliced(at, 2, log.events[at + 1]!, log.events[at]!);
@@ -130,7 +130,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds one of the two times of an event that was made unreadable, and only that', () => {
+  it('reports a time mismatch, and nothing else, if an event’s date or usecs is unreadable', () => {
     const damages: readonly ((text: string) => string)[] = [
       (text) => text.replace('usecs:', 'usecs:x'),
       (text) => text.replace(/,[ \t]*usecs:\d+/, ''),
@@ -145,7 +145,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('says once that many events have only one time that can be read', () => {
+  it('reports missing usecs only once if many events lack them', () => {
     const texts = numbered(...upTo(20));
     const halves = (most: number): readonly string[] =>
       alarms(
@@ -156,7 +156,7 @@ describe('the check of a log', () => {
     assert.deepEqual(halves(19), ['time-mismatch@0']);
   });
 
-  it('says nothing of times in a log that never prints usecs', () => {
+  it('reports no time mismatch in a log that never prints usecs', () => {
     const texts = numbered(...upTo(12)).map((text) => text.replace(/,[ \t]*usecs:\d+/, ''));
     assert.deepEqual(alarms(joined(texts)), []);
   });
@@ -199,7 +199,7 @@ describe('the check of a log', () => {
     assert.match(checkLog(log)[0]?.sentence ?? '', /lacks its beginning/);
   });
 
-  it('says once which lines a tool has left out of every event', () => {
+  it('reports once which lines are missing from every event', () => {
     const texts = numbered(...upTo(9)).map((text) => text.replace(/\n(Response|Session).*/g, ''));
     const [missing, ...others] = checkLog(joined(texts));
     assert.deepEqual(others, []);
@@ -219,7 +219,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('is exact where numbers pass 2^53', () => {
+  it('counts a gap exactly for sequence numbers above 2^53', () => {
     const far = ['0x1fffffffffffff', '0x20000000000000', '0x20000000000001', '0x20000000000003'];
     const findings = checkLog(
       joined(far.map((sequence) => event({ sequence, usecs: 1_773_285_120_000_000 }))),
@@ -236,7 +236,7 @@ describe('the check of a log', () => {
     assert.deepEqual(codes(checkLog(log, { partial: true })), ['late-start']);
   });
 
-  it('is lenient on request with order and the first boot, but not with a later boot', () => {
+  it('ignores order and a late start in lenient mode, except a late start after a reboot', () => {
     const restarted = event({ sequence: '0x9', reboot: '0x2' });
     const log = joined([...numbered(4, 5, 7, 6, 8), restarted]);
     assert.deepEqual(alarms(log), ['late-start@0', 'sequence-decrease@3', 'late-start@5']);
@@ -244,7 +244,7 @@ describe('the check of a log', () => {
     for (const { sentence } of checkLog(log)) assert.doesNotMatch(sentence, /normal/);
   });
 
-  it('says once that a log looks filtered, instead of every gap', () => {
+  it('reports once that a log looks filtered, instead of reporting every gap', () => {
     const log = joined(numbered(...upTo(30).map((index) => index * 3 + 1)));
     const [finding, ...others] = checkLog(log);
     assert.deepEqual([finding?.code, finding?.severity, others], ['filtered-log', 'warning', []]);
@@ -313,7 +313,7 @@ describe('the check of a log', () => {
     }
   });
 
-  it('says once that pages overlap', () => {
+  it('reports overlapping pages as one duplicate finding', () => {
     const [finding, ...others] = checkLog(joined(numbered(...upTo(9), ...upTo(6, 3))));
     assert.deepEqual(
       [finding?.code, finding?.row, finding?.related, others],
@@ -328,7 +328,7 @@ describe('the check of a log', () => {
     assert.deepEqual(alarms(joined([first, second, again])), ['duplicate-event@2']);
   });
 
-  it('says once that lines are in no order', () => {
+  it('reports shuffled events only once', () => {
     const shuffled = upTo(40).map((index) => (index * 7) % 40);
     assert.deepEqual(codes(checkLog(joined(numbered(...shuffled)))), ['sequence-decrease']);
   });
@@ -341,7 +341,7 @@ describe('the check of a log', () => {
     assert.deepEqual(found, ['newest-first', 'sequence-decrease']);
   });
 
-  it('tells a restart from a counter that goes down', () => {
+  it('distinguishes a restart from a reboot counter that decreases', () => {
     const starts = (later: number): AuditLog =>
       joined([
         ...numbered(0, 1, 2),
@@ -363,7 +363,7 @@ describe('the check of a log', () => {
     assert.match(restarted('0x4'), /from 0x1 to 0x4.*all their events are missing/);
   });
 
-  it('says once that a log was rewritten into another time zone', () => {
+  it('reports one time mismatch for a log that was converted to another time zone', () => {
     const moved = numbered(...upTo(12)).map((text) => text.replace(' 03:', ' 04:'));
     assert.deepEqual(alarms(joined(moved)), ['time-mismatch@0']);
     assert.match(checkLog(joined(moved))[0]!.sentence, /in 12 events/);
@@ -404,7 +404,7 @@ describe('the check of a log', () => {
     assert.match(nameless?.sentence ?? '', /has no name; its number 0xd .* CN_LOGIN .*affected: 1/);
   });
 
-  it('finds what was cut off or changed in the middle of a log, however few events it has', () => {
+  it('reports a truncated or altered line even in a log of three events', () => {
     const user =
       'Log type : MGMT_USER_DETAILS_LOG (2)\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)';
     const texts = numbered(...upTo(3)).map((text) => text.replace(/Log type.*/, user));
@@ -461,7 +461,7 @@ describe('the check of a log', () => {
     assert.deepEqual(alarms(joined(texts)), ['cut-event@22']);
   });
 
-  it('expects no third key line if one event in twenty lacks it', () => {
+  it('reports a missing third key line only if fewer than one event in twenty lacks it', () => {
     const keys = 'MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 7\nPublic Key Handle : 0';
     const texts = (often: number): readonly string[] =>
       numbered(...upTo(60)).map((text, at) =>
@@ -491,7 +491,7 @@ describe('the check of a log', () => {
     ]);
   });
 
-  it('says nothing of certificate events that are whole, and finds one that is not', () => {
+  it('accepts complete certificate events and reports a truncated one', () => {
     const whole = '{"object_handle":7,"op_code":"CreateObject","response":"OK","timestamp":1}';
     assert.deepEqual(checkLog(AuditLog.of(`${whole}\n${whole}\n`)), []);
     assert.deepEqual(alarms(AuditLog.of(`${whole}\n${whole.slice(0, -9)}\n${whole}\n`)), [

@@ -9,7 +9,7 @@ function kind(opcode: string, bare: number): CheckedKind {
 }
 
 describe('names without their number', () => {
-  it('count as damaged if they are a prefix or an extension of another name, among very many @slow', () => {
+  it('count as truncated if they are a prefix or an extension of one of 100,000 other names @slow', () => {
     const numbers = Array.from({ length: 100_000 }, (_, at) => at);
     const whole = numbers.map((at) => kind(`OWN_${at}_NAME`, 0));
     const bare = numbers.slice(1).map((at) => kind(`OTHER_${at}_NAME`, LacksCode.opcode));

@@ -5,7 +5,7 @@ async function titlesOf(text: string): Promise<readonly string[]> {
   return (await explainArguments([text])).descriptions.map(({ title }) => title);
 }
 
-describe('the names of an audit log, outside their events', () => {
+describe('explaining a name from the audit log without its event', () => {
   const cases = {
     TIME_INFO_CMD: 'TIME_INFO_CMD',
     '0xeee2': 'TIME_INFO_CMD',
@@ -17,9 +17,9 @@ describe('the names of an audit log, outside their events', () => {
     CN_EXTRACT_MASKED_KEY: 'Opcode CN_EXTRACT_MASKED_KEY',
   };
   for (const [text, title] of Object.entries(cases))
-    it(`explains ${text}`, async () => assert.deepEqual(await titlesOf(text), [title]));
+    it(`recognises ${text}`, async () => assert.deepEqual(await titlesOf(text), [title]));
 
-  it('leaves other text alone that begins like a line of an event', async () => {
+  it('ignores other text that only begins like a line of an event', async () => {
     for (const text of ['Operation: timed out', 'offer: special', 'Log type : NEW_LOG (99)'])
       assert.deepEqual(await titlesOf(text), [], text);
   });

@@ -123,7 +123,7 @@ describe('the hovers of every opcode, type, response and field @slow', () => {
     }
   });
 
-  it('say on the opcode that a command failed, and only on the response what to do', () => {
+  it('mention a failure on the opcode, and give advice only on the response', () => {
     for (const { field, text, isFailure } of hovers.filter((one) =>
       one.field.startsWith('audit'),
     )) {
@@ -133,7 +133,7 @@ describe('the hovers of every opcode, type, response and field @slow', () => {
     }
   });
 
-  it('keep the doubt about an opcode, and mark what AWS does not document', () => {
+  it('keep “probably” for an uncertain opcode, and mark opcodes that AWS does not document', () => {
     for (const { text, opcode, paragraphs, isFailure } of of('audit opcode')) {
       const { meaning, confidence } = opcodes.find(({ name }) => name === opcode)!;
       assert.equal(/not documented by AWS/i.test(text), confidence !== 'documented', text);

@@ -6,7 +6,7 @@ import { guideLog } from '../../../fixtures/guideEvents';
 import { fieldHovers } from '../../../fixtures/hoverText';
 import { projectRoot } from '../../../host/projectPaths';
 
-/** Every field with its line number and its hover. A hover that comes again is only referred to. */
+/** Every field with its line number and its hover. A repeated hover refers to its first line. */
 function printHovers(log: AuditLog): string {
   const firstLines = new Map<string, number>();
   const events = Array.from({ length: log.length }, (_, row) =>
@@ -21,7 +21,7 @@ function printHovers(log: AuditLog): string {
 }
 
 describe('the stored hovers', () => {
-  it('are those of every field of the events that AWS documents', () => {
+  it('match the hover of every field of the events that AWS documents', () => {
     const file = path.join(projectRoot, 'test/fixtures/guideHovers.txt');
     const text = printHovers(AuditLog.of(guideLog()));
     if (process.env.CLOUDHSM_TEST_UPDATE === '1') writeFileSync(file, text);

@@ -24,8 +24,8 @@ function keyLog(...opcodes: readonly string[]): string {
 }
 
 // The usual cases are in test/fixtures/guideHovers.txt.
-describe('the description of', () => {
-  it('a command whose key lines differ names both keys', () => {
+describe('the hover of a field', () => {
+  it('names both keys if the key lines of a command differ', () => {
     const text = `${keyLog('CN_WRAP_KEY')}Key Handle : 6`;
     for (const id of ['opcode', 'privateKey', 'key'] as const)
       assert.match(hoverOf(text, id), /key `7` or `6`/, id);
@@ -33,47 +33,52 @@ describe('the description of', () => {
 
   const oddLines: readonly (readonly [what: string, line: string, id: FieldId, says: RegExp])[] = [
     [
-      'an unlisted form of an opcode says how it is read',
+      'says which known opcode an unlisted variant is read as',
       'Opcode : CN_EXTRACT_MASKED_KEY (0xe1)',
       'opcode',
       /It is read as `CN_EXTRACT_MASKED_OBJECT_USER`/,
     ],
     [
-      'an unknown opcode marks its guess as one',
+      'marks the meaning of an unknown opcode as a guess',
       'Opcode : CN_BACKUP_V9 (0x7777)',
       'opcode',
       /Unknown opcode[^]*backup \(a guess, from `BACKUP`/,
     ],
     [
-      'an opcode with another code warns',
+      'warns if an opcode is printed with the wrong code',
       'Opcode : CN_LOGIN (0xe)',
       'opcode',
       /Warning:.*0xd.*0xe/,
     ],
     [
-      'an unknown response still says that it is a failure',
+      'shows an unknown error response as a failure',
       'Response : 999:HSM Error: NEW',
       'response',
       /^\*\*Failed[^]*Error2String[^]*0x3e7/,
     ],
-    ['an unknown label says so', 'Shiny new : 1', 'unknown', /Unknown field\*\* · `Shiny new`/],
-    ['a damaged number says so', 'Sequence No : 0xzz', 'sequence', /not a valid number/],
+    ['says that a label is unknown', 'Shiny new : 1', 'unknown', /Unknown field\*\* · `Shiny new`/],
+    [
+      'says that a damaged number is invalid',
+      'Sequence No : 0xzz',
+      'sequence',
+      /not a valid number/,
+    ],
   ];
   for (const [what, line, id, says] of oddLines)
     it(what, () => assert.match(hoverOf(`${time}\n${line}`, id), says));
 
-  it('an unknown opcode is not put down to AWS because of its name', () => {
+  it('does not attribute an unknown opcode to AWS because of its name', () => {
     const text = logOf(
       `Sequence No : 0x9\nReboot counter : 0x1\nOpcode : CN_BACKUP_V9\nSession Handle : 0x7004004\n${success}`,
     );
     assert.match(hoverOf(text, 'opcode'), /The sender is unknown/);
   });
 
-  it('a time whose two parts disagree says so and by how much', () => {
+  it('warns if the date and the usecs disagree, and gives the difference', () => {
     assert.match(hoverOf(time.replace(/812$/, '000'), 'time'), /Warning:.* disagree by 812 µs/);
   });
 
-  it('a reboot counter compares with the earlier event, in either order', () => {
+  it('compares a reboot counter with the earlier event, also in a newest-first log', () => {
     const text = logOf('Reboot counter : 0x1', 'Reboot counter : 0x2');
     assert.match(
       hoverOf(text, 'rebootCounter', 1),
@@ -84,7 +89,7 @@ describe('the description of', () => {
     assert.doesNotMatch(hoverOf(reversed, 'rebootCounter', 1), /previous/);
   });
 
-  it('an opcode and its key claim no success unless the response does', () => {
+  it('says that a key was exported only if the response is a success', () => {
     const said = (response: string): string => {
       const event = `${time}\nOpcode : CN_WRAP_KEY (0x1a)\n${response}Priv/Secret Key Handle : 7`;
       return hoverOf(event, 'opcode') + hoverOf(event, 'privateKey');
@@ -96,26 +101,26 @@ describe('the description of', () => {
     assert.doesNotMatch(said(''), /exported|failed/i);
   });
 
-  it('a login without its response does not say that the named user sent it', () => {
+  it('does not attribute a login without a response to the user that it names', () => {
     const event = `${time}\nOpcode : CN_LOGIN (0xd)\nUser Name : admin`;
     assert.match(hoverOf(event, 'opcode'), /A client asked to log in as \*\*admin/);
     assert.match(hoverOf(event, 'userName'), /Anyone can try any name/);
   });
 
-  it('a change of an admin’s password does not activate the cluster', () => {
+  it('describes an admin’s password change as such, not as the cluster’s activation', () => {
     const user = 'User Name : admin\nUser Type : CN_CRYPTO_OFFICER (2)';
     const event = `${time}\nOpcode : CN_CHANGE_PSWD (0x9)\n${success}\n${user}`;
     assert.match(hoverOf(event, 'opcode'), /^Changed the password of \*\*admin/m);
   });
 
-  it('a label that is twice in an event warns at both, and says which counts', () => {
+  it('warns on both lines if a label occurs twice, and says which value is used', () => {
     const log = AuditLog.of(`${time}\nNew Thing : alice\nNew Thing : mal\u202elory\n`);
     const [, first, second] = fieldHovers(log, 0);
     assert.match(first!.text, /Warning:.* occurs twice.* the other is `mal\\u202elory`\./);
     assert.match(second!.text, /Warning:.* occurs earlier.* is used: `alice`\./);
   });
 
-  it('a response whose code and words contradict each other warns before anything else', () => {
+  it('warns first if the code and the text of a response contradict each other', () => {
     for (const response of ['0:HSM Error: RET_USER_LOGIN_FAILURE', '206:HSM Return: SUCCESS'])
       assert.match(
         hoverOf(`${time}\nResponse : ${response}`, 'response'),
@@ -123,7 +128,7 @@ describe('the description of', () => {
       );
   });
 
-  it('a key links to its most notable events, and counts the others', () => {
+  it('links to a key’s most notable events, and counts the others', () => {
     const [use, wrap] = ['CN_NIST_AES_WRAP', 'CN_WRAP_KEY'];
     const text = keyLog('CN_GENERATE_KEY', use, use, wrap, wrap, 'CN_TOMBSTONE_OBJECT');
     assert.match(
@@ -132,7 +137,7 @@ describe('the description of', () => {
     );
   });
 
-  it('a key leaves out another key that had its handle', () => {
+  it('leaves out the events of another key with the same handle', () => {
     const text = keyLog('CN_WRAP_KEY', 'CN_DESTROY_OBJECT', 'CN_GENERATE_KEY', 'CN_WRAP_KEY');
     assert.match(
       hoverOf(text, 'privateKey', 0),
@@ -144,7 +149,7 @@ describe('the description of', () => {
     );
   });
 
-  it('a name without its code gives its meaning', () => {
+  it('explains an opcode or a response that is printed without its code', () => {
     assert.match(
       hoverOf(`${time}\nOpcode : CN_WRAP_KEY`, 'opcode'),
       /\(0x1a\)[^]*---\nExports a copy/,

@@ -18,8 +18,8 @@ function describing(log: AuditLog, opcode: string, text = ''): string {
   return hoverText(describeSenderColumn(createRawLogContext(log, row))!);
 }
 
-describe('who did it, in words', () => {
-  it('is marked where it is inferred, and links to the login', () => {
+describe('the description of an event’s sender', () => {
+  it('marks an inferred sender, and links to the login', () => {
     const log = written();
     const text = describing(log, 'CN_DELETE_USER', 'maintenance');
     const [, line] =
@@ -31,7 +31,7 @@ describe('who did it, in words', () => {
     );
   });
 
-  it('is recorded where the event prints it, and claims no login', () => {
+  it('names the user that the event prints, without referring to a login', () => {
     for (const opcode of ['CN_LOGIN', 'CN_LOGOUT'])
       assert.match(
         describing(written(), opcode, 'security_officer'),
@@ -39,14 +39,14 @@ describe('who did it, in words', () => {
       );
   });
 
-  it('is AWS only for its own opcodes', () => {
+  it('names AWS only for the opcodes that the service sends', () => {
     for (const opcode of ['CN_INIT_TOKEN', 'CN_BACKUP_BEGIN', 'CN_CREATE_APPLIANCE_USER'])
       assert.match(describing(written(), opcode), /AWS does this itself/, opcode);
     const deletions = written(first?.filter(({ text }) => text.includes('CN_DELETE_USER')));
     assert.doesNotMatch(describing(deletions, 'CN_DELETE_USER'), /AWS/);
   });
 
-  it('says why nobody can be named', () => {
+  it('explains that the sender is unknown if the log mixes HSMs', () => {
     const both = [...(first ?? []).slice(0, 60), ...(second ?? []).slice(0, 60)];
     const mixed = written(
       both

@@ -39,7 +39,12 @@ describe('a quorum token', () => {
     ['of another login', '2.2 LOGIN admin', '2.2 CREATE_USER one'],
     ['after a logout', '1.2 LOGOUT admin', '1.2 LOGIN admin', '1.2 CREATE_USER one'],
     ['after it is deleted', '1.2 DELETE_TOKEN admin', '1.2 CREATE_USER one'],
-    ['after its session', '1.3 FIPS_RAND', '1.2 CLOSE_SESSION admin', '1.3 CREATE_USER one'],
+    [
+      'after its session is closed',
+      '1.3 FIPS_RAND',
+      '1.2 CLOSE_SESSION admin',
+      '1.3 CREATE_USER one',
+    ],
   ]) {
     it(`approves no command ${title}`, () => {
       assert.deepEqual(approved(onOne(...submitted, ...between)), []);
@@ -112,7 +117,7 @@ describe('the sender of a command', () => {
     return buildClusterState(record, record.last).logins.length;
   };
 
-  it('is not a user for a backup or a restore, whatever its connection', () => {
+  it('is never a user for a backup or a restore, even on a user’s connection', () => {
     const commands = ['BACKUP_BEGIN', 'BACKUP_END', 'RESTORE_BEGIN', 'RESTORE_END', 'WRAP_KEY 7'];
     const record = scriptedRecord(
       ...onOne('1.2 LOGIN app', ...commands.map((one) => `1.2 ${one}`)),
@@ -123,7 +128,7 @@ describe('the sender of a command', () => {
     );
   });
 
-  it('keeps its earlier sessions when a growing log first closes one', () => {
+  it('is still known after a growing log closes another session of its connection', () => {
     const lines = onOne('1.2 LOGIN app', '1.3 CLOSE_SESSION app', '1.2 WRAP_KEY 7');
     const before = scriptedRecord(...lines.slice(0, 1));
     assert.equal(
@@ -140,7 +145,7 @@ describe('the sender of a command', () => {
   });
 });
 
-describe('a user name in another case', () => {
+describe('a user name that appears in different letter cases', () => {
   const lines = onOne(
     '1.2 LOGIN LEDGER !163',
     '1.2 LOGIN Ledger',
@@ -173,7 +178,7 @@ describe('a user name in another case', () => {
     );
   });
 
-  it('is found by a search and among the references', () => {
+  it('is matched in any case by a search and by Find References', () => {
     const { log } = scriptedLogs(...lines)[0]!;
     assert.deepEqual(
       [...findMatchingRows(parseSearch('user:LEDGER', clockOfNow(0)), log)],
@@ -183,7 +188,7 @@ describe('a user name in another case', () => {
     assert.deepEqual([...log.lookups.users()], ['LEDGER', 'admin']);
   });
 
-  it('is another user if it only looks the same', () => {
+  it('is a different user if it differs by a look-alike Unicode character', () => {
     assert.equal(scriptedRecord(...onOne('1.2 LOGIN kms', '2.2 LOGIN \u212ams')).users.length, 2);
   });
 });
@@ -199,7 +204,7 @@ describe('missing events', () => {
     );
   });
 
-  it('do not include what an earlier file without an HSM name may hold', () => {
+  it('do not include the late start of a file that continues another file without an HSM name', () => {
     const [text = ''] = scriptedTexts(onOne('1.2 LOGIN app', '1.2 LOGOUT app')).values();
     const logs = text
       .split(/(?=Time)/)
@@ -208,7 +213,7 @@ describe('missing events', () => {
     assert.equal(atOnce(new LogSet(logs.slice(1)).record()).gaps.length, 1);
   });
 
-  it('are reported only for HSMs that are known by name, if a log mixes others', () => {
+  it('are reported only for HSMs that are known by name if another log mixes HSMs', () => {
     const [own = ''] = scriptedTexts(lines).values();
     const others = scriptedTexts(['0 b 0.1 FIPS_RAND', '9 c 0.1 FIPS_RAND']).values();
     const mixed = { name: 'monday', table: AuditLog.of([...others].join('')).table };

@@ -12,20 +12,20 @@ const lastSender = (record: ClusterRecord, log: number): string | undefined =>
 const openLogins = (record: ClusterRecord): readonly string[] =>
   buildClusterState(record, record.last).logins.map(({ user, hsm }) => `${user} ${hsm.at(-1)}`);
 
-describe('twin logins and clocks that differ', () => {
+describe('near-simultaneous logins of one user on HSMs whose clocks differ', () => {
   for (const clocks of [[], [0, 1.5, -1.5], [4, 0, 0.3], [0, -0.2, 45]]) {
     const stories = (): ReturnType<typeof twinClients>[] =>
       [1, 2, 3].map((seed) => twinClients(seed, clocks));
     const title = clocks.length === 0 ? 'equal clocks' : `clocks ahead by ${clocks.join(', ')} s`;
 
-    it(`give no wrong name, and each login and key once, with ${title}`, () => {
+    it(`get no wrong sender, and each login and key is counted once, with ${title}`, () => {
       for (const cluster of stories()) {
         const logs = recordLogs(cluster.events);
         const record = new ClusterRecord(logs);
         for (const [log, { events }] of logs.entries()) {
           for (const [row, { by, opcode, hsm, sequence }] of events.entries()) {
             const { name } = record.senderAt(log, row);
-            // Only a copy may lose its name to a twin's logout.
+            // Only a copy may lose its sender when the other client logs out.
             if (name === undefined && record.originalOf(log, row) !== undefined) continue;
             assert.equal(name, by, `${opcode} ${hsm} ${sequence}`);
           }
@@ -43,7 +43,7 @@ describe('twin logins and clocks that differ', () => {
       }
     });
 
-    it(`give no wrong name where events are missing too, with ${title}`, () => {
+    it(`get no wrong sender even if events are missing, with ${title}`, () => {
       for (const [seed, cluster] of stories().entries()) {
         const random = seededRandom(seed + 1);
         const logs = recordLogs(cluster.events, () => !random.chance(0.1));
@@ -64,14 +64,14 @@ describe('twin logins and clocks that differ', () => {
     '0.035 a 2.2 LOGIN app',
   ];
 
-  it('name nobody on a doubtful copy once one twin has logged out', () => {
+  it('name no sender for a command on an ambiguous copy of a login once one client has logged out', () => {
     const command = '9 a 2.2 INSERT_MASKED_OBJECT_USER 7';
     assert.equal(lastSender(scriptedRecord(...twins, command), 0), 'app');
     const record = scriptedRecord(...twins, '5 a 1.2 LOGOUT app', command);
     assert.equal(lastSender(record, 0), undefined);
   });
 
-  it('keep the login that goes on, whichever twin logs out first', () => {
+  it('keep the remaining login open, whichever client logs out first', () => {
     const second = scriptedRecord(...twins, '5 b 1.2 LOGOUT app', '9 a 1.2 GENERATE_KEY 7');
     assert.deepEqual([lastSender(second, 0), openLogins(second)], ['app', ['app a']]);
     const first = scriptedRecord(
@@ -83,7 +83,7 @@ describe('twin logins and clocks that differ', () => {
     assert.deepEqual([lastSender(first, 1), openLogins(first)], ['app', ['app b']]);
   });
 
-  it('name the commands of a doubtful copy whose own logout follows', () => {
+  it('name the sender of commands on an ambiguous copy of a login if its own logout follows', () => {
     const record = scriptedRecord(
       ...twins,
       '5 a 1.2 LOGOUT app',
@@ -93,7 +93,7 @@ describe('twin logins and clocks that differ', () => {
     assert.deepEqual([record.senderAt(1, 2).name, openLogins(record)], ['app', []]);
   });
 
-  it('end only one twin where every HSM records the end of a connection', () => {
+  it('end only one of the two logins if every HSM records the end of one connection', () => {
     const earlier = ['-9 a 3.2 LOGIN admin', '-8.97 b 3.2 LOGIN admin'];
     const ends = ['-5 a 3.2 APP_FINALIZE admin', '-4.97 b 3.2 APP_FINALIZE admin'];
     const record = scriptedRecord(
@@ -117,7 +117,7 @@ describe('twin logins and clocks that differ', () => {
     assert.deepEqual([lastSender(record, 1), openLogins(record)], ['app', ['app b']]);
   });
 
-  it('report the time that the executing HSM printed, although a copy has an earlier one', () => {
+  it('use the time that the executing HSM printed, even if a copy has an earlier time', () => {
     const record = scriptedRecord('2 a 1.2 LOGIN app', '0 b 1.2 LOGIN app', '9 a 1.2 LOGOUT app');
     assert.deepEqual(
       Array.from(record.logins, ({ hsm, since }) => [hsm.at(-1), since]),
@@ -125,7 +125,7 @@ describe('twin logins and clocks that differ', () => {
     );
   });
 
-  it('take the smallest difference that fits logins on a schedule', () => {
+  it('are paired by the smallest clock offset that fits if they recur on a schedule', () => {
     const lines = Array.from({ length: 30 }, (_, round) => [
       `${10 * round} a 1.2 LOGIN app`,
       `${10 * round + 2} b 1.2 LOGIN app`,
@@ -135,7 +135,7 @@ describe('twin logins and clocks that differ', () => {
     assert.deepEqual([record.logins.length, record.originalOf(1, 5)], [30, 10]);
   });
 
-  it('keep two logins apart that each end on their own HSM', () => {
+  it('stay two logins if each ends on its own HSM', () => {
     const record = scriptedRecord(
       '0 a 1.2 LOGIN app',
       '3 b 1.2 LOGIN app',
@@ -145,7 +145,7 @@ describe('twin logins and clocks that differ', () => {
     assert.equal(record.logins.length, 2);
   });
 
-  it('pair the earlier logins too when a growing log shows the difference', () => {
+  it('are paired retroactively once a growing log reveals the clock offset', () => {
     const lines = [0, 100, 230, 400].flatMap((time) => [
       `${time} a 1.2 LOGIN app`,
       `${time + 20} b 1.2 LOGIN app`,

@@ -8,7 +8,7 @@ import { hsmNames, recordLogs, smallCluster } from '../../../fixtures/cluster/cl
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent, SimulatedHsm } from '../../../fixtures/cluster/simulatedHsm';
 
-describe('the logs of several HSMs together', () => {
+describe('the combined logs of several HSMs', () => {
   let cluster: SimulatedCluster;
   let first: SimulatedHsm;
   /** The time before the test's actions, Unix µs. */
@@ -72,7 +72,7 @@ describe('the logs of several HSMs together', () => {
     assert.deepEqual(deletion(), ['backup_officer', 'inferred', 'CN_LOGIN', 'CN_LOGOUT']);
   });
 
-  it('do not show a gap after a restart in earlier states', () => {
+  it('do not show a gap after a restart in the state at an earlier time', () => {
     cluster.backUp(first);
     cluster.restart(first);
     cluster.backUp(first);

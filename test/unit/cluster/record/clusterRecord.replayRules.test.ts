@@ -70,7 +70,7 @@ describe('the replay of a cluster', () => {
     );
   });
 
-  it('keeps apart session keys that have one handle on two HSMs at once', () => {
+  it('distinguishes session keys that have the same handle on two HSMs at the same time', () => {
     const { cluster, hsms } = threeHsms();
     const one = cluster.connect(hsms[0]).logIn('payments_app');
     const other = cluster.connect(hsms[1]).logIn('signing_app');
@@ -94,7 +94,7 @@ describe('the replay of a cluster', () => {
     );
   });
 
-  it('judges the kind of a key by the other keys of its user id, if the login is not in the log', () => {
+  it('infers a key’s kind from the other keys of its user id if the login is not in the log', () => {
     const { cluster, hsms } = threeHsms();
     const [one, other] = [0, 1].map(() => cluster.connect(hsms[2]).logIn('payments_app'));
     const start = hsms[2].events.length;
@@ -121,7 +121,7 @@ describe('the replay of a cluster', () => {
     );
   });
 
-  it('ends a login on all HSMs where it ends on the one that executes it', () => {
+  it('ends a login on all HSMs when it ends on the HSM that executes its commands', () => {
     const { cluster, hsms } = threeHsms();
     const [, second] = hsms;
     const user = cluster.users.get('archive_app') ?? assert.fail();
@@ -138,7 +138,7 @@ describe('the replay of a cluster', () => {
     assert.deepEqual(by, { name: undefined, sure: 'unknown', why: 'no-login' });
   });
 
-  it('tells two logins of one account apart', () => {
+  it('tracks two logins of the same account separately', () => {
     const { cluster, hsms } = threeHsms();
     const one = cluster.connect(hsms[0]).logIn('admin');
     cluster.connect(hsms[1]).logIn('admin');
@@ -153,7 +153,7 @@ describe('the replay of a cluster', () => {
     );
   });
 
-  it('ends only the copies of a login on an HSM that restarts', () => {
+  it('ends only those logins that a restarting HSM executes, not their copies elsewhere', () => {
     const { cluster, hsms } = threeHsms();
     const admin = cluster.connect(hsms[0]).logIn('admin');
     cluster.connect(hsms[1]).logIn('payments_app');
@@ -188,17 +188,17 @@ describe('a new HSM', () => {
         replaces === undefined ? [] : `${name.at(-1)} for ${replaces.at(-1)}`,
     );
 
-  it('replaces one that ended less than a day before', () => {
+  it('replaces an HSM that ended less than a day before', () => {
     assert.deepEqual(replacements(leave(0, 'a'), join(day - 1, 'c')), ['c for a']);
     assert.deepEqual(replacements(leave(0, 'a'), join(day, 'c')), []);
   });
 
-  it('does not replace one whose successor was added first', () => {
+  it('does not replace an HSM whose successor was added before it ended', () => {
     const lines = [join(0, 'c'), leave(60, 'a'), join(hour, 'd'), leave(hour + 60, 'b')];
     assert.deepEqual(replacements(...lines), []);
   });
 
-  it('does not replace one that already has a successor', () => {
+  it('does not replace an HSM that already has a successor', () => {
     const lines = [leave(0, 'a'), leave(1, 'a'), join(60, 'c'), join(hour, 'd')];
     assert.deepEqual(replacements(...lines), ['c for a']);
   });

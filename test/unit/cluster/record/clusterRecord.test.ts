@@ -44,7 +44,7 @@ describe('the record of a cluster', () => {
     }
   });
 
-  it('begins with the first time of a log that has lost its first line', () => {
+  it('starts at the first readable time if the log has lost its first line', () => {
     const { log, name } = recordLogs(clusterStory().events)[0]!;
     const text = log.text.slice(log.table.start(0));
     const { table } = AuditLog.of(text.slice(text.indexOf('\n') + 1));
@@ -113,7 +113,7 @@ describe('the record of a cluster', () => {
     assert.equal(logs.filter((_, log) => record.originalOf(log, 0) === undefined).length, 1);
   });
 
-  it('names the same senders and copies without following users and keys', () => {
+  it('gives the same senders and copies when it is built without tracking users and keys', () => {
     const logs = recordLogs(
       clusterStory(3).events.map((events) => events.filter((_, at) => at % 50 > 4)),
     );
@@ -153,7 +153,7 @@ describe('the record of a cluster', () => {
     assert.deepEqual(record.logins.length, new ClusterRecord(logs).logins.length);
   });
 
-  it('has the users, keys and logins of any time, with the HSMs that they are on @slow', () => {
+  it('has the users, keys and logins at any time, with the HSMs that hold them @slow', () => {
     for (const seed of seeds) {
       const cluster = clusterStory(seed);
       const record = new ClusterRecord(recordLogs(cluster.events));

@@ -16,7 +16,7 @@ function findKey(...following: string[]) {
 }
 
 describe('a wrapping key in another file', () => {
-  it('is found behind the events of other sessions', () => {
+  it('is found even if events of other sessions come between', () => {
     assert.equal(findKey('0.1 a 2.4 NIST_AES_WRAP 5', '0.2 a 1.3 NIST_AES_WRAP 6'), 6);
   });
 

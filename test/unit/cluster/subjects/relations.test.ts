@@ -69,7 +69,7 @@ describe('the gap before an event', () => {
     );
   });
 
-  it('counts from 0x0 where nothing lower is in the log', () => {
+  it('counts from 0x0 if the log has no lower sequence number', () => {
     assert.deepEqual(findSequenceGap(log({ sequence: '0x3' }), 0), {
       previous: undefined,
       missing: 3n,
@@ -91,7 +91,7 @@ describe('the gap before an event', () => {
 });
 
 describe('the login of a session', () => {
-  it('is the nearest successful one before it on the same connection', () => {
+  it('is the nearest earlier successful login on the same connection', () => {
     const events = log(
       { session: '0x7004000' },
       { session: '0x7004004' },
@@ -100,7 +100,7 @@ describe('the login of a session', () => {
     assert.equal(findSessionLogin(events, 2), 1);
   });
 
-  it('is found by sequence where the newest event comes first', () => {
+  it('is found by sequence number in a newest-first log', () => {
     const newestFirst = log(
       { sequence: '0xc', session: '0x7004000' },
       { opcode: 'CN_WRAP_KEY', sequence: '0x5', session: '0x7004003' },
@@ -141,7 +141,7 @@ describe('the login of a session', () => {
 });
 
 describe('the events of a session', () => {
-  it('are of its own HSM in a log of several', () => {
+  it('come only from its own HSM in a log of several HSMs', () => {
     const lines = (hsm: string, ...rest: readonly string[]): string =>
       ['Time: 03/12/26 03:12:07.140812, usecs:1773285127140812', 'Reboot counter : 0x1', ...rest]
         .map((line, at) => (at === 0 ? `2026-03-12T03:12:07+00:00 ${hsm} ${line}` : line))
@@ -205,23 +205,23 @@ describe('a session in a log that does not name its HSMs', () => {
   });
 
   const signs: Readonly<Record<string, readonly Written[]>> = {
-    'somebody leaves who is not the last one who came': [
+    'the user who logs out is not the last one who logged in': [
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { user: 'mallory', session, sequence: '0x18', second: 18 },
       used,
       { opcode: 'CN_LOGOUT', user: 'alice', session, sequence: '0x21', second: 21 },
     ],
-    'somebody comes while another one is there, and numbers are left out': [
+    'a user logs in during another user’s login, and sequence numbers are missing': [
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { user: 'mallory', session, sequence: '0x18', second: 18 },
       used,
     ],
-    'a number is of two events': [
+    'two events have the same sequence number': [
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { opcode: 'CN_WRAP_KEY', sequence: '0x10', second: 15 },
       used,
     ],
-    'a higher number is earlier': [
+    'a higher sequence number has an earlier time': [
       { user: 'alice', session, sequence: '0x10', second: 90 },
       { opcode: 'CN_WRAP_KEY', sequence: '0x11', second: 15 },
       used,

@@ -143,7 +143,7 @@ describe('the headline and the sentence for commands', () => {
   });
 });
 
-describe('the words for an activity', () => {
+describe('the wording of an activity', () => {
   const keys = 'persistent keys';
   const cases: readonly (readonly [act: Act, verbs: string, rest: string])[] = [
     [{ verb: 'create', object: keys }, 'creates created creating', keys],
@@ -181,19 +181,19 @@ describe('the words for an activity', () => {
     [{ verb: 'fail', object: 'cluster' }, 'has had having', 'this failure'],
   ];
   for (const [act, verbs, rest] of cases)
-    it(`have three tenses for “${verbs.split(' ')[0]} ${rest}”`, () => {
+    it(`has three verb forms for “${verbs.split(' ')[0]} ${rest}”`, () => {
       assert.deepEqual(
         [formatActivity(act), formatActivity(act, 'past'), formatActivity(act, 'gerund')],
         verbs.split(' ').map((verb) => `${verb} ${rest}`),
       );
     });
 
-  it('name its subject, in quotes if necessary', () => {
+  it('names its subject, in quotes if necessary', () => {
     const { activities } = scripted(['0 a 1.1 LOGIN b/c', '1 a 0.1 FIPS_RAND']);
     assert.deepEqual(activities.map(formatSubject), ['"b/c"', 'AWS', 'an unknown user']);
   });
 
-  it('mention pairs only for the creation of pairs', () => {
+  it('mentions key pairs only for their creation', () => {
     const { activities } = contextOf(['GENERATE_KEY_PAIR 101', 'TOMBSTONE_OBJECT 101']);
     assert.deepEqual(
       activities.slice(0, 2).map((one) => formatActivity(one)),
@@ -201,17 +201,17 @@ describe('the words for an activity', () => {
     );
   });
 
-  it('do not mention pairs if some of the new keys are single keys', () => {
+  it('does not mention key pairs if some of the new keys are single keys', () => {
     const [created] = contextOf(['GENERATE_KEY_PAIR 101', 'GENERATE_KEY 7']).activities;
     assert.doesNotMatch(formatActivity(created!), /pairs/);
   });
 
-  it('include no command name for a failure', () => {
+  it('includes no command name for a failure', () => {
     assert.equal(commandPhrase({ verb: 'fail', object: 'cluster', detail: '140' }), undefined);
   });
 });
 
-describe('the words for some acts of an activity', () => {
+describe('the headline and the sentence for the commands of an activity', () => {
   const wordsFor = (verb: Act['verb'], commands: readonly string[]) => {
     const activity = contextOf(commands).activities.find((one) => one.verb === verb)!;
     return describeActs(activity, activity.rows());
@@ -240,7 +240,7 @@ describe('the words for some acts of an activity', () => {
       assert.deepEqual([wording.headline, wording.sentence], [headline, `${headline}.`]);
     });
 
-  it('have a command’s short name in the headline, and its opcode in the sentence', () => {
+  it('use a command’s short name in the headline and its opcode in the sentence', () => {
     const { headline, sentence } = wordsFor('run', ['FIND_OBJECTS_USING_COUNT']);
     assert.deepEqual(
       [headline, sentence],
@@ -264,7 +264,7 @@ describe('the words for some acts of an activity', () => {
     assert.match(headline(1), /copied a/);
   });
 
-  it('name the sender of those acts, and not the subject that they are counted with', () => {
+  it('name the actual sender of the commands, not the subject of the activity', () => {
     const { activities } = contextOf(
       lifeOf(7).flatMap((one) => [one, `a 2.1 ${one.replace('7', '8')}`]),
     );
@@ -339,7 +339,7 @@ describe('the rate of regular work', () => {
 });
 
 describe('the note on an HSM whose log is absent', () => {
-  it('gives the fact and the remedy', () => {
+  it('says that the logs may be incomplete, and asks for those of the other HSMs', () => {
     assert.deepEqual(warnOfUnseenHsms([at(0)]), [
       'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them (2030-01-01). If the cluster had other HSMs, pass their logs too.',
     ]);

@@ -43,7 +43,7 @@ describe('a listed routine', () => {
     );
   });
 
-  it('leaves out the commands of an incident, and is not listed unless two days are left', () => {
+  it('leaves out the commands of an incident, and is dropped if fewer than two days remain', () => {
     const countsWithout = (count: number) => {
       const context = scripted(lines);
       const activity = context.routines[0]!;
@@ -53,7 +53,7 @@ describe('a listed routine', () => {
     assert.deepEqual([3, 6, 7, 8].map(countsWithout), [[5], [2], [], []]);
   });
 
-  it('comes in the order quorum, admins, persistent keys, users, session keys, cluster', () => {
+  it('is sorted by object: quorum, admins, persistent keys, users, session keys, cluster', () => {
     const commands = [
       'LOGIN bob',
       'GENERATE_KEY 9',
@@ -72,7 +72,7 @@ describe('a listed routine', () => {
     );
   });
 
-  it('is never made of failures or of unclassified commands, but may be made of backups', () => {
+  it('may consist of backups, but not of failures or unclassified commands', () => {
     const all = days.flatMap((at) => [
       `${at} a 1.1 WRAP_KEY 7 !1`,
       `${at + 1} a 1.1 FIND_OBJECTS`,
@@ -101,7 +101,7 @@ describe('a listed routine', () => {
     );
   });
 
-  it('has the rate of its own count and dates, the set-up included', () => {
+  it('derives its rate from its whole count and date range, including the cluster’s set-up', () => {
     const later = [200, 201, 202, 203, 215].map((at) => `${at * aDay} a 1.1 WRAP_KEY 7`);
     const first = times(9, (at) => `${at + 9} a 1.1 WRAP_KEY 7`);
     const context = scripted(['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN bob', ...first, ...later]);
@@ -118,8 +118,8 @@ describe('a listed routine', () => {
   });
 });
 
-describe('the past of a user', () => {
-  it('is the number of days of its most regular work before a given time, not counting failures', () => {
+describe('the earlier activity of a user', () => {
+  it('counts the days of the user’s most regular work before a given time, ignoring failures', () => {
     const context = scripted([
       login,
       ...times(3, (at) => `${at * aDay + 9} a 1.1 WRAP_KEY 7`),
@@ -137,7 +137,7 @@ describe('the past of a user', () => {
     );
   });
 
-  it('leaves out everything from the login of an incident to its last act', () => {
+  it('excludes everything from an incident’s login to its last command', () => {
     const context = scripted([
       login,
       '5 a 1.1 WRAP_KEY 7',
@@ -156,7 +156,7 @@ describe('the past of a user', () => {
     );
   });
 
-  it('keeps the work between the occasions of a finding that lasts for hours', () => {
+  it('keeps the commands between the separate bursts of a finding that lasts for hours', () => {
     const context = scripted([
       login,
       '5 a 1.1 WRAP_KEY 7',
@@ -173,7 +173,7 @@ describe('the past of a user', () => {
     );
   });
 
-  it('keeps an act that is only cited by a finding about another kind of act', () => {
+  it('keeps a command that is only cited by a finding about another activity', () => {
     const context = scripted([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
     const [exports, deletions] = context.activitiesOf('bob');
     context.markIncidentActs([{ activity: deletions, rows: exports!.rows() }]);
@@ -229,7 +229,7 @@ describe('the context of an audit', () => {
     );
   });
 
-  it('lacks a built-in rule that is off, or that a team’s rule replaces', () => {
+  it('has no built-in rule that is turned off or replaced by a custom rule', () => {
     const own = { id: 'flood', level: 'low', title: 'Own', table: 'actions', where: {} };
     const context = scripted([login], { rules: { rules: [own], levels: { spree: 'off' } } });
     assert.deepEqual(
@@ -238,7 +238,7 @@ describe('the context of an audit', () => {
     );
   });
 
-  it('computes what detectors share only once', () => {
+  it('computes a value that detectors share only once', () => {
     const context = scripted([login]);
     let count = 0;
     function* compute() {

@@ -34,7 +34,7 @@ describe('the accounts of a job', () => {
     );
   });
 
-  it('may be short-lived if the period ends before they are a day old', () => {
+  it('count as short-lived if the period ends before they are a day old', () => {
     const context = scripted(job({ deleted: 0 }), { to: second(30_000) });
     assert.deepEqual(context.subjectOf('ci_0'), family(true));
   });
@@ -94,7 +94,7 @@ describe('the accounts of a job', () => {
     );
   });
 
-  /** Whether ci_1’s act on a key of unknown kind counts as one on a persistent key, after what ci_0 did. */
+  /** Whether ci_1’s command on a key of unknown kind counts as one on a persistent key. */
   const isPersistent = (
     verb: Act['verb'],
     { deleted = 4, key = 8, earlier = 'WRAP_KEY', by = 'ci_0' } = {},
@@ -121,7 +121,7 @@ describe('the accounts of a job', () => {
     );
   });
 
-  it('are not assumed to export session keys if they are long-lived, and never to create them', () => {
+  it('are not assumed to create session keys, nor to export them if the accounts are long-lived', () => {
     assert.deepEqual(
       [isPersistent('export', { deleted: 0 }), isPersistent('create')],
       [true, true],

@@ -54,7 +54,7 @@ describe('the history of a cluster', () => {
     );
   });
 
-  it('counts the first admin as an admin before it has set its password', () => {
+  it('counts the first admin as an admin while it is still a pre-officer', () => {
     const lines = ['0 a 1.1 LOGIN admin', '1 a 2.1 LOGIN ann', '2 a 2.1 DELETE_USER admin'];
     const [[name, text] = ['', '']] = scriptedTexts(lines);
     const { table } = AuditLog.of(text.replaceAll('OFFICER (2)', 'PRE_OFFICER (6)'));
@@ -65,7 +65,7 @@ describe('the history of a cluster', () => {
     );
   });
 
-  it('has the times of everyone’s logins, but none for a logout alone', () => {
+  it('records every user’s login times, and none for a logout without a login', () => {
     const { history } = scripted([
       login,
       '1 a 3.1 LOGOUT eve',
@@ -85,7 +85,7 @@ describe('the history of a cluster', () => {
     );
   });
 
-  it('tells a session key from a persistent key that gets its handle later', () => {
+  it('distinguishes a session key from a persistent key that reuses its handle', () => {
     const commands = [
       'GENERATE_KEY',
       'WRAP_KEY',
@@ -107,7 +107,7 @@ describe('the history of a cluster', () => {
     assert.deepEqual(activitiesIn('1 a 1.1 WRAP_KEY'), ['bob exports persistent keys: 1']);
   });
 
-  it('keeps the changes to admins, to other users and to the quorum apart', () => {
+  it('has separate activities for changes to admins, to other users and to the quorum', () => {
     const commands = [
       'CREATE_CO admin2',
       'CREATE_USER ann',
@@ -181,7 +181,7 @@ describe('an activity', () => {
   const exportsOf = (lines: readonly string[]) =>
     scripted([login, ...lines]).history.activities.find(({ verb }) => verb === 'export')!;
 
-  it('is marked “kind unknown” if over a tenth of its acts are on new keys not shown to be persistent', () => {
+  it('is marked “kind unknown” if over a tenth of its commands are on new keys not known to be persistent', () => {
     const isUnknown = (older: number) =>
       exportsOf([
         '1 a 1.1 GENERATE_KEY 8',
@@ -196,7 +196,7 @@ describe('an activity', () => {
     assert.equal(exportsOf(['1 a 1.1 GENERATE_KEY 8', ...lines]).isKindUnknown, true);
   });
 
-  it('tells two keys with one handle apart, and has no key for a command that names none', () => {
+  it('distinguishes two keys with the same handle, and has no key for a command that names none', () => {
     const commands = [
       'WRAP_KEY 7',
       'WRAP_KEY 7',
@@ -214,7 +214,7 @@ describe('an activity', () => {
     );
   });
 
-  it('gives the rows and the runs of a range only', () => {
+  it('returns only the rows and runs within a given range', () => {
     const acts = exportsOf([1, 2, 3, 4].map((at) => `${at} a 1.1 WRAP_KEY 7`));
     assert.deepEqual(
       acts.rows({ from: 1, to: 3 }).map(({ time }) => secondOf(time)),
@@ -237,7 +237,7 @@ describe('an activity', () => {
     assert.equal(activities.find(({ verb }) => verb === 'fail')?.isKindUnknown, false);
   });
 
-  it('gains the acts of other activities that are merged into its subject', () => {
+  it('contains the commands of all activities that were merged into it', () => {
     assert.equal(atOnce(Activity.merge([actsAt([1]), actsAt([2])], 'alice')).count, 2);
   });
 

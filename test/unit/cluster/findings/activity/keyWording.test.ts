@@ -26,7 +26,7 @@ describe('the keys in a sentence', () => {
   });
 });
 
-describe('findings with a list', () => {
+describe('findings with a key list', () => {
   let [key, wrapping] = [0, 0];
   const exported = () =>
     play((cluster) => {
@@ -77,7 +77,7 @@ describe('findings with a list', () => {
     assert.doesNotMatch(why(true), /wrap-with-trusted/);
   });
 
-  it('judge a key as persistent if the list shows that it is', () => {
+  it('treat a key as persistent if the list shows that it is', () => {
     const cluster = play((own) => {
       [wrapping = 0] = makeKeys(own, 1);
       visit(own, 'signing_app', (client) => {

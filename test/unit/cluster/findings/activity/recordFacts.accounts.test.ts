@@ -45,14 +45,14 @@ describe('a family of accounts', () => {
   };
   const numbered = times(4, (index) => `ci_${index}`);
 
-  it('needs four occasions', () => {
+  it('is formed only if its accounts are created on at least four separate occasions', () => {
     assert.deepEqual(
       [labelsOf(numbered), labelsOf(numbered.slice(1)), labelsOf(numbered, { hours: 0.5 })],
       [['ci_*'], ['none'], ['none']],
     );
   });
 
-  it('has one creator', () => {
+  it('excludes an account that another admin created', () => {
     assert.deepEqual(labelsOf([...numbered, 'ci_9'], { lastBy: 'backup_officer' }), [
       'ci_*',
       'none',
@@ -137,7 +137,7 @@ describe('the wrong passwords before a login', () => {
     );
   });
 
-  it('include one at the very start of a given time window', () => {
+  it('include an attempt at the very start of a given time window', () => {
     const { count, first } = played().failures[0]!;
     const within = played().logins.first - first!;
     assert.deepEqual([count(within), count(within - 1)], [2, 1]);
@@ -209,7 +209,7 @@ describe('the facts about users', () => {
     );
   });
 
-  it('give a quorum an age from the moment that it is set', () => {
+  it('measure a quorum’s age from the moment that it is set', () => {
     const { facts } = played();
     assert.deepEqual(
       [-1, 0, 5].map((later) => facts.quorumAge(facts.firstQuorum + later)),
@@ -218,7 +218,7 @@ describe('the facts about users', () => {
   });
 });
 
-describe('an act', () => {
+describe('a command', () => {
   it('is harmful only if it exports, shares or deletes a persistent key, or deletes or resets a user', () => {
     const verbs = ['create', 'import', 'export', 'share', 'modify', 'delete'] as const;
     assert.deepEqual(
@@ -234,7 +234,7 @@ describe('an act', () => {
     );
   });
 
-  it('is described together with other users’ acts only if it is harmful to persistent keys', () => {
+  it('is merged with other users’ commands only if it is harmful to persistent keys', () => {
     const isMerged = (verb: Act['verb'], object: Act['object']) =>
       mergeKeyOf(activity('alice', verb, object)) === mergeKeyOf(activity('bob', verb, object));
     assert.deepEqual(
@@ -248,7 +248,7 @@ describe('an act', () => {
     assert.equal(mergeKeyOf(activity('alice', 'login', 'cluster')), undefined);
   });
 
-  it('ranks highest if it is on persistent keys, then if it is an export, and lowest as any other command', () => {
+  it('ranks first if it is on persistent keys, next if it is an export, and last if it is unclassified', () => {
     const best = [
       { verb: 'delete', object: 'persistent keys' },
       { verb: 'export', object: 'session keys' },
@@ -265,7 +265,7 @@ describe('an act', () => {
     );
   });
 
-  it('is an attempt if a harmful command is refused, and the HSM was not just busy', () => {
+  it('counts as an attempt if it is harmful and was refused, unless the HSM was only busy', () => {
     assert.deepEqual(
       [1, 140, 187].map((response) => isAttempt('CN_WRAP_KEY', response)),
       [true, false, false],
@@ -297,7 +297,7 @@ describe('an act', () => {
 });
 
 describe('the facts about a period', () => {
-  it('include its first moment, but not its end', () => {
+  it('include the period’s first microsecond, but not its end', () => {
     const { events } = play((cluster) => exportKeys(cluster, [7], 77));
     const acts = ({ history }: Verdict) =>
       history.activities.filter(({ verb }) => verb === 'export');
@@ -342,7 +342,7 @@ describe('the facts about a period', () => {
     );
   });
 
-  it('count an HSM as a member from its first event, and the time just after a restart as joining', () => {
+  it('count an HSM as a member from its first event, and as joining just after a restart', () => {
     const { facts } = judge((cluster) => cluster.restart(cluster.hsms[1]!));
     const { first } = facts.record.hsms.at(-1)!;
     assert.equal(facts.hsmsAt(first).length, facts.hsmsAt(first - 1).length + 1);

@@ -12,7 +12,7 @@ function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
   return scripted(lines, scope).facts;
 }
 
-describe('the delivery of a log group', () => {
+describe('the estimated delivery of a log group’s events', () => {
   /** The second up to which each HSM has delivered, if the group is read five hours in. */
   const delivered = (...lines: string[]) =>
     Array.from(
@@ -46,7 +46,7 @@ describe('the delivery of a log group', () => {
     assert.deepEqual([waitsForB(10, 9000), waitsForB(11, 9000)], [true, false]);
   });
 
-  it('has caught up as far as its slowest HSM, which counts as silent only up to then', () => {
+  it('has caught up only as far as its slowest HSM, and judges that HSM’s silence only up to then', () => {
     const record = scriptedRecord(...alive(0, 'ab'), ...alive(4.5 * anHour));
     const delivery = estimateDelivery(record, second(5 * anHour), hourUsecs);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
@@ -76,12 +76,12 @@ describe('a range of time', () => {
     );
   });
 
-  it('does not need an HSM that had ended', () => {
+  it('can be complete without events from an HSM that ended before it', () => {
     const endedAt = (at: number) => isComplete([...alive(0, 'b'), `${at} b 0.0 END_MARKER_OPCODE`]);
     assert.deepEqual([100, 101].map(endedAt), [true, false]);
   });
 
-  it('is not complete in a part of the logs that has only one HSM', () => {
+  it('is not complete if only part of the logs was loaded, and that part has only one HSM', () => {
     const others = [[], [...alive(0, 'b'), ...alive(900, 'b')]];
     assert.deepEqual(
       others.map((lines) => isComplete(lines, { isPart: true })),
@@ -139,7 +139,7 @@ describe('a range of time', () => {
   });
 });
 
-describe('the time since which no login can be missing', () => {
+describe('the time since which all logins are in the log', () => {
   const since = (lines: readonly string[], scope?: Scope) =>
     secondOf(
       factsOf([...alive(0), ...gap(100, 200), ...alive(900), ...lines], scope).completeSince,
@@ -168,7 +168,7 @@ describe('the time since which no login can be missing', () => {
     );
   });
 
-  it('must be the cluster’s first day, or the log may not show every user', () => {
+  it('must be the cluster’s first day for the log to count as showing every user', () => {
     const isWhole = (lost: number) =>
       judge((cluster) => {
         visit(cluster, 'signing_app');
@@ -204,7 +204,7 @@ describe('the beginning of a log', () => {
     );
   });
 
-  it('does not count as an HSM joining, unlike the arrival of a later HSM', () => {
+  it('does not count as an HSM joining, unlike an HSM’s first event over an hour later', () => {
     const joins = (at: number) =>
       factsOf([...alive(0), ...alive(at, 'b')]).isJoinTime(second(at + 5), hourUsecs);
     assert.deepEqual([anHour, anHour + 1].map(joins), [false, true]);

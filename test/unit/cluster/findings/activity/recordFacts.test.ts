@@ -33,7 +33,7 @@ describe('a masked copy of a key', () => {
     );
   });
 
-  it('was not received if the only HSM’s log ends with it', () => {
+  it('counts as not received if the only HSM’s log ends with it', () => {
     const facts = factsOf([login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7']);
     assert.equal(
       facts.wasReceived(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!),
@@ -41,28 +41,28 @@ describe('a masked copy of a key', () => {
     );
   });
 
-  it('was received if the key was new and another HSM uses it later', () => {
+  it('counts as received if the key was new and another HSM uses it later', () => {
     const madeAt = (at: number, hsm = 'b') =>
       isTakenIn([...other, `${at} a 1.1 GENERATE_KEY 7`, `500 ${hsm} 1.1 WRAP_KEY 7`]);
     assert.deepEqual([madeAt(91), madeAt(90), madeAt(91, 'a')], [true, false, false]);
   });
 
-  it('may or may not have been received if another HSM’s log ends before it', () => {
+  it('has an unknown outcome if another HSM’s log ends before it', () => {
     assert.equal(isTakenIn([...other, ...alive(0, 'c')]), undefined);
   });
 
-  it('may or may not have been received if a gap begins within ten seconds', () => {
+  it('has an unknown outcome if a gap begins within ten seconds', () => {
     assert.deepEqual(
       [110, 111].map((at) => isTakenIn([...other, ...gap(at, 200, 'b')])),
       [undefined, false],
     );
   });
 
-  it('may or may not have been received if another HSM’s log is evidently absent', () => {
+  it('has an unknown outcome if another HSM’s log is evidently absent', () => {
     assert.equal(isTakenIn(['5 a 1.1 INSERT_MASKED_OBJECT_USER 8']), undefined);
   });
 
-  it('may or may not have been received if only a part of the logs was loaded', () => {
+  it('has an unknown outcome if only a part of the logs was loaded', () => {
     assert.equal(isTakenIn(other, { isPart: true }), undefined);
   });
 });
@@ -139,7 +139,7 @@ describe('the facts of a record', () => {
     );
   });
 
-  it('give a key that is older than the log the age of the log', () => {
+  it('use the log’s age as the age of a key that is older than the log', () => {
     const facts = factsOf([login, '100 a 1.1 WRAP_KEY 7', '200 a 1.1 GENERATE_KEY 8']);
     assert.deepEqual(
       Array.from(facts.record.keys, (key) => facts.ageOf(key, second(aDay))),

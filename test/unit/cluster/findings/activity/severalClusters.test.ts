@@ -15,18 +15,18 @@ function working(pause: number) {
   return cluster.events;
 }
 
-describe('HSMs that share no logins', () => {
+describe('the note that the logs may be from two clusters', () => {
   const [one, other] = [working(anHour), working(anHour + 137)];
 
-  it('get a note, even if some logins coincide', () => {
+  it('is given for HSMs that share no logins, even if some of their logins coincide in time', () => {
     assert.ok(isNoted([one[0]!, other[1]!]));
   });
 
-  it('are not those of one cluster', () => {
+  it('is not given for the HSMs of one cluster', () => {
     assert.ok(!isNoted(one));
   });
 
-  it('are not those that follow one another', () => {
+  it('is not given for HSMs whose logs do not overlap in time', () => {
     assert.ok(!isNoted([one[0]!.slice(0, 60), one[1]!.slice(-20)]));
   });
 });

@@ -25,8 +25,8 @@ function exportsOn(days: readonly number[], connection: number): readonly string
   return days.map((day) => `${day * aDay} a ${connection}.1 WRAP_KEY 7`);
 }
 
-describe('acts', () => {
-  it('each fall under one rule, except logins and acts on session keys', () => {
+describe('commands', () => {
+  it('each map to one rule, except logins and commands on session keys', () => {
     const rules = [
       ['create', 'persistent keys', 'key-created'],
       ['import', 'persistent keys', 'key-imported'],
@@ -169,7 +169,7 @@ describe('an unnamed sender’s work that a named user takes over', () => {
     );
   });
 
-  it('is not counted as that user’s if both went on side by side for long', () => {
+  it('is not counted as that user’s if both did the work at the same time for days', () => {
     assert.equal(
       isJoined(
         times(10, (day) => 20 + day),
@@ -191,7 +191,7 @@ describe('an unnamed sender’s work that a named user takes over', () => {
     );
   });
 
-  it('goes to the user who does most of that work', () => {
+  it('is counted as the work of the user who does most of it', () => {
     const lines = [
       ...exportsOn([20, 24, 28], 1),
       `${28.5 * aDay} a 2.1 LOGIN ann`,
@@ -265,7 +265,7 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
 });
 
 describe('an export of a key of unknown kind', () => {
-  /** Whether it counts as one of a persistent key. bob also works with a session key. */
+  /** Whether it counts as the export of a persistent key. bob also works with a session key. */
   const isKept = (more: readonly string[], { owner = 'bob', scope = {} } = {}) =>
     scripted(
       [
@@ -283,37 +283,37 @@ describe('an export of a key of unknown kind', () => {
     `${end} a 1.1 DESTROY_OBJECT 7`,
   ];
 
-  it('is left out if the key is destroyed within the first hour of the log', () => {
+  it('is not a persistent key export if the key is destroyed within the first hour of the log', () => {
     assert.deepEqual(
       [anHour, anHour + 1].map((end) => isKept(use(10, end))),
       [false, true],
     );
   });
 
-  it('is left out if the key is destroyed within an hour of a gap on its HSM', () => {
+  it('is not a persistent key export if the key is destroyed within an hour of a gap on its HSM', () => {
     const after = (hsm: string) => isKept([...gap(9000, 10_000, hsm), ...use(10_010, 10_020)]);
     assert.deepEqual(['a', 'b'].map(after), [false, true]);
   });
 
-  it('counts if the key had been in use for over an hour', () => {
+  it('is a persistent key export if the key had been in use for over an hour', () => {
     const usedSince = (at: number) => isKept([...gap(9000, 9990), ...use(at, 10_000)]);
     assert.deepEqual([6400, 6399].map(usedSince), [false, true]);
   });
 
-  it('counts if the key is never destroyed, or only after the period', () => {
+  it('is a persistent key export if the key is never destroyed, or only after the period', () => {
     assert.equal(isKept(['10 a 1.1 WRAP_KEY 7']), true);
     assert.equal(isKept(use(10, 20), { scope: { to: second(20) } }), true);
   });
 
-  it('counts if the key is deleted as a persistent one', () => {
+  it('is a persistent key export if the key is later tombstoned', () => {
     assert.equal(isKept(['10 a 1.1 WRAP_KEY 7', '20 a 1.1 TOMBSTONE_OBJECT 7']), true);
   });
 
-  it('counts if only other users have session keys', () => {
+  it('is a persistent key export if only other users have session keys', () => {
     assert.equal(isKept(use(10, 20), { owner: 'ann' }), true);
   });
 
-  it('is left out for a sender without a name if anyone has session keys', () => {
+  it('is not a persistent key export if its sender is unknown and any user has session keys', () => {
     const lines = ['10 a 5.1 WRAP_KEY 7', '20 a 5.1 DESTROY_OBJECT 7'];
     assert.equal(isKept([lateStart, ...lines]), false);
     assert.deepEqual(counts('export', lines), ['someone on connection 0x2805 1']);

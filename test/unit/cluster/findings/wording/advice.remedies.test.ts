@@ -60,7 +60,7 @@ describe('the remedies for an incident', () => {
     );
   });
 
-  it('date a restore from the first deletion, whichever finding leads', () => {
+  it('name a backup from before the first deletion, whichever finding leads the incident', () => {
     const text = advice(['TOMBSTONE_OBJECT 7', 'TOMBSTONE_OBJECT 8'], (acts) =>
       each('key-deleted')(acts).toReversed(),
     );
@@ -115,7 +115,7 @@ describe('the remedies for an incident', () => {
     );
   });
 
-  it('give way to the rule’s own advice for an admin who exists on only some HSMs', () => {
+  it('are replaced by the rule’s own advice for an admin who exists on only some HSMs', () => {
     const findings: Findings = (acts) => [
       described('user-on-some-hsms', [0]),
       described('admin-changed', acts),
@@ -154,7 +154,7 @@ describe('the remedies for an incident', () => {
     assert.equal(advice(['CHANGE_PSWD ann'], whole('admin-changed')), ruleAdvice('admin-changed'));
   });
 
-  it('ignore what only a team’s rule found, and are left out if such a rule leads the incident', () => {
+  it('ignore the findings of a custom rule, and are omitted if such a rule leads the incident', () => {
     const rule = { ...finding('key-exported', [0]).rule, method: undefined, advice: 'Call us.' };
     const findings: Findings = ([first, other]) => [
       described('key-exported', [first!]),
@@ -168,7 +168,7 @@ describe('the remedies for an incident', () => {
     );
   });
 
-  it('do not include the later deletions of a habit', () => {
+  it('do not include keys that were deleted when the activity recurred later', () => {
     const text = advice(['TOMBSTONE_OBJECT 7', 'TOMBSTONE_OBJECT 8'], (acts) => [
       described('key-deleted', [acts[0]!], { laterRows: () => acts.slice(1) }),
     ]);
@@ -237,7 +237,7 @@ describe('a new wrapping key', () => {
     );
   });
 
-  it('may be known outside the cluster if it was imported', () => {
+  it('is described as possibly known outside the cluster if it was imported', () => {
     assert.deepEqual(reasons('UNWRAP_KEY', 300), [
       'The wrapping key had been imported 5 minutes earlier, so someone outside the cluster may know it.',
     ]);

@@ -56,7 +56,7 @@ describe('the steps in the advice', () => {
     );
   });
 
-  it('are left out for a team’s own rule', () => {
+  it('are left out for a custom rule', () => {
     const rule = { ...finding('key-exported', [0]).rule, method: undefined, advice: 'Call us.' };
     assert.equal(adviceFor('key-exported', exportOf(7), { rule }), 'Call us.');
   });
@@ -69,7 +69,7 @@ describe('the steps in the advice', () => {
     assert.equal(adviceFor('short-lived-user', deletion), adviceOf('short-lived-user'));
   });
 
-  it('leave the password of kmsuser to AWS KMS', () => {
+  it('say to reconnect the key store instead of changing the password of kmsuser', () => {
     const advice = adviceFor('burst', (cluster) => {
       visit(cluster, 'admin', (client) => client.createUser('kmsuser'));
       resetOf('kmsuser')(cluster);
@@ -81,7 +81,7 @@ describe('the steps in the advice', () => {
     );
   });
 
-  it('include the keys that a habit has exported since', () => {
+  it('include the keys that were exported when the activity recurred later', () => {
     const { history, facts } = judge(exportOf(7, 8));
     const acts = history.activities.find(({ verb }) => verb === 'export')!.rows();
     const habit = described('key-exported', acts.slice(0, 1), { laterRows: () => acts.slice(1) });

@@ -19,7 +19,7 @@ describe('the headline of several findings', () => {
     assert.equal(headlineOf(all), 'ann did all');
   });
 
-  it('counts two kinds of command as alike only under a team’s rule', () => {
+  it('counts findings on different commands as “more like it” only under a custom rule', () => {
     const { first, reset } = acts();
     const headline = (rule: Finding['rule']) =>
       headlineOf([
@@ -33,7 +33,7 @@ describe('the headline of several findings', () => {
     ]);
   });
 
-  it('gives an earlier minor change to the user as the cause of a habit', () => {
+  it('gives an earlier minor change to the user as the cause of a recurring activity', () => {
     const habit = described('burst', [5], { occasions: () => 3, ...saying('ann', 'exported') });
     const after = (id: 'user-changed' | 'key-created', hours: number) =>
       headlineOf([
@@ -56,7 +56,7 @@ describe('the headline of several findings', () => {
     assert.equal(headlineOf(all), 'ann exported, after eve deleted');
   });
 
-  it('prefers a cause to a harmless later act by the same user', () => {
+  it('prefers a cause to a harmless later command by the same user', () => {
     const all = [
       described('burst', [row(5, { users: ['ann'] })], saying('ann', 'exported')),
       described('key-imported', [row(6, { users: ['ann'] })], saying('ann', 'imported')),
@@ -137,8 +137,8 @@ describe('the headline of several findings', () => {
   });
 });
 
-describe('a topic of a habit', () => {
-  it('stops counting occasions once it has all the repeats', () => {
+describe('the topic of a recurring activity', () => {
+  it('drops its count of occasions once all the repeats are merged into it', () => {
     const occasions = (...repeats: (string | undefined)[]) =>
       groupTopics([
         described('burst', [0], { mergeKey: 'a', occasions: () => 3 }),
@@ -214,7 +214,7 @@ describe('a step of an incident', () => {
     );
   });
 
-  it('is never shared by a state and the event that it points to', () => {
+  it('is never shared by a finding about a state and one about an event at the same time', () => {
     assert.equal(
       steps(described('burst', [1]), described('few-officers', [{ ...row(1), event: undefined }]))
         .length,
@@ -222,7 +222,7 @@ describe('a step of an incident', () => {
     );
   });
 
-  it('is formed in time order, whichever finding is more serious', () => {
+  it('is built from findings in time order, whatever their levels', () => {
     const { first, next, late } = acts();
     const parts = [
       described('burst', [late], { mergeKey: 'a' }),

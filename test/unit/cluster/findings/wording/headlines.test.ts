@@ -22,7 +22,7 @@ describe('a headline', () => {
   const main = did('key-exported', 'alice', 'exported', [5]);
   const beside = (...others: DescribedFinding[]): string => headlineOf([main, ...others]);
 
-  it('adds further harm, or else the cause, or else what followed', () => {
+  it('adds a second finding: further harm first, or else the cause, or else what followed', () => {
     const cause = did('key-shared', 'bob', 'shared', [4]);
     const sequel = did('key-imported', 'bob', 'imported', [6]);
     const harm = did('key-deleted', 'bob', 'deleted', [7]);
@@ -98,7 +98,7 @@ describe('a headline', () => {
     );
   });
 
-  it('counts the occasions of a habit, unless something serious followed', () => {
+  it('counts the occasions of a recurring activity, unless a serious finding followed', () => {
     const habit = did('key-exported', 'alice', 'exported', [5], { occasions: () => 2 });
     const followedBy = (level: Level) =>
       headlineOf([habit, did('key-deleted', 'bob', 'deleted', [6], { level })]);

@@ -128,7 +128,7 @@ describe('an incident', () => {
 describe('the exceptions that an incident offers', () => {
   const byAnn = [row(1, { users: ['ann'] })];
 
-  it('are for the findings with a subject, if one of those is serious', () => {
+  it('cover the findings that have a subject, provided that one of them is serious', () => {
     const offered = (...findings: DescribedFinding[]) =>
       listExceptable(incidentOf(...findings)).map(({ rule }) => rule.id);
     const [nameless, minor] = [described('flood', [1]), described('key-created', byAnn)];
@@ -138,7 +138,7 @@ describe('the exceptions that an incident offers', () => {
     );
   });
 
-  it('are not for missing events', () => {
+  it('do not include one for missing events', () => {
     assert.deepEqual(listExceptable(incidentOf(described('events-missing', byAnn))), []);
   });
 
@@ -181,7 +181,7 @@ describe('a described finding', () => {
     assert.deepEqual([true, false].map(isSame), [false, true]);
   });
 
-  it('also has the identities that other rules gave it', () => {
+  it('also has the identities of the findings that it has as aliases', () => {
     assert.deepEqual(
       described('burst', [2], { aliases: [{ rule: 'flood', time: at(1) }] }).otherIdentities,
       [described('flood', [1]).identity],
@@ -207,7 +207,7 @@ describe('a described finding', () => {
     assert.deepEqual([advice, innocent], ['Wait.', 'A drill.']);
   });
 
-  it('cites the events that its wording chooses', () => {
+  it('cites the events that its wording specifies', () => {
     const events = [toEventRef(0, 5)];
     assert.deepEqual(described('burst', [1], saying('ann', 'acted', { events })).events, [5]);
   });

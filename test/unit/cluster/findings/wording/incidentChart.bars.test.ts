@@ -29,12 +29,12 @@ function chartOf(
 describe('the bars of a chart', () => {
   const days = times(10, (index) => 24 * index);
 
-  it('are drawn only if three bars outside the incident have work', () => {
+  it('are drawn only if at least three bars outside the incident are non-zero', () => {
     assert.equal(chartOf([0, 24, 240], [241], 250), undefined);
     assert.deepEqual(chartOf([0, 24, 48], [72, 73], 100)?.bars, [1, 1, 1, 2, 0]);
   });
 
-  it('are hours in a log of up to four days', () => {
+  it('are hourly if the log covers at most four days', () => {
     assert.deepEqual(
       [96, 97].map((end) => chartOf([30, 50, 60], [75], end)?.isHourly),
       [true, undefined],
@@ -42,13 +42,13 @@ describe('the bars of a chart', () => {
     assert.equal(chartOf([0, 30, 50], [75], 97)?.isHourly, false);
   });
 
-  it('are hours if more than a third of the 48 hours before were busy', () => {
+  it('are hourly if more than a third of the previous 48 hours had activity', () => {
     const isHourly = (busy: number) =>
       chartOf([...days, ...times(busy, (index) => 460 + index)], [500], 510)?.isHourly;
     assert.deepEqual([isHourly(16), isHourly(17)], [false, true]);
   });
 
-  it('are days if the incident lasts more than two days', () => {
+  it('are daily if the incident lasts more than two days', () => {
     const busy = times(500, (index) => index);
     assert.deepEqual(
       [548, 549].map((last) => chartOf(busy, [500, last], 600)?.isHourly),
@@ -56,7 +56,7 @@ describe('the bars of a chart', () => {
     );
   });
 
-  it('are hours for an unusual hour if three of the four days before had work', () => {
+  it('are hourly for an off-hours finding if three of the previous four days had activity', () => {
     const isHourly = (...recent: number[]) =>
       chartOf([...days, ...recent], [500], 510, { question: 'off-hours' })?.isHourly;
     assert.deepEqual([isHourly(404, 440, 470), isHourly(403, 440, 470)], [true, false]);
@@ -71,7 +71,7 @@ describe('the bars of a chart', () => {
     assert.deepEqual([chart?.from, chart?.to], [at(24 * 110), at(24 * 230) - 1]);
   });
 
-  it('are at most 120 and include the whole incident, however long it lasts', () => {
+  it('number at most 120 and include the whole incident, however long it lasts', () => {
     const usual = times(900, (index) => 24 * index);
     for (const length of [1, 29, 30, 59, 149, 150, 400]) {
       const chart = chartOf(usual, [24 * 200, 24 * (200 + length)], 24 * 900)!;
@@ -80,7 +80,7 @@ describe('the bars of a chart', () => {
     }
   });
 
-  it('are at most 120 for an unusual hour too', () => {
+  it('number at most 120 for an off-hours finding too', () => {
     const usual = times(40, (index) => 24 * index);
     const chartUntil = (last: number) =>
       chartOf(usual, [500, last], 960, { question: 'off-hours' })!;
@@ -95,7 +95,7 @@ describe('the bars of a chart', () => {
     );
   });
 
-  it('show a silence only if a bar has less than half the usual count', () => {
+  it('are drawn for a stopped routine only if a bar has less than half the usual count', () => {
     const hasChart = (left: number): boolean => {
       const usual = [
         ...days.flatMap((start) => times(4, (index) => start + index)),

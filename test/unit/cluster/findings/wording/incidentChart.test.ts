@@ -63,7 +63,7 @@ describe('the chart of an incident', () => {
     assert.match(output, /exported 40 keys.*<span class="why">/);
   });
 
-  it('shows by the hour that the logins of a refused user have stopped', () => {
+  it('shows in hourly bars that the successful logins of a refused user have stopped', () => {
     const verdict = judge((cluster) => {
       cluster.now += BigInt(anHour * 1e6) - (cluster.now % BigInt(anHour * 1e6));
       cluster.pass(600);
@@ -80,7 +80,7 @@ describe('the chart of an incident', () => {
     );
   });
 
-  it('marks the empty stretch of a silence @slow', () => {
+  it('marks the empty bars after a routine has stopped @slow', () => {
     const verdict = judge((cluster) => {
       hourly(cluster, 10 * 24, () => visit(cluster, 'signing_app'));
       hourly(cluster, 30, () => visit(cluster, 'payments_app'));

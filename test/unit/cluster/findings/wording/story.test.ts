@@ -122,7 +122,7 @@ describe('the text below the steps', () => {
     assert.deepEqual(remarks, [[], ['It has 1 more finding.'], ['It has 2 more findings.']]);
   });
 
-  it('has advice while the incident is open, and what is new once a review has lapsed', () => {
+  it('has advice while the incident is open, and lists what is new since an outdated review', () => {
     const findings = [1, 2].map((hours) => finding('burst', [row(hours, alice)]));
     const labels = (...counts: number[]) => {
       const reviews = counts.map((count) => ({

@@ -41,16 +41,20 @@ describe('the topics of an incident', () => {
   const onKey = [row(1, { keys: ['7'] })];
   for (const [what, first, second] of [
     [
-      'a higher level before what is ongoing',
+      'a higher level before an ongoing finding',
       described('burst', [1]),
       described('flood', [2], { isOngoing: true }),
     ],
     [
-      'what is ongoing before work on keys',
+      'an ongoing finding before a finding about keys',
       described('flood', [0], { isOngoing: true }),
       described('spree', onKey),
     ],
-    ['work on keys before a newer finding', described('spree', onKey), described('flood', [2])],
+    [
+      'a finding about keys before a newer finding',
+      described('spree', onKey),
+      described('flood', [2]),
+    ],
     [
       'HSMs that differ before a newer finding',
       described('hsms-differ', [1], { question: 'differing' }),

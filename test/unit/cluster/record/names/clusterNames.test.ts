@@ -20,7 +20,7 @@ import {
 const day = 86_400;
 const at = (second: number): number => scriptStart + second * 1e6;
 
-/** Handle 7 has a life on 2 March and another from 4 March. Key 6 is deleted on 2 March. */
+/** Handle 7 is one key on 2 March and another from 4 March. Key 6 is deleted on 2 March. */
 const record = scriptedRecord(
   '1 a 1.1 LOGIN bob',
   '2 a 1.1 GENERATE_KEY 7',
@@ -38,7 +38,7 @@ function namesOf(files: Readonly<Record<string, string>>): ClusterNames {
 }
 const said = ({ notes }: ClusterNames): string => notes.map(({ sentence }) => sentence).join('\n');
 
-describe('the names of a cluster', () => {
+describe('the labels and names from key and user lists', () => {
   it('give each key that reuses a handle its own label', () => {
     const old = { 'a-2026-03-02': keyList([plainKey(7, 'old')]) };
     const texts = (names: ClusterNames) => [2, 2 * day].map((second) => names.text(7, at(second)));
@@ -62,7 +62,7 @@ describe('the names of a cluster', () => {
     assert.equal(names.findByLabel('before')[0]?.handle, 8);
   });
 
-  it('tell living, deleted and unseen keys apart', () => {
+  it('distinguish current keys, deleted keys and keys that are not in the log', () => {
     const keys = [8, 6, 5].map((handle) => verboseKey(handle, 'same', 'bob'));
     const names = namesOf({ 'a-2026-03-04': keyList(keys) });
     assert.deepEqual(
@@ -76,13 +76,13 @@ describe('the names of a cluster', () => {
     assert.match(said(names), /matches 1 of 3 current keys in the log, and 1 that the log deleted/);
   });
 
-  it('apply no label of a list that matches no current key', () => {
+  it('are not applied if the list matches no current key', () => {
     const names = namesOf({ a: keyList([plainKey(5, 'x'), plainKey(6, 'y')]) });
     assert.deepEqual([names.keysAt(at(5)), names.listings[0]?.isApplied], [[], false]);
     assert.match(said(names), /no label is applied[^]*assumed to be the end of the log/);
   });
 
-  it('apply no label of a list whose owners are not those of the log', () => {
+  it('are not applied if the list’s owners differ from the creators in the log', () => {
     const own = verboseKey(8, 'own', 'bob');
     const other = verboseKey(9, 'other', 'bob');
     const foreign = namesOf({ a: keyList([own, other, verboseKey(7, 'x', 'billing')]) });
@@ -93,7 +93,7 @@ describe('the names of a cluster', () => {
     assert.match(said(names), /did not create them in the log: 9\./);
   });
 
-  it('use nothing of a transcript whose prompts name another cluster', () => {
+  it('are not taken from a transcript whose prompts name another cluster', () => {
     const a = `bob@cluster-aaaaaaaaaaa > key list\n${keyList([plainKey(8, 'x')])}${userList({ username: 'bob' })}`;
     const namesIn = (cluster: string) =>
       new ClusterNames(
@@ -106,7 +106,7 @@ describe('the names of a cluster', () => {
     assert.match(said(other), /prompts name another cluster, cluster-aaaaaaaaaaa/);
   });
 
-  it('use --cluster-id, which overrides the prompt', () => {
+  it('are assigned to the cluster in --cluster-id, which overrides the prompt', () => {
     const prompt = 'bob@cluster-aaaaaaaaaaa >';
     const a = `${prompt} help\n${prompt} key list --cluster-id cluster-bbbbbbbbbbb\n${keyList([plainKey(8, 'x')])}${prompt}`;
     const labelIn = (cluster: string) =>
@@ -117,7 +117,7 @@ describe('the names of a cluster', () => {
     assert.deepEqual(['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb'].map(labelIn), [undefined, 'x']);
   });
 
-  it('do not name a deleted key after a list that is much newer than the log', () => {
+  it('do not label a deleted key from a list that is much newer than the log', () => {
     const names = namesOf({ 'a-2026-08-01': keyList([plainKey(8, 'kept'), plainKey(6, 'new')]) });
     assert.deepEqual([names.label(8, at(9)), names.label(6, at(4))], ['kept', undefined]);
   });
@@ -154,7 +154,7 @@ describe('the names of a cluster', () => {
     assert.equal(namesOf({ a: cliAnswer({ key: plainKey(6, 'gone') }) }).label(6, at(4)), 'gone');
   });
 
-  it('join pages from several files, and say what a list lacks', () => {
+  it('combine pages from several files, with a note if a list is incomplete or filtered', () => {
     const first = keyList([verboseKey(7, 'a', 'bob'), verboseKey(8, 'b', 'bob')], 3);
     assert.match(said(namesOf({ first })), /has 2 of the 3 keys.*--max-items/);
     const names = namesOf({ first, second: keyList([verboseKey(5, 'c', 'bob')], 3) });

@@ -42,8 +42,8 @@ function paired(...calls: readonly object[]): readonly (number | bigint | undefi
   return [1, 2].map((id) => names.findByLabel(kmsArn(id))[0]?.handle);
 }
 
-describe('the calls of AWS KMS', () => {
-  it('name the one key that kmsuser created or deleted at that time', () => {
+describe('the CloudTrail calls of AWS KMS', () => {
+  it('label the one key that kmsuser created or deleted at that time', () => {
     assert.deepEqual(paired(created(1, 100), created(1, 100), deleted(2, 401)), [7, 8]);
     const names = namesOf([created(1, 100)]);
     assert.deepEqual(
@@ -64,7 +64,7 @@ describe('the calls of AWS KMS', () => {
     'the handle is that of another user’s key': [created(1, 150, { keyHandle: '20' })],
     'they are of two clusters': [created(1, 100), kmsCall('CreateKey', 2, ms(600), 'cluster-b')],
   })) {
-    it(`name no key if ${when}`, () => assert.deepEqual(paired(...calls), [undefined, undefined]));
+    it(`label no key if ${when}`, () => assert.deepEqual(paired(...calls), [undefined, undefined]));
   }
 
   it('are matched by handle if an older event has one', () => {
@@ -74,17 +74,17 @@ describe('the calls of AWS KMS', () => {
     );
   });
 
-  it('yield to a listed label', () => {
+  it('do not override a label from a key list', () => {
     const names = namesOf([created(1, 600)], { keys: keyList([plainKey(7, 'listed')]) });
     assert.equal(names.label(7, ms(600) * 1000), 'listed');
   });
 
-  it('survive a damaged record', () => {
+  it('are still read if a record is damaged', () => {
     const damaged = { ...created(1, 100), additionalEventData: { backingKey: '{"keyH' } };
     assert.deepEqual(paired(damaged, { ...created(2, 600), eventTime: 'never' }), [7, undefined]);
   });
 
-  it('never lead to advice to list the keys as kmsuser', () => {
+  it('never result in advice to list the keys as kmsuser', () => {
     const keys = keyList([verboseKey(20, 'own', 'bob')]);
     const { notes } = new ClusterNames(record, namedListings({ keys }));
     assert.doesNotMatch(notes.map(({ sentence }) => sentence).join(), /kmsuser/);

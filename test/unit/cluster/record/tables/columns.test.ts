@@ -4,7 +4,7 @@ import { none, StepFunction } from '../../../../../src/cluster/record/tables/col
 import { toExactNumber } from '../../../../../src/log/text/exactNumber';
 
 describe('the numbers of key handles', () => {
-  it('tell handles of up to 64 bits apart, and give them back exactly', () => {
+  it('are distinct for handles of up to 64 bits, and map back to the exact handle', () => {
     const handles = [12n, 31n, 32n, 53n, 63n].flatMap((bits) =>
       Array.from({ length: 600 }, (_, at) => toExactNumber((1n << bits) + BigInt(at - 300))),
     );
@@ -20,8 +20,8 @@ describe('the numbers of key handles', () => {
   });
 });
 
-describe('a timeline', () => {
-  it('finds the same value whatever was asked before', () => {
+describe('a step function', () => {
+  it('finds the right index whatever the previous lookup was', () => {
     const beginnings = [2, 4, 4, 5, 9, 12];
     const timeline = new StepFunction<number>();
     for (const beginning of beginnings) timeline.add(beginning, beginning);

@@ -29,11 +29,11 @@ describe('the last export of a key', () => {
   ];
   const exported = (second: number) => secondOf(inventory(lines, second).keys[0]?.lastExport);
 
-  it('is the latest that succeeded up to the time', () => {
+  it('is the latest successful export up to the given time', () => {
     assert.deepEqual([1, 2, 5].map(exported), [null, 2, 3]);
   });
 
-  it('is not that of an earlier key with its handle', () => {
+  it('ignores exports of an earlier key with the same handle', () => {
     assert.equal(exported(8), null);
   });
 });
@@ -54,12 +54,12 @@ describe('a lockout', () => {
     assert.equal(lockout([...wrong('a', 10, 20, 30), ...wrong('b', 40, 50)]), null);
   });
 
-  it('counts an attempt on each HSM that refused it', () => {
+  it('counts a login that failed on two HSMs as an attempt on each', () => {
     const both = [...wrong('a', 10, 20, 30.01, 40.01, 50), ...wrong('b', 10.01, 20.01, 30, 40)];
     assert.equal(lockout(both), 50);
   });
 
-  it('ends with a new password, and is ruled out by a login without one', () => {
+  it('ends with a password reset, and is ruled out by a successful login without a reset', () => {
     const reset = [...five, '60 a 2.1 CHANGE_PSWD bob', '70 a 4.1 LOGIN bob'];
     assert.deepEqual([lockout(reset, 55), lockout(reset, 65)], [50, null]);
     assert.equal(lockout([...five, '70 a 4.1 LOGIN bob'], 55), null);
@@ -69,7 +69,7 @@ describe('a lockout', () => {
     assert.equal(lockout(five.toSpliced(2, 0, '25 a 3.1 -')), null);
   });
 
-  it('adds its column to both sides of a comparison, so that other users do not differ', () => {
+  it('adds the Locked column to both sides of a comparison, so that other users do not differ', () => {
     const [before, after] = [inventory([...start, ...five], 5), inventory([...start, ...five])];
     const lines = (one: typeof before, other: typeof before) =>
       renderStateDocument(one, { first: 0, last: 0 }, other).match(
@@ -79,7 +79,7 @@ describe('a lockout', () => {
     assert.deepEqual(lines(before, after), lines(after, before));
   });
 
-  it('gives way to a later list, and not to an earlier one', () => {
+  it('is overridden by a later user list, but not by an earlier one', () => {
     const list = userList({ username: 'bob' });
     assert.equal(lockout(five, 55, { 'users-2026-03-03': list }), null);
     assert.equal(lockout(five, 55, { 'users-2026-03-01': list }), 50);

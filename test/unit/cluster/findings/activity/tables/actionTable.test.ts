@@ -63,7 +63,7 @@ describe('the row of a command', () => {
     assert.equal((row.value('failuresBeforeLogin') as EarlierEvents)(), 1);
   });
 
-  it('involves its sender, its key, its wrapping key, its HSM and its login', () => {
+  it('lists its sender, key, wrapping key, HSM and login as involved', () => {
     const { users, keys, hsms, login: own } = commandIn(theft).involved;
     assert.deepEqual(
       [users, keys, hsms, own?.user, own?.time],
@@ -234,7 +234,7 @@ describe('the row of a login', () => {
     );
   });
 
-  it('involves its user, its HSM and itself', () => {
+  it('lists its user, its HSM and itself as involved', () => {
     const { involved, time, event } = rows()[0]!;
     assert.deepEqual(involved, {
       users: ['admin'],

@@ -80,7 +80,7 @@ describe('a rule on the current keys', () => {
     assert.deepEqual(said, ['Key payments-first 5 is of unknown age.']);
   });
 
-  it('is not tested without the list that it needs, and then does not pass a gate', () => {
+  it('is reported as untested without the key list that it needs, and does not pass a gate', () => {
     for (const where of [{ label: 'payments-*' }, { type: 'AES*' }, { neverExtractable: true }]) {
       const { keys, reason, verdict } = unlisted(where);
       assert.deepEqual([keys, decideGate(verdict, 'critical')], [[], 'untested']);
@@ -131,7 +131,7 @@ describe('a rule on the current keys', () => {
     assert.match(reason, /key payments-first 5\. Events that are not in the log may include/);
   });
 
-  it('looks at the keys at the end of the period', () => {
+  it('is applied to the keys that exist at the end of the period', () => {
     const { keys } = listed(olderThan('10d'), { to: scriptStart + 15 * aDay * 1e6 });
     assert.deepEqual(keys, ['5', '6', '7']);
   });
@@ -146,7 +146,7 @@ describe('a rule on the current keys', () => {
     assert.deepEqual([found[0]?.level, reason.includes('cannot be decided')], ['low', true]);
   });
 
-  it('lets a review or an exception close one key for good, and no other', () => {
+  it('lets a review or an exception permanently close the finding for one key only', () => {
     const rules = ruleWith(olderThan('5d'));
     const first = judged(lines, { list }, rules).found.find(({ keys }) => keys[0] === '7');
     const reviews = [{ incident: first?.incident, findings: 1, reason: 'Only decrypts' }];

@@ -53,7 +53,7 @@ describe('the row of a current key', () => {
     );
   });
 
-  it('allows for another export during the last gap', () => {
+  it('gives the time since its last export as a range if a later gap could hide another export', () => {
     const since = (lines: readonly string[]) =>
       keyIn([...made, exported, ...lines], 400).row.value('lastExport');
     assert.deepEqual([gap(200, 300), gap(30, 40)].map(since), [
@@ -86,7 +86,7 @@ describe('the row of a current key', () => {
     );
   });
 
-  it('differs from an earlier key with its handle', () => {
+  it('has a different subject id from an earlier key with the same handle', () => {
     const again = [...made, '20 a 1.1 TOMBSTONE_OBJECT 7', '60 a 1.1 GENERATE_KEY 7'];
     assert.notEqual(keyIn(made, 400).row.subject?.id, keyIn(again, 400).row.subject?.id);
   });
@@ -115,7 +115,7 @@ describe('a current key whose creation is not in the log', () => {
     (keyIn(lines, 900).row.value('age') as DurationBounds).least / 1e6;
   const use = '500 a 1.1 WRAP_KEY 7';
 
-  it('is at least as old as the end of the last gap before its first use, or else the log', () => {
+  it('is at least as old as the end of the last gap before its first use, or else as the log', () => {
     assert.deepEqual(
       [leastAge(use), leastAge(use, ...gap(100, 200), ...gap(300, 400), ...gap(600, 700))],
       [900, 500],
