@@ -31,7 +31,7 @@ export function mutatedContainer(random: Random, pool: readonly string[]): Fuzze
 }
 
 /**
- * Checks the invariants for any file: chunking affects neither events nor notes, every place is
+ * Checks the invariants for any file: chunking affects neither events nor notes, every location is
  * inside the file, and every event byte is accounted for. An undamaged file must contain only
  * events.
  * @returns the event count
@@ -84,7 +84,7 @@ function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: 
   });
   const places = records.flatMap(({ source }) => source ?? []);
   const all = [...places, ...told].sort((one, other) => one.offset - other.offset);
-  // Compressed data has no places.
+  // Compressed data has no locations.
   if (places.length < records.length || notes.some(hasNoPlace)) return;
   const text = bytes.toString('latin1');
   const isText = textForms.some((form) => form.container === container);

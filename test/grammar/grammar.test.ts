@@ -63,10 +63,10 @@ describe('the grammars', () => {
   }
 
   for (const name of fixtures) {
-    it(`colour every line of ${name} as its assertions say`, () =>
+    it(`give every line of ${name} the scopes that its assertions expect`, () =>
       assertFixture(name, readFixture(name)));
 
-    it(`colour ${name} alike with a carriage return at the end of every line`, () => {
+    it(`give ${name} the same scopes with CRLF line endings`, () => {
       const fixture = readFixture(name);
       const source = fixture.source.map((line) => `${line}\r`);
       return assertFixture(name, { ...fixture, source });
@@ -114,7 +114,7 @@ const hostileLine = fc
   .array(fc.oneof(pieces, fc.string({ unit: 'grapheme' })), { maxLength: 12 })
   .map((parts) => parts.join('').replace(/[\r\n]/g, ' '));
 
-describe('the engine of the editor', () => {
+describe('the grammars in VS Code’s tokeniser', () => {
   let audit: IGrammar;
   let decoded: IGrammar;
   let grammars: readonly IGrammar[];
@@ -128,7 +128,7 @@ describe('the engine of the editor', () => {
     grammars = [audit, decoded, ...others];
   });
 
-  it('carries no state from one line into the next', () => {
+  it('carry no state from one line into the next', () => {
     fc.assert(
       fc.property(hostileLine, (line) => {
         for (const grammar of grammars) {
@@ -139,7 +139,7 @@ describe('the engine of the editor', () => {
     );
   });
 
-  it('tokenises a long line of any kind in linear time', () => {
+  it('tokenise a long line of any kind in linear time', () => {
     const starts = [
       '',
       '/',
@@ -199,7 +199,7 @@ describe('the engine of the editor', () => {
     }
   });
 
-  it('knows every label that the decoder knows', () => {
+  it('recognise every label that the decoder knows', () => {
     for (const { text } of fieldLabels) {
       const [label] = tokens(audit, `${text} : 1`);
       assert.strictEqual(label?.text, text);
@@ -207,7 +207,7 @@ describe('the engine of the editor', () => {
     }
   });
 
-  it('shows a response as success or failure exactly where the decoder says so', () => {
+  it('colour a response as success or failure exactly as the decoder classifies it', () => {
     const code = fc.constantFrom('', '0', '00', '7', '163', '0x0', '-1', ' ');
     const verdict = fc.constantFrom('', 'HSM Return', 'HSM Error', 'hsm error', 'HSM');
     const separator = fc.constantFrom(':', ' : ', ': ', '');
@@ -228,7 +228,7 @@ describe('the engine of the editor', () => {
     );
   });
 
-  it('finds no unknown label in the events that AWS documents', function () {
+  it('find no unknown label in the events that AWS documents', function () {
     if (!existsSync(documentedEvents))
       skip(this, 'there is no copy of the events that AWS documents');
     const lines = readFileSync(documentedEvents, 'utf8').split('\n').filter(Boolean);

@@ -122,7 +122,7 @@ describe('the grammars in colour themes', () => {
     assertOnlyFailuresAreRed(readPopularThemes().filter(({ name }) => !redByDesign.test(name)));
   });
 
-  it('give no value a colour that is lost on the background', () => {
+  it('give every value a colour that contrasts with the background', () => {
     const css = (colour: string): string => `rgb(${channelsOf(colour).join(', ')})`;
     const faint = [...readBuiltInThemes(), ...readPopularThemes()].flatMap(
       ({ name, background, rules }) =>
@@ -154,7 +154,7 @@ describe('the grammars in colour themes', () => {
     }
   });
 
-  it('add the same scopes in every grammar, and for the semantic tokens of large logs', () => {
+  it('add the same theme scopes in every grammar and in the semantic tokens of large logs', () => {
     const languages = [...Object.keys(fixtures), 'in-markdown'];
     const texts = [...languages.map(readGrammarText), readFileSync('package.json', 'utf8')];
     const names = texts.flatMap((text) => [

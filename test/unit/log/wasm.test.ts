@@ -62,7 +62,7 @@ describe('logs that are read at the same time @slow', () => {
     records,
     'client logs': clientLog,
   }))
-    it(`give the same ${name} as alone, without another WebAssembly instance`, () => {
+    it(`give the same ${name} as when read one by one, without another WebAssembly instance`, () => {
       const alone = seeds.map((seed) => atOnce(read(seed)));
       const engine = Reflect.get(globalThis, 'WebAssembly') as { Instance(): void };
       const instances = mock.method(engine, 'Instance');

@@ -47,7 +47,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  describe('do not guess a cause that a neighbouring line gives', () => {
+  describe('guess a cause only if no nearby line gives it', () => {
     const invalid = clientRecord({ message: 'C_GenerateKeyPair failed, returning 0x00000013' });
     const inApplication = 'generate: pkcs11: 0x13: CKR_ATTRIBUTE_VALUE_INVALID';
     const unknown = clientRecord({ message: 'The exponent is even' });
@@ -55,19 +55,27 @@ describe('the failures of a client log', () => {
     const lost = 'Error: HSM is disconnected';
     const later = clientRecord({ time: minute(59, '23'), message: 'HSM is disconnected' });
     const cases: Readonly<Record<string, readonly [readonly string[], RegExp, boolean]>> = {
-      'an unknown error of the same thread': [[unknown, invalid], /CKA_PRIVATE/, false],
-      'the SDK’s error for the same code': [
+      'no guess after an unknown error of the same thread': [
+        [unknown, invalid],
+        /CKA_PRIVATE/,
+        false,
+      ],
+      'no guess after the SDK’s error for the same code': [
         [unknown, invalid, inApplication],
         /CKA_PRIVATE/,
         false,
       ],
-      'a stale connection': [[stale, 'INFO retrying', lost], /mTLS/, false],
-      'but not another kind of trouble': [[stale, inApplication], /CKA_PRIVATE/, true],
-      'but not one far above': [[stale, ...Array<string>(20).fill('INFO a'), lost], /mTLS/, true],
-      'but not one long before': [[stale, later], /mTLS/, true],
+      'no guess after a stale connection': [[stale, 'INFO retrying', lost], /mTLS/, false],
+      'a guess after an unrelated error': [[stale, inApplication], /CKA_PRIVATE/, true],
+      'a guess if the other error is many lines above': [
+        [stale, ...Array<string>(20).fill('INFO a'), lost],
+        /mTLS/,
+        true,
+      ],
+      'a guess if the other error is hours earlier': [[stale, later], /mTLS/, true],
     };
     for (const [name, [lines, guess, isGuessed]] of Object.entries(cases)) {
-      it(`${name}, in lists and on the line`, () => {
+      it(`${name}, both in the list of failures and in the line’s description`, () => {
         const [last = '', ...above] = lines.toReversed();
         const line = decodeClientLine(last);
         const shown = [

@@ -41,7 +41,7 @@ describe('the checks of a client configuration', () => {
     }
   });
 
-  it('tell a log that cannot be written from one on another machine', async () => {
+  it('distinguish a log file that cannot be written from one on another machine', async () => {
     const installed = '/opt/cloudhsm/etc/cloudhsm-jce.cfg';
     const missing = path.join(__dirname, 'missing', 'jce.log');
     assert.equal(await isUnwritable(path.join(__dirname, 'jce.log'), installed), false);

@@ -38,7 +38,7 @@ describe('the schema of a client configuration', () => {
     assert.deepEqual(faults({}), []);
   });
 
-  it('flags the values that cause trouble', () => {
+  it('flags a placeholder address, a disabled key availability check and an unknown log level', () => {
     assert.deepEqual(faults({ hostname: '%%HSM_IP_ADDRESS%%' }), [
       '/clusters/0/cluster/servers/0/hostname',
     ]);

@@ -21,7 +21,7 @@ function textOf(failure: ClientFailure): string {
   return [title, ...sentences, ...facts.map((fact) => fact.join(': '))].join('\n');
 }
 
-/** The failures in words, which must be the same in one piece as line by line. */
+/** The text of each failure, which must be the same when read at once as line by line. */
 function failures(...lines: readonly string[]): readonly string[] {
   const text = lines.join('\n');
   const whole = atOnce(indexClientLog(text)).failures.map(textOf);
@@ -35,7 +35,7 @@ function only(...lines: readonly string[]): string {
   return all[0] ?? '';
 }
 
-describe('an error that no table has', () => {
+describe('an error that is not in the reference tables', () => {
   const ours: Readonly<Record<string, readonly string[]>> = {
     'a level and an HSM': [logged('ERROR', 'The HSM went quiet')],
     'a warning that says what failed': [logged('WARN', 'PKCS#11 login failed and went quiet')],
@@ -79,7 +79,7 @@ describe('an error that no table has', () => {
     });
   }
 
-  it('is one failure with its log message, its frame and its causes', () => {
+  it('is combined with its log message, stack frame and causes into one failure', () => {
     const text = only(
       logged('ERROR', 'Payment 7 was not signed'),
       'java.lang.IllegalStateException: no signature',
@@ -105,7 +105,7 @@ describe('an error that no table has', () => {
     assert.match(only(...dotNet), /went quiet[^]*no signature/);
   });
 
-  it('is shown by its last frame of PKCS #11 if a traceback ends with no word of an error', () => {
+  it('is shown by its last PKCS #11 frame if a traceback ends without an error message', () => {
     const frames = ['open', 'sign'].map((name) => `  File "/srv/pkcs11/a.py", line 8, in ${name}`);
     assert.match(only(...frames, 'Silence: 30 s'), /^File .* in sign/);
     assert.match(only(...frames, 'Silence: 30 s', logged('ERROR', 'No order')), /^File .* in sign/);
@@ -129,13 +129,13 @@ describe('an error that no table has', () => {
     assert.match(only(known, ownFrame, 'Caused by: java.io.IOException: bad ELF'), /bad ELF/);
   });
 
-  it('is shown if a tool ends with it, and counts each time that it names the HSM', () => {
+  it('is shown if it ends a tool’s output, and each repeat that names the HSM is counted', () => {
     const ending = ['Unable to enumerate private keys', 'Invalid image: setup.exe'];
     assert.match(failures(...ending).join(), /Invalid image/);
     assert.match(only('Error: the HSM went quiet', 'Error: the HSM went quiet'), /2 times/);
   });
 
-  it('is only counted if it is about something else', async () => {
+  it('is counted under “Other errors” if it is unrelated to the HSM', async () => {
     const others = [
       logged('ERROR', 'The order table is locked'),
       logged('ERROR', 'Invalid token: the JWT has no subject'),
@@ -150,7 +150,7 @@ describe('an error that no table has', () => {
     assert.match(output, /No failure was found in 8 lines of the client\.\n +Other errors.*: 3\./);
   });
 
-  it('does not make a client log of prose, audit events or another application’s log', () => {
+  it('does not turn prose, audit events or another application’s log into a client log', () => {
     assert.ok(!looksLikeClientLog('If the login fails, ask who runs the HSM.'));
     assert.ok(!looksLikeClientLog('Response : 163:HSM Error: RET_USER_LOGIN_FAILURE'));
     assert.ok(!looksLikeClientLog('opcode,result\nCN_LOGIN,RET_USER_LOGIN_FAILURE'));
@@ -158,7 +158,7 @@ describe('an error that no table has', () => {
     assert.ok(!looksLikeClientLog(logged('ERROR', 'Invalid token')));
   });
 
-  it('is quoted by explain even if it names nothing, but does not count as explained', async () => {
+  it('is quoted by explain even if it names no HSM, but does not count as explained', async () => {
     const { descriptions, isExplained } = await explainArguments(['Cannot stamp the invoice']);
     assert.deepEqual([descriptions[0]?.title, isExplained], ['Cannot stamp the invoice', false]);
   });
@@ -190,7 +190,7 @@ describe('the output of a tool', () => {
       assert.doesNotMatch(text, /not known|key list/);
     });
 
-    it(`has the cause of Java’s last exception, ${form}`, () => {
+    it(`takes its cause from Java’s last exception, ${form}`, () => {
       const failed = 'java.security.ProviderException: Initialization failed';
       const cause = 'Caused by: sun.security.pkcs11.wrapper.PKCS11Exception: CKR_SLOT_ID_INVALID';
       const text = only(...[`keytool error: ${failed}`, failed, ownFrame, cause].map(wrap));
@@ -204,7 +204,7 @@ describe('the output of a tool', () => {
     assert.match(only(line, line, ...noKey), /^No matching.*key\n[^]*hsm1/);
   });
 
-  it('keeps two faults apart, after a prompt, after a blank line, or by their codes', () => {
+  it('is split into two failures at a prompt, at a blank line or by different error codes', () => {
     for (const between of ['$ openssl req -new', '[web@host ~]$ ./sign', '', 'Engine set.'])
       assert.equal(failures(...refused, between, ...noKey.slice(0, 2)).length, 2, between);
     assert.equal(failures('login: CKR_PIN_LOCKED', 'open: CKR_SLOT_ID_INVALID').length, 2);
@@ -227,22 +227,25 @@ describe('the output of a tool', () => {
     'a symptom below the errors of OpenSSL': [refused, [noObject]],
     'a traceback below another cause': [refused, [...traceback, wrongSlot]],
     'a stack trace below another cause': [['open: CKR_SLOT_ID_INVALID'], [keytool, ...javaTrace]],
-    'a cause below the last word of a tool': [
+    'a cause below a tool’s final message': [
       [noObject],
       ['libssl.so.1: cannot open shared object file of the HSM'],
     ],
     'a code below a symptom': [['error: Failed to load pkcs11 module'], ['login: CKR_PIN_LOCKED']],
-    'Java’s tool below one that has ended': [['open: CKR_SLOT_ID_INVALID', 'Aborting.'], [keytool]],
+    'a keytool error below a tool that has aborted': [
+      ['open: CKR_SLOT_ID_INVALID', 'Aborting.'],
+      [keytool],
+    ],
   };
   for (const [name, [first, second]] of Object.entries(pairs)) {
-    it(`answers both of two tools without a prompt between them: ${name}`, () => {
+    it(`gives both remedies for two tools without a prompt between them: ${name}`, () => {
       const remedy = (text: string) => /What to do.*/.exec(text)?.[0];
       const alone = [only(...first), only(...second)];
       assert.deepEqual(failures(...first, ...second).map(remedy), alone.map(remedy));
     });
   }
 
-  it('is one failure with a trace that passes its cause on', () => {
+  it('is combined into one failure with a stack trace that results from it', () => {
     assert.match(only(keytool, ...javaTrace), /^.*CKR_PIN_LOCKED/);
     only('C_OpenSession failed with error CKR_SLOT_ID_INVALID', ...traceback, wrongSlot);
     const missing = 'libcloudhsm_pkcs11.so: cannot open shared object file';
@@ -263,16 +266,16 @@ describe('the output of a tool', () => {
     );
   });
 
-  it('keeps a failure that only a later occurrence has beside it', () => {
+  it('keeps an unknown error that follows only a later occurrence of a known one', () => {
     const line = 'login: CKR_PIN_LOCKED';
     assert.match(only(line, line, 'The HSM cannot hum'), /2 times[^]*cannot hum/);
   });
 
-  it('does not lead with an attempt that may be harmless', () => {
+  it('is not headed by a failed attempt that may be harmless', () => {
     assert.match(only('Unable to enumerate private keys', 'Corrupt file'), /^Corrupt file/);
   });
 
-  it('is one failure with what the SDK logs among its lines', () => {
+  it('is combined into one failure with the SDK’s own log lines among it', () => {
     const own = ['Incorrect authentication credentials', 'C_Login failed, returning 0x000000a0'];
     const records = own.map((message) => clientRecord({ message }));
     assert.match(
@@ -282,7 +285,7 @@ describe('the output of a tool', () => {
     assert.equal(failures(...records, 'C_Sign failed: CKR_DATA_INVALID').length, 2);
   });
 
-  it('is explained by the login of kmsuser above it, but not by an earlier one', () => {
+  it('gets the key store advice only if the latest login above it is that of kmsuser', () => {
     const login = (user: string) => [
       `aws-cloudhsm > login --username ${user} --role crypto-user`,
       'Enter password:',
@@ -337,14 +340,14 @@ describe('a command that succeeds', () => {
     jarsigner: ['jar verified.', 'Warning:', 'A chain is invalid. Reason: a.b.PathException: no'],
   };
   for (const [tool, lines] of Object.entries(transcripts)) {
-    it(`has no failure in ${tool}`, async () => {
+    it(`is not reported as a failure in the output of ${tool}`, async () => {
       assert.deepEqual(failures(...lines), []);
       const { descriptions, note } = await explainArguments([lines.join('\n')]);
       assert.doesNotMatch(JSON.stringify([descriptions, note]), /not known|Other errors/);
     });
   }
 
-  it('does not count a field that is 0 with the same field that was not', () => {
+  it('is not counted as a failure for “HSM errors: 0”, even among lines with other counts', () => {
     const log = ['5', '0'].map((count) => `HSM errors: ${count}\nSigned\n`.repeat(3000)).join('');
     assert.deepEqual(
       atOnce(indexClientLog(log)).failures.map(({ count }) => count),
@@ -352,7 +355,7 @@ describe('a command that succeeds', () => {
     );
   });
 
-  it('does not hide a failure that looks alike', () => {
+  it('does not hide a real failure that resembles its output', () => {
     assert.match(only('Warning:', 'Cannot reach the HSM'), /Cannot reach/);
     assert.match(only('HSM error code: 5'), /code: 5/);
     assert.match(only('Invalid HSM slot: 0'), /slot: 0/);
@@ -371,7 +374,7 @@ describe('the advice on an unknown failure', () => {
     ['The HSM cannot hum', /does not show whether the client SDK ran/],
   ] as const;
   for (const [at, [line, advice]] of cases.entries()) {
-    it(`can be followed for “${line}”`, () => {
+    it(`suits the source of “${line}”`, () => {
       assert.match(only(line), advice);
       assert.equal(only(line).includes('Read the SDK’s own log'), at === 0);
     });
@@ -379,7 +382,7 @@ describe('the advice on an unknown failure', () => {
 });
 
 describe('a message', () => {
-  it('is quoted up to its own remedy', () => {
+  it('is quoted in full if it ends with its own remedy', () => {
     const reason = 'The HSM has refused this request for a reason of some length. '.repeat(4);
     assert.match(only(`Error: ${reason}Add a widget.`), /^Error: The HSM.*Add a widget\.\n/);
   });
@@ -418,20 +421,20 @@ describe('a message', () => {
   });
 });
 
-describe('an error whose header goes on after the time', () => {
-  it('is quoted from after Ruby’s process', () => {
+describe('an error with more header fields after the time', () => {
+  it('is quoted without the process id of Ruby’s logger', () => {
     const line = 'E, [2026-03-12T03:12:09.000 #12] ERROR -- : the HSM went quiet';
     assert.match(only(healthy, line), /^ERROR -- : the HSM/);
   });
 
-  it('is quoted from after klog’s position', () => {
+  it('is quoted without klog’s file and line', () => {
     const line = 'E0312 03:12:09.000000       1 signer.go:88] the HSM went quiet';
     assert.match(only(healthy, line), /^the HSM went quiet\n/);
   });
 });
 
 describe('an error from a terminal', () => {
-  it('is quoted without the codes of tput', () => {
+  it('is quoted without the escape sequences of tput', () => {
     assert.match(only('\u001b[?25lError:\u001b(B\u001b[m no HSM'), /^Error: no HSM\n/);
   });
 });
@@ -439,14 +442,14 @@ describe('an error from a terminal', () => {
 describe('a cause', () => {
   const exception = (text: string) => [`java.security.KeyException: ${text}`, providerFrame];
 
-  it('is found under the words of the SDK and of Java', () => {
+  it('is recognised from the wording of the SDK and of Java', () => {
     assert.match(only(...exception('An IV cannot be given for GCM')), /12 zero bytes/);
     assert.match(only(...exception('TemplateIncomplete')), /CKA_VALUE_LEN/);
     assert.match(only(clientRecord({ message: 'Missing attribute Class' })), /CKA_VALUE_LEN/);
     assert.match(only(clientRecord({ message: 'Session handle 9 is invalid' })), /new session/);
   });
 
-  it('is found under a few words that are asked about, but not in a harmless line', async () => {
+  it('is recognised from a few words given to explain, but not in an INFO line', async () => {
     const titleOf = async (text: string) => (await explainArguments([text])).descriptions[0]?.title;
     for (const text of ['PIN incorrect', 'PIN: incorrect', 'the PIN is incorrect.'])
       assert.equal(await titleOf(text), 'CKR_PIN_INCORRECT', text);
@@ -454,13 +457,13 @@ describe('a cause', () => {
     assert.equal(await titleOf(logged('INFO', 'template incomplete')), undefined);
   });
 
-  it('is not taken from similar words', () => {
+  it('is not inferred from wording that is only similar', () => {
     assert.match(only(...exception('GCM needs the IV to decrypt')), /not known/);
     assert.match(only(...exception('The IV for CBC is all zero')), /not known/);
     assert.deepEqual(failures(healthy, logged('ERROR', 'The mail template is incomplete')), []);
   });
 
-  it('is one of several candidates unless a neighbour gives it', () => {
+  it('is listed among several candidates unless a nearby line identifies it', () => {
     const refused = 'C_OpenSession failed with error CKR_ARGUMENTS_BAD : 0x00000007';
     assert.match(only(refused), /Possible causes: \(1\) .*callback.*\(2\) .*sessions/);
     const full = 'HSM Error: Already maximum number of sessions are issued';
@@ -468,7 +471,7 @@ describe('a cause', () => {
     assert.doesNotMatch(failures(full, refused).join(), /callback/);
   });
 
-  it('is known from the name of a response without its number', () => {
+  it('is recognised from the name of a response without its number', () => {
     assert.match(only('login: RET_USER_LOGIN_FAILURE'), /password was wrong/);
   });
 });
@@ -533,7 +536,7 @@ describe('a row of Logs Insights with the stream before the message', () => {
 describe('the output of a tool that names PKCS #11 only above its last error', () => {
   const lines = ['Loading the PKCS#11 engine', 'Found 2 slots', 'Error: cannot sign a.xml', ''];
 
-  it('is a client log with that failure', async () => {
+  it('is recognised as a client log with that failure', async () => {
     const { output } = await runCommand(['summary', 'a.log'], { 'a.log': lines.join('\n') });
     assert.match(output, /\(1\)\s+Error: cannot sign a\.xml/);
   });

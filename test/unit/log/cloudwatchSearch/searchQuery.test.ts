@@ -50,12 +50,12 @@ describe('the pattern of a search', () => {
     [{ filter: searchedBy({ opcodes: ['CN_LOGIN'] }), pattern: '{ $.a = 1 }' }, '{ $.a = 1 }'],
   ];
   for (const [query, pattern] of rows) {
-    it(`of ${formatSearchQuery(query)} is ${pattern || 'none'}`, () => {
+    it(`is ${pattern || 'none'} for ${formatSearchQuery(query)}`, () => {
       assert.equal(buildFilterPattern(query), pattern);
     });
   }
 
-  it('is never longer than the service takes', () => {
+  it('never exceeds CloudWatch’s length limit', () => {
     const opcodes = Array.from({ length: 200 }, (_, index) => `CN_OPCODE_NUMBER_${index}`);
     assert.equal(buildFilterPattern({ filter: searchedBy({ opcodes }) }), '');
     assert.ok(
@@ -64,7 +64,7 @@ describe('the pattern of a search', () => {
     );
   });
 
-  it('lets every event through that the search finds, in both generations @slow', () => {
+  it('matches every event that the search finds, in both log formats @slow', () => {
     const queries = fc.record(
       {
         ofSession: fc.boolean(),
@@ -131,7 +131,7 @@ describe('a search', () => {
     assert.deepEqual(found({ text: 'bobb' }, messages), [messages[1]]);
   });
 
-  it('takes * for any characters, except in quotes', () => {
+  it('treats * as a wildcard, except in quotes', () => {
     const names = ['ledger', 'LEDGER_2', 'led', 'sled', 'led*', '***'];
     const messages = names.map((name) => event(name, 0));
     const named = (search: string): string =>

@@ -17,7 +17,7 @@ describe('a memoized function', () => {
     assert.equal(computed('ababc'), 'abc');
   });
 
-  it('forgets its results when it has as many as it may keep', () => {
+  it('clears its cache when the cache is full', () => {
     assert.equal(computed('ababcca', 2), 'abca');
   });
 });

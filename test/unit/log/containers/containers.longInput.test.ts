@@ -17,7 +17,7 @@ const inputs: Readonly<Record<string, readonly [content: string, events: number]
     JSON.stringify({ events: Array(20_000).fill({ timestamp: 1773285127140, message }) }, null, 1),
     20_000,
   ],
-  'blanks behind the fields of an event on one line': [
+  'spaces after the fields of an event on one line': [
     `${time} Sequence No : 0x1 x${' '.repeat(1 << 20)}x\n`,
     1,
   ],
@@ -26,7 +26,7 @@ const inputs: Readonly<Record<string, readonly [content: string, events: number]
     `timestamp,message\n${'1,"Time : 03/12/26\n'.repeat(60_000)}`,
     60_000,
   ],
-  'CSV cells with more behind their quotes': [`a,message\n${'"x"y,'.repeat(300_000)}\n`, 0],
+  'CSV cells with text after their closing quotes': [`a,message\n${'"x"y,'.repeat(300_000)}\n`, 0],
 };
 
 describe('a long input @slow', () => {

@@ -14,13 +14,13 @@ function read(content: string | Uint8Array, sizes?: readonly number[]): ReadByte
 }
 
 describe('record containers', () => {
-  it('give the events of a subscription record whose type is damaged', () => {
+  it('yield the events of a subscription record whose type is damaged', () => {
     const record = subscriptionRecord(sampleEvents(1, 1).slice(0, 1));
     assert.equal(read(record.replace('DATA_', 'DAT_')).records.length, 1);
   });
 
   for (const { title, container, says, write, reread } of recordForms) {
-    it(`${title}: gives every event of the sample as it is stored`, () => {
+    it(`${title}: yields every event of the sample unchanged`, () => {
       const events = sampleEvents();
       const { container: found, records, reading } = read(write(events));
       assert.equal(found, container);
@@ -39,7 +39,7 @@ describe('record containers', () => {
       assert.deepEqual([reading.foreign, reading.damaged], [[], []]);
     });
 
-    it(`${title}: gives the same events however the bytes are cut`, () => {
+    it(`${title}: yields the same events however the bytes are chunked`, () => {
       fc.assert(
         fc.property(storedEvents, chunkSizes, (events, sizes) => {
           const content = write(events);
@@ -54,7 +54,7 @@ describe('record containers', () => {
       );
     });
 
-    it(`${title}: says where each event stands`, () => {
+    it(`${title}: reports the location of each event`, () => {
       const bytes = Buffer.from(write(sampleEvents()) as string);
       for (const { message, source } of read(bytes).records) {
         if (reread === undefined) {
@@ -67,7 +67,7 @@ describe('record containers', () => {
       }
     });
 
-    it(`${title}: gives what stands before a cut at any byte, and says that it is cut @slow`, () => {
+    it(`${title}: yields the events before a truncation at any byte, and reports the truncation @slow`, () => {
       const events = sampleEvents(1, 1).slice(0, 2);
       const bytes = Buffer.from(write(events) as string);
       const whole = read(bytes).records.map(({ message }) => message);

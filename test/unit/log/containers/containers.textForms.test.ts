@@ -9,7 +9,7 @@ const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, ma
 
 describe('text containers', () => {
   for (const { title, container, says, write } of textForms) {
-    it(`${title}: gives every event of the sample as it is stored`, () => {
+    it(`${title}: yields every event of the sample unchanged`, () => {
       const events = sampleEvents();
       const content = write(events);
       const read = readBytes(content);
@@ -29,7 +29,7 @@ describe('text containers', () => {
       assert.equal(read.reading.foreignCount, 0, JSON.stringify(read.reading.foreign.slice(0, 3)));
     });
 
-    it(`${title}: gives the same events however the bytes are cut`, () => {
+    it(`${title}: yields the same events however the bytes are chunked`, () => {
       fc.assert(
         fc.property(storedEvents, chunkSizes, (events, sizes) => {
           const content = write(events);
@@ -44,7 +44,7 @@ describe('text containers', () => {
       );
     });
 
-    it(`${title}: gives what stands before a cut at any byte`, () => {
+    it(`${title}: yields the events before a truncation at any byte`, () => {
       const bytes = Buffer.from(write(sampleEvents(1, 1).slice(0, 2)));
       const whole = readBytes(bytes).records.map(({ message }) => message);
       for (let length = 0; length < bytes.length; length++) {
@@ -66,7 +66,7 @@ describe('text containers', () => {
       }
     });
 
-    it(`${title}: gives two events whose line end was lost between them`, () => {
+    it(`${title}: separates two events if the line break between them was lost`, () => {
       const events = sampleEvents().filter(({ message }) => message.startsWith('Time'));
       for (const [index, one] of events.slice(1).entries()) {
         const before = write([events[index]!]).trimEnd();
@@ -82,7 +82,7 @@ describe('text containers', () => {
       }
     });
 
-    it(`${title}: says where each event stands`, () => {
+    it(`${title}: reports the location of each event`, () => {
       const bytes = Buffer.from(write(sampleEvents()));
       for (const { message, source } of readBytes(bytes).records) {
         const { offset, length, line } = source!;

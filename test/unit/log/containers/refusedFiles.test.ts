@@ -6,7 +6,7 @@ import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 const [event] = sampleEvents(1, 1);
 const message = event?.message ?? '';
 
-describe('a file that is not read', () => {
+describe('a file in an unsupported format', () => {
   const azure = {
     MemberId: 'hsm1',
     Opcode: 'CN_LOGIN (0xd)',
@@ -26,7 +26,7 @@ describe('a file that is not read', () => {
     ['Azure Cloud HSM', JSON.stringify([azure])],
   ];
   for (const [name, content] of files) {
-    it(`is named: ${name}, ${content.startsWith('[') ? 'JSON' : 'a file'}`, () => {
+    it(`yields no events, and a note that names the format: ${name}, ${content.startsWith('[') ? 'JSON' : 'a file'}`, () => {
       const { records, reading } = readBytes(content);
       assert.deepEqual(records, []);
       const notes = readingNotes(reading);
@@ -35,7 +35,7 @@ describe('a file that is not read', () => {
     });
   }
 
-  it('is never a log in which a user name looks like a column header', () => {
+  it('is not detected because a user name looks like a column header', () => {
     const named = `${message}\nUser Name : MemberId,SequenceNo`;
     assert.equal(readBytes(`${named}\n`).records.length, 1);
     assert.equal(readBytes(JSON.stringify({ timestamp: 1, message: named })).records.length, 1);

@@ -31,7 +31,7 @@ const raw = eachLine(String);
 const audits = (events: readonly StoredEvent[]) =>
   events.filter(({ message }) => message.startsWith('Time'));
 
-/** Packed records show no text. */
+/** Compressed records have no readable text. */
 const plainForms = [...textForms, ...recordForms.filter(({ reread }) => reread !== undefined)];
 
 const forms = new Map<string, Write>();
@@ -85,7 +85,7 @@ function checkForm(write: Write, select = (events: readonly StoredEvent[]) => ev
   );
 }
 
-describe('each field that decode reads has the hover of the raw event @slow', () => {
+describe('each field that decode reads has the same hover as in the raw event @slow', () => {
   for (const [title, write] of forms) it(`in ${title}`, () => checkForm(write));
 
   for (const [title, write] of Object.entries(lineChanges))

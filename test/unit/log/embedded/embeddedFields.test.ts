@@ -88,7 +88,7 @@ const lineRecords: readonly ((line: string) => string)[] = [
 
 describe('an event inside another document', () => {
   for (const [name, [before, changed, after]] of Object.entries(forms)) {
-    it(`has the fields of the raw event, each at its place, in ${name}`, () => {
+    it(`has the fields of the raw event, each at the right offset, in ${name}`, () => {
       const records = events.map((event) => before + changed(event) + after);
       events.forEach((event, index) => {
         const start = records.slice(0, index).join('').length + before.length;
@@ -122,14 +122,14 @@ describe('an event inside another document', () => {
       ]);
   });
 
-  it('is a single value where each field has a member or a column', () => {
+  it('is read one field at a time if each field is a JSON member or a column', () => {
     const text = JSON.stringify(flatObject({ message: auditText(), stream: 'a', timestamp: 1 }));
     assert.deepEqual(valuesAt(text, 'CN_LOGIN'), ['opcode=CN_LOGIN (0xd)']);
     assert.deepEqual(valuesAt(text, 'SUCCESS'), ['response=0:HSM Return: SUCCESS']);
     assert.deepEqual(valuesAt('1,CN_MGMT_CMD,2', 'CN_'), ['commandType=CN_MGMT_CMD']);
   });
 
-  it('is a single value where each line is a record', () => {
+  it('is read one field at a time if each line is a separate record', () => {
     const expected = AuditLog.of(newerText())
       .event(0)
       .fields.map(({ id, value }) => [id, value, 1]);
@@ -161,7 +161,7 @@ describe('an event inside another document', () => {
     assert.match(valuesAt(files, 'Opcode')!.at(-1)!, /^logType/);
   });
 
-  it('goes on after the line of another program in syslog', () => {
+  it('continues after another program’s line in syslog', () => {
     const text = refusal
       .replace(/^/gm, 'Mar 12 04:12:08 fwd app: ')
       .replace(/.*Response/, 'Mar 12 04:12:08 fwd sshd: closed\n$&');
@@ -169,7 +169,7 @@ describe('an event inside another document', () => {
     assert.equal(valuesAt(text, 'closed'), undefined);
   });
 
-  it('has an unknown label between its fields, but not the prose after them', () => {
+  it('includes an unknown label between its fields, but not the prose after them', () => {
     const event = refusal.replace('Response', 'Host Serial : ab\nNew Key Handle : 5\n$&');
     for (const prefix of ['', '12:', 'Mar 12 04:12:08 fwd app: ']) {
       for (const prose of [
@@ -187,7 +187,7 @@ describe('an event inside another document', () => {
     }
   });
 
-  it('does not take a remark for a part of a value', () => {
+  it('does not include a trailing remark in a value', () => {
     for (const remark of ['  <-- this one', ' # why?', ' // again', ' - why?', ' (ours)']) {
       const text = refusal.replace('(0xd)', `$&${remark}`);
       assert.equal(valuesAt(text, 'Opcode')?.at(-1), 'opcode=CN_LOGIN (0xd)');
@@ -208,7 +208,7 @@ describe('an event inside another document', () => {
     }
   });
 
-  it('keeps the last character of a name that stands alone', () => {
+  it('keeps the last character of a user name that is alone in its record', () => {
     for (const write of lineRecords)
       assert.deepEqual(valuesAt(write('User Name : admin!'), 'admin'), ['userName=admin!']);
   });
@@ -231,24 +231,24 @@ describe('an event inside another document', () => {
     assert.deepEqual(coloursIn(events[2]!), ['opcode: "CreateObject"', 'success: "OK"']);
   });
 
-  it('is not the text around it', () => {
+  it('is not found in the other members of its record', () => {
     const text = JSON.stringify([{ message: auditText(), note: 'Response: 404', in: 'CN_NORTH' }]);
     for (const word of ['message', 'note', '404', 'CN_NORTH'])
       assert.equal(valuesAt(text, word), undefined, word);
   });
 
-  it('is not prose or a filter pattern that borrows a label', () => {
+  it('is not found in prose or in a filter pattern that contains a label', () => {
     for (const text of mentions.slice(0, 3))
       assert.equal(valuesAt(text, 'HSM Error'), undefined, text);
   });
 
-  it('is not a part of a name in a search, or a format string', () => {
+  it('is not found in a grep for part of a name, or in a format string', () => {
     for (const text of ['grep "Opcode : CN_GEN" a.log', 'printf("Session Handle : 0x%x", handle)'])
       assert.deepEqual(allFields(text), [], text);
     assert.deepEqual(valuesAt('5:Opcode : CN_NEW (0x777)', 'CN_'), ['opcode=CN_NEW (0x777)']);
   });
 
-  it('stays within a document that is cut or damaged anywhere', () => {
+  it('has its fields within the bounds of a document that is truncated or damaged anywhere', () => {
     const anyForm = fc.constantFrom(...Object.values(forms));
     const noise = fc.string({ unit: fc.constantFrom(...Array.from('\\"|`\n{u')), maxLength: 4 });
     fc.assert(
@@ -266,7 +266,7 @@ describe('a name on its own', () => {
   const places = ['@', 'We saw `@`, twice.', '  12 @ (0x1)', 'filter @message like /@/', '"a\\n@"'];
   const put = (place: string, name: string): string => place.replace(/@(?!m)/, name);
 
-  it('is a value without a colour if it is known', () => {
+  it('is recognised, without a colour, if it is a known name', () => {
     for (const name of known.names) {
       for (const text of places.map((place) => put(place, name))) {
         assert.equal(knownNameAt(text, text.indexOf(name) + 3), name);
@@ -278,13 +278,13 @@ describe('a name on its own', () => {
     assert.deepEqual(coloursIn('  12 Opcode : CN_LOGIN (0xd)\n   3 Opcode : CN_LOGOUT (0xe)'), []);
   });
 
-  it('does not take a count for its code', () => {
+  it('does not have a following count mistaken for its code', () => {
     assert.deepEqual(valuesAt('CN_DELETE_USER (12)', 'CN_'), ['opcode=CN_DELETE_USER']);
     assert.deepEqual(valuesAt('CN_CRYPTO_USER (12)', 'CN_'), ['userType=CN_CRYPTO_USER']);
     assert.deepEqual(valuesAt('CN_CRYPTO_USER (1)', 'CN_'), ['userType=CN_CRYPTO_USER (1)']);
   });
 
-  it('is nothing if it is unknown, or a part of another word', () => {
+  it('is ignored if it is unknown, or part of another word', () => {
     for (const name of [
       'CN_NORTH_1',
       'RET_VAL',
@@ -301,8 +301,8 @@ describe('a name on its own', () => {
   });
 });
 
-describe('a text with events', () => {
-  it('is no raw log in any form of JSON or CSV that shows its events', () => {
+describe('a document that contains events', () => {
+  it('is not taken for a raw log in any JSON or CSV format with readable events', () => {
     const shown = recordForms
       .filter(({ container }) => container === 'json' || container === 'csv')
       .map(({ title, write }) => ({ title, text: String(write(sampleEvents(1, 2))) }))
@@ -317,12 +317,12 @@ describe('a text with events', () => {
     assert.ok(isRawLogText(auditLog(auditText())));
   });
 
-  it('is no raw log in a copied table', () => {
+  it('is not taken for a raw log if it is a copied table', () => {
     const text = `| @timestamp | @message |\n| --- | --- |\n| 1 | ${auditText()} |\n`;
     assert.deepEqual([holdsEvents(text), isRawLogText(text)], [true, false]);
   });
 
-  it('does more than mention them', () => {
+  it('is distinguished from text that only mentions events', () => {
     for (const text of mentions) assert.ok(!holdsEvents(text), text);
   });
 });

@@ -48,7 +48,7 @@ describe('the event that a hover reads in a raw log', () => {
     assert.equal(trimmedFields(picked), undefined);
   });
 
-  it('is not prose that borrows a label', () => {
+  it('is not found in prose that contains a label', () => {
     for (const text of ['Response: we called Carol', 'Response : pending\nReason : none'])
       assert.equal(trimmedFields(text), undefined, text);
   });

@@ -27,7 +27,7 @@ const pasted = (sequence: number): string =>
   })}\n${transcript}`;
 
 describe('a transcript directly after an audit event', () => {
-  it('is decoded without its passwords, at its own positions', () => {
+  it('is decoded with its passwords masked, and with spans that point to the original text', () => {
     const log = AuditLog.of(pasted(0));
     const event = log.event(0);
     assert.doesNotMatch(formatEventMarkdown(event, { stream: undefined }), /Sekret/);
@@ -55,7 +55,7 @@ describe('a transcript directly after an audit event', () => {
     assert.match(output, /loginHSM CO admin \*{4}/);
   });
 
-  it('hides the rest of a YAML block after a blank line, which ends the event', async () => {
+  it('has the rest of a YAML block masked after the blank line that ends the event', async () => {
     const text = `${loginOf('bob')}\npassword: |\n  Sekret01\n\n  Sekret02\n  Sekret03\nuser: bob\n`;
     assert.match(
       describeTextBefore(AuditLog.of(text), 1) ?? '',

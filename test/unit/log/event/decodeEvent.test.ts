@@ -59,7 +59,7 @@ const login = [
 ].join('\n');
 
 describe('decoding an event', () => {
-  it('gives every field that was written, in every form of the format', () => {
+  it('returns every field that was written, in every variant of the format', () => {
     fc.assert(
       fc.property(eventFacts, eventForms, (facts, form) => {
         const event = audit(eventText(facts, form));
@@ -89,7 +89,7 @@ describe('decoding an event', () => {
     );
   });
 
-  it('gives the exact place of every part by line, column and offset @slow', () => {
+  it('returns the exact line, column and offset of every part @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const event of AuditLog.of(text).events()) {
@@ -148,7 +148,7 @@ describe('decoding an event', () => {
     assert.equal(outcomeOf(event), 'failure');
   });
 
-  it('takes the time in words where usecs has lost its last digits', () => {
+  it('uses the printed date and time if usecs has lost its last digits', () => {
     const event = audit('Time: 03/12/26 03:12:07.140812, usecs:1773285127140\nOpcode : x');
     assert.equal(fieldOf(event, 'time')?.usecs, undefined);
     assert.equal(fieldOf(event, 'time')?.textUsecs, 1773285127140812n);
@@ -173,7 +173,7 @@ describe('decoding an event', () => {
     assert.equal(fieldOf(event, 'hostTime')?.usecs, 1773285127143037n);
   });
 
-  it('is a failure by code or verdict, and by its name only if it has neither', () => {
+  it('derives the outcome from the code or verdict, and from the name only if both are missing', () => {
     const outcome = (response: string) => outcomeOf(audit(`Time: x\nResponse : ${response}`));
     assert.equal(outcome('0:HSM Return: SUCCESS'), 'success');
     assert.equal(outcome('0: HSM Return: SUCCESS'), 'success');
@@ -186,7 +186,7 @@ describe('decoding an event', () => {
     assert.equal(outcome(''), 'unknown');
   });
 
-  it('loses nothing and throws nothing for a log cut at any byte', () => {
+  it('still finds the event, and does not throw, if the log is truncated at any byte', () => {
     for (let length = 0; length <= login.length; length++) {
       const text = login.slice(0, length);
       const events = [...AuditLog.of(text).events()];
@@ -225,7 +225,7 @@ describe('a line of a megabyte', () => {
     'of braces': '{'.repeat(1 << 20),
   };
   for (const [what, text] of Object.entries(lines)) {
-    it(`${what} is decoded in one go @slow`, () => {
+    it(`${what} is decoded without hanging @slow`, () => {
       const decoded = decodedText(AuditLog.of(text), undefined);
       assert.ok(decoded.text.length > 0);
     });
@@ -274,7 +274,7 @@ describe('decoding a certificate event', () => {
     );
   });
 
-  it('reads what is there of one that was cut short', () => {
+  it('reads the fields of a truncated event, and marks it as incomplete', () => {
     const event = certificate('{"object_handle": 463180677312929947, "op_code": "Create');
     assert.equal(event.objectHandle, 463180677312929947n);
     assert.equal(event.complete, false);

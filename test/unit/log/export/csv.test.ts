@@ -19,7 +19,7 @@ function rows(text: string): readonly Row[] {
 }
 
 describe('events as CSV', () => {
-  it('read back as what the decoder says, each cell printable and harmless @slow', () => {
+  it('parse back to the decoder’s values, with no control character or formula in any cell @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const events = [...AuditLog.of(text).events()];
@@ -58,17 +58,17 @@ describe('events as CSV', () => {
     ['CN_LOGIN', 'CN_LOGIN'],
     ['', ''],
   ] as const) {
-    it(`writes ${JSON.stringify(text)} as ${cell}`, () => assert.equal(csvCell(text), cell));
+    it(`have ${JSON.stringify(text)} written as ${cell}`, () => assert.equal(csvCell(text), cell));
   }
 
-  it('keeps every line of an event that has no column of its own', () => {
+  it('keep every line of an event that has no column of its own', () => {
     const [row] = rows(
       'Time: 03/12/26 03:12:07.1, usecs:1773285127100000\nMechanism : 4\nNew Thing : =x\n',
     );
     assert.deepEqual(JSON.parse(row!.other), { Mechanism: '4', 'New Thing': '=x' });
   });
 
-  it('has the same other lines, unparsed lines and warnings as JSON lines', () => {
+  it('have the same other lines, unparsed lines and warnings as JSON lines', () => {
     const time = 'Time: 03/12/26 03:12:07.1, usecs:1773285127100000\n';
     for (const text of [
       `${time}New Thing : 4\n no label here\nNew Thing : 5\n`,

@@ -5,7 +5,7 @@ import { formatEventMarkdown, formatEventLine } from '../../../../src/log/export
 const hostile =
   'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\nUser Name : [x](command:a) | <b> `c` \u202e\u001b[2J\n<i>no label</i>\n';
 
-describe('one event for people', () => {
+describe('one event, formatted for reading', () => {
   const event = AuditLog.of(hostile).event(0);
 
   it('is a Markdown table that escapes Markdown, HTML and control characters', () => {
@@ -26,7 +26,7 @@ describe('one event for people', () => {
     );
   });
 
-  it('is one line, with what the decoded view shows', () => {
+  it('is a single line with the same content as the decoded view', () => {
     assert.equal(
       formatEventLine(event, { stream: undefined }),
       String.raw`2026-03-12T03:12:07.140812Z  -  CN_LOGIN  -  user "[x](command:a) | <b> ${'`c`'} \u202e\u001b[2J"  -  User login  -  -`,

@@ -21,12 +21,12 @@ describe('the published schema of the JSON format', () => {
     }
   }
 
-  it('fits events of both generations and certificate events, whole ones @slow', () => {
+  it('accepts intact events of both log formats, and certificate events @slow', () => {
     fc.assert(fc.property(auditLogs, ({ text }) => assertFits(text)));
     fc.assert(fc.property(certificates, assertFits));
   });
 
-  it('fits what is left of damaged events @slow', () => {
+  it('accepts the output for damaged events @slow', () => {
     const damage = fc.record({
       at: fc.double({ min: 0, max: 0.999, noNaN: true }),
       cut: fc.nat({ max: 40 }),
@@ -44,21 +44,21 @@ describe('the published schema of the JSON format', () => {
     );
   });
 
-  it('fits events of which only a record number is known', () => {
+  it('accepts events whose source has only a record number', () => {
     const log = AuditLog.of('Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n');
     const line = formatNdjsonEvent(log.event(0), log.text, { source: { file: 'a.gz', record: 3 } });
     assert.deepEqual(schema.faults(line), []);
   });
 
   for (const [what, line] of [
-    ['a version that it is not', '{"v":2,"kind":"audit"}'],
-    ['a kind that there is not', '{"v":1,"kind":"trail"}'],
-    ['a key that there is not', '{"v":1,"kind":"audit","colour":"red"}'],
+    ['a wrong version', '{"v":2,"kind":"audit"}'],
+    ['an unknown kind', '{"v":1,"kind":"trail"}'],
+    ['an unknown key', '{"v":1,"kind":"audit","colour":"red"}'],
     ['a number that JSON would round', '{"v":1,"kind":"audit","timeUsecs":1773285127140812}'],
     ['a time without its microseconds', '{"v":1,"kind":"audit","time":"2026-03-12T03:12:07Z"}'],
     ['keys in another order', '{"kind":"audit","v":1}'],
     ['members in another order', '{"v":1,"kind":"audit","keys":{"key":"1","private":"2"}}'],
   ] as const) {
-    it(`does not fit ${what}`, () => assert.notDeepEqual(schema.faults(line), []));
+    it(`rejects ${what}`, () => assert.notDeepEqual(schema.faults(line), []));
   }
 });

@@ -124,7 +124,7 @@ describe('an event as a line of JSON', () => {
     assert.deepEqual(odd.warnings, ['unreadable-value', 'repeated-label']);
   });
 
-  it('reads back as what the decoder says, for every event of every form @slow', () => {
+  it('parses back to the decoder’s values, for every event in every format @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);
@@ -144,7 +144,7 @@ describe('an event as a line of JSON', () => {
     );
   });
 
-  it('keeps what it cannot read, and says so', () => {
+  it('keeps values that it cannot read, and adds warnings', () => {
     const odd = line(
       'Time: 03/12/26 03:12:07.1\nSequence No : 29\nOpcode : CN_LOGIN (0xe)\nNew Thing : a\nNew Thing : b\nResponse : 99999999999999999999:HSM Error: x\n__proto__ : a\n',
     );
@@ -183,7 +183,7 @@ describe('an event as a line of JSON', () => {
     assert.deepEqual(odd.other, { Time: '03/12/26 03:12:07.000001, usecs:1773285127000002' });
   });
 
-  it('keeps a date that does not exist, though usecs says when it was', () => {
+  it('keeps an impossible date as printed, and takes the time from usecs', () => {
     const value = '13/45/26 03:12:07.140812, usecs:1773285127140812';
     const read = line(`Time: ${value}\nSequence No : 0x1\n`);
     assert.equal(read.timeUsecs, '1773285127140812');
@@ -206,7 +206,7 @@ describe('an event as a line of JSON', () => {
     );
   });
 
-  it('is the same over several lines @slow', () => {
+  it('has the same content when it is pretty-printed @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const one of AuditLog.of(text).events()) {

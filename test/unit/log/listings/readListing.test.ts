@@ -25,7 +25,7 @@ const prefixed = (prefix: (line: number) => string): string =>
 const labelsIn = (text: string) =>
   readListing(text)?.keys.map(({ handle, facts }) => [handle, facts.label]);
 
-describe('a list', () => {
+describe('a key or user list', () => {
   const forms: Readonly<Record<string, string>> = {
     'a verbose list': list,
     'a list on one line': JSON.stringify(JSON.parse(list)),
@@ -117,9 +117,9 @@ describe('a list', () => {
   });
 
   const faults: readonly (readonly [string, string, RegExp])[] = [
-    ['a cut answer', list.slice(0, list.indexOf('a \\"b')), /cut off or damaged/],
+    ['a truncated response', list.slice(0, list.indexOf('a \\"b')), /cut off or damaged/],
     [
-      'a cut answer behind a prefix',
+      'a truncated response with prefixed lines',
       prefixed(() => '> ').split('a \\"b')[0]!,
       /cut off or damaged/,
     ],
@@ -135,7 +135,7 @@ describe('a list', () => {
     });
   }
 
-  it('is read from two columns without our header, and says how', () => {
+  it('is read from two columns without a known header, with a note on which is the key', () => {
     for (const [text, column] of [
       ['north,"0x0000000000040007"\nsouth,"0x0000000000040009"\n', 2],
       ['262151;north\r\n262153;south\r\n', 1],
@@ -157,7 +157,7 @@ describe('a list', () => {
     }
   });
 
-  it('is not seen in other tables with numbers', () => {
+  it('is not detected in other tables with numbers', () => {
     for (const text of [
       'bob,12\neve,7\n',
       'user,count\nbob,262151\n',
@@ -189,13 +189,13 @@ describe('a list', () => {
     assert.deepEqual(usersIn(ofKeyTool), [['bob', 'crypto-user']]);
   });
 
-  it('is not seen in an audit log, or in our own tables', () => {
+  it('is not detected in an audit log, or in this product’s own tables', () => {
     const [log = ''] = scriptedTexts(['1 a 1.1 LOGIN "key-reference":']).values();
     assert.equal(readListing(log), undefined);
     assert.equal(readListing('table,handle,label\r\nkeys,7,x\r\n'), undefined);
   });
 
-  it('takes its day from the name of its file, not of its folder', () => {
+  it('takes its date from its file name, not from its folder name', () => {
     const at = Date.parse('2026-04-18') * 1000 - 1;
     for (const file of ['keys-2026-04-17.json', 'k_20260417T1200.txt', '2026_04_17.csv'])
       assert.equal(dayInName(file)?.at, at);
@@ -205,7 +205,7 @@ describe('a list', () => {
 });
 
 describe('a session with a list and other output', () => {
-  it('has its list read, and the other output named', () => {
+  it('has its list read, with a note that names the unused output', () => {
     const users = { users: [{ username: 'bob', role: 'crypto-user', locked: 'false' }] };
     const list = JSON.stringify({ error_code: 0, data: users }, undefined, 2);
     const listing = readListing(`${list}\nKeys on server 0(10.0.7.7):\n6,7\n`);

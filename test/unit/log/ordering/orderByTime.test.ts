@@ -11,7 +11,7 @@ const times = fc.array(fc.oneof(fc.nat(20), fc.constant(-Infinity)), {
 const ascending = (one = 0, other = 0): number => one - other || 0;
 
 describe('ordering by time', () => {
-  it('sorts stably, or with ties broken as asked', () => {
+  it('sorts stably, or with the given tie-breaker', () => {
     fc.assert(
       fc.property(times, fc.boolean(), (all, hasTieBreak) => {
         const tie = hasTieBreak

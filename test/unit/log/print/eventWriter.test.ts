@@ -53,7 +53,7 @@ function watched(format: OutputFormat, onCall: (origin: EventOrigin) => void): E
 
 describe('the writer of events', () => {
   for (const [name, format] of Object.entries(formats)) {
-    it(`writes ${name} as the formatter does, by templates or not @slow`, () => {
+    it(`writes ${name} exactly as the formatter does, mostly from templates @slow`, () => {
       const logs = {
         usual: auditLogText(3000, 11),
         changed: changedLog(3000, 12),
@@ -68,7 +68,7 @@ describe('the writer of events', () => {
     });
   }
 
-  it('keeps events of several files apart, in runs of any length @slow', () => {
+  it('attributes events to the right file, however often the files alternate @slow', () => {
     for (const run of [1, 7, 200]) {
       const { written, expected, alone } = writtenAndExpected(auditLogText(3000, 14), json, run);
       assert.equal(written, expected);
@@ -118,7 +118,7 @@ describe('the writer of events', () => {
     });
   }
 
-  it('writes the same for logs of every form, damaged anywhere @slow', () => {
+  it('writes the same as the formatter for logs in any format, with random damage @slow', () => {
     const damage = fc.record({
       at: fc.double({ min: 0, max: 0.999, noNaN: true }),
       cut: fc.nat({ max: 30 }),

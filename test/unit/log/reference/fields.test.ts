@@ -3,7 +3,7 @@ import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference
 import { fieldLabels } from '../../../../src/log/syntax/labels';
 
 describe('the fields', () => {
-  it('should cover every label, as it is printed, and unknown ones', () => {
+  it('cover every label, as it is printed, and unknown labels', () => {
     const { unknown, ...known } = fieldFacts;
     assert.deepEqual(
       Object.fromEntries(Object.entries(known).map(([id, { name }]) => [id, name])),
@@ -12,7 +12,7 @@ describe('the fields', () => {
     assert.equal(unknown.title, 'Unknown field');
   });
 
-  it('should cover every member of a certificate event', () => {
+  it('cover every member of a certificate event', () => {
     const { unknown, ...known } = certificateFieldFacts;
     assert.deepEqual(
       Object.values(known).map(({ name }) => name),
@@ -21,7 +21,7 @@ describe('the fields', () => {
     assert.equal(unknown.title, 'Unknown field');
   });
 
-  it('should each have a title that starts with a capital letter', () => {
+  it('each have a title that starts with a capital letter', () => {
     for (const { title } of [
       ...Object.values(fieldFacts),
       ...Object.values(certificateFieldFacts),

@@ -50,7 +50,7 @@ const listedByAws = [
 ];
 
 describe('the opcodes', () => {
-  it('should have the numbers that the documentation prints, and no others', () => {
+  it('have the codes that AWS documents, and no others', () => {
     const coded = opcodes.flatMap(({ name, code }) => (code === undefined ? [] : [{ name, code }]));
     assert.deepEqual(
       new Map(coded.map(({ name, code }) => [name, code])),
@@ -58,17 +58,17 @@ describe('the opcodes', () => {
     );
   });
 
-  it('should cover every name that AWS has ever listed, as documented', () => {
+  it('include every name that AWS has ever listed, marked as documented', () => {
     for (const name of listedByAws) {
       assert.equal(opcodeByName(name)?.confidence, 'documented', name);
     }
   });
 
-  it('should link every opcode that AWS has listed to a page', () => {
+  it('link to a documentation page if AWS has listed them', () => {
     for (const name of listedByAws) assert.ok(opcodeByName(name)?.link, name);
   });
 
-  it('should have a name for a line of two to five words', () => {
+  it('each have a short name of two to five words', () => {
     for (const { short } of opcodes) {
       const words = short.split(' ').length;
       assert.ok(words >= 2 && words <= 5, short);
@@ -76,14 +76,14 @@ describe('the opcodes', () => {
     }
   });
 
-  it('should tell the user who acts from the user to whom something is done', () => {
+  it('say whether the user in the event is the sender or the target', () => {
     assert.equal(opcodeByName('CN_LOGIN')?.users, 'actor');
     assert.equal(opcodeByName('CN_DELETE_USER')?.users, 'target');
     assert.equal(opcodeByName('CN_APPROVE_TOKEN')?.users, 'unstated');
     assert.equal(opcodeByName('CN_GENERATE_KEY')?.users, undefined);
   });
 
-  it('should not know a name that only a misprint has', () => {
+  it('do not include misprinted names', () => {
     const misprints = [
       'CN_SESSION_CLOSE',
       'CM_SHARE_OBJECT',
@@ -94,12 +94,12 @@ describe('the opcodes', () => {
     for (const name of misprints) assert.equal(opcodeByName(name), undefined, name);
   });
 
-  it('should be found by code, and not where the code is unknown', () => {
+  it('are found by their code, and an unknown code finds none', () => {
     assert.equal(opcodeByCode(0xdn)?.name, 'CN_LOGIN');
     assert.equal(opcodeByCode(0x7777n), undefined);
   });
 
-  it('should not take the names of object members for opcodes', () => {
+  it('do not include the names of JavaScript object members', () => {
     for (const name of ['constructor', '__proto__', 'toString', '']) {
       assert.equal(opcodeByName(name), undefined);
       assert.equal(classifyUnknownOpcode(name), undefined);
@@ -126,12 +126,12 @@ describe('the guess at an unknown opcode', () => {
   ];
 
   for (const [name, category] of guesses) {
-    it(`should take ${name} for ${category ?? 'nothing'}`, () => {
+    it(`classifies ${name} as ${category ?? 'nothing'}`, () => {
       assert.equal(classifyUnknownOpcode(name)?.category, category);
     });
   }
 
-  it('should be marked as a guess and name the word that it rests on', () => {
+  it('is marked as a guess, and names the word that it is based on', () => {
     assert.deepEqual(classifyUnknownOpcode('CN_LOGIN_V2'), {
       guess: true,
       token: 'LOGIN',
@@ -139,7 +139,7 @@ describe('the guess at an unknown opcode', () => {
     });
   });
 
-  it('should not take long for a long name', () => {
+  it('returns no category for a very long name, without hanging', () => {
     assert.equal(classifyUnknownOpcode('X'.repeat(1_000_000)), undefined);
     assert.equal(classifyUnknownOpcode('1'.repeat(100_000) + 'X'), undefined);
   });

@@ -6,7 +6,7 @@ import { textForms } from '../../../fixtures/containers/textForms';
 import { checkIndex } from '../../../fuzz/checkIndex';
 
 describe('the index of a log with prefixes', () => {
-  it('agrees with the decoder where they come, change and go, over more than the scanner holds @slow', () => {
+  it('agrees with the decoder as prefixes appear, change and end, across several scanner buffers @slow', () => {
     const events = sampleEvents(1, 100);
     const forms = [...textForms, ...textForms.toReversed()];
     let count = 0;
@@ -15,7 +15,7 @@ describe('the index of a log with prefixes', () => {
     assert.ok(checkIndex(text, seededRandom(1)) > 3000);
   });
 
-  it('copes with a long line that repeats the word “Time”', () => {
+  it('finds both events around a long line that repeats the word “Time”', () => {
     const [form] = textForms;
     const [event] = sampleEvents(1, 1);
     assert.ok(form && event);

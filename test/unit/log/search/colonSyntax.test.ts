@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { suggestColonSyntax } from '../../../../src/log/search/colonSyntax';
 
-describe('a search with an equals sign', () => {
+describe('the hint for a search with an equals sign', () => {
   for (const [typed, meant] of [
     ['opcode=CN_LOGIN', 'opcode:CN_LOGIN'],
     ['failed User = "a b" since=2h', 'failed user:"a b" since:2h'],
@@ -11,7 +11,7 @@ describe('a search with an equals sign', () => {
     ['seq=many', undefined],
     ['user=', undefined],
   ] as const) {
-    it(`is offered ${meant ?? 'nothing'} for ${typed}`, () =>
+    it(`suggests ${meant ?? 'nothing'} for ${typed}`, () =>
       assert.equal(suggestColonSyntax(typed), meant));
   }
 });

@@ -84,7 +84,7 @@ function isShown(log: AuditLog, row: number, { from, to, ...lists }: StoredFilte
 }
 
 describe('a search in a log @slow', () => {
-  it('finds what a filter shows, whatever the names in it', () => {
+  it('finds the rows that the equivalent stored filter matches, whatever names they contain', () => {
     fc.assert(
       fc.property(searchedLogs, kinds, ([{ text }, picks], which) => {
         const log = AuditLog.of(text);
@@ -100,7 +100,7 @@ describe('a search in a log @slow', () => {
     );
   });
 
-  it('finds the rows that a look at each decoded event finds', () => {
+  it('finds the same rows as a slow check of each decoded event', () => {
     const words = fc.constantFrom(
       ...['failed', 'login', 'wrong', 'password', 'crypto', 'SUCCESS', 'ret_user', 'certificate'],
       ...['CN_NEW_thing', 'a', 'MGMT', 'HSM', '0', '7', '0xd', '13', 'app', 'ObjectNot', 'user'],

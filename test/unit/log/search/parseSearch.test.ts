@@ -19,8 +19,8 @@ const time = (text: string): readonly (string | undefined)[] => {
   );
 };
 
-describe('the language of searches', () => {
-  it('has words, exact text and fields with one value or several', () => {
+describe('the search parser', () => {
+  it('reads words, quoted text, and fields with one or several values', () => {
     assert.deepEqual(wanted('failed  "HSM Error: RET" user:"a b",c key:1,0x2'), [
       { kind: 'word', word: 'failed' },
       { kind: 'text', text: 'HSM Error: RET' },
@@ -29,7 +29,7 @@ describe('the language of searches', () => {
     ]);
   });
 
-  it('takes the headings of the filters as fields', () => {
+  it('accepts the headings of the filters as field names', () => {
     assert.deepEqual(wanted('Who:bob Outcome:Succeeded'), wanted('by:bob is:ok'));
     assert.deepEqual(faults('outcome:bad who: -x outcomes:ok'), [
       'outcome:bad | outcome: takes failed, ok or unknown, not "bad".',
@@ -38,7 +38,7 @@ describe('the language of searches', () => {
     ]);
   });
 
-  it('excludes after a minus or NOT, and reads AND', () => {
+  it('negates a term after a minus or NOT, and accepts AND', () => {
     const backup = { not: { kind: 'word', word: 'backup' } };
     assert.deepEqual(wanted('-backup AND NOT user:app_user'), [
       backup,
@@ -63,7 +63,7 @@ describe('the language of searches', () => {
     ]);
   });
 
-  it('says what is wrong with a value, and leaves the term out', () => {
+  it('reports an invalid value, and leaves its term out', () => {
     assert.deepEqual(faults('seq:xyz is:bad user: since:soon -since:2h'), [
       'seq:xyz | seq: takes a number such as 0x1d, not "xyz".',
       'is:bad | is: takes failed, ok or unknown, not "bad".',
@@ -74,7 +74,7 @@ describe('the language of searches', () => {
     assert.deepEqual(wanted('seq:xyz is:bad x user:'), [{ kind: 'word', word: 'x' }]);
   });
 
-  it('has a fault for an incident, which only the explorer can look up', () => {
+  it('reports that an incident: term works only in the explorer', () => {
     const { terms, faults } = parsed('incident:20260417-183124-9f2c-2');
     assert.deepEqual(terms[0]?.wanted, { kind: 'incident', id: '20260417-183124-9f2c-2' });
     assert.equal(faults[0]?.isLeftOut, true);
@@ -99,7 +99,7 @@ describe('the language of searches', () => {
     assert.match(faults('since:03/04/2026')[0] ?? '', /can be/);
   });
 
-  it('reads any text without an error, and each place in it once', () => {
+  it('parses any text without throwing, into terms that do not overlap', () => {
     const pieces = fc.oneof(
       fc.constantFrom(' ', '"', '-', ':', ',', '\\', 'user:', 'since:', 'NOT ', 'OR ', '“', '\\u{'),
       userNames,

@@ -53,7 +53,7 @@ describe('the diagnosis of a search in the sample @slow', () => {
     ],
     ['user:root user:admin failed', 'user:root failed', /all of .* without “user:admin”/],
   ] as const) {
-    it(`offers ${meant} for ${typed}, with its count`, async () => {
+    it(`suggests ${meant} for ${typed}, with its count`, async () => {
       const { code, complaints } = await decode(typed);
       assert.equal(code, 0);
       assert.match(complaints, /^[^\n]*\n$/);
@@ -64,7 +64,7 @@ describe('the diagnosis of a search in the sample @slow', () => {
     });
   }
 
-  it('tells a script nothing about a user or a command that was merely idle', async () => {
+  it('prints nothing in a script about a user or an opcode that merely has no events', async () => {
     for (const search of [
       'failed -user:backup_app',
       '-backup_app',
@@ -102,7 +102,7 @@ describe('the diagnosis of a search', () => {
   const text = Array.from({ length: log.length }, (_, row) => log.eventText(row)).join('\n\n');
   const atTerminal = { status: () => undefined };
 
-  it('names an idle user at a terminal', async () => {
+  it('says at a terminal that an excluded user matches nothing', async () => {
     const { complaints } = await runCommand(
       ['decode', 'a.log', '--where=-user:nobody'],
       { 'a.log': text },
@@ -111,14 +111,14 @@ describe('the diagnosis of a search', () => {
     assert.match(complaints, /Nothing matches “user:nobody”, so that excludes nothing\.\n/);
   });
 
-  it('counts its offer in a pipe too', async () => {
+  it('gives the count for its suggestion when reading standard input too', async () => {
     const { complaints } = await runCommand(['decode', '-', '--where=opcode:CN_LOGN'], {
       '-': text,
     });
     assert.match(complaints, /Did you mean --where opcode:CN_LOGIN \([1-9]\d* found\)/);
   });
 
-  it('takes no word of a client log for a term that matches nothing', async () => {
+  it('does not report a term as unmatched if a client log contains it', async () => {
     const files = {
       'a.log': text,
       'client.log': clientRecord({ message: 'rv != 0 - session: ReadOnly' }),
@@ -134,7 +134,7 @@ describe('the diagnosis of a search', () => {
     }
   });
 
-  it('claims nothing about what was not fetched, and never names the scope', () => {
+  it('limits its claim to the fetched events, and does not name the scope’s terms', () => {
     const set = new LogSet(logs.map((one) => ({ ...one, isPart: true })));
     const search = narrowSearch(parsed('user:nobody'), parsed('hsm:elsewhere'));
     const { sentences } = atOnce(diagnoseLogs([set], search, { isScript: false }));
@@ -143,7 +143,7 @@ describe('the diagnosis of a search', () => {
     ]);
   });
 
-  it('names likely slips, without counts, where the service filters', () => {
+  it('suggests corrections without counts if CloudWatch does the filtering', () => {
     const said = (typed: string) =>
       formatDiagnosis(diagnoseWithoutEvents(parsed(typed)), (meant) => meant);
     assert.equal(
@@ -171,7 +171,7 @@ describe('the diagnosis of a search', () => {
       assert.equal(said(typed), '', typed);
   });
 
-  it('follows the result in the explorer, with its offer as a link', () => {
+  it('is shown in the explorer after the result, with its suggestion as a link', () => {
     const model = exploredCluster(clusterStory());
     const isDue = (): boolean => model.needsDiagnosis;
     assert.equal(atOnce(model.search('paymets_app')).diagnosis, undefined);

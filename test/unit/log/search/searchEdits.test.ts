@@ -49,7 +49,7 @@ describe('a term of a search', () => {
     );
   });
 
-  it('replaces other terms of its field, and is removed from a list without the other values', () => {
+  it('replaces other terms of its field, and is removed from a list while the other values stay', () => {
     assert.equal(withTerm('user:a x', 'user:b', 'only'), 'user:b x');
     assert.equal(withTerm('user:a,b x', 'user:b', 'only'), 'user:b x');
     assert.equal(withTerm('user:a,"b c" x', 'user:"b c"', 'none'), 'user:a x');
@@ -74,11 +74,11 @@ describe('an edit of a search', () => {
     assert.equal(withoutLastTerm('a  b (c OR "d e")'), 'a  b');
   });
 
-  it('puts a text in parentheses if a term can stand on neither side of it', () => {
+  it('puts the text in parentheses if an operator in it would bind to the appended term', () => {
     assert.equal(appendTerms('NOT', 'hsm:x'), '(NOT) hsm:x');
   });
 
-  it('narrows the whole, however the text ends', () => {
+  it('appends a term that applies to the whole search, however the text ends', () => {
     const outline = (text: string) =>
       parseSearch(text, clockOfNow(0))
         .terms.map(({ typed }) => typed)

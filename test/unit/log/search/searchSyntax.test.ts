@@ -26,7 +26,7 @@ function outline({ wanted, isNot }: Term): string {
 
 const read = (text: string): string => parsed(text).terms.map(outline).join(' ');
 
-describe('the operators of a search', () => {
+describe('the search syntax', () => {
   for (const [text, tree] of [
     ['a AND b OR c', '{[a b] c}'],
     ['failed login or logout', 'failed {login logout}'],
@@ -55,7 +55,7 @@ describe('the operators of a search', () => {
     it(`reads ${text} as ${tree}`, () => assert.equal(read(text), tree));
   }
 
-  it('shows the reading only where a blank and an OR are mixed', () => {
+  it('shows how a search was grouped only if it mixes an implicit AND with OR', () => {
     assert.equal(parsed('failed login or logout').reading, 'failed (login or logout)');
     assert.equal(parsed('-(a b|c) d').reading, '-(a (b|c)) d');
     for (const text of ['a OR b', 'a (b OR c)', 'a AND b OR c', 'a OR b since:2h', 'a user:b|c'])
@@ -117,7 +117,7 @@ describe('the tree of a search', () => {
     return isInAnd ? parts : `${sign}[${parts}]`;
   }
 
-  it('comes back from any way to write it', () => {
+  it('is the same however the search is written', () => {
     fc.assert(
       fc.property(trees, (tree) => {
         const text = printSearchTree(tree);
@@ -128,7 +128,7 @@ describe('the tree of a search', () => {
     );
   });
 
-  it('is read from any text, and printed so that it is read the same', () => {
+  it('is parsed from any text, and printed so that it parses the same again', () => {
     const pieces = fc.constantFrom(
       ...'( ) | && - ! " a b, user: is: OR AND NOT not or ok *'.split(' '),
       ' ',
@@ -151,7 +151,7 @@ describe('the tree of a search', () => {
     );
   });
 
-  it('is narrowed by a scope as a whole, and printed with it', () => {
+  it('is narrowed as a whole by a scope, and printed with the scope’s terms', () => {
     const narrowed = narrowSearch(parsed('a OR "b'), parsed('hsm:x since:2026-03-01'));
     assert.equal(narrowed.text, 'a OR "b');
     assert.equal(narrowed.time.from, Date.UTC(2026, 2, 1) * 1000);

@@ -20,7 +20,7 @@ function rows(text: string, filter: StoredFilter): readonly number[] {
 }
 
 describe('a filter that the first release stored', () => {
-  it('becomes a search, whatever names it holds', () => {
+  it('is converted to a search, whatever names it contains', () => {
     assert.equal(
       convertStoredFilter(
         'outcomes=failure&opcodes=a%3Db%26c&users=a%20b&users=bob&connections=1&reboots=16&to=999999',
@@ -43,7 +43,7 @@ describe('a filter that the first release stored', () => {
       assert.equal(convertStoredFilter(query), undefined, query);
   });
 
-  it('shows what any value of a kind matches, and every kind', () => {
+  it('matches any of the values of one field, and requires all of its fields', () => {
     const text = [login('a', [failed]), login('b', [failed]), login('a', [good])].join('\n\n');
     assert.deepEqual(rows(text, { users: ['a', 'b'] }), [0, 1, 2]);
     assert.deepEqual(rows(text, { users: ['a'] }), [0, 2]);
@@ -54,7 +54,7 @@ describe('a filter that the first release stored', () => {
     assert.deepEqual(rows(text, { users: [], opcodes: ['CN_LOGIN'] }), [0, 1, 2]);
   });
 
-  it('finds a user as the target, a key on each of its labels, a session alone or with its connection', () => {
+  it('matches a target user, a key on any key line, and a session or its whole connection', () => {
     const text = [
       'Opcode : CN_CREATE_USER (0x3)\nTarget User Name : bob',
       'Opcode : CN_WRAP_KEY (0x1a)\nPublic Key Handle : 18446744073709551615',
@@ -71,7 +71,7 @@ describe('a filter that the first release stored', () => {
     assert.deepEqual(rows(text, { connections: [0x2014005n >> 14n] }), [3, 4]);
   });
 
-  it('takes both ends of a time range, and no event without a time', () => {
+  it('includes both ends of a time range, and excludes events without a time', () => {
     const at = (last: number) =>
       `Time: 03/12/26 03:12:07.140812, usecs:17732851271408${last}\nOpcode : CN_LOGIN (0xd)`;
     const text = [at(10), at(11), at(12), 'Time: x\nOpcode : CN_LOGIN (0xd)'].join('\n\n');

@@ -37,7 +37,7 @@ describe('the suggestions for a search', () => {
     assert.deepEqual(offered('(failed OR !user:ad'), ['(failed OR !user:admin ']);
   });
 
-  it('include an operator where one can stand', () => {
+  it('include an operator where one is allowed', () => {
     assert.equal(offered('failed O')[0], 'failed OR ');
     assert.ok(offered('(a b) ').includes('(a b) OR '));
     assert.ok(!offered('').includes('OR '));

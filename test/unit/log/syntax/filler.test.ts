@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isTimestampLine } from '../../../../src/log/syntax/filler';
 
-describe('a timestamp-only line', () => {
+describe('the detection of a timestamp-only line', () => {
   const times = [
     '2026-03-12T03:12:07.140Z',
     '2026-03-12 03:12:07,140 +0100',
@@ -10,8 +10,8 @@ describe('a timestamp-only line', () => {
     '1773285127140',
     '03:12',
   ];
-  for (const time of times) it(`is ${time}`, () => assert.ok(isTimestampLine(time)));
+  for (const time of times) it(`accepts ${time}`, () => assert.ok(isTimestampLine(time)));
 
   const others = ['hello', '12', 'Opcode at 03:12', '03:12:07 mallory', `03:12 ${'1 '.repeat(50)}`];
-  for (const other of others) it(`is not ${other}`, () => assert.ok(!isTimestampLine(other)));
+  for (const other of others) it(`rejects ${other}`, () => assert.ok(!isTimestampLine(other)));
 });

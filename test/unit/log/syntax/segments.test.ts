@@ -16,11 +16,11 @@ function events(text: string): string[] {
 const login = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
 
 describe('segments', () => {
-  it('give the text back when they are joined', () => {
+  it('reproduce a log’s text when they are joined', () => {
     fc.assert(fc.property(auditLogs, ({ text }) => pieces(text).join('') === text));
   });
 
-  it('give any text back when they are joined, and none is empty', () => {
+  it('reproduce any text when they are joined, and are never empty', () => {
     const scraps = fc.constantFrom(
       'Time: ',
       '{',
@@ -105,7 +105,7 @@ describe('segments', () => {
     assert.deepEqual(events(`${time}\n--\n${headless}\n`), [time, headless]);
   });
 
-  it('keep an event together in which the same line stands twice', () => {
+  it('keep an event together if one of its lines is repeated', () => {
     const doubled = login.replace(/^Opcode.*/m, '$&\n$&');
     assert.deepEqual(events(`${doubled}\nResponse : 0\n${login}`), [
       `${doubled}\nResponse : 0`,
@@ -213,7 +213,7 @@ describe('segments', () => {
     assert.deepEqual(events(`${cut}\n${login}\n`), [cut, login]);
   });
 
-  it('leave other JSON and other text alone', () => {
+  it('find no events in other JSON or other text', () => {
     assert.deepEqual(events('{"a": 1}\nhello: world\n'), []);
   });
 });

@@ -6,8 +6,8 @@ import { auditLogs } from '../../../fixtures/auditLogs';
 import { tableRows } from '../../../fixtures/tableRows';
 import { caseCount } from '../../../host/caseCount';
 
-describe('a log of a text that changed', () => {
-  it('has the rows of a fresh index, wherever the texts diverge @slow', () => {
+describe('a log that is re-indexed after its text has changed', () => {
+  it('has the same rows as a fresh index, wherever the texts diverge @slow', () => {
     fc.assert(
       fc.property(
         fc.array(auditLogs, { minLength: 1, maxLength: 3 }),
@@ -33,12 +33,12 @@ describe('a log of a text that changed', () => {
     );
   });
 
-  it('is the same log where the text is the same', () => {
+  it('is the same object if the text is unchanged', () => {
     const log = AuditLog.of('Time: x\nOpcode : A\n');
     assert.equal(AuditLog.of(log.text, log), log);
   });
 
-  it('grows by any number of small parts', () => {
+  it('has the same rows as a fresh index after growing in many small steps', () => {
     const text = auditLogText(60, 4);
     let log = AuditLog.of('');
     for (let end = 0; end <= text.length; end += 97) log = AuditLog.of(text.slice(0, end), log);

@@ -66,7 +66,7 @@ function scannedGap({ table }: AuditLog, row: number): unknown {
 }
 
 describe('the lookups', () => {
-  it('find by key and user what a search of every row finds', () => {
+  it('find the same rows by key and by user as a linear search', () => {
     const logs = fc.oneof(
       meetingLogs,
       auditLogs.map(({ text }) => AuditLog.of(text)),
@@ -95,7 +95,7 @@ describe('the lookups', () => {
     );
   });
 
-  it('find the gap before an event as a search of every row does', () => {
+  it('find the same gap before an event as a linear search', () => {
     fc.assert(
       fc.property(meetingLogs, (log) => {
         for (let row = 0; row < log.length; row++) {
@@ -109,7 +109,7 @@ describe('the lookups', () => {
     );
   });
 
-  it('know the events that a growing table gets', () => {
+  it('include events that are added to the table later', () => {
     const table = new EventTable();
     const lookups = new EventLookups(table);
     assert.equal(lookups.ofUser('A').length, 0);

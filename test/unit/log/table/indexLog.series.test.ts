@@ -13,7 +13,7 @@ function rowsOf(table: EventTable): readonly unknown[] {
 }
 
 describe('a series of logs', () => {
-  it('gives each log the rows that it has alone, with many names and other logs in between @slow', () => {
+  it('gives each log the same rows as when it is indexed alone, with many names and other logs in between @slow', () => {
     let users = 0;
     const texts = Array.from({ length: 60 }, (_, seed) =>
       changedLog(200, seed).replaceAll('User Name : ', (label) => `${label}u${users++}`),

@@ -135,7 +135,7 @@ describe('the index', () => {
     );
   });
 
-  it('finds in the bytes of a text what it finds in the text', () => {
+  it('gives the same rows for UTF-8 bytes as for the text', () => {
     const named = auditLogs.map(({ text }) => text.replaceAll('admin', 'ädmin €😀'));
     fc.assert(
       fc.property(named, (text) => {
@@ -191,12 +191,12 @@ describe('the index', () => {
     assert.equal(log.rowAt(30), 1);
   });
 
-  it('counts the first of a label that is printed twice, as the decoder does', () => {
+  it('uses the first value of a label that is printed twice, as the decoder does', () => {
     const log = AuditLog.of('Time: x\nSequence No : 0x1\nSequence No : 0x2');
     assert.equal(log.table.sequence(0), 1n);
   });
 
-  it('grows to any number of events', () => {
+  it('grows to hold 1,000 events', () => {
     const log = AuditLog.of(
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\n\n'.repeat(
         1000,

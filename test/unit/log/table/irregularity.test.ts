@@ -3,8 +3,8 @@ import { findIrregularEvents } from '../../../../src/log/table/irregularity';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 
-describe('doubts in a large log', () => {
-  it('are found in its last event', () => {
+describe('an irregular event in a large log', () => {
+  it('is found even if it is the last of 20,001 events', () => {
     const { text = '' } =
       smallCluster()
         .events.flat()

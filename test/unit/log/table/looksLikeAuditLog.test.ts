@@ -5,7 +5,7 @@ import { looksLikeAuditLog } from '../../../../src/log/table/looksLikeAuditLog';
 
 const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
 
-describe('looking at the head of a file', () => {
+describe('detecting an audit log from the start of a file', () => {
   const audit: Record<string, string> = {
     'an event': `${time}\nOpcode : CN_LOGIN (0xd)`,
     'the rest of an event and then one': `Session Handle : 0x1\n\n${time}\nOpcode\t\t: CN_LOGIN (0xd)`,
@@ -24,11 +24,11 @@ describe('looking at the head of a file', () => {
     'other JSON': '{"response": "OK", "timestamp": 1}',
   };
   for (const [name, text] of Object.entries(other)) {
-    it(`leaves ${name} alone`, () => assert.ok(!looksLikeAuditLog(text)));
+    it(`rejects ${name}`, () => assert.ok(!looksLikeAuditLog(text)));
   }
 });
 
-describe('looksLikeAuditLog behind the prefixes of tools', () => {
+describe('detecting an audit log whose events have a tool’s prefix', () => {
   for (const { title, write } of textForms) {
     it(`recognises ${title}`, () => {
       assert.equal(looksLikeAuditLog(write(sampleEvents()).slice(0, 4096)), true);

@@ -54,7 +54,7 @@ function assertTallies(text: string, leftOut = 0): void {
   }
 }
 
-describe('the tally of a piece', () => {
+describe('the tally of a piece of the event table', () => {
   it('agrees with counting row by row', () => {
     fc.assert(
       fc.property(auditLogs, fc.nat(2), ({ text }, leftOut) => assertTallies(text, leftOut)),
@@ -67,7 +67,7 @@ describe('the tally of a piece', () => {
     assertTallies(Array.from({ length: 21_000 }, (_, at) => event(at)).join(''));
   });
 
-  it('measures events around the largest length that a column holds', () => {
+  it('sums the lengths of events correctly around the 65,535 limit of the length column', () => {
     const event = (length: number): string => `${head}User Name : a\nNote : `.padEnd(length, 'x');
     assertTallies([65_534, 65_535, 65_536].map(event).join('\n\n'));
   });

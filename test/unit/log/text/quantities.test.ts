@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { formatBytes } from '../../../../src/log/text/quantities';
 
-describe('the size of a log group in words', () => {
+describe('the formatted size of a log group', () => {
   for (const [bytes, words] of [
     [0, '0 B'],
     [999, '999 B'],

@@ -51,7 +51,7 @@ describe('a password or PIN', () => {
     }
   });
 
-  it('leaves the answer after a prompt, and the record after a command without its argument', () => {
+  it('is not assumed in the output after a prompt, or in the record after an option without its value', () => {
     for (const text of [
       'Enter password:\nConfirm password:\n{',
       'Enter password:\nError: login failed',
@@ -81,19 +81,19 @@ describe('a password or PIN', () => {
       assert.equal(maskSecrets(text), shown);
   });
 
-  it('does not hide which known message a line has', () => {
+  it('is masked without preventing a known message from being recognised', () => {
     const line = decodeClientLine('cannot load credentials: No credentials in the property bag');
     assert.equal(explanationOf(line)?.fact.name, 'No credentials in the property bag');
   });
 
-  it('is hidden between colours, which other lines keep', () => {
+  it('is hidden between colour codes, while other lines keep their colours', () => {
     const green = (word: string): string => `\u001b[32m${word}\u001b[0m`;
     assert.equal(maskSecrets(`HSM_PASSWORD${green('=')}${secret}`), 'HSM_PASSWORD=****');
     assert.equal(maskSecrets(`${green('loginHSM')} CO a ${secret}`), 'loginHSM CO a ****');
     assert.equal(maskSecrets(green('passed')), green('passed'));
   });
 
-  it('is hidden up to the next command of cmd', () => {
+  it('is hidden up to the && that starts the next command in cmd.exe', () => {
     assert.equal(maskSecrets('set HSM_PIN=a b && java App'), 'set HSM_PIN=**** && java App');
   });
 
@@ -103,14 +103,14 @@ describe('a password or PIN', () => {
     assert.equal(maskSecrets(struct('S3cretB')), struct('****'));
   });
 
-  it('leaves the rest of a sentence that has the word set', () => {
+  it('is hidden without the rest of a sentence that contains the word “set”', () => {
     assert.equal(
       maskSecrets('Failed to set user_pin=1234 for slot 1: CKR_PIN_INCORRECT'),
       'Failed to set user_pin=**** for slot 1: CKR_PIN_INCORRECT',
     );
   });
 
-  it('is not the word that says what is wrong with a PIN', () => {
+  it('is not assumed in a status word after “PIN:”, such as incorrect or locked', () => {
     for (const line of [
       'PIN: incorrect',
       'HSM login: PIN: locked, giving up',
@@ -119,7 +119,7 @@ describe('a password or PIN', () => {
       assert.equal(maskSecrets(line), line);
   });
 
-  it('is not a function in OpenSSL’s error, or a URI without one', () => {
+  it('is not assumed in a function name in an OpenSSL error, or in a URI without a PIN', () => {
     const uri = 'No key in hsm1 from org.openssl.engine:pkcs11:pkcs11:token=hsm1;object=a';
     const error = 'error:8207B0B3:PKCS#11 module:pkcs11_reload_key:Session handle invalid';
     for (const line of [uri, error]) assert.equal(maskSecrets(line), line);
@@ -127,7 +127,7 @@ describe('a password or PIN', () => {
       assert.doesNotMatch(maskSecrets(line), /Tulip/);
   });
 
-  it('is hidden if it only begins like such a word, or belongs to another name', () => {
+  it('is hidden if it only begins like a status word, or follows another label', () => {
     for (const line of [
       ...['login with PIN: locked:Tulip9', 'login with PIN: locked9', 'PIN: locked out Tulip9'],
       ...['login with pin=locked', 'so-pin: locked', 'password: locked', 'with PIN: locked"9'],
@@ -135,7 +135,7 @@ describe('a password or PIN', () => {
       assert.doesNotMatch(maskSecrets(line), /locked|Tulip/, line);
   });
 
-  it('is looked for where one can be, and nowhere else', () => {
+  it('is not assumed in ordinary lines that only resemble one with a secret', () => {
     for (const line of [
       'Command:  loginHSM -u CU -s bob -p ****',
       'aws-cloudhsm>loginHSM CO admin -hpswd',
@@ -175,12 +175,12 @@ describe('a password or PIN', () => {
 describe('text with several colons beside a PKCS #11 library', () => {
   const beside = (text: string): string => `&{libcloudhsm_pkcs11.so hsm1 ${text} 0}`;
 
-  it('is masked whole if it has the shape of a PIN', () => {
+  it('is masked entirely if it looks like a PIN', () => {
     for (const password of ['Xk3:9fjq2', 'a:b:c:long', 'summer:Holidays', '2026:Winter!'])
       assert.equal(maskSecrets(beside(`app_user:${password}`)), beside('app_user:****'));
   });
 
-  it('stays if it is a name, an address or a position', () => {
+  it('is left unchanged if it is an ARN, a name, an address or a source position', () => {
     for (const text of [
       'arn:aws:cloudhsm:eu-west-1:111122223333:cluster/cluster-abcdefghij2',
       'arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab',
@@ -196,14 +196,14 @@ describe('text with several colons beside a PKCS #11 library', () => {
 });
 
 describe('text that looks like a URI or an error code', () => {
-  it('stays if it is a function and a reason in OpenSSL’s error, whatever its library', () => {
+  it('is left unchanged if it is a function and a reason in an OpenSSL error, for any library', () => {
     for (const library of ['Vendor defined', 'pkcs11 engine', 'PKCS#11 module']) {
       const line = `00AB:error:80009005:${library}:pkcs11_reload_key:Session handle invalid:a.c:1: hsm1`;
       assert.equal(maskSecrets(line), line);
     }
   });
 
-  it('is masked if it holds a password after all', () => {
+  it('is masked if it does contain a password', () => {
     for (const line of [
       'libcloudhsm_pkcs11.so engine:pkcs11:token=hsm1;object=web;app:Maple7Quartz',
       'libcloudhsm_pkcs11.so engine:pkcs11:token=hsm1%3Bpin-value%3Dapp%3AMaple7Quartz',

@@ -69,12 +69,12 @@ const examplesInContext = {
 
 describe('the patterns for secrets', () => {
   for (const [name, example] of Object.entries(examples)) {
-    it(`masks ${example} by ${name}, alone and among the others`, () => {
+    it(`mask ${example} with ${name}, both alone and with all other patterns`, () => {
       assert.doesNotMatch(example.replace(secretPatterns[name as PatternName], '$1'), /hunter/);
       assert.doesNotMatch(maskSecrets(example), /hunter/);
     });
   }
 
   for (const [title, example] of Object.entries(examplesInContext))
-    it(`masks ${title}`, () => assert.doesNotMatch(maskSecrets(example), /hunter/));
+    it(`mask ${title}`, () => assert.doesNotMatch(maskSecrets(example), /hunter/));
 });

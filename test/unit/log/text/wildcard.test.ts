@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { wildcardTest } from '../../../../src/log/text/wildcard';
 
 describe('a text with wildcards', () => {
-  it('matches what the same regular expression matches', () => {
+  it('matches the same texts as the equivalent regular expression', () => {
     const letters = (maxLength: number) =>
       fc.string({ unit: fc.constantFrom('a', 'a', 'b'), maxLength, size: 'max' });
     let matches = 0;
@@ -25,7 +25,7 @@ describe('a text with wildcards', () => {
     assert.ok(matches > 500, `only ${matches} texts matched`);
   });
 
-  it('answers for patterns that would stall a backtracking matcher', () => {
+  it('gives the right result for patterns that would stall a backtracking matcher', () => {
     const text = 'a'.repeat(1_000_000);
     const half = 'a'.repeat(100_000);
     assert.equal(wildcardTest(['', ...Array<string>(500).fill('a'), 'b', ''])(text), false);

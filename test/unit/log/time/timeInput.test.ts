@@ -173,7 +173,7 @@ const pasted: readonly (readonly [line: string, read: string])[] = [
   ['12 events at 2026-03-12 03:12:07 UTC of user admin', '2026-03-12T03:12:07.000000Z'],
 ];
 
-describe('a time as a person types it', () => {
+describe('the parser of a typed time', () => {
   for (const [typed, read] of [
     ['yesterday local', '2026-03-28T23:00:00.000000Z'],
     ['yesterday 01:59 local', '2026-03-29T00:59:00.000000Z'],
@@ -192,7 +192,7 @@ describe('a time as a person types it', () => {
     });
   }
 
-  it('is read as it was meant or not at all, whichever language and style it is in', () => {
+  it('reads a time correctly or not at all, in any language and date style', () => {
     const styles = ['full', 'long', 'medium', 'short'] as const;
     const times = [Date.UTC(2026, 2, 12, 15, 12, 7), Date.UTC(2025, 10, 5, 0, 12, 7)];
     let read = 0;
@@ -213,7 +213,7 @@ describe('a time as a person types it', () => {
     assert.ok(read > 0);
   });
 
-  it('puts a time of day on the day that is nearest to the log', () => {
+  it('puts a time without a date on the day that is nearest to the log', () => {
     const at = (day: number, hour: number, minute: number): number =>
       Date.UTC(2026, 2, day, hour, minute) * 1000;
     const afternoon = { near: at(12, 14, 30), first: at(12, 14, 0), last: at(12, 15, 0) };
@@ -265,7 +265,7 @@ describe('a time as a person types it', () => {
 
 describe('a line that a person pastes', () => {
   for (const [line, read] of pasted) {
-    it(`has the moment ${read} in “${line}”`, () => {
+    it(`yields the time ${read} from “${line}”`, () => {
       assert.equal(iso(parsePastedTime(line, utc)), read);
       assert.equal(parseTimeInput(line, utc), undefined, 'it is no time by itself');
     });

@@ -26,7 +26,7 @@ function words(typed: string, given = context): string | undefined {
   return range && `${iso(range.from)} ${iso(range.to)}`;
 }
 
-describe('a range of time as a person types it', () => {
+describe('the parser of a typed time range', () => {
   for (const [typed, expected] of [
     ['03:00 to 04:00', '2026-03-12T03:00:00 2026-03-12T04:00:00'],
     ['03:00 to 04:00 local', '2026-03-12T02:00:00 2026-03-12T03:00:00'],
@@ -78,12 +78,12 @@ describe('a range of time as a person types it', () => {
     ['03:12:07', '2026-03-12T03:12:07'],
     ['1773285127', '2026-03-12T03:12:07'],
   ] as const) {
-    it(`reads "${typed}" by itself as everything since`, () => {
+    it(`reads "${typed}" alone as the range from then to the end of the log`, () => {
       assert.equal(words(typed), `${since} 2026-03-31T00:00:00`);
     });
   }
 
-  it('has all hours of a day on which the clocks of this machine change', () => {
+  it('covers the whole local day or month when daylight saving time begins or ends', () => {
     for (const [typed, range] of [
       ['2026-03-29 local', '2026-03-28T23:00:00 2026-03-29T21:59:59.999999'],
       ['2026-10-25 local', '2026-10-24T22:00:00 2026-10-25T22:59:59.999999'],

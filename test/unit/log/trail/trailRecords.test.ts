@@ -29,25 +29,25 @@ function record(members: Readonly<Record<string, unknown>>): Readonly<Record<str
 describe('the records of CloudTrail', () => {
   const forms: Readonly<Record<string, string>> = {
     'a file that CloudTrail delivers': JSON.stringify({ Records: records }),
-    'the same, printed for people': JSON.stringify({ Records: records }, undefined, 2),
+    'the same file, pretty-printed': JSON.stringify({ Records: records }, undefined, 2),
     'a list': JSON.stringify(records),
     'one record a line': records.map((one) => JSON.stringify(one)).join('\n'),
-    'one record a line, with line ends of Windows': records
+    'one record a line, with CRLF line endings': records
       .map((one) => `${JSON.stringify(one)}\r\n`)
       .join(''),
     'lines of aws logs tail': records
       .map((one) => `2026-03-02T08:41:07.000Z trail_eu ${JSON.stringify(one)}`)
       .join('\n'),
-    'the answer of aws cloudtrail lookup-events': JSON.stringify({
+    'the response of aws cloudtrail lookup-events': JSON.stringify({
       Events: records.map((one) => ({
         EventId: one.eventID,
         CloudTrailEvent: JSON.stringify(one),
       })),
     }),
-    'the answer of aws logs filter-log-events': JSON.stringify({
+    'the response of aws logs filter-log-events': JSON.stringify({
       events: records.map((one) => ({ timestamp: 0, message: JSON.stringify(one) })),
     }),
-    'the answer of aws logs get-query-results': JSON.stringify({
+    'the response of aws logs get-query-results': JSON.stringify({
       results: records.map((one) => [
         { field: '@timestamp', value: '2026-03-02 08:41:07.000' },
         { field: '@message', value: JSON.stringify(one) },
@@ -56,8 +56,10 @@ describe('the records of CloudTrail', () => {
     'rows of CSV': `@timestamp,@message,@log\r\n${records
       .map((one) => `2026-03-02,"${JSON.stringify(one).replaceAll('"', '""')}",1:trail\r\n`)
       .join('')}`,
-    'texts behind each other': records.map((one) => JSON.stringify({ Records: [one] })).join(''),
-    'texts for people behind each other': records
+    'concatenated JSON documents': records
+      .map((one) => JSON.stringify({ Records: [one] }))
+      .join(''),
+    'concatenated pretty-printed records': records
       .map((one) => JSON.stringify(one, undefined, 2))
       .join('\n'),
     'events of EventBridge': JSON.stringify(
@@ -113,7 +115,7 @@ describe('the records of CloudTrail', () => {
     assert.deepEqual(parseTrailEvents(list.slice(0, list.length - 40)).otherLines, []);
   });
 
-  it('are looked for in any text without an error', () => {
+  it('are parsed and rendered from any text without throwing', () => {
     fc.assert(
       fc.property(
         fc.oneof(
@@ -138,8 +140,8 @@ describe('the records of CloudTrail', () => {
   });
 });
 
-describe('a decoded event of CloudTrail', () => {
-  it('says who did what, from where, on what, and how it ended', () => {
+describe('a decoded CloudTrail event', () => {
+  it('shows the time, outcome, event, target, caller, source and meaning', () => {
     const { text } = renderTrailText(parseTrailEvents(JSON.stringify(records)).events);
     const lines = text.split('\n');
     assert.match(
@@ -215,7 +217,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.match(hoverText(unknown), /Unknown event/);
   });
 
-  it('names the stream that an HSM begins or ends, but not for a rejected call', () => {
+  it('names the log stream that begins or ends with an HSM, but not for a rejected call', () => {
     const streams = records
       .map((one) => parseTrailEvent(one).stream)
       .filter((one) => one !== undefined);
@@ -287,7 +289,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.equal(parseTrailEvent(record({ requestParameters: many })).parameters.length, 12);
   });
 
-  it('has room for the events of a busy account @slow', () => {
+  it('is rendered on a line of its own even among 150,000 events @slow', () => {
     const event = parseTrailEvent(record({}));
     const { eventOfLine } = renderTrailText(Array.from({ length: 150_000 }, () => event));
     assert.equal(eventOfLine.length, 150_001);
@@ -346,7 +348,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.equal(cellInLine(trailColumns, line, line.length)?.column, 'meaning');
   });
 
-  it('is found in its column, however many blanks a name has', () => {
+  it('has each cell found in its column, however many spaces a name contains', () => {
     const event = parseTrailEvent(
       record({
         userIdentity: { userName: '  a   b  "  ' },

@@ -76,7 +76,7 @@ describe('the index of a client log', () => {
     assert.deepEqual(rowsOf(atOnce(indexClientLog(`${clientRecord()}\n"\n`))).at(-1), [2, '"']);
   });
 
-  it('has few kinds when each line is unique, and still finds each key @slow', () => {
+  it('keeps few line kinds even if every line is unique, and still finds each key @slow', () => {
     const lines = Array.from(
       { length: 3000 },
       (_, at) => `${unavailable(at)}\napp ${at.toString(36)}`,
@@ -102,7 +102,7 @@ describe('the index of a client log', () => {
     'user:a': [],
     'what:client -user:a': [0, 1, 2, 3, 4],
   })) {
-    it(`is searched for ${search}`, () => {
+    it(`returns the matching rows for the search ${search}`, () => {
       assert.deepEqual(found(atOnce(indexClientLog(text)), search), expected);
     });
   }
@@ -124,32 +124,32 @@ describe('the index of a client log', () => {
       }
     });
 
-    it('tells whether an editor can show its lines', async () => {
+    it('reports gzip as compressed, but not UTF-16', async () => {
       assert.equal((await read(gzipSync(text)))?.isCompressed, true);
       assert.equal((await read(Buffer.from(`\ufeff${text}`, 'utf16le')))?.isCompressed, false);
     });
 
-    it('may name an opcode in a message', async () => {
+    it('is built even if a message names an opcode', async () => {
       assert.equal(
         (await read(clientRecord({ message: 'opcode CN_LOGIN failed' })))?.log.length,
         1,
       );
     });
 
-    it('says that audit events were appended to it @slow', async () => {
+    it('notes that the file also contains audit events @slow', async () => {
       const { notes } = (await read(`${clientRecord()}\n`.repeat(1000) + loginOf('bob')))!;
       assert.match(notes.join(), /also contains audit events/);
     });
 
-    it('is not made of other text', async () => {
+    it('is not built for a file that is not a client log', async () => {
       assert.equal(await read('hello\n'), undefined);
     });
 
-    it('notes that the file is cut off', async () => {
+    it('notes that the file is truncated', async () => {
       assert.equal((await read(gzipSync(text).subarray(0, -12)))?.notes.length, 1);
     });
 
-    it('says so when the text is gone', async () => {
+    it('throws a clear error if the file is deleted after indexing', async () => {
       const { log } = (await read(text))!;
       rmSync(join(folder, 'log'));
       assert.throws(() => log.text(0), /deleted or replaced/);

@@ -133,7 +133,7 @@ describe('client lines that are recognised by a pattern', () => {
     else process.env.TZ = zone;
   });
 
-  it('mean what they mean to the decoder @slow', () => {
+  it('give the same fields, times and failures as the decoder @slow', () => {
     const log = indexed();
     assert.ok(log.kinds.filter((_, row) => log.pattern(row) !== undefined).length > 2500);
     const facts = (line: ClientLine) => [
@@ -154,7 +154,7 @@ describe('client lines that are recognised by a pattern', () => {
   });
 
   for (const head of ['\n', '{\n"events"']) {
-    it(`leave JSON undecoded only if it is one line of the application, after ${JSON.stringify(head)} @slow`, () => {
+    it(`include JSON only if it is a single line of the application, after ${JSON.stringify(head)} @slow`, () => {
       const random = seededRandom(7);
       const values = ['a', 'b c\n', '', '\n', 'a\nb', 'a "log"', '@message', 'CKR_PIN_LOCKED'];
       const member = (): string =>
@@ -175,7 +175,7 @@ describe('client lines that are recognised by a pattern', () => {
   }
 
   for (const threads of [3, 200]) {
-    it(`join an error and its result across pieces, among ${threads} threads @slow`, () => {
+    it(`pair an error with its result across chunk boundaries, among ${threads} threads @slow`, () => {
       const random = seededRandom(threads);
       const kinds = [{}, { message: 'Key 5 is odd' }, { level: 'DEBUG', message: 'on' }] as const;
       const mixed = Array.from({ length: 4000 }, () =>
@@ -185,7 +185,7 @@ describe('client lines that are recognised by a pattern', () => {
     });
   }
 
-  it('are still right when there are more patterns than memory @slow', () => {
+  it('stay correct when there are more patterns than the cache can hold @slow', () => {
     const long = Array.from({ length: 800 * 18 }, (_, row) => {
       const length = 1150 + Math.floor(row / 18);
       return clientRecord({
@@ -205,7 +205,7 @@ describe('client lines that are recognised by a pattern', () => {
     assert.ok(all.every((line, row) => line.includes(log.samples[log.kinds[row]!]!.level!)));
   });
 
-  it('have the time of the decoder on any date', () => {
+  it('get the same time as from the decoder on any date', () => {
     const two = (number: number) => String(number).padStart(2, '0');
     const dated = [2000, 2023, 2024, 2099, 2100].flatMap((year) =>
       Array.from({ length: 14 * 33 }, (_, at) =>
@@ -222,7 +222,7 @@ describe('client lines that are recognised by a pattern', () => {
     );
   });
 
-  it('keep their own codes when earlier lines repeat one', () => {
+  it('keep their own codes when the earlier lines repeat a code', () => {
     const line = (last: number) =>
       clientRecord({ message: `Response Code: 1, Response Code: 2, Response Code: ${last}` });
     const log = atOnce(indexClientLog(`${`${line(1)}\n`.repeat(200)}${line(7)}\n`));
@@ -241,7 +241,7 @@ describe('client lines that are recognised by a pattern', () => {
     assert.equal(atOnce(matchClientRows(log, terms))[1000], 0);
   });
 
-  it('are found by their own text @slow', () => {
+  it('are matched by a text search against their own text @slow', () => {
     const log = indexed();
     const texts = Array.from(log.kinds, (_, row) => log.text(row));
     for (const wanted of ['262151', 'ThreadId(3)', 'ab', 'invoked', '12345678']) {

@@ -16,7 +16,7 @@ function decodedLines(lines: readonly string[]): readonly string[] | undefined {
 }
 
 describe('an application’s lines with a level of INFO or lower', () => {
-  it('are not decoded for naming an HSM or a trouble', () => {
+  it('are not decoded just because they mention an HSM or a problem', () => {
     const errors = [`${time} ERROR shop.HsmSigner - no order`, 'the HSM is not available'];
     const quiet = [
       `${time} INFO [http-1] shop.HsmSigner - signed order7x`,
@@ -26,7 +26,7 @@ describe('an application’s lines with a level of INFO or lower', () => {
     assert.deepEqual(decodedLines([...quiet, ...errors]), errors);
   });
 
-  it('keep their errors, frames and masks @slow', () => {
+  it('are classified and masked as the decoder does it @slow', () => {
     const heads = [
       ...['WARN', 'ERROR', 'FATAL', 'SEVERE', 'CRIT', 'PANIC', '[emerg]', '[1 ERR]', '[1 FTL]'],
       ...['E0312', 'W0312', 'a.b.SomeException:', 'a.b.SomeError:', '\tat a.B.c(B.java:1)'],
@@ -63,7 +63,7 @@ describe('an application’s errors that name no HSM', () => {
     assert.deepEqual(decodedLines([...lines, error('no HSM')]), [error('no HSM')]);
   });
 
-  it('mean the same as if they were', () => {
+  it('are classified the same as if they were decoded', () => {
     const lines = [
       ...[...formClues, 'token', 'SDK', 'C_Sign', 'CKA_ID', 'a.b.IOError', 'a.b.IOError: x'],
       ...['at a.B.c(', '[a.so+0x1', 'Caused by: x', '---> x', '--- End of inner exc', 'INFO'],
@@ -87,7 +87,7 @@ describe('an application’s errors that name no HSM', () => {
     }
   });
 
-  it('keep their own words if the line below names it', () => {
+  it('keep their own message if the line below names an HSM', () => {
     const words = ['no order', 'no money'];
     const lines = words.flatMap((text) => [error(text), '   the HSM went quiet']);
     const filler = `${time} INFO waiting\n`.repeat(500);
@@ -99,7 +99,7 @@ describe('an application’s errors that name no HSM', () => {
     assert.match(samples.map(errorKey).join(), /no order.*no money/);
   });
 
-  it('keep the words of their exception if a frame names it', () => {
+  it('keep the message of their exception if a stack frame names the provider', () => {
     const lines = ['a.IOException: no order', 'a.IOException: no money'];
     const text = lines.map((line) => `${line}\n\tat com.cavium.Key.sign(Key.java:1)\n`).join('');
     const { failures } = atOnce(indexClientLog(`${time} INFO waiting\n`.repeat(500) + text));

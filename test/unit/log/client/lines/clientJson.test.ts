@@ -47,7 +47,7 @@ describe('a line of a client log as JSON', () => {
     });
   });
 
-  it('keeps to the published schema and its order, whatever the log holds', () => {
+  it('matches the published schema and its member order, whatever the log contains', () => {
     const validate = new Ajv({ allErrors: true }).compile(schema);
     const lines = [
       clientRecord(),

@@ -19,7 +19,7 @@ const records = fc.record({
 });
 
 describe('a line of a client log', () => {
-  it('gives back the parts that it was written from', () => {
+  it('is decoded into the parts that it was written from', () => {
     fc.assert(
       fc.property(records, (parts) => {
         const { time, ...others } = parts;
@@ -95,7 +95,7 @@ describe('a line of a client log', () => {
     assert.equal(decodeClientLine(clientRecord({ message })).key, '786450');
   });
 
-  it('of the daemon may have its message on the next line', () => {
+  it('may have its message on the next line if the daemon wrote it', () => {
     const head = '2019-02-03T04:05:06Z liquidSecurity ERR: print_node_ts_status:';
     const rest = '[create_object_min_nodes]Key: 77 failed to tombstone on node:2';
     for (const line of [decodeClientLine(head, rest), decodeClientLine(`${head} ${rest}`)]) {
@@ -107,7 +107,7 @@ describe('a line of a client log', () => {
     assert.equal(decodeClientLine(head, head).lines, 1);
   });
 
-  it('of the journal keeps the process that wrote it', () => {
+  it('keeps its process id if it comes from the journal', () => {
     const line = decodeClientLine('Feb  3 05:05:06 ip-10-0-0-9 systemd[1]: Started a service.');
     assert.equal(line.process, 1);
     assert.equal(line.kind, 'other');
@@ -152,7 +152,7 @@ describe('a code in a line', () => {
   const codes = (line: string) =>
     decodeClientLine(line).codes.map(({ set, code, name }) => `${set} ${code} ${name}`);
 
-  it('is that of PKCS #11 or of the HSM, by the words before it', () => {
+  it('is read as a PKCS #11 code or an HSM code, depending on the text before it', () => {
     const returned = clientRecord({ message: 'C_Sign failed, returning 0x000000B3' });
     assert.deepEqual(codes(returned), ['pkcs11 179 CKR_SESSION_HANDLE_INVALID']);
     const policy = 'hsm 179 This operation violates the current configured/FIPS policies';
@@ -161,7 +161,7 @@ describe('a code in a line', () => {
     }
   });
 
-  it('is decimal where the line has no 0x', () => {
+  it('is read as decimal if it has no 0x', () => {
     assert.deepEqual(codes("Cfm2LoginHSM returned 206  HSM Error: This user doesn't exist"), [
       "hsm 206 This user doesn't exist",
     ]);
@@ -170,7 +170,7 @@ describe('a code in a line', () => {
     ]);
   });
 
-  it('keeps the HSM’s own words if it is unknown', () => {
+  it('keeps the HSM’s own message if the code is unknown', () => {
     assert.deepEqual(codes('Cfm3Sign returned: 0x777 : HSM Error: Something new'), [
       'hsm 1911 Something new',
     ]);

@@ -106,7 +106,7 @@ describe('the time of an application’s line', () => {
     assert.deepEqual(timesIn(`2026-05-04 16:30:00 ${exception}\n${record}`), [time]);
   });
 
-  it('does not take a word that begins with Z for UTC', () => {
+  it('is not read as UTC just because the next word begins with Z', () => {
     const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
     assert.deepEqual(timesIn(`2026-05-04 16:30:00 Zeebe ${exception}\n${record}`), [time]);
   });
@@ -126,7 +126,7 @@ describe('the time of an application’s line', () => {
     assert.equal(readLineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, time);
   });
 
-  it('is in the last leap year on 29 February, and on the days around it', () => {
+  it('is placed in the last leap year if a log without years has 29 February', () => {
     const lines = ['Feb 28', 'Feb 29', 'Mar  1'].map((day) => `${day} 00:00:02 host a[1]: b`);
     const datesBelow = (head: string) =>
       lines.map((line) => {

@@ -109,21 +109,21 @@ const unknownErrors = {
   'an error about the client’s files': `${time} ERROR cannot read /opt/cloudhsm/etc/customerCA.crt`,
 };
 
-describe('the evidence of a client log', () => {
+describe('detecting a client log by its evidence of CloudHSM', () => {
   for (const [what, text] of Object.entries(foreignLogs)) {
-    it(`is missing in a log with ${what}, which the command line still reads`, async () => {
+    it(`rejects a log with ${what}, which the command line still reads`, async () => {
       const found = [await hasClientLogForm(text, true), await hasClientLogForm(text)];
       assert.deepEqual([found, looksLikeClientLog(text)], [[false, false], true]);
     });
   }
 
   for (const [what, text] of Object.entries(unknownErrors)) {
-    it(`is found in ${what}`, async () => {
+    it(`accepts ${what}`, async () => {
       assert.ok(await hasClientLogForm(text));
     });
   }
 
-  it('is missing in 8,000 errors with random request ids, and found once one has a PKCS #11 code', async () => {
+  it('rejects 8,000 errors with random request ids, and accepts them with one PKCS #11 error', async () => {
     const lines = Array.from({ length: 8000 }, (_, index) => {
       const id = createHash('sha512')
         .update(String(index))
@@ -136,20 +136,20 @@ describe('the evidence of a client log', () => {
   });
 });
 
-describe('the form of a client log', () => {
+describe('detecting a client log by its form', () => {
   for (const [what, text] of Object.entries(mentions)) {
-    it(`is missing in ${what}, which the command line still reads`, async () => {
+    it(`rejects ${what}, which the command line still reads`, async () => {
       assert.deepEqual([await hasClientLogForm(text), looksLikeClientLog(text)], [false, true]);
     });
   }
 
   for (const [what, text] of Object.entries(logs)) {
-    it(`is found in ${what}`, async () => {
+    it(`accepts ${what}`, async () => {
       assert.ok(await hasClientLogForm(text));
     });
   }
 
-  it('allows any number of sentences in a file that is named as a log, but needs some output', async () => {
+  it('allows any amount of prose in a file that is named as a log, but requires some program output', async () => {
     assert.ok(await hasClientLogForm(`${sentences}${exception}`, true));
     assert.ok(!(await hasClientLogForm(mentions['a changelog'], true)));
   });

@@ -13,7 +13,7 @@ describe('the failed logins of a client log', () => {
     assert.deepEqual(loginLines('started', application), [1]);
   });
 
-  it('are not counted twice if both logged them', () => {
+  it('are counted once if both the SDK and the application logged them', () => {
     const record = clientRecord({ message: 'C_Login failed, returning 0x000000A0' });
     assert.deepEqual(loginLines(record, application), [0]);
   });

@@ -373,12 +373,12 @@ function explained(line: string): string {
 
 describe('the explanation of a client log', () => {
   for (const [about, cases] of Object.entries(lines)) {
-    it(`says what each line about ${about} means`, () => {
+    it(`gives the meaning of each line about ${about}`, () => {
       for (const [line, words] of cases) assert.match(explained(line), words, line);
     });
   }
 
-  it('is tested for every message that is known', () => {
+  it('has a test case for every known message', () => {
     const titles = new Set(
       Object.values(lines)
         .flat()
@@ -390,7 +390,7 @@ describe('the explanation of a client log', () => {
     );
   });
 
-  it('gives a cause only for the calls that it is known for', () => {
+  it('gives a code’s cause only for the calls to which that cause applies', () => {
     for (const line of [
       returning('C_Encrypt', '07'),
       returning('C_Sign', '02'),
@@ -416,7 +416,7 @@ describe('the explanation of a client log', () => {
     }
   });
 
-  it('says that a failure is unknown, and nothing of other text', () => {
+  it('says that an unknown error’s meaning is not known, and is empty for other lines', () => {
     assert.match(explained(inRecord('Something new')), /meaning of this message is not known/);
     assert.equal(explained(inRecord('Something new', 'INFO')), '');
     assert.equal(explained('INFO the application has started'), '');

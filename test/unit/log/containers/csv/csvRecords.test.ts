@@ -84,7 +84,7 @@ describe('CSV that lost a closing quote', () => {
 
 describe('CSV with text above its header', () => {
   for (const { title, write } of recordForms.filter(({ container }) => container === 'csv')) {
-    it(`${title}: gives its events, and reports the text`, () => {
+    it(`${title}: yields its events, and reports the text as foreign`, () => {
       const events = sampleEvents(1, 4);
       const content = write(events) as string;
       for (const size of [Infinity, 30]) {
@@ -191,7 +191,7 @@ describe('a table edited by hand', () => {
     }
   });
 
-  it('gives every event an added column, so that none looks changed', () => {
+  it('has an added column copied to every event, so that no event looks altered', () => {
     const rows = Array.from({ length: 9 }, (_, at) => `0x${at},CN_LOGIN,${at === 4 ? 'Eva' : ''}`);
     const { records } = read('sequence,opcode,Comment', ...rows);
     assert.deepEqual(

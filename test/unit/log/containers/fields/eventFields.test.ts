@@ -20,7 +20,7 @@ const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, ma
 describe('flat JSON', () => {
   const isAudit = ({ message }: StoredEvent): boolean => message.startsWith('Time');
 
-  it('is read as the event that it was made from, unknown keys too', () => {
+  it('is read as the event that it was made from, including unknown keys', () => {
     const events = sampleEvents().filter(isAudit);
     for (const indent of [0, 2]) {
       const content = events
@@ -39,7 +39,7 @@ describe('flat JSON', () => {
     }
   });
 
-  it('is read as the events that it was made from, however it is written and cut @slow', () => {
+  it('is read as the events that it was made from, however it is formatted and chunked @slow', () => {
     const styles = fc.record({
       indent: fc.constantFrom(0, 1, 2),
       around: fc.constantFrom(['', '\n', ''], ['', '', ''], ['[', ', ', ']'], ['', '\n\n', '\n']),
@@ -67,7 +67,7 @@ describe('flat JSON', () => {
     );
   });
 
-  it('is one event for any object with two known keys, each of its members a line @slow', () => {
+  it('is read as one event, with a line for each member, if an object has two known keys @slow', () => {
     const key = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 12 }),
       fc.constantFrom(
@@ -154,7 +154,7 @@ function isAudit({ kind }: OwnLine): boolean {
   return kind === 'audit';
 }
 
-/** Flattens an object, joining names with `sign`. */
+/** Flattens an object, joining names with `separator`. */
 function joinedMembers(value: object, before: string, sign: string): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, own]: [string, unknown]) =>
@@ -165,7 +165,7 @@ function joinedMembers(value: object, before: string, sign: string): Record<stri
   );
 }
 
-describe('our own exports', () => {
+describe('this product’s own exports', () => {
   const written = sampleEvents().map(({ message, stream }) => {
     const kind = message.startsWith('{') ? 'certificate' : 'audit';
     const event = decodeEvent(message, { kind, start: 0, end: message.length });
@@ -185,7 +185,7 @@ describe('our own exports', () => {
     });
   }
 
-  it('give the same events again as JSON lines, in any order of their members', () => {
+  it('are read back as the same events from JSON lines, in any member order', () => {
     assert.deepEqual(readAgain(lines.join('\n')), lines);
     const reversed = lines.map((line) => {
       return JSON.stringify(
@@ -195,7 +195,7 @@ describe('our own exports', () => {
     assert.deepEqual(readAgain(reversed.join('\n')), lines);
   });
 
-  it('give the members that were picked of JSON lines', () => {
+  it('are read back from JSON lines of which only some members were kept', () => {
     const members = ['stream', 'time', 'opcode', 'response', 'user'];
     const picked = lines
       .map((line) => JSON.parse(line) as Record<string, unknown>)
@@ -211,7 +211,7 @@ describe('our own exports', () => {
     );
   });
 
-  it('give the same events if a tool has flattened their members with any separator @slow', () => {
+  it('are read back as the same events if a tool has flattened them with any separator @slow', () => {
     const audit = lines.filter((line) => line.includes('"kind":"audit"'));
     for (const sign of ['.', '_', ':', '/', ' ']) {
       const flat = audit.map((line) =>
@@ -282,7 +282,7 @@ describe('our own exports', () => {
     assert.ok(!record!.message.includes('Version No'));
   });
 
-  it('take a time from Logs Insights as UTC, but not one from a tool that shows local time', () => {
+  it('have a Logs Insights time read as UTC, but not the time of a tool that shows local time', () => {
     const timeOf = (name: string, time: string) =>
       readBytes(`${name},opcode\n"${time}",CN_LOGIN\n`).records[0]?.message.split('\n')[0];
     const time = '2026-03-12 03:12:07.140';
@@ -321,7 +321,7 @@ describe('our own exports', () => {
     );
   });
 
-  it('give the same events again as CSV, also as a spreadsheet saves it', () => {
+  it('are read back as the same events from CSV, also as a spreadsheet saves it', () => {
     const table = csvHeader() + written.map(({ csv }) => csv).join('');
     const semicolons = table.replace(/"(?:[^"]|"")*"|,/g, (part) => (part === ',' ? ';' : part));
     const titled = `Logins in March${';'.repeat(31)}\r\n${';'.repeat(31)}\r\n${semicolons}`;

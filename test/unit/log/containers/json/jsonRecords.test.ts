@@ -3,7 +3,7 @@ import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { subscriptionRecord } from '../../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
 
-describe('JSON that was cut inside of a message', () => {
+describe('JSON that is truncated inside a message', () => {
   it('counts no byte twice if the message contains other JSON', () => {
     const record = JSON.stringify({ timestamp: 1, message: '{"other":1}', ingestionTime: 2 });
     const cut = record.slice(0, -3);
@@ -35,7 +35,7 @@ describe('lines that grep took from a JSON response', () => {
     4,
   ).split('\n');
 
-  it('give their events, with or without context lines', () => {
+  it('yield their events, with or without context lines', () => {
     for (const [before, behind] of [
       [0, 0],
       [1, 0],
@@ -114,7 +114,7 @@ describe('damaged JSON', () => {
     }
   });
 
-  it('does not include plain text on lines of its own, which is reported as foreign', () => {
+  it('does not include plain text on separate lines, which is reported as foreign text', () => {
     for (const text of [
       '// exported 2026-03-12',
       '[2026-03-12] page 2',
@@ -156,7 +156,7 @@ describe('damaged JSON', () => {
 });
 
 describe('subscription records', () => {
-  it('of another type than DATA_MESSAGE are skipped and counted', () => {
+  it('are skipped and counted if their type is not DATA_MESSAGE', () => {
     const control =
       '{"messageType":"CONTROL_MESSAGE","owner":"CloudwatchLogs","logEvents":[{"id":"","timestamp":1,"message":"CWL CONTROL MESSAGE: Checking health of destination Firehose."}]}';
     const events = sampleEvents(1, 1).slice(0, 1);
@@ -193,7 +193,7 @@ describe('a message', () => {
     );
   });
 
-  it('that is JSON itself is unwrapped', () => {
+  it('is unwrapped if it is itself JSON', () => {
     const flat = JSON.stringify({
       opcode: 'CN_LOGIN (0xd)',
       sequence_number: '0x1',

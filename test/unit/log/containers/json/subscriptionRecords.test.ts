@@ -34,7 +34,7 @@ function read(text: string, sizes: readonly number[]): string {
   return JSON.stringify({ records, notes }, null, 1).replaceAll('0wner', 'owner');
 }
 
-/** Records of sound, changed, joined and split events, and of other messages. */
+/** Records of intact, changed, joined and split events, and of other messages. */
 function randomRecords(seed: number): readonly string[] {
   const random = seededRandom(seed);
   const sound = auditEvents(seed, mixedForms);
@@ -58,7 +58,7 @@ function randomRecords(seed: number): readonly string[] {
 }
 
 describe('the fast path for subscription records', () => {
-  it('takes the records and events of every layout, and leaves few to the general reader', () => {
+  it('handles records and events of every layout, and leaves few events to the general reader', () => {
     const source = auditEvents(5, mixedForms);
     const events = Array.from({ length: 300 }, () => source.next().value);
     const record = recordOf(events);
@@ -76,7 +76,7 @@ describe('the fast path for subscription records', () => {
   });
 
   for (let seed = 1; seed <= caseCount(12); seed++) {
-    it(`gives the events, places and notes of the general reader, damaged anywhere (${seed})`, () => {
+    it(`gives the same events, locations and notes as the general reader, with random damage (${seed})`, () => {
       const random = seededRandom(seed);
       const records = randomRecords(seed);
       const sizes = [1 << 16, 700, 99];
@@ -87,7 +87,7 @@ describe('the fast path for subscription records', () => {
       }
     });
 
-    it(`gives the events of the general reader inside Lambda events (${seed})`, () => {
+    it(`gives the same events as the general reader inside Lambda events (${seed})`, () => {
       const random = seededRandom(seed);
       const records = randomRecords(seed).map((one) =>
         random.chance(0.3) ? mutated(random, one) : one,

@@ -22,7 +22,7 @@ const messages = (content: string, sizes?: readonly number[]): readonly string[]
 
 describe('lines that a tool has changed', () => {
   for (const [what, write] of Object.entries(lineChanges)) {
-    it(`give the events as they are stored: ${what}`, () => {
+    it(`yield the original events: ${what}`, () => {
       const events = sampleEvents().filter(isAudit);
       const stored = events.map(({ message }) => message);
       const content = write(events);
@@ -131,7 +131,7 @@ describe('lines that a tool has changed', () => {
 });
 
 describe('a few prefixed lines before one of several megabytes', () => {
-  it('give their event', () => {
+  it('yield their event', () => {
     const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
     const event = `${time}\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)`;
     const { container, records } = readBytes(`${event.replace(/^/gm, '> ')}\n\n${'x'.repeat(5e6)}`);

@@ -10,7 +10,7 @@ const log = stored.map((message) => `${message}\n`).join('');
 
 describe('a log that a tool has coloured', () => {
   for (const [what, colour] of Object.entries(colourings)) {
-    it(`gives the events as they are stored: ${what}`, () => {
+    it(`yields the original events: ${what}`, () => {
       const text = colour(log);
       const whole = readBytes(text);
       assert.deepEqual(
@@ -22,7 +22,7 @@ describe('a log that a tool has coloured', () => {
     });
   }
 
-  it('is read in any form of JSON, and says where each event stands', () => {
+  it('is read in any JSON format, with the location of each event', () => {
     for (const { title, write } of recordForms.filter(
       ({ container, reread }) => container === 'json' && reread !== undefined,
     )) {

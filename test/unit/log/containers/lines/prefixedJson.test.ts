@@ -9,7 +9,7 @@ const stored = events.map(({ message }) => message);
 
 describe('JSON with a prefix on each line', () => {
   for (const [what, prefix] of Object.entries(linePrefixes)) {
-    it(`is read in any form, and says where each event stands: ${what}`, () => {
+    it(`is read in any format, with the location of each event: ${what}`, () => {
       for (const { title, write, reread } of recordForms) {
         const inside = write(events).toString();
         if (!/^[{[]/.test(inside) || reread === undefined) continue;

@@ -81,12 +81,16 @@ const forms: readonly Form[] = [
     };
     return `${JSON.stringify({ time, opcode, user, success: response?.success })}\n`;
   }),
-  exported('our CSV with a word for nothing, which may be a name', csvHeader(), (...event) => {
-    const line = formatCsvEvent(...event).replace(/,(?=[,\r])/g, ',NULL');
-    return (event[2].source?.line ?? 0) % 7 === 0
-      ? line.replace(/[^,]+(?=,CN_CRYPTO_USER)/, 'NULL')
-      : line;
-  }),
+  exported(
+    'our CSV with NULL for empty cells, which may also be a user name',
+    csvHeader(),
+    (...event) => {
+      const line = formatCsvEvent(...event).replace(/,(?=[,\r])/g, ',NULL');
+      return (event[2].source?.line ?? 0) % 7 === 0
+        ? line.replace(/[^,]+(?=,CN_CRYPTO_USER)/, 'NULL')
+        : line;
+    },
+  ),
   {
     title: 'JSON lines with a short number before the message',
     write: (events) =>
@@ -148,8 +152,8 @@ function storedEvents(seed: number): readonly StoredEvent[] {
 const isUnknown =
   /back to back|forwarder|success alone|Toolkit's|--output (yaml|table)|with a line end/;
 
-describe('records that are alike @slow', () => {
-  it('are indexed with the text, stream and place of each record, also once spilled', async () => {
+describe('records that are read with templates @slow', () => {
+  it('are indexed with the text, stream and location of each record, also after spilling to disk', async () => {
     const lines = storedEvents(21).map(({ stream, message }) =>
       JSON.stringify({ logStreamName: stream, message }),
     );
@@ -178,7 +182,7 @@ describe('records that are alike @slow', () => {
 
   const events = storedEvents(21);
   for (const [seed, { title, write }] of casesAmong(forms.entries())) {
-    it(`${title}: gives the same events and notes as each record alone, damaged anywhere`, () => {
+    it(`${title}: yields the same events and notes as without templates, also with random damage`, () => {
       const random = seededRandom(seed);
       const content = Buffer.from(write(events) as string);
       const { found, known } = read(content, true);

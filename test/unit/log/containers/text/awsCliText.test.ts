@@ -63,7 +63,7 @@ describe('output of the AWS command line', () => {
     assert.equal(readBytes(row).records[0]?.stream, 'hsm-abcdefghij2');
   });
 
-  it('takes no time or pointer in an unnamed column for the stream', () => {
+  it('does not mistake a time or a pointer in an unnamed column for the stream', () => {
     for (const other of [insightsTime, '08:57:16', '2026-03-02', '1772441836.082', pointer]) {
       const [record] = readBytes(JSON.stringify(Array(2).fill([other, message]))).records;
       assert.deepEqual([record?.message, record?.stream], [message, undefined], other);
@@ -114,7 +114,7 @@ describe('output of the AWS command line', () => {
     );
   });
 
-  it('is incomplete after a token without a label, but not after a heading', async () => {
+  it('is reported as incomplete if it has a bare next-page token, but not if it has a heading', async () => {
     const filtered = row.replace(message, `${timestamp}\thsm-abcdefghij2\t${message}`);
     const complain = async (line: string) =>
       (await runCommand(['audit', 'page'], { page: `${line}\n${filtered}` })).complaints;

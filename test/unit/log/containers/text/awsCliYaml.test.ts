@@ -22,7 +22,7 @@ describe('YAML of the AWS CLI', () => {
       2,
       'yaml',
     ],
-    'reports a cut between two rows': [cliYaml({ events }), 3, 'cut'],
+    'reports a truncation between two rows': [cliYaml({ events }), 3, 'cut'],
   };
   for (const [title, [text, count, damage]] of Object.entries(cases)) {
     it(title, () => {

@@ -13,7 +13,7 @@ describe('a log whose lines end with carriage returns alone', () => {
   };
 
   for (const { title, write } of [...recordForms, ...textForms]) {
-    it(`gives the events and places of one with line feeds: ${title}`, () => {
+    it(`yields the same events and locations as with line feeds: ${title}`, () => {
       const text = String(write(events)).replaceAll('\r\n', '\n');
       const bare = text.replaceAll('\n', '\r');
       assert.deepEqual(read(bare), read(text));

@@ -10,9 +10,13 @@ describe('a Logs Insights result as text', () => {
   const statistics = `STATISTICS\t2900.0\t${events.length}.0\t99.0\n`;
 
   for (const [title, text, expected] of [
-    ['is whole with its statistics', `CWLI\tComplete\n${rows}${statistics}`, []],
-    ['is whole if --query has left only its rows', rows, []],
-    ['is cut off if it has a status and no statistics', `CWLI\tComplete\n${rows}`, ['cut']],
+    ['is complete if it ends with its statistics', `CWLI\tComplete\n${rows}${statistics}`, []],
+    ['is complete if --query has left only its rows', rows, []],
+    [
+      'is reported as truncated if it has a status and no statistics',
+      `CWLI\tComplete\n${rows}`,
+      ['cut'],
+    ],
   ] as const) {
     it(title, () => {
       const { records, reading } = readBytes(text);
