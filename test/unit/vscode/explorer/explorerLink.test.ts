@@ -25,7 +25,7 @@ function opened(text: string): ExplorerLink {
 }
 
 describe('a link to an event', () => {
-  it('can be read by its receiver before a click', () => {
+  it('has a readable URL that shows where it leads', () => {
     assert.equal(
       writeLink(base, link),
       `${base}/explore?connection=prod&region=eu-west-1&logGroup=/aws/cloudhsm/cluster-abcdefghij2&search=user:admin+is:failed&event=1776451196070908+421+201457668`,
@@ -56,7 +56,7 @@ describe('a link to an event', () => {
       assert.throws(() => opened(written.replace(/(?<=files=)[^&]*/, title)), /damaged/);
   });
 
-  it('ignores whatever else it asks for', () => {
+  it('ignores unknown parameters such as an endpoint or a profile', () => {
     const more = '&live=on&endpoint=http://127.0.0.1:1&profile=admin&readAction=more';
     assert.deepEqual(opened(writeLink(base, link) + more), link);
   });

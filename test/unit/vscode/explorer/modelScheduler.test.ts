@@ -9,7 +9,7 @@ import { clientRecord } from '../../../fixtures/clientLines';
 import { busyDays, clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import { emptyExplorer, exploredCluster, linesOf } from '../../../fixtures/exploredCluster';
 
-describe("the work on an explorer's model", () => {
+describe('the scheduler of the explorer’s model', () => {
   const cluster = clusterStory();
   const logs = recordLogs(cluster.events).map(({ log, name }) => ({ log, name, origin: name }));
   const client = { name: 'app.log', log: atOnce(indexClientLog(clientRecord())) };
@@ -50,7 +50,7 @@ describe("the work on an explorer's model", () => {
     return { model, scheduler, update };
   }
 
-  it('answers a search between any two steps of explaining, which still comes to its end @slow', async () => {
+  it('answers a search between any two steps of the background analysis, which still finishes @slow', async () => {
     const typed = [''];
     const answered: string[] = [];
     const { model, scheduler, update } = stepwise(() => {
@@ -67,7 +67,7 @@ describe("the work on an explorer's model", () => {
     assert.deepEqual(model.overview.findings, findings);
   });
 
-  it('shows the top of a large table, and then finishes it unasked @slow', async () => {
+  it('shows the top of a large table first, and then builds the rest automatically @slow', async () => {
     const duringRests: unknown[] = [];
     const { model, scheduler, update } = stepwise(undefined, () => {
       duringRests.push(model.overview.hasMoreLines);
@@ -81,7 +81,7 @@ describe("the work on an explorer's model", () => {
     assert.deepEqual([duringRests.at(-1), model.overview.hasMoreLines], [true, false]);
   });
 
-  it('lets the counts reach the page before it explains', async () => {
+  it('sends the counts to the page before it starts the background analysis', async () => {
     let steps = 0;
     let goOn = (): void => undefined;
     const { update } = stepwise(
@@ -107,14 +107,14 @@ describe("the work on an explorer's model", () => {
     assert.deepEqual([errors.length, model.overview.search], [1, '4711']);
   });
 
-  it('takes client logs only every two seconds while files are read', async () => {
+  it('passes client logs to the model only every two seconds while files are being read', async () => {
     const { update } = stepwise();
     assert.equal(await update({ logs: [], clients: [client], isReading: true }), 1);
     assert.equal(await update({ clients: [client, client], now: 1999 }), 1);
     assert.equal(await update({ now: 2000 }), 2);
   });
 
-  it('takes the first events of files at once, then every two seconds, and the last ones at once', async () => {
+  it('passes on the first and the last events at once, and those in between every two seconds', async () => {
     const [first = 0, second = 0] = logs.map(({ log }) => log.length);
     const { update } = stepwise();
     await update({ logs: [], isReading: true });

@@ -16,7 +16,7 @@ describe("the messages to an explorer's page", () => {
     assert.deepEqual(posts, [['a', 'b', 'c'].map(say)]);
   });
 
-  it('do not wait for an answer that never comes', async () => {
+  it('are posted even if the next message, which they were waiting for, never comes', async () => {
     const posted = await new Promise((post) => new PageOutbox(post).sendWithNext(say('a')));
     assert.deepEqual(posted, [say('a')]);
   });

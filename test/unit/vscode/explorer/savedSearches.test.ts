@@ -13,7 +13,7 @@ describe('saved searches', () => {
     assert.deepEqual(offered(value, 'key ex'), ['opcode:CN_WRAP_KEY']);
   });
 
-  it('skip what is not a search', () => {
+  it('skip setting values that are not searches', () => {
     assert.deepEqual(offered({ a: 1, b: null, c: 'failed' }, ''), ['failed']);
     for (const value of [null, 'failed', ['failed']]) assert.deepEqual(offered(value, ''), []);
   });

@@ -17,12 +17,12 @@ describe('the delay before a growing file is reloaded', () => {
     assert.equal(reloadDelayMs([before], undefined, now), 6500);
   });
 
-  it('does not restart while the last read may still be running', () => {
+  it('is measured from the start of a later read that may still be running', () => {
     const longAgo = { since: now - 62_000, until: now - 60_000 };
     assert.equal(reloadDelayMs([longAgo], now - 500, now), 9500);
   });
 
-  it('goes by the view that takes longest', () => {
+  it('is based on the view that takes longest to read', () => {
     const quick = { since: now - 50, until: now };
     const slow = { since: now - 1000, until: now };
     assert.equal(reloadDelayMs([quick, slow], undefined, now), 4000);

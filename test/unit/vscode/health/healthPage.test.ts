@@ -11,7 +11,7 @@ function chart(made: HealthPage, metric: string) {
 }
 
 describe('the page of a health view', () => {
-  it('has every metric, its HSMs in the same order in each chart', () => {
+  it('has a chart for every metric, with the HSMs sorted by name', () => {
     const made = pageOf([sessionsOf('hsm-b', [[0, 1]]), sessionsOf('hsm-a', [[0, 2]])]);
     assert.equal(made.charts.length, 10);
     assert.deepEqual(made.hsms, ['hsm-a', 'hsm-b']);
@@ -51,7 +51,7 @@ describe('the page of a health view', () => {
     assert.deepEqual(pageOf([], { hsmType: 'hsm1.medium' }).footnotes, []);
   });
 
-  it('keeps such a chart if it has points, as after a migration from hsm1.medium', () => {
+  it('keeps the chart of an unpublished metric if it has points, as after a migration from hsm1.medium', () => {
     const before = { ...sessionsOf('hsm-a', [[0, 40]]), metric: 'HsmTemperature' } as const;
     const made = pageOf([before], { hsmType: 'hsm2m.medium' });
     assert.deepEqual(chart(made, 'HsmTemperature').series[0]?.values, [40]);
@@ -163,7 +163,7 @@ describe('the page of a health view', () => {
     assert.equal(alarms[0]?.condition, '> 5,000,000,000');
   });
 
-  it('says which alarms have no threshold among the values of the chart', () => {
+  it('says which alarms have no threshold line in the chart, and why', () => {
     const other = { ...sessionAlarm, compares: 'other' } as const;
     const alarms = [
       { ...other, name: 'band', threshold: undefined, expression: 'ANOMALY_DETECTION_BAND(m1, 2)' },
@@ -192,7 +192,7 @@ describe('the page of a health view', () => {
     );
   });
 
-  it('becomes CSV without its gaps and without formulas', () => {
+  it('is exported as CSV without its gaps and with formulas escaped', () => {
     const made = pageOf([
       sessionsOf('=cmd', [
         [0, 1],
@@ -205,7 +205,7 @@ describe('the page of a health view', () => {
     );
   });
 
-  it('runs in a document that allows one script and nothing else', () => {
+  it('has a content security policy that allows one script and nothing else', () => {
     const html = pageHtml('vscode-resource:/dist/health.js', 'abc', 'de"><script>');
     assert.match(html, /content="default-src 'none'; script-src 'nonce-abc'"/);
     assert.equal(html.match(/<script/g)?.length, 1);

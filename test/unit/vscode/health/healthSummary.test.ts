@@ -35,14 +35,14 @@ function lineOf(
 }
 
 describe('the summary of a cluster’s health', () => {
-  it('has a tick if all is read and fine, whatever a replaced HSM reported', () => {
+  it('shows a tick if everything was read and is healthy, ignoring a replaced HSM', () => {
     assert.equal(
       lineOf(metricsOf(...both, statusOf('hsm-old', 1)), [alarmIn('OK')], listed),
       'tick: 2 HSMs are healthy. No alarm is on.',
     );
   });
 
-  it('names an unhealthy HSM, and an alarm once and as text', () => {
+  it('names an unhealthy HSM, and names a firing alarm once, with invisible characters escaped', () => {
     const metrics = metricsOf(statusOf('hsm-a', 1), statusOf('hsm-b'));
     assert.equal(
       lineOf(metrics, [alarmIn('ALARM'), alarmIn('ALARM')], listed),
@@ -58,14 +58,14 @@ describe('the summary of a cluster’s health', () => {
     );
   });
 
-  it('does not take an old point for the present', () => {
+  it('reports no recent data for an HSM whose last point is old, instead of using that point', () => {
     assert.equal(
       lineOf(metricsOf(statusOf('hsm-a'), statusOf('hsm-b', 1, 5)), [], denied),
       'low: 1 HSM is healthy. No alarms are set up. No recent data from hsm-b. Not read: the list of HSMs.',
     );
   });
 
-  it('claims nothing about what was not read', () => {
+  it('lists what could not be read, and makes no claim about it', () => {
     assert.equal(
       lineOf(undefined, undefined, denied),
       'low: The health of the HSMs is unknown. Not read: the metrics, the alarms and the list of HSMs.',

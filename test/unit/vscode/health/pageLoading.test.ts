@@ -84,7 +84,7 @@ describe('the parts of a health page', () => {
     );
   });
 
-  it('say the same about now, however long the charted time is', async () => {
+  it('have the same summary of the current state, however long the charted range is', async () => {
     for (const denied of [[], ['facts']]) {
       const month = await load(denied, sampleNow - 30 * 24 * 60 * minute);
       assert.deepEqual(month.summary, (await load(denied)).summary);
@@ -92,7 +92,7 @@ describe('the parts of a health page', () => {
   });
 
   for (const name of ['metrics', 'alarms', 'facts']) {
-    it(`say that ${name} may not be read, and the others are there`, async () => {
+    it(`have a note if reading ${name} is denied, and include the other parts`, async () => {
       const { metrics, alarms, hsmType, notes, causes } = await load([name]);
       assert.deepEqual(notes, [`You may not do ${name}.`]);
       assert.equal(causes.length, 1);
@@ -102,7 +102,7 @@ describe('the parts of a health page', () => {
     });
   }
 
-  it('say that the times of alarms are computed where their history may not be read', async () => {
+  it('have a note that alarm times are computed if reading the alarm history is denied', async () => {
     const { alarms, alarmTimes, notes } = await load(['alarmTimes']);
     assert.equal(alarmTimes, undefined);
     assert.ok(alarms.length > 0);

@@ -102,7 +102,7 @@ describe('the timeline of a health view', () => {
     assert.deepEqual(events.sourcesWithin({ from: 10_000, to: 10_001 }).streams, []);
   });
 
-  it('leaves out what CloudTrail has of other clusters', async () => {
+  it('leaves out the CloudTrail events of other clusters', async () => {
     const record = (clusterId: string): string =>
       JSON.stringify({
         eventName: 'CreateHsm',
@@ -125,7 +125,7 @@ describe('the timeline of a health view', () => {
     );
   });
 
-  it('shows what a caller named as plain text', () => {
+  it('escapes invisible characters in a CloudTrail event name', () => {
     const event = parseTrailEvent({
       eventName: 'a\u202eb',
       eventSource: 'x',
@@ -134,7 +134,7 @@ describe('the timeline of a health view', () => {
     assert.deepEqual(buildTimelineEvents([], [event]).timeline.kinds, ['a\\u202eb']);
   });
 
-  it('has room for as many names as there are events @slow', () => {
+  it('keeps 70,000 distinct event names apart @slow', () => {
     const count = 70_000;
     const call = parseTrailEvent({ eventName: 'Call', eventSource: 'x' });
     const events = Array.from({ length: count }, (_, index) => ({

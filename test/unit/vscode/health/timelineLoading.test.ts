@@ -66,7 +66,7 @@ describe('the events of a timeline', () => {
     ]);
   });
 
-  it('say which CloudTrail calls are missing when later requests are throttled', async () => {
+  it('come with a note on the missing CloudTrail calls if later requests are throttled', async () => {
     const throttled: Partial<HealthSource> = {
       // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
       async *trail({ name } = {}) {

@@ -61,7 +61,7 @@ describe('running queries', () => {
     await Promise.all(ended);
   });
 
-  it('are forgotten once they have failed', async () => {
+  it('are no longer tracked once they have failed, so stop() does not abort them', async () => {
     const runs = new QueryRuns();
     let given: AbortSignal | undefined;
     const failing = (signal: AbortSignal) => {

@@ -25,7 +25,7 @@ describe('reading to the start of a stream', () => {
     assert.equal(await readToStart(streamOf(99), dayOf(0, 'Denied.'), ignored), 'firstDay');
   });
 
-  it('keeps what came before a failure', async () => {
+  it('reports the events that were loaded before a failure, and then rejects', async () => {
     let times = 0;
     const read = readToStart(streamOf(2, new Error('cancelled')), dayOf(5), () => (times += 1));
     await assert.rejects(read, /cancelled/);

@@ -46,7 +46,7 @@ describe('a time range of a stream', () => {
     );
   };
 
-  it('is read whole, and not asked for again by the next window', async () => {
+  it('is read completely, and is not requested again by the next window', async () => {
     const source = new MemorySource(events(100), 7);
     const fetched = rangeOf(source);
     await fetched.load();
@@ -142,7 +142,7 @@ describe('a time range of a stream', () => {
     await assert.rejects(fetched.fetchAgain(part), /more than one document holds/);
   });
 
-  it('fails with the reason when nothing of it can be read', async () => {
+  it('fails with the reason if none of it can be read', async () => {
     const source = new MemorySource(events(100), 7);
     source.beforePage = () => {
       throw new HumanError('You may not read this.');

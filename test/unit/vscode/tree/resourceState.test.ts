@@ -46,7 +46,7 @@ describe('whether a cluster and its HSMs exist', () => {
     assert.deepEqual(standings(day, [other], monitoring), ['unknown', 'unknown']);
   });
 
-  it('is certain for an HSM after a recent event, whatever CloudHSM lists', () => {
+  it('is “exists” for an HSM with a recent event, whatever CloudHSM lists', () => {
     assert.deepEqual(standings(1000, [other]), ['unlisted', 'exists']);
     assert.deepEqual(standings(1000, [{ ...other, id: cluster.name }]), ['exists', 'exists']);
   });

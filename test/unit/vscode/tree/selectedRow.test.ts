@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { waitForSelectedRow } from '../../../../src/vscode/tree/selectedRow';
 
-describe('the row that was clicked', () => {
-  it('is waited for while it is being redrawn', async () => {
+describe('the selected row of the tree', () => {
+  it('is returned once the tree has a selection again after a redraw', async () => {
     const view = { selection: [] as string[] };
     const row = waitForSelectedRow(view);
     view.selection = ['cluster'];

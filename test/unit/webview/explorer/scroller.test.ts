@@ -11,7 +11,7 @@ function scrollerOf(lines: number, height = 440): Scroller {
 }
 
 describe('the scrolling of a table', () => {
-  it('shows the last line at the end of the track, however many there are', () => {
+  it('shows the last line at the end of the scroll bar, however many lines there are', () => {
     for (const lines of [0, 1, 20, 21, 400_000, 3_200_000]) {
       const scroller = scrollerOf(lines);
       scroller.moveToTrack(scroller.track);
@@ -20,7 +20,7 @@ describe('the scrolling of a table', () => {
     }
   });
 
-  it('moves by single pixels where the track is shorter than the table', () => {
+  it('moves by single pixels even if the scroll track is shorter than the table', () => {
     const scroller = scrollerOf(3_200_000);
     scroller.moveTo(1_000_000 * lineHeight);
     scroller.moveBy(3);

@@ -52,7 +52,7 @@ describe('the bins of a timeline', () => {
     );
   });
 
-  it('find the event of a lane that is nearest to a place, within reach', () => {
+  it('find the event of a lane that is nearest to a time, within a maximum distance', () => {
     fc.assert(
       fc.property(
         timelines,
@@ -73,8 +73,8 @@ describe('the bins of a timeline', () => {
   });
 });
 
-describe('the shown part of a timeline', () => {
-  it('never leaves the whole, and keeps the place under the mouse', () => {
+describe('the zoomed range of a timeline', () => {
+  it('stays within the full range, and keeps the time under the pointer in place', () => {
     const whole = { from: 0, to: 1e9 };
     fc.assert(
       fc.property(
@@ -96,7 +96,7 @@ describe('the shown part of a timeline', () => {
   });
 });
 
-describe('the words of the page', () => {
+describe('the chart helpers of the health page', () => {
   const words = { healthy: 'healthy', unhealthy: 'unhealthy' };
   it('format a value according to its unit', () => {
     assert.equal(formatChartValue('yes or no', 1, words), 'unhealthy');

@@ -36,7 +36,7 @@ describe('the scale of a timeline', () => {
 });
 
 describe('the ticks of a narrow chart', () => {
-  it('are as many as have room for their dates', () => {
+  it('are limited to as many as there is room to label', () => {
     const range = { from: Date.UTC(2026, 8, 1, 12), to: Date.UTC(2026, 9, 1, 12) };
     const clock = new TimeFormatter({ now: () => range.to, locale: 'en' });
     assert.deepEqual(

@@ -9,7 +9,7 @@ const own = ruleFor('invalid.response');
 describe('a user’s token colours', () => {
   for (const [what, setting, expected] of [
     ['a rule for the scope', own, true],
-    ['a rule for all that is invalid', ruleFor('invalid'), true],
+    ['a rule for the whole “invalid” scope', ruleFor('invalid'), true],
     ['a list of scopes', ruleFor(['comment', 'string, invalid.response.text']), true],
     ['a rule within our language', ruleFor('source.cloudhsm-audit invalid'), true],
     ['a rule within another language', ruleFor('source.js invalid'), false],
@@ -18,10 +18,10 @@ describe('a user’s token colours', () => {
     ['a font style alone', ruleFor('invalid', { fontStyle: 'italic' }), false],
     ['the semantic token', { rules: { cloudhsmFailure: '#00f' } }, true],
     ['a rule for this theme', { '[Monokai][One Dark Pro]': own }, true],
-    ['a rule for themes with a word', { '[*Dark*]': own }, true],
+    ['a rule for themes that match a wildcard', { '[*Dark*]': own }, true],
     ['a rule for other themes', { '[One Dark]': own, '[*Light]': own }, false],
     ['values of the wrong type', { textMateRules: [null, 7], '[*]': null, rules: 1 }, false],
-    ['no object', null, false],
+    ['a setting that is not an object', null, false],
   ] as const) {
     it(`${expected ? 'colour' : 'do not colour'} failures with ${what}`, () => {
       assert.equal(coloursFailures(setting, 'One Dark Pro'), expected);

@@ -31,7 +31,7 @@ class Edited {
   }
 }
 
-/** Documents whose readings pause after every step; each pause calls `meanwhile` with its number. */
+/** Documents whose reads pause after every step; each pause calls `onPause` with its number. */
 function documentsOf(meanwhile: (pause: number) => void = () => undefined): AuditDocuments {
   let pauses = 0;
   const slicing = {
@@ -118,7 +118,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(documents.readSync(edited.document).length, 8000);
   });
 
-  it('has the record of its newest text after an edit', async () => {
+  it('has a cluster record that reflects its text after an edit', async () => {
     const [first, second] = clusterStory().hsms[0]?.events.reduce(
       ([one, other], event, at) =>
         at < 60 ? [`${one}${event.text}\n\n`, other] : [one, `${other}${event.text}\n\n`],
