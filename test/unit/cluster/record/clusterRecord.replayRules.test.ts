@@ -153,7 +153,7 @@ describe('the replay of a cluster', () => {
     );
   });
 
-  it('ends only those logins that a restarting HSM executes, not their copies elsewhere', () => {
+  it('ends the logins that a restarting HSM executes, and keeps those that were only copied to it', () => {
     const { cluster, hsms } = threeHsms();
     const admin = cluster.connect(hsms[0]).logIn('admin');
     cluster.connect(hsms[1]).logIn('payments_app');

@@ -35,7 +35,7 @@ describe('a file in an unsupported format', () => {
     });
   }
 
-  it('is not detected because a user name looks like a column header', () => {
+  it('is not detected just because a user name looks like a column header', () => {
     const named = `${message}\nUser Name : MemberId,SequenceNo`;
     assert.equal(readBytes(`${named}\n`).records.length, 1);
     assert.equal(readBytes(JSON.stringify({ timestamp: 1, message: named })).records.length, 1);

@@ -42,7 +42,7 @@ describe('the text of a stream', () => {
     assert.deepEqual(shown(text), ['at 10', 'at 20', 'at 30', 'at 50']);
   });
 
-  it('polls from just after its first millisecond, which an older page may also have events in', () => {
+  it('polls from just after its first millisecond, because an older page may share that millisecond', () => {
     const text = new StreamText();
     text.addOlder(events(10, 20), false);
     assert.equal(text.newerFrom, 11);

@@ -9,7 +9,7 @@ describe('a desktop’s log', () => {
     String.raw`systemd[9]: app-gnome-gnome\x2dkeyring\x2dpkcs11-17.scope: Failed with result 'resources'.`,
     'systemd[1]: systemd 252 running in system mode (+PAM +P11KIT)\nerror: no network',
   ])
-    it(`is not taken for a client log because of ${JSON.stringify(line)}`, () => {
+    it(`is not taken for a client log just because of ${JSON.stringify(line)}`, () => {
       assert.equal(looksLikeClientLog(line), false);
       assert.equal(looksLikeClientLog(`${line}\napp: ERROR cannot open the pkcs11 token`), true);
     });

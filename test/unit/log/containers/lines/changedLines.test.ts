@@ -91,7 +91,7 @@ describe('lines that a tool has changed', () => {
     );
   });
 
-  it('are not detected because of an unknown label after the longest lines', () => {
+  it('are not detected just because of an unknown label after the longest lines', () => {
     const own = messageLines(sampleEvents().filter(isAudit)).map((line) => `${line}\n`);
     const longest = `User Name : ${'x'.repeat(60)}\n`;
     for (const [before, behind] of [

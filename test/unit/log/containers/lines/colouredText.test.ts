@@ -52,7 +52,7 @@ describe('a log that a tool has coloured', () => {
     assert.match(reading.foreign[0]?.text ?? '', /^\u001b\[01;31m/); // oxlint-disable-line no-control-regex -- such
   });
 
-  it('is not detected because of colour codes in a user name', () => {
+  it('is not detected just because of colour codes in a user name', () => {
     const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
     for (const typed of [grepMatch(name), `\u001b[31m${name}x\u001b[0m`]) {
       const { container, records } = readBytes(log.replace(name, typed) + log);

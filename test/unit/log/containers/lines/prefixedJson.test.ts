@@ -46,7 +46,7 @@ describe('JSON with a prefix on each line', () => {
     );
   });
 
-  it('is not detected because of JSON in a user name', () => {
+  it('is not detected just because of JSON in a user name', () => {
     const name = JSON.stringify({ timestamp: 1, message: stored[0] });
     const text = stored.filter((message) => message.includes('User Name')).join('\n\n');
     const { container } = readBytes(text.replace(/(?<=User Name\s*: ).+/, name));

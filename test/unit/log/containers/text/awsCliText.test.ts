@@ -126,7 +126,7 @@ describe('output of the AWS command line', () => {
       assert.match(await complain(heading), /^.*is not an audit event.*\n$/);
   });
 
-  it('is not detected because of tabs in a user name', () => {
+  it('is not detected just because of tabs in a user name', () => {
     for (const word of ['hsm-abcdefghij2', '1773285127140']) {
       const named = message.replace(
         /$/,
