@@ -16,7 +16,7 @@ describe('the extension', () => {
     assert.equal((await activated()).isActive, true);
   });
 
-  it('loads neither the AWS SDK nor the sample nor the decoder to activate, or for other people’s files', async () => {
+  it('does not load the AWS SDK, the sample or the decoder on activation or for unrelated files', async () => {
     const dist = path.join((await activated()).extensionPath, 'dist');
     for (const name of ['a.json', 'a.csv', 'a.md']) {
       const { uri } = await opened(

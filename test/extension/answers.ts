@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 
-/** Answers in the place of a person until `stopAnswering`. */
+/** Replaces a prompt of `vscode.window` with a function that answers it, until `restorePrompts`. */
 export function answer(name: keyof typeof vscode.window, by: (...given: never[]) => unknown): void {
   const { [name]: own } = vscode.window;
   const set = (value: unknown): void => void Object.assign(vscode.window, { [name]: value });
@@ -11,6 +11,6 @@ export function answer(name: keyof typeof vscode.window, by: (...given: never[])
 const undo: (() => void)[] = [];
 
 export function stopAnswering(): void {
-  // The last first: a function may have been answered for twice.
+  // In reverse order, because a prompt may have been replaced twice.
   for (const one of undo.splice(0).reverse()) one();
 }

@@ -90,7 +90,7 @@ describe('logs that are shared with assistants', () => {
     }
   });
 
-  it('are copied under the key that the chosen editor reads', async () => {
+  it('are copied as an mcp.json entry under the key that the chosen editor expects', async () => {
     const name = 'registerMcpServerDefinitionProvider';
     const own: unknown = Reflect.get(vscode.lm, name);
     Reflect.set(vscode.lm, name, undefined);
@@ -114,7 +114,7 @@ describe('logs that are shared with assistants', () => {
     }
   });
 
-  it('are known to VS Code only while they are shared', async function () {
+  it('are listed as MCP servers in VS Code only while they are shared', async function () {
     if (!canRegisterServers()) skip(this, 'this VS Code has no API for MCP servers');
     let provider!: { provideMcpServerDefinitions(): Promise<readonly ServerLaunch[]> };
     const name = 'registerMcpServerDefinitionProvider';
@@ -132,7 +132,7 @@ describe('logs that are shared with assistants', () => {
     assert.deepEqual(await servers(), []);
   });
 
-  it('are left to mcp.json in editors that only pretend to register a server', () => {
+  it('need mcp.json in Cursor, Kiro and Windsurf, which ignore registered servers', () => {
     for (const scheme of ['cursor', 'kiro', 'windsurf'])
       assert.equal(usesRegisteredServers(scheme), false, scheme);
     for (const scheme of ['vscode', 'vscode-insiders', vscode.env.uriScheme])

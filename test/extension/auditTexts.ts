@@ -24,7 +24,7 @@ const login: EventFacts = {
   },
 };
 
-/** The text of a login that succeeded, or of what a test makes of it. */
+/** The text of an event: a successful login, unless `facts` says otherwise. */
 export function auditText(facts: Partial<EventFacts> = {}, form: EventForm = classicForm): string {
   return eventText({ ...login, ...facts }, form);
 }
@@ -42,12 +42,12 @@ export function loginOf(name: string, facts: Partial<EventFacts> = {}): string {
   });
 }
 
-/** A log of events: a blank line behind each. */
+/** A log of these events, with a blank line after each. */
 export function auditLog(...events: readonly string[]): string {
   return events.map((event) => `${event}\n\n`).join('');
 }
 
-/** User names that somebody with bad intent types at a login prompt. */
+/** User names that an attacker might type at a login prompt. */
 export const hostileNames: readonly string[] = [
   '[x](command:workbench.action.quit)',
   '<img src=x onerror=alert(1)>',

@@ -6,7 +6,7 @@ import { activated, file, resetSettings, set, until } from './openDocuments';
 
 const hostile = [{ name: 'planted', region: 'us-east-1', endpoint: 'http://127.0.0.1:1' }];
 
-describe('the setting of the connections', () => {
+describe('the cloudhsm.connections setting', () => {
   let written: vscode.Uri | undefined;
 
   afterEach(async () => {
@@ -23,7 +23,7 @@ describe('the setting of the connections', () => {
       '.vscode/settings.json',
       JSON.stringify({ 'cloudhsm.connections': hostile, 'cloudhsm.inlayHints': 'on' }),
     );
-    // Another setting of the same file says when the file has been read.
+    // A second setting in the same file shows when the file has been read.
     await until('the settings of the workspace are read', () => {
       const settings = vscode.workspace.getConfiguration('cloudhsm');
       return settings.inspect('inlayHints')?.workspaceValue === 'on';

@@ -5,8 +5,8 @@ import { waitMs } from '../host/timeouts';
 type Row = vscode.QuickPickItem;
 
 /**
- * A quick pick without a window, and what a person would do in it. As in VS Code the window learns of
- * changes later, takes all ticks away when rows change, and says by their places which are ticked.
+ * A fake quick pick, with methods for what a user does in it. As in VS Code, changes reach the window
+ * asynchronously, new rows clear all ticks, and the window reports ticked rows by their index.
  */
 export class FakePick {
   activeItems: readonly Row[] = [];
@@ -45,18 +45,18 @@ export class FakePick {
   }
 
   show(): void {
-    // there is nothing to be seen
+    // There is no window to show.
   }
 
   dispose(): void {
-    // nor to be let go of
+    // There is nothing to release.
   }
 
   hide(): void {
     this.hides.fire();
   }
 
-  /** Types a text into the box, in the place of what is there, and waits for the rows. */
+  /** Replaces the text in the box, and waits for the rows to update. */
   async type(value: string): Promise<void> {
     this.typeFast(value);
     await this.settled();
@@ -71,7 +71,7 @@ export class FakePick {
     this.accepts.fire();
   }
 
-  /** Ticks the row with a label, or takes its tick away. */
+  /** Toggles the tick of the row with this label. */
   tick(label: string): void {
     const place = this.shownRows.findIndex((row) => row.label === label);
     assert.notEqual(place, -1, `${label} is none of ${this.labels().join()}`);
@@ -90,12 +90,12 @@ export class FakePick {
     return this.ticks.map((place) => this.shownRows[place]!.label);
   }
 
-  /** Of a row how many events it says that there are; undefined where there is no such row. */
+  /** The event count in a row's description, or undefined if there is no such row. */
   count(label: string): string | undefined {
     return this.shownRows.find((row) => row.label === label)?.description?.split(' · ')[0];
   }
 
-  /** Waits until the window has been told all, and nothing came of it. */
+  /** Waits until all pending updates are applied and have caused no further ones. */
   async settled(): Promise<void> {
     const deadline = Date.now() + waitMs;
     for (let quiet = 0; quiet < 3; quiet++) {

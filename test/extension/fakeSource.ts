@@ -2,7 +2,7 @@ import type { EventPage, LogSource } from '../../src/sources/model/logSource';
 import type { ListPage } from '../../src/sources/model/listPage';
 import type { Cluster, LogStream } from '../../src/sources/model/logGroup';
 
-/** A source in memory that says what it was asked for. */
+/** An in-memory source that records its requests. */
 export class FakeSource implements LogSource {
   /** `clusters 0`, `streams cluster-a 1`: the list and its page. */
   readonly asked: string[] = [];

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { mochaRun } from '../host/mochaRun';
 
-/** On a busy machine the window and the extension host may be out of step; a second try is told. */
+/** On a busy machine the window and the extension host may be out of step. Each retry is logged. */
 const retries = 1;
 
 /** VS Code calls this inside the extension host. */

@@ -16,7 +16,7 @@ export async function activated(): Promise<vscode.Extension<unknown>> {
   return extension;
 }
 
-/** Activates the extension and waits until it offers what the first audit log makes it load. */
+/** Activates the extension and waits for the language features, which the first audit log loads. */
 export async function languageReady(): Promise<void> {
   await activated();
   const { uri } = await vscode.workspace.openTextDocument({
@@ -33,14 +33,14 @@ export async function languageReady(): Promise<void> {
   });
 }
 
-/** Writes a file into the workspace folder, which goes when the run ends. */
+/** Writes a file into the workspace folder, which is deleted when the run ends. */
 export async function file(name: string, content: string | Uint8Array): Promise<vscode.Uri> {
   const folder = vscode.workspace.workspaceFolders?.[0];
   assert.ok(folder, 'no workspace folder is open');
   assert.ok(isPortablePath(name), `Windows does not allow the file name ${name}`);
   const full = path.join(folder.uri.fsPath, name);
   await mkdir(path.dirname(full), { recursive: true });
-  // Moved into place whole: where it is open already, VS Code may read it when it is emptied, and leave it at that.
+  // Write, then rename: VS Code could read an open file while it is empty, and not read it again.
   await writeFile(`${full}.new`, content);
   await rename(`${full}.new`, full);
   return vscode.Uri.joinPath(folder.uri, name);
@@ -59,12 +59,12 @@ export function isOpen(uri: vscode.Uri): boolean {
   return vscode.workspace.textDocuments.some((one) => one.uri.toString() === uri.toString());
 }
 
-/** Opens a log as a person does, then its decoded view, and closes its text: it is open decoded only. */
+/** Opens a log and its decoded view, then closes the raw text so that only the decoded view is open. */
 export async function openedDecodedOnly(name: string, content: string): Promise<vscode.Uri> {
-  // Beside the workspace folder: VS Code tells late of a file that was written in it, and the view would have the text
-  // opened again.
+  // Outside the workspace folder: VS Code reports changes in it late, which would make the view open the raw text
+  // again.
   const uri = await file(path.join('..', 'decoded-only', name), content);
-  // VS Code keeps for minutes what an extension asks it to open, as a decoded view does of a closed text.
+  // Avoid openTextDocument, which holds a document for minutes.
   await vscode.commands.executeCommand('vscode.open', uri, { preview: false });
   await vscode.commands.executeCommand('vscode.open', decodedUri(uri), { preview: false });
   const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
@@ -96,8 +96,8 @@ export async function showLine(
 }
 
 /**
- * Waits until the window has answered all that was asked of it: it says every change of a selection
- * back, and an old one would undo a newer one here.
+ * Waits until the window has handled all earlier requests. It echoes every selection change back to the
+ * extension host, where a late echo would undo a newer selection.
  */
 export async function settled(): Promise<void> {
   await vscode.commands.executeCommand('setContext', 'cloudhsm.test.settled', true);
@@ -108,7 +108,7 @@ export async function closeEditors(): Promise<void> {
 }
 
 /**
- * Makes plain text of large logs. VS Code keeps for minutes what an extension has opened, and they
+ * Switches large logs to plain text. VS Code holds documents that an extension opened for minutes, and they
  * would be audited again whenever a later test changes a setting or the rules.
  */
 export async function forgetLargeLogs(): Promise<void> {
@@ -118,7 +118,7 @@ export async function forgetLargeLogs(): Promise<void> {
   }
 }
 
-/** Sets a setting of the user for one test or hook; `resetSettings` undoes it. */
+/** Changes a user setting until `resetSettings` is called. */
 export async function set(key: string, value: unknown): Promise<void> {
   changed.add(key);
   await vscode.workspace.getConfiguration().update(key, value, vscode.ConfigurationTarget.Global);

@@ -47,7 +47,7 @@ describe('a proxy that is set in VS Code', () => {
     });
   }
 
-  it('is asked for a tunnel to AWS', async () => {
+  it('receives a CONNECT request for the HTTPS endpoint of AWS', async () => {
     await set('http.proxy', proxy.url);
     await assert.rejects(open({}));
     assert.equal(proxy.asked[0], 'CONNECT logs.eu-central-1.amazonaws.com:443');

@@ -119,7 +119,7 @@ describe('what version 0.1.0 stored', () => {
     }
   });
 
-  it('leads from each tab to the explorer with the same filter and time', async () => {
+  it('opens each tab in the explorer with the same filter and time range', async () => {
     const [cluster, log] = ['cluster-abcdefghij2', `${place.stream}.hsmaudit`];
     for (const [name, explored, search] of [
       ['stream', place.stream, ''],
@@ -170,7 +170,7 @@ describe('what version 0.1.0 stored', () => {
     );
   });
 
-  it('finds its commands, keys and settings', async () => {
+  it('still has all its commands, key bindings and settings', async () => {
     const { contributes } = (await activated()).packageJSON as {
       contributes: {
         keybindings: { key: string; command: string }[];
@@ -188,7 +188,7 @@ describe('what version 0.1.0 stored', () => {
     );
   });
 
-  it('goes on with its tail as filtered text, by polling', async () => {
+  it('resumes its tail as filtered text, by polling instead of Live Tail', async () => {
     const endpoint = await startEndpoint();
     const send = (name: string, sequence: number): void => {
       const timestamp = Date.now();

@@ -10,12 +10,12 @@ export interface SampleEndpoint {
   readonly streams: readonly StoredStream[];
 }
 
-/** The connection to it that the settings have. */
+/** The name of the connection to that endpoint in the settings. */
 export const sampleConnection = 'local';
 
 /**
- * Registers hooks that serve the sample while the tests of a suite run, each without faults and with no
- * editor left over. @returns what gives it inside of hooks and tests
+ * Registers hooks that serve the sample during a suite, and clear faults and editors after each test.
+ * @returns a getter for use in hooks and tests
  */
 export function useSampleEndpoint(
   options?: Parameters<typeof startEndpoint>[0],

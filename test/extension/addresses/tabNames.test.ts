@@ -12,7 +12,7 @@ describe('the names in the address of a tab', () => {
   const range = { from: Date.UTC(2026, 2, 12), to: Date.UTC(2026, 2, 13) };
   const restored = (uri: vscode.Uri): vscode.Uri => vscode.Uri.parse(uri.toString());
 
-  it('read as they are written', () => {
+  it('stay readable, without percent-encoding', () => {
     for (const connection of ['local endpoint', 'default@eu-west-1', 'Zürich #2']) {
       assert.equal(clusterUri(connection, logGroup).path, `/${connection}/cluster-a`);
       const { path } = streamUri({ connection, logGroup, stream: 'my hsm' });

@@ -21,7 +21,7 @@ const configuration = `{
 describe('the configuration of a client', () => {
   const served = useSampleEndpoint();
 
-  it('warns of a log that cannot be written and, on request, of an address that is no HSM', async () => {
+  it('warns of an unwritable log file and, on request, of an address that no HSM has', async () => {
     await fillWithHealth(served().endpoint, new SampleSource(), 1);
     const servers = [{ hostname: '10.0.1.17' }, { hostname: '10.0.9.9' }];
     const text = JSON.stringify({
@@ -46,7 +46,7 @@ describe('the configuration of a client', () => {
     );
   });
 
-  it('is JSON, with its members explained and a warning for what causes trouble', async () => {
+  it('opens as JSON, with hovers on its members and warnings for risky settings', async () => {
     const document = await opened('client/cloudhsm-pkcs11.cfg', configuration);
     assert.equal(document.languageId, 'json');
     // VS Code checks only the JSON that a tab shows.

@@ -27,28 +27,28 @@ function problemsOf({ uri }: vscode.TextDocument): readonly string[] {
   return vscode.languages.getDiagnostics(uri).map(({ message }) => message.split('\n')[0] ?? '');
 }
 
-describe('a log of the client', () => {
+describe('a client log', () => {
   before(activated);
   afterEach(async () => {
     await resetSettings();
     await closeEditors();
   });
 
-  it('is known by its content, whatever its name, and among the lines of an application', async () => {
+  it('is detected by its content under any file name, even among an application’s own lines', async () => {
     await openedLog('cloudhsm-pkcs11.log');
     await openedLog('cloudhsm-pkcs11.log.2026-03-12');
     await openedLog('app.txt', `${'INFO a line of the application\n'.repeat(300)}${log}`);
     await openedLog('daemon.log', '2019-02-03T04:05:06Z liquidSecurity INF: x: Ready !');
   });
 
-  it('is known by a failure of the application, if the file speaks of an HSM', async () => {
+  it('is detected by an application’s PKCS #11 error, but not by an unrelated error', async () => {
     const other = await opened('client/api.log', '{\n  "error_code": 1,\n  "data": "No stock"\n}');
     const document = await openedLog('go.log', 'sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID');
     await until('the failure is listed', () => problemsOf(document).length === 1);
     assert.equal(other.languageId, 'log');
   });
 
-  it('keeps the language of its file where the setting turns detection off', async () => {
+  it('keeps its file’s language when detection is turned off', async () => {
     await set('cloudhsm.detectLogFiles', false);
     const document = await opened('client/off.log', log);
     const other = await opened('client/on.hsmclient', log);
@@ -56,7 +56,7 @@ describe('a log of the client', () => {
     assert.equal(document.languageId, 'log');
   });
 
-  it('has a hover that explains a call that failed by the error above it', async () => {
+  it('explains a failed call on hover, using the error on the line above', async () => {
     const document = await openedLog('hover.log');
     await until('there is a hover', async () => {
       return (await hoverAt(document, new vscode.Position(1, 3))) !== undefined;
@@ -80,14 +80,14 @@ describe('a log of the client', () => {
     assert.doesNotMatch(words, /key list/);
   });
 
-  it('has the same hover in CloudWatch JSON on one line', async () => {
+  it('shows the same hover inside single-line CloudWatch JSON', async () => {
     const events = log.split('\n').map((message) => ({ timestamp: 1, message }));
     const document = await openedLog('lambda.log', JSON.stringify({ events }));
     const { words } = await hoverOn(document, 'returning 0x00000006');
     assert.match(words, /fewer than two HSMs.*CKR_FUNCTION_FAILED/s);
   });
 
-  it('lists each failure once, in the outline and among the problems', async () => {
+  it('lists each failure once, in the outline and in Problems', async () => {
     const expected = [`C_SignInit: ${cause}`, '10.0.1.10: connecting since 03:12, 7 attempts'];
     const document = await openedLog('failures.log');
     await until('the failures are listed', () => problemsOf(document).length > 0);
@@ -107,7 +107,7 @@ describe('a log of the client', () => {
     await until('they follow the text', () => problemsOf(document).length === 1);
   });
 
-  it('warns of passwords in it and shows none', async () => {
+  it('warns of passwords, and masks them in Problems and hovers', async () => {
     const secret = 'HSM_PASSWORD=hunter2hunter2';
     const document = await openedLog(
       'secret.log',
@@ -121,7 +121,7 @@ describe('a log of the client', () => {
     assert.doesNotMatch(markdown, /hunter2/);
   });
 
-  it('with hostile text in it shows that as text', async () => {
+  it('shows hostile text as plain text in Problems and hovers', async () => {
     const lines = hostileTexts.flatMap(({ text }) => [
       clientRecord({ message: `BP000: ${inLine(text)}` }),
       clientRecord({ message: `${inLine(text)} CKR_${inLine(text)}` }),

@@ -81,7 +81,7 @@ describe('Verify Logs…', () => {
     return path.join(parent.fsPath, (await readdir(parent.fsPath)).sort().at(-1)!);
   }
 
-  it('gives the answer of the command line, against evidence and against its checkpoint', async () => {
+  it('gives the same result as the command line, against evidence and against its checkpoint', async () => {
     const textOf = (...users: readonly string[]): string =>
       auditLog(...eventsOf(...users).map(({ message }) => message));
     const { uri } = await opened(`verify/a/${stream}.hsmaudit`, textOf('alice', 'bob'));
@@ -108,7 +108,7 @@ describe('Verify Logs…', () => {
     }
   });
 
-  it('reads a cluster again, although its tab and the cache have the old events', async () => {
+  it('fetches a cluster again instead of trusting the events in its tab or the cache', async () => {
     endpoint.store.seed(logGroup, stream, eventsOf('alice', 'bob'));
     const uri = streamUri({ connection, logGroup, stream });
     const evidence = await exported(uri, 'of-stream');
@@ -166,7 +166,7 @@ describe('Verify Logs…', () => {
     assert.match(await report('written with the last report'), /The log has changed:/);
   });
 
-  it('takes the evidence of a folder from where Export Evidence proposes to put it', async () => {
+  it('verifies a folder against evidence that was exported to the default location', async () => {
     const log = await file(`verify/default/logs/${stream}.log`, auditLog(loginOf('alice')));
     const [logs, beside] = [vscode.Uri.joinPath(log, '..'), path.join(log.fsPath, '../..')];
     await vscode.commands.executeCommand('cloudhsm.explore', logs);
@@ -180,7 +180,7 @@ describe('Verify Logs…', () => {
     assert.match(await verified(logsUri([logs]), checkpoint), /^Events: 1 same\.\nVerified/m);
   });
 
-  it('verifies certificate events alone, of which it writes no report and says why', async () => {
+  it('verifies a log with only certificate events, and explains why it has no report', async () => {
     const { uri } = await opened('verify/certificates/a.hsmaudit', auditLog(certificateText));
     const evidence = await exported(uri, 'of-certificates');
     assert.ok(!(await readdir(evidence)).includes('report.html'));
@@ -190,7 +190,7 @@ describe('Verify Logs…', () => {
     assert.match(await verified(uri, evidence), /^Events: 1 same/m);
   });
 
-  it('takes the evidence of earlier versions', async () => {
+  it('accepts evidence that earlier versions exported', async () => {
     const released = path.join(projectRoot, 'test/fixtures/released');
     const log = vscode.Uri.file(path.join(released, 'hsm-a4tzqk7wnme.hsmaudit'));
     assert.match(

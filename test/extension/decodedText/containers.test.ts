@@ -41,7 +41,7 @@ describe('a log in a container', () => {
   }
 
   for (const [index, { title, says, write }] of forms.entries()) {
-    it(`opens decoded, a line an event, as ${title}`, async () => {
+    it(`opens decoded, with one line per event, from ${title}`, async () => {
       const uri = await file(`containers/form${index}`, write(events));
       const lines = eventLines(await openDecoded(uri));
       if (!says.stream) return;
@@ -85,7 +85,7 @@ describe('a log in a container', () => {
     hsms.forEach((hsm, row) => assert.ok(lines[row]?.includes(hsm), lines[row]));
   });
 
-  it('leads from a decoded line to the string that holds the event', async () => {
+  it('goes from a decoded line to the JSON string that holds the event', async () => {
     const answer = recordForms.find(({ title }) => title === 'aws logs filter-log-events');
     const uri = await file('containers/answer.json', answer?.write(events) ?? '');
     await openDecoded(uri);

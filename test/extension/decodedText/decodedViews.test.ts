@@ -41,7 +41,7 @@ async function run(command: string, ...args: readonly unknown[]): Promise<void> 
   await vscode.commands.executeCommand(`cloudhsm.${command}`, ...args);
 }
 
-describe('a decoded view, for someone who prefers text', () => {
+describe('a decoded text view', () => {
   before(async () => {
     await activated();
     await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
@@ -49,7 +49,7 @@ describe('a decoded view, for someone who prefers text', () => {
   afterEach(closeEditors);
   after(resetSettings);
 
-  it('has the columns of the setting, and takes others while it is open', async () => {
+  it('shows the columns of the setting, and updates when the setting changes', async () => {
     await set('cloudhsm.decoded.columns', ['sequence', 'subject']);
     await run('openDecoded', await file('views/columns.hsmaudit', auditLog(...events(3))));
     assert.deepEqual(
@@ -162,7 +162,7 @@ describe('a decoded view, for someone who prefers text', () => {
     );
   });
 
-  it('grows with a file that no editor shows', async () => {
+  it('grows with its file, even if no editor shows that file', async () => {
     const all = events(6);
     const write = (count: number): Promise<vscode.Uri> =>
       file('views/packed.gz', gzipSync(auditLog(...all.slice(0, count))));

@@ -38,14 +38,14 @@ describe('a restored search whose results are not cached', () => {
       (streams.find((one) => one.stream.name === stream)?.events ?? []).filter(isFailedLogin),
     );
 
-  it('is an audit log of the matching events of its stream', async () => {
+  it('opens as an audit log with the matching events of its stream', async () => {
     const document = await vscode.workspace.openTextDocument(searchUri(found));
     assert.equal(document.languageId, 'cloudhsm-audit');
     assert.ok(failedLogins(found.stream).length > 0);
     assert.deepEqual(shownEvents(document), failedLogins(found.stream));
   });
 
-  it('leads to the event in its stream, however far back that is', async () => {
+  it('goes from a result to the event in its stream, however far back that is', async () => {
     await vscode.window.showTextDocument(decodedUri(searchUri(found)));
     const editor = activeEditor();
     editor.selection = new vscode.Selection(1, 0, 1, 0);

@@ -31,7 +31,7 @@ describe('documents of CloudTrail events', () => {
     return trailUri({ kind: 'file', file: vscode.Uri.file(place) });
   }
 
-  it('show what was done to a cluster, one line an event', async () => {
+  it('list the API calls on a cluster, one line per event', async () => {
     const document = await shown(
       trailUri({ kind: 'connection', connection: 'sample', logGroup: cluster }),
     );
@@ -41,7 +41,7 @@ describe('documents of CloudTrail events', () => {
     assert.match(document.getText(), /REJECTED CloudHsmAccessDeniedException/);
   });
 
-  it('explain a cell in a hover, without a link or a command of the caller', async () => {
+  it('explain a cell on hover, and escape the markup in a hostile user agent', async () => {
     const hostile = {
       ...trailRecords()[1],
       userAgent: '[click](command:evil) <img src=x> $(flame)',
@@ -62,7 +62,7 @@ describe('documents of CloudTrail events', () => {
     assert.ok(isTrusted !== true);
   });
 
-  it('come from files, packed or not, one record a line, in a list or inside CloudWatch Logs', async () => {
+  it('open from plain or gzipped files: JSON lines, a list of records, or CloudWatch Logs formats', async () => {
     const records = trailRecords();
     const lines = records.map((record) => JSON.stringify(record)).join('\n');
     // CloudTrail can also deliver to CloudWatch Logs. Cover its CLI, export and subscription
@@ -81,7 +81,7 @@ describe('documents of CloudTrail events', () => {
     }
   });
 
-  it('show a part of the time, and say so', async () => {
+  it('show only the events of a time range, with a note that names the range', async () => {
     const [first, second] = trailRecords().map(({ eventTime }) => Date.parse(String(eventTime)));
     const uri = trailUri({
       kind: 'connection',
@@ -102,7 +102,7 @@ describe('documents of CloudTrail events', () => {
     assert.equal(document.lineCount, times.length + 4);
   });
 
-  it('open from a file by the command', async () => {
+  it('open from a file with the openTrailFile command', async () => {
     const place = path.join(folder, 'chosen.json');
     await writeFile(place, JSON.stringify({ Records: trailRecords() }));
     await vscode.commands.executeCommand('cloudhsm.openTrailFile', vscode.Uri.file(place));
@@ -132,7 +132,7 @@ describe('documents of CloudTrail events', () => {
     assert.equal(document.lineCount, 4);
   });
 
-  it('are reloaded in a tab that could not be opened', async () => {
+  it('can be reloaded in a tab that first failed to open', async () => {
     const uri = await file('late.json', '{}');
     const editor = (): vscode.TextEditor | undefined => vscode.window.activeTextEditor;
     await vscode.commands.executeCommand('vscode.open', uri);
@@ -144,7 +144,7 @@ describe('documents of CloudTrail events', () => {
     assert.equal(document.lineCount, trailRecords().length + 2);
   });
 
-  it('say how many events are of other services', async () => {
+  it('report how many events are from other services', async () => {
     const other = { ...trailRecords()[0], eventSource: 'ec2.amazonaws.com' };
     const document = await shown(
       await file('mixed.json', JSON.stringify({ Records: [...trailRecords(), other] })),

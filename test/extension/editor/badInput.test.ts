@@ -111,7 +111,7 @@ describe('bad input', () => {
   afterEach(closeEditors);
 
   for (const [name, { content, decoded, binary }] of Object.entries(inputs)) {
-    it(`opens, is hovered and decoded: ${name}`, async () => {
+    it(`can be hovered and decoded without an error: ${name}`, async () => {
       const uri = await file(`bad/${name.replaceAll(' ', '-')}.hsmaudit`, content);
       if (binary) {
         await assert.rejects(Promise.resolve(vscode.workspace.openTextDocument(uri)), /binary/);
@@ -126,7 +126,7 @@ describe('bad input', () => {
     });
   }
 
-  it('opens and is hovered wherever a log is cut', async () => {
+  it('can be hovered without an error wherever a log is truncated', async () => {
     const log = auditLog(auditText(), loginOf('a.b-c@d'));
     const document = await vscode.workspace.openTextDocument({
       language: 'cloudhsm-audit',

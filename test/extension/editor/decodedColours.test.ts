@@ -44,12 +44,12 @@ describe('the colours of a decoded view that is too large for VS Code', () => {
     return found;
   }
 
-  it('tell the header from a note', () => {
+  it('differ between the header and a note', () => {
     assert.deepEqual(coloured(0), [`EventStart ${lines[0]}`]);
     assert.deepEqual(coloured(3), [`Aside ${lines[3]}`]);
   });
 
-  it('tell names, roles and handles apart as the grammar does', () => {
+  it('distinguish names, roles and handles as the grammar does', () => {
     assert.deepEqual(coloured(1).slice(3), [
       'Label user',
       'Text "a \\"b\\" (1)"',

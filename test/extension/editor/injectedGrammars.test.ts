@@ -74,7 +74,7 @@ describe('the grammars for events in other documents', () => {
     [ours, plain] = [registry(true), registry(false)];
   });
 
-  it('leave the tokens of all JSON, and of Markdown without our fence, as they are', async () => {
+  it('do not change the tokens of JSON, or of Markdown without a cloudhsm fence', async () => {
     const own = (file: string) => readFile(path.join(projectRoot, file), 'utf8');
     for (const [scope, text] of [
       ['source.json', JSON.stringify({ message: refusal })],

@@ -47,12 +47,12 @@ describe('the language of a file', () => {
   });
 
   for (const name of ['detect/a.log', 'detect/a.txt', 'detect/UPPER.LOG']) {
-    it(`is found by content for ${name}`, async () => {
+    it(`is detected by content for ${name}`, async () => {
       await becomesAudit(await opened(name, audit));
     });
   }
 
-  it('is found where the text begins in the middle of an event', async () => {
+  it('is detected when the text begins in the middle of an event', async () => {
     await becomesAudit(await opened('detect/cut.log', audit.slice(40)));
   });
 
@@ -78,7 +78,7 @@ describe('the language of a file', () => {
     assert.deepEqual([...new Set(reported)], ['Error: the document is gone']);
   });
 
-  it('is found for certificate events', async () => {
+  it('is detected for certificate events', async () => {
     const json =
       '{"object_handle":72339069014639683,"op_code":"CreateObject","response":"OK","attributes":null,"timestamp":1727301010325}\n';
     await becomesAudit(await opened('detect/certificates.log', json));
@@ -94,7 +94,7 @@ describe('the language of a file', () => {
     ['an application’s log', application, 'cloudhsm-client'],
     ['audit events below a remark', `See these events:\n${audit}`, auditLanguage],
   ] as const) {
-    it(`is found after pasting ${what} into an untitled tab or an empty file`, async () => {
+    it(`is detected after pasting ${what} into an untitled tab or an empty file`, async () => {
       for (const open of [untitled, () => opened(`detect/pasted-${language}.log`, '')]) {
         const document = await open();
         await paste(document, text);
@@ -117,21 +117,21 @@ describe('the language of a file', () => {
     await stays(await opened('detect/notes.txt', `Notes\n\n${audit}${notes}`), 'plaintext');
   });
 
-  it('stays that of the file when the content is something else', async () => {
+  it('is unchanged when the content is not a CloudHSM log', async () => {
     await stays(await opened('detect/other.log', other), 'log');
     await stays(await opened('detect/other.txt', other), 'plaintext');
   });
 
-  it('stays that of the file when the setting turns detection off', async () => {
+  it('is unchanged when the setting turns detection off', async () => {
     await set('cloudhsm.detectLogFiles', false);
     await stays(await opened('detect/off.log', audit), 'log');
   });
 
-  it('stays that of the file for other languages, whatever they hold', async () => {
+  it('is unchanged for a Markdown file that contains audit events', async () => {
     await stays(await opened('detect/quoted.md', `# Log\n\n${audit}`), 'markdown');
   });
 
-  it('is left alone once a person has chosen another one', async () => {
+  it('is not detected again once the user has chosen another one', async () => {
     const uri = await file('detect/chosen.log', audit);
     const open = async (): Promise<vscode.TextDocument> => {
       // Avoid openTextDocument, which holds a document for minutes.
@@ -150,7 +150,7 @@ describe('the language of a file', () => {
     await stays(await open(), 'log');
   });
 
-  it('is found again when a file was closed and is opened again', async () => {
+  it('is detected again when a file is closed and reopened', async () => {
     const uri = await file('detect/again.log', audit);
     for (let times = 0; times < 2; times++) {
       await vscode.commands.executeCommand('vscode.open', uri);
@@ -162,18 +162,18 @@ describe('the language of a file', () => {
     }
   });
 
-  it('is left alone where files.associations names the file', async () => {
+  it('is unchanged when files.associations matches the file', async () => {
     await set('files.associations', { '*.device.log': 'log', '**/kept/*.txt': 'plaintext' });
     await stays(await opened('detect/hsm.device.log', audit), 'log');
     await stays(await opened('detect/kept/hsm.txt', audit), 'plaintext');
     await becomesAudit(await opened('detect/hsm.log', audit));
   });
 
-  it('is that of audit logs for *.hsmaudit, whatever the file holds', async () => {
+  it('is the audit log language for *.hsmaudit, even if the file is empty', async () => {
     assert.equal((await opened('detect/empty.hsmaudit', '')).languageId, auditLanguage);
   });
 
-  it('is found by the first line for a name that VS Code does not know', async () => {
+  it('is detected by the first line when VS Code does not know the file extension', async () => {
     assert.equal((await opened('detect/export.hsm1', audit)).languageId, auditLanguage);
     assert.equal((await opened('detect/no-extension', audit)).languageId, auditLanguage);
     assert.notEqual((await opened('detect/export.hsm2', other)).languageId, auditLanguage);

@@ -52,7 +52,7 @@ describe('a large audit document', () => {
   afterEach(forgetLargeLogs);
 
   for (const [index, [what, content, isText]] of files.entries()) {
-    it(`has the events of its text, from a file with ${what}`, async () => {
+    it(`indexes the same events as its text holds, from a file with ${what}`, async () => {
       const document = await opened(`large/${index}.hsmaudit`, content);
       assert.equal(isReadFrom(document), isText);
       const log = await new AuditDocuments(openSavedText).read(document);

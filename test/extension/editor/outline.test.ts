@@ -23,7 +23,7 @@ describe('the outline of an audit log', () => {
   afterEach(resetSettings);
   after(closeEditors);
 
-  it('names an event by time, opcode and outcome, with an icon by what it is about', async () => {
+  it('names an event by time, opcode and outcome, with different icons for logins and keys', async () => {
     const generate = auditText({
       sequence: 2,
       opcode: { name: 'CN_GENERATE_KEY', code: 0x17 },
@@ -60,7 +60,7 @@ describe('the outline of an audit log', () => {
     }
   });
 
-  it('says the day where there is more than one', async () => {
+  it('includes the date when the log spans several days', async () => {
     const later = auditText({ sequence: 1, usecs: someTime + 86_400_000_000n });
     const symbols = await symbolsOf(
       await opened('outline/days.hsmaudit', auditLog(auditText(), later)),
@@ -95,7 +95,7 @@ describe('the outline of an audit log', () => {
     }
   });
 
-  it('groups more than 2,000 events by session where that is chosen', async () => {
+  it('groups more than 2,000 events by session if the setting asks for that', async () => {
     const events = Array.from({ length: 2100 }, (_, index) =>
       auditText({
         sequence: index,
@@ -125,7 +125,7 @@ describe('the outline of an audit log', () => {
     assert.equal(symbols[0]?.range.end.line, auditText().split('\n').length - 1, 'its first event');
   });
 
-  it('lists only sessions with a failure where there are very many', async () => {
+  it('lists only the sessions with a failure when a large log has over 1,000 sessions', async () => {
     const events = Array.from({ length: 10_001 }, (_, index) =>
       auditText({
         sequence: index,

@@ -64,7 +64,7 @@ describe('inlay hints in an audit log', () => {
     assert.equal(hints.filter((hint) => hint.startsWith('Response: ')).length, 2, 'failures only');
   });
 
-  it('leave out what only repeats the value', async () => {
+  it('are omitted where they would only repeat the value', async () => {
     const logins = ['CN_CRYPTO_USER (1)', 'CN_CRYPTO_OFFICER (2)'].map((type) =>
       auditText().replace('CN_CRYPTO_USER (1)', type),
     );
@@ -76,7 +76,7 @@ describe('inlay hints in an audit log', () => {
     );
   });
 
-  it('say who sent a command that does not print it, and lead to the login', async () => {
+  it('name the inferred sender of a command, and link to the login', async () => {
     const document = await opened('hints/who.hsmaudit', log);
     const hints = await vscode.commands.executeCommand<vscode.InlayHint[]>(
       'vscode.executeInlayHintProvider',
@@ -92,21 +92,21 @@ describe('inlay hints in an audit log', () => {
     );
   });
 
-  it('come for the lines that are asked for, and no others', async () => {
+  it('are returned only for the requested lines', async () => {
     const document = await opened('hints/range.hsmaudit', log);
     const line = document.positionAt(log.indexOf('CN_GENERATE_KEY')).line;
     const hints = await hintsIn(document, new vscode.Range(line, 0, line, 40));
     assert.deepEqual(hints, ['Opcode: Generate symmetric key · by payments_app (inferred)']);
   });
 
-  it('are off by a setting', async () => {
+  it('can be turned off by a setting', async () => {
     await set('cloudhsm.inlayHints', 'off');
     const document = await opened('hints/off.hsmaudit', log);
     assert.deepEqual(await hintsIn(document, whole(document)), []);
   });
 });
 
-describe('going through an audit log', () => {
+describe('navigation in an audit log', () => {
   before(languageReady);
   after(closeEditors);
 
@@ -132,13 +132,13 @@ describe('going through an audit log', () => {
     assert.deepEqual(await lines('goToPreviousFailure', lineOf(3) + 2, 2), [lineOf(1), lineOf(1)]);
   });
 
-  it('goes on in the session, or with the user, of the event at the cursor', async () => {
+  it('goes to the next event of the same session or user as the event at the cursor', async () => {
     assert.deepEqual(await lines('goToNextOfSession', 0, 2), [lineOf(1), lineOf(2)]);
     assert.deepEqual(await lines('goToNextOfUser', 0, 2), [lineOf(1), lineOf(1)]);
     assert.deepEqual(await lines('goToPreviousOfUser', lineOf(1), 1), [lineOf(0)]);
   });
 
-  it('stays in the session of the event at the cursor among those of others, both ways', async () => {
+  it('skips the events of other sessions and other boots, in both directions', async () => {
     const [one, other] = [0x7014006, 0x9014001];
     const texts = [one, other, one, other, one, one].map((sessionHandle, sequence) =>
       loginOf(sessionHandle === one ? 'alice' : 'bob', {
@@ -211,7 +211,7 @@ describe('going through an audit log', () => {
     assert.equal(editor.selection.active.line, 0);
   });
 
-  it('stays where the event names no key', async () => {
+  it('does not move to the next event of a key if the current event has no key', async () => {
     assert.deepEqual(await lines('goToNextOfKey', 3, 1), [3]);
   });
 

@@ -70,21 +70,21 @@ describe('a key, user or session in an audit log', () => {
     return Promise.all(texts);
   }
 
-  it('leads from a key to the event that created it', async () => {
+  it('has a key’s creation as its definition', async () => {
     const at = place('990077', log.indexOf('CN_WRAP_KEY'));
     assert.deepEqual(await definition(at), ['CN_GENERATE_KEY', '990077']);
   });
 
-  it('leads from a user to its creation', async () => {
+  it('has a user’s creation as its definition', async () => {
     const at = place('mallory', log.indexOf('CN_LOGIN'));
     assert.deepEqual(await definition(at), ['CN_CREATE_USER', 'mallory']);
   });
 
-  it('leads from a session to its login', async () => {
+  it('has a session’s login as its definition', async () => {
     assert.equal((await definition(place('0x7014008')))?.[0], 'CN_LOGIN');
   });
 
-  it('leads nowhere from any other field', async () => {
+  it('has no definition or references when the cursor is on another field', async () => {
     assert.equal(await definition(place('Opcode')), undefined);
     assert.deepEqual(await references(place('Opcode')), []);
   });

@@ -144,7 +144,7 @@ describe('exporting', () => {
     assert.deepEqual([manifest?.filter, manifest?.decoded.events], ['user:bob', count / 2]);
   });
 
-  it('writes the report of a period on the log that is shown', async () => {
+  it('writes a report on a chosen period of the active log', async () => {
     const text = auditLog(
       loginOf('alice', { sequence: 0 }),
       loginOf('bob', { sequence: 1, usecs: someTime + 86_400_000_000n }),
@@ -192,7 +192,7 @@ describe('exporting', () => {
     return vscode.Uri.joinPath(document.uri, '..').fsPath;
   }
 
-  it('writes a report if every default is accepted, keeps it, and verifies a later one', async () => {
+  it('writes a report with all defaults, never overwrites it, and verifies against its checkpoint', async () => {
     const logs = await openTwoDays('defaults');
     let said = '';
     for (const name of [
@@ -224,7 +224,7 @@ describe('exporting', () => {
     assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 
-  it('asks again for a cancelled or useless reference, and skips it on Escape', async () => {
+  it('asks again after a cancelled or unusable reference, and skips verification on Escape', async () => {
     const logs = await openTwoDays('escape');
     const labels = ['The whole log', 'A checkpoint…', 'An evidence folder…'];
     let hint: string | undefined;
@@ -240,7 +240,7 @@ describe('exporting', () => {
     assert.ok((await readdir(logs)).some((name) => name.endsWith('-report.html')));
   });
 
-  it('gives evidence the period and the title of the last report, or else what is shown', async () => {
+  it('exports evidence either with the last report’s period and title, or for what is shown', async () => {
     const logs = await openTwoDays('payments');
     choose('Another period…', 'Do not verify', '2026-03-13', 'What is shown');
     answer('showInputBox', () => '2026-03-13');
@@ -288,7 +288,7 @@ describe('exporting', () => {
       assert.equal((await readRawSource(context(), whole, signal)).whole, true);
     });
 
-    it('says which time of a stream was asked for', async () => {
+    it('records the requested time range of a stream', async () => {
       const range = { from: ms, to: ms + 60_000 };
       const uri = streamUri({ connection, logGroup, stream, range });
       const raw = await readRawSource(context({ ...fetched, hasOlder: true }), uri, signal);
@@ -299,7 +299,7 @@ describe('exporting', () => {
       });
     });
 
-    it('says what was searched for, and where', async () => {
+    it('records the search, and the stream and time range that it ran on', async () => {
       const uri = searchUri({
         connection,
         logGroup,
@@ -320,7 +320,7 @@ describe('exporting', () => {
       assert.equal(cut.missing, missing);
     });
 
-    it('says which time of a file was opened', async () => {
+    it('records which time range of a file was opened', async () => {
       const source = await file('export/large.log', auditLog(loginOf('alice'), loginOf('bob')));
       const uri = rangeUri({ source, span: { from: 1000 * ms, to: 1000 * ms + 999 } });
       const raw = await readRawSource(context(), uri, signal);
@@ -333,7 +333,7 @@ describe('exporting', () => {
     });
   });
 
-  it('writes the selected events of merged logs, each with its own place', async () => {
+  it('writes the selected events of merged logs, each with its own file and line', async () => {
     const sources = [
       await file('export/hsm-aaaaaaaaaaa.log', auditLog(loginOf('alice'), loginOf('carol'))),
       await file('export/hsm-bbbbbbbbbbb.log', auditLog(loginOf('bob', { usecs: someTime + 1n }))),

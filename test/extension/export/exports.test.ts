@@ -60,7 +60,7 @@ describe('copying an event', () => {
   before(activated);
   afterEach(closeEditors);
 
-  it('gives its JSON, its Markdown or its line, from the raw text', async () => {
+  it('copies it from the raw text as JSON, as Markdown or as a decoded line', async () => {
     const document = await opened('export/cluster-abcdefghijk/copy.hsmaudit', text);
     await showLine(document, 13);
     const json = JSON.parse(await copied('copyEventAsJson')) as Record<string, unknown>;
@@ -73,7 +73,7 @@ describe('copying an event', () => {
     );
   });
 
-  it('gives all that are selected, from the decoded view too', async () => {
+  it('copies all selected events, from the raw text or the decoded view', async () => {
     const document = await opened('export/copy.hsmaudit', text);
     await showLine(document, 0);
     select(2, 15);
@@ -88,7 +88,7 @@ describe('copying an event', () => {
     );
   });
 
-  it('gives each once and in the order of the log, however many selections touch it', async () => {
+  it('copies each event once and in log order, however many selections touch it', async () => {
     const document = await opened('export/copy.hsmaudit', text);
     await showLine(document, 0);
     const box = [15, 14, 2, 1].map((line) => new vscode.Selection(line, 0, line, 4));
@@ -108,7 +108,7 @@ describe('copying an event', () => {
 });
 
 describe('exported events', () => {
-  it('are the raw text of each, JSON lines or CSV', () => {
+  it('are written as raw text, JSON lines or CSV', () => {
     assert.equal(exported('raw'), text);
     const objects = exported('ndjson')
       .trimEnd()
@@ -128,7 +128,7 @@ describe('exported events', () => {
     assert.equal(exported('raw', { ...list(), logs: [{ log, name: undefined }] }), windows);
   });
 
-  it('are those that were chosen, in their order', () => {
+  it('include only the chosen events, in the order given', () => {
     const of = list(undefined, [
       { log: 0, row: 2 },
       { log: 0, row: 0 },
@@ -220,7 +220,7 @@ describe('evidence', () => {
     assert.equal(manifest.decoded.events, 1);
   });
 
-  it('says whether all that was asked for is there, and names what is missing', async () => {
+  it('records whether a source is complete, and lists its gaps', async () => {
     const source = async (known: Partial<RawSource>, content?: string): Promise<EvidenceSource> => {
       const files = await evidence('/tmp/a.log', known, content);
       const text = new TextDecoder().decode(files.get('manifest.json'));
@@ -246,7 +246,7 @@ describe('evidence', () => {
     assert.deepEqual([found.complete, found.gaps], [true, undefined]);
   });
 
-  it('includes the report, whose events lead to the logs beside it', async () => {
+  it('includes a report that refers to the source files beside it', async () => {
     const files = await evidence('/tmp/hsm-aaaaaaaaaaa.log');
     const report = new TextDecoder().decode(files.get('report.html'));
     assert.match(report, /^<!doctype html>/);

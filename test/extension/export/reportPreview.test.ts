@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { printButton } from '../../../src/vscode/commands/export/reportPreview';
 
 describe('printing a report', () => {
-  it('goes through the File Explorer only where Windows cannot open the path', () => {
+  it('reveals the file instead of opening a browser only for a non-ASCII path on Windows', () => {
     for (const [path, platform, title] of [
       ['/Users/Jürgen/report.html', 'win32', /^Reveal/],
       ['//büro/share/report.html', 'win32', /^Reveal/],

@@ -161,7 +161,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
 };
 
-describe('hostile text is text', () => {
+describe('hostile text stays plain text', () => {
   before(languageReady);
   afterEach(async () => {
     await resetSettings();

@@ -28,7 +28,7 @@ function exportedLines(format: ExportFormat, end: string, log = hostileLog): rea
   return text.split(end).filter((line) => line !== '');
 }
 
-/** Without the mark at its start by which Excel knows the encoding. */
+/** The lines of a CSV export, without the byte order mark. */
 function csvLines(log?: string): readonly string[] {
   return exportedLines('csv', '\r\n', log).map((line) => line.replace(/^\ufeffkind/, 'kind'));
 }
@@ -39,7 +39,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
     shown: () => exportedLines('ndjson', '\n'),
   },
-  'JSON lines with who did it': {
+  'JSON lines with senders': {
     holds: 'all',
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
     shown: () => exportedLines('ndjson-who', '\n'),
@@ -134,4 +134,4 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
 };
 
-describe('hostile text is text', () => isTextIn(surfaces));
+describe('hostile text stays plain text', () => isTextIn(surfaces));

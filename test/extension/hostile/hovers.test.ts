@@ -33,7 +33,7 @@ describe('hostile text in a log', () => {
     assert.ok(hover.words.includes(`by ${name} (inferred)`), hover.words);
   });
 
-  it('can run no command in pasted text, where links to events need one', async () => {
+  it('cannot run a command from a hover in pasted text, which trusts only goToLocations', async () => {
     const [name = ''] = hostileNames;
     const content = auditLog(
       loginOf(name),
@@ -59,7 +59,7 @@ describe('hostile text in a log', () => {
     assert.match(hover.words, /^User name · a\\u202egnp\.exe\n/);
   });
 
-  it('that is very long is cut in a hover, and not in the log', async () => {
+  it('is truncated in a hover if it is very long, but not in the log', async () => {
     const name = `x${'<b>'.repeat(3400)}`;
     const document = await opened('hostile/long.hsmaudit', auditLog(loginOf(name)));
     const hover = await hoverOn(document, 'User Name');

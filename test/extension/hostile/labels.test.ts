@@ -16,7 +16,7 @@ import { queryResult } from '../../fixtures/queryResults';
 import { FakeSource } from '../fakeSource';
 import { treeOf, type Row } from '../tree/treeRows';
 
-/** What a row says: to the eye, in its tooltip and to a screen reader. */
+/** A row's label, description, screen reader text and tooltip lines. */
 function wordsOf({ label, item }: Row): readonly string[] {
   assert.ok(typeof item.tooltip === 'string', 'a tooltip in Markdown');
   const described = typeof item.description === 'string' ? item.description : '';
@@ -42,7 +42,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     shown: () =>
       hostileTexts.flatMap(({ text }) => withoutLinks(`“${text}” cannot be read.`).split('\n')),
   },
-  'the rows of connections, and of what went wrong': {
+  'the tree’s connection and error rows': {
     holds: 'all',
     async shown() {
       const found: string[] = [];
@@ -105,4 +105,4 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
 };
 
-describe('hostile text is text', () => isTextIn(surfaces));
+describe('hostile text stays plain text', () => isTextIn(surfaces));

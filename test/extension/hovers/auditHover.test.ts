@@ -166,7 +166,7 @@ describe('the hover in an audit log', () => {
   before(languageReady);
   after(closeEditors);
 
-  it('is tried on every field of the format', () => {
+  it('has a test case here for every field of the format', () => {
     const known = Object.keys(fieldFacts).filter((id) => id !== 'unknown');
     assert.deepEqual(Object.keys(everyField).sort(), known.sort());
   });
@@ -283,7 +283,7 @@ describe('the hover in an audit log', () => {
     assert.match(words, /print this code as 0x1267/);
   });
 
-  it('reads lines that end as on Windows', async () => {
+  it('works in a log with CRLF line endings', async () => {
     const text = auditLog(auditText(), loginOf('signing_app')).replaceAll('\n', '\r\n');
     const { words, range } = await hoverOn(
       await opened('hover/crlf.hsmaudit', text),
@@ -293,13 +293,13 @@ describe('the hover in an audit log', () => {
     assert.equal(range.isSingleLine, true);
   });
 
-  it('says nothing between events and in other text', async () => {
+  it('does not appear between events or on other text', async () => {
     const document = await opened('hover/between.hsmaudit', `note to self\n\n${auditText()}\n`);
     assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
     assert.equal(await hoverAt(document, new vscode.Position(1, 0)), undefined);
   });
 
-  it('follows what is typed into the document', async () => {
+  it('reflects unsaved edits to the document', async () => {
     const document = await opened('hover/typed.hsmaudit', auditText());
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), `${auditText({ sequence: 0x41 })}\n\n`);

@@ -18,7 +18,7 @@ describe('the events that AWS documents', () => {
   });
   after(closeEditors);
 
-  it('are found to be an audit log by their content', async () => {
+  it('are detected as an audit log by their content', async () => {
     await until('the language is known', () => document.languageId === 'cloudhsm-audit');
   });
 

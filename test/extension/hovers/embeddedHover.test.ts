@@ -55,7 +55,7 @@ describe('a hover on an event in another kind of document', () => {
       String,
     ],
   ] as const) {
-    it(`says in ${name} what it says in a raw log, over the same text`, async () => {
+    it(`has the same content and range in ${name} as in a raw log`, async () => {
       const raw = await opened('embedded/raw.hsmaudit', auditLog(refusal));
       await until(
         'the raw log has hovers',
@@ -72,7 +72,7 @@ describe('a hover on an event in another kind of document', () => {
     });
   }
 
-  it('says nothing of other events, not even that there are none', async () => {
+  it('makes no claim about other events, such as gaps or inferred senders', async () => {
     const document = await opened('embedded/alone.jsonl', page(exported, auditText(), exported));
     for (const word of ['Sequence No', 'Session Handle', 'CN_WRAP_KEY', '262152']) {
       const { words } = await hoverOn(document, word);
@@ -118,13 +118,13 @@ describe('a hover on an event in another kind of document', () => {
     }
   });
 
-  it('is off with the detection of logs', async () => {
+  it('is turned off by cloudhsm.detectLogFiles', async () => {
     await set('cloudhsm.detectLogFiles', false);
     const document = await opened('embedded/off.md', refusal);
     assert.equal(await hoverAt(document, new vscode.Position(0, 1)), undefined);
   });
 
-  it('reads a bounded piece, and asks the decoder only near an event', async () => {
+  it('passes a bounded piece of text to the decoder, and only near an event', async () => {
     const other = '{"Opcode":"ADD","Response":"zh_CN_Hans"},'.repeat(1000);
     const document = await opened('embedded/long.jsonl', other + json(refusal) + other);
     const lengths: number[] = [];

@@ -26,7 +26,7 @@ function handleLines(document: vscode.TextDocument): readonly vscode.TextLine[] 
   return lines.filter(({ text }) => text.startsWith('Priv/Secret Key Handle'));
 }
 
-/** The hint behind each key handle, or ''. */
+/** The hint after each key handle, or ''. */
 async function hintsOf(document: vscode.TextDocument): Promise<readonly string[]> {
   const hints = await vscode.commands.executeCommand<vscode.InlayHint[]>(
     'vscode.executeInlayHintProvider',
@@ -69,7 +69,7 @@ describe('labels in a raw log', () => {
   after(resetSettings);
   afterEach(closeEditors);
 
-  it('come from the lists in its folder, and follow them', async () => {
+  it('come from the key lists in its folder, and update when those change', async () => {
     const document = await labelled('labels', labelledCluster);
     assert.deepEqual((await hintsOf(document)).slice(0, 5), [
       '',
@@ -114,7 +114,7 @@ describe('labels in a raw log', () => {
     );
   });
 
-  describe('are text', () => {
+  describe('stay plain text', () => {
     const document = () => labelled('hostile-labels', hostileLabels);
     isTextIn({
       'an inlay hint': { holds: 'all', longest: 200, shown: async () => hintsOf(await document()) },

@@ -51,7 +51,7 @@ describe('the problems of an excerpt', () => {
     await resetSettings();
   });
 
-  it('are one note in a new tab, whose quick fix runs all checks', async () => {
+  it('are a single note for pasted text, with a quick fix that runs all checks', async () => {
     const document = await pasted(refusedLogins(8));
     await expectCodes(document, 'excerpt');
     const { range, severity } = vscode.languages.getDiagnostics(document.uri)[0]!;
@@ -87,7 +87,7 @@ describe('the problems of an excerpt', () => {
     await expectCodes(document, 'excerpt', 'opcode-mismatch');
   });
 
-  it('include the checks and rules that the user gave a severity', async () => {
+  it('include the checks and rules whose severity the user has set', async () => {
     await set('cloudhsm.check.rules', { 'sequence-gap': 'error', 'refused-logins': 'error' });
     const document = await pasted(refusedLogins(8));
     await expectCodes(document, 'excerpt', 'refused-logins', 'sequence-gap');
@@ -123,7 +123,7 @@ describe('the problems of a raw stream', () => {
     return (await vscode.window.showTextDocument(uri)).document;
   }
 
-  it('are one note if the explorer calls it an excerpt, before and after its start is loaded', async () => {
+  it('are a single excerpt note if it mixes HSMs, before and after its start is loaded', async () => {
     const document = await shownStream('hsm-mixed', 2);
     await expectCodes(document, 'excerpt');
     await executeCommand('cloudhsm.openOlderEvents');
@@ -132,7 +132,7 @@ describe('the problems of a raw stream', () => {
     await expectCodes(document, 'excerpt', 'refused-logins');
   });
 
-  it('go when its tab closes, and come back with it, except for those that were hidden', async () => {
+  it('are cleared when its tab closes and return when it reopens, except for hidden ones', async () => {
     const document = await shownStream('hsm-single', 1);
     const has = (code: string): boolean => codesIn(document).includes(code);
     await until(

@@ -92,7 +92,7 @@ describe('the audit of open logs', () => {
     await until('that finding is gone', () => !isFound());
   });
 
-  it('takes the lists of an explorer that shows the log', async () => {
+  it('uses the user list of an explorer that shows the log, while that is open', async () => {
     const isFound = (): boolean => sources.some((one) => findingOf(one, 'user-locked'));
     const users = await file(
       'findings-elsewhere/users.json',
@@ -105,7 +105,7 @@ describe('the audit of open logs', () => {
     await until('that finding is gone', () => !isFound());
   });
 
-  it('writes an exception, which Problems, the report and evidence heed', async () => {
+  it('writes an exception that applies to Problems, the report and evidence', async () => {
     const rules = await file('findings/rules/team.json', '{ "levels": {} }');
     await set('cloudhsm.rulesFile', 'findings/rules/team.json');
     const fixes = await executeCommand<vscode.CodeAction[]>(
@@ -158,7 +158,7 @@ describe('the audit of open logs', () => {
     }
   });
 
-  it('offers a family after the accounts alone, each with its own effect', async () => {
+  it('offers an exception for one account first, then for tenant_*, and shows the effect of each', async () => {
     const rules = await file('findings/family.json', '{}');
     await set('cloudhsm.rulesFile', rules.fsPath);
     const rule = bundledRules.find(({ id }) => id === 'key-deleted')!;
@@ -240,7 +240,7 @@ describe('the audit of open logs', () => {
     assert.equal(document.getText(), '// ours\n{\n  "exceptions": []\n}');
   });
 
-  it('says so if the exception to undo was edited', async () => {
+  it('refuses to undo an exception that has since been edited', async () => {
     let error = '';
     answer('showErrorMessage', (message: string) => void (error = message));
     const document = await undoAfter('edited', (text) => text.replace('Marked', 'Agreed'));
@@ -298,7 +298,7 @@ describe('the audit of open logs', () => {
     assert.ok(findingOf(first, 'shared-account'));
   });
 
-  it('shows where a rules file is wrong', async () => {
+  it('marks the line of a mistake in the rules file', async () => {
     const rules = await file('findings/wrong.json', `{\n"levels": { "${attack}": "of" } }`);
     await set('cloudhsm.rulesFile', rules.fsPath);
     await until('the mistake is shown', () =>
@@ -308,7 +308,7 @@ describe('the audit of open logs', () => {
     );
   });
 
-  it('shows the cluster at a time in the explorer, or as text if that is preferred, and compares two times line by line', async () => {
+  it('shows the cluster’s state at a time, in the explorer or as text, and diffs two times', async () => {
     answer('showInputBox', () => '2026-03-02 08:05');
     await executeCommand('cloudhsm.showClusterAt');
     await until('the explorer opens', () => {

@@ -56,7 +56,7 @@ describe('a document that holds a part of its stream', () => {
   before(activated);
 
   for (const code of [partlyLoadedCode, 'late-start', 'filtered-log']) {
-    it(`offers its older events as the fix of ${code}`, async () => {
+    it(`offers to open older events as the quick fix for ${code}`, async () => {
       const [first] = await fixes(part, code);
       assert.deepEqual(first, {
         title: 'Open older events',
@@ -70,7 +70,7 @@ describe('a document that holds a part of its stream', () => {
     [true, 'range'],
     [false, 'stream'],
   ] as const) {
-    it(`offers what is missing of its ${what} as the fix of a gap`, async () => {
+    it(`offers to fetch the missing part of its ${what} as the quick fix for a gap`, async () => {
       const [first] = await fixes(
         { ...part, isRange, missing: 'An hour is not here.' },
         'sequence-gap',
@@ -98,7 +98,7 @@ describe('a document that holds a part of its stream', () => {
     }
   });
 
-  it('says at both ends that it is a part, and offers older events and decoding', async () => {
+  it('has lenses at both ends that say it is partial, and offer older events and decoding', async () => {
     const shown = await lenses({ ...part, eventCount: 250 });
     assert.deepEqual(
       shown.map(({ atEnd, command }) => [atEnd, command]),
@@ -113,13 +113,13 @@ describe('a document that holds a part of its stream', () => {
     assert.match(shown[2]!.title, /Showing the newest 250 events\. Open older events$/);
   });
 
-  it('differs from a file, which offers only decoding', async () => {
+  it('has lenses that a file lacks: a file only offers decoding', async () => {
     assert.deepEqual(await lenses(undefined), [
       { atEnd: false, title: '$(table) Open log decoded', command: 'cloudhsm.openDecoded' },
     ]);
   });
 
-  it('says where the stream begins', async () => {
+  it('marks the start of the stream once that is loaded', async () => {
     const [top] = await lenses(whole);
     assert.equal(top?.command, '');
     assert.match(top.title, /^The stream begins here/);

@@ -62,7 +62,7 @@ describe('the problems of an audit log', () => {
     await closeEditors();
   });
 
-  it('say what is wrong and where, what it is compared with, and where to read more', async () => {
+  it('report a gap at its line, with the previous event and a link to AWS’s documentation', async () => {
     const document = await opened('problems/gap.hsmaudit', withGap);
     const gap = await found(document, 'sequence-gap');
     assert.equal(gap.severity, vscode.DiagnosticSeverity.Warning);
@@ -118,7 +118,7 @@ describe('the problems of an audit log', () => {
     }
   });
 
-  it('call a fetched stream partial until its beginning is loaded, and then check it as a whole', async () => {
+  it('mark a fetched stream as partly loaded until its start is loaded, then check it as a whole', async () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-begun';
     try {
@@ -157,7 +157,7 @@ describe('the problems of an audit log', () => {
     }
   });
 
-  it('call a time range a part of its stream', async () => {
+  it('mark a time range of a stream as partly loaded', async () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-ranged';
     try {
@@ -266,7 +266,7 @@ describe('the problems of an audit log', () => {
     await until('it is gone', () => problemsOf(document).length === 0);
   });
 
-  it('say how many more there are than one list holds', async () => {
+  it('are capped below 1,000, with a count of those left out', async () => {
     const events = Array.from({ length: 12_000 }, (_, sequence) =>
       auditText({ sequence, usecs: someTime - (sequence % 11 === 5 ? 1n : 0n) }),
     );
@@ -299,7 +299,7 @@ describe('the problems of an audit log', () => {
     await found(document, 'sequence-gap');
   });
 
-  it('follow what is typed, and go when the document closes', async () => {
+  it('update after an edit, and are cleared when the document closes', async () => {
     // Open it as a user would: VS Code holds documents opened by extensions for minutes.
     const uri = await file('problems/typed.hsmaudit', auditLog(auditText()));
     await vscode.commands.executeCommand('vscode.open', uri);

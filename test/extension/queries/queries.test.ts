@@ -207,13 +207,13 @@ describe('a query with Logs Insights', () => {
     }
   });
 
-  it('whose header is wrong says so while it is typed', async () => {
+  it('has an invalid range in its header marked before it runs', async () => {
     const document = await show(documentOf('fields @timestamp\n', { range: 'sometime' }));
     await until('the range is marked', () => problems(document).length > 0);
     assert.equal(problems(document)[0]?.[0], 'sometime');
   });
 
-  it('offers commands, fields of the log, opcodes and the values of its header', async () => {
+  it('has completions for commands, log fields, opcodes and header values', async () => {
     const document = await show(
       '# connection: \n# range: \nfields @timestamp\n| \n| filter u\n| filter opcode = "CN_"\n',
     );
@@ -233,7 +233,7 @@ describe('a query with Logs Insights', () => {
   });
 });
 
-describe('a query that runs when the window ends', () => {
+describe('a query that is still running when the window closes', () => {
   const sample = useSampleEndpoint({ insights: { runningMs: Infinity } });
 
   it('is stopped at the service before the extension finishes deactivating', async () => {

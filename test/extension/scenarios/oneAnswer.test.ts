@@ -214,7 +214,7 @@ describe('the command line and the editor', () => {
     assert.deepEqual([code, complaints], [0, '']);
   });
 
-  it('find the same faults and the same incidents in one open log', async () => {
+  it('report the same problems and findings for a single open log', async () => {
     const [name, events] = hsms()[0]!;
     const uri = await file(`one/alone/${name}.log`, joined(events.toSpliced(40, 3)));
     const found = async (command: string): Promise<readonly string[]> => {
@@ -253,7 +253,7 @@ interface SarifLog {
   ];
 }
 
-/** What a tab holds, which the API of VS Code cannot look into. */
+/** Builds the model that an explorer tab would hold, since VS Code's API cannot read a webview. */
 async function explored(folder: vscode.Uri): Promise<{ model: ExplorerModel; notes: string[] }> {
   const source = new FileLoader(() => [folder.fsPath]);
   let read: LoadedLogs | undefined;

@@ -46,21 +46,21 @@ describe('a stream of CloudWatch Logs', () => {
     assert.deepEqual(shownEvents(document), messages(stored.events.slice(-page)));
     const [first, ...later] = endpoint.requests.map(({ operation }) => operation);
     assert.equal(first, 'GetLogEvents');
-    // The cache asks in the background which stream of that name it is.
+    // The cache checks in the background whether the stream was deleted and created again.
     assert.deepEqual(
       later.filter((one) => one !== 'DescribeLogStreams'),
       [],
     );
   });
 
-  it('is read with requests that only read', () => {
+  it('is fetched with read-only requests', () => {
     assert.deepEqual(
       endpoint.requests.filter(({ operation }) => !/^(Get|Describe|Filter)/.test(operation)),
       [],
     );
   });
 
-  it('grows by older events until each event of the stream is there once, in order', async () => {
+  it('loads older events until it shows every event once, in order', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await vscode.window.showTextDocument(document);
     for (let shown = page; shown < stored.events.length;) {
@@ -83,7 +83,7 @@ describe('a stream of CloudWatch Logs', () => {
     }
   });
 
-  it('keeps its address and its text with a name of any characters', async () => {
+  it('opens even if its name has special characters', async () => {
     const name = 'a/b%2F c?d#e&f=ü';
     const message = auditText();
     endpoint.store.seed('/aws/cloudhsm/cluster-odd', name, [{ timestamp: 1, message }]);
@@ -93,7 +93,7 @@ describe('a stream of CloudWatch Logs', () => {
     assert.deepEqual(shownEvents(document), [message]);
   });
 
-  it('without events is an empty document', async () => {
+  it('opens as an empty document if it has no events', async () => {
     endpoint.store.seed('/aws/cloudhsm/cluster-odd', 'hsm-empty', []);
     const document = await vscode.workspace.openTextDocument(
       streamUri({ connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-empty' }),
@@ -104,7 +104,7 @@ describe('a stream of CloudWatch Logs', () => {
     assert.match(activeEditor().document.getText(), /^Time \(UTC\)/);
   });
 
-  it('is read through empty pages and a short fault of the service', async () => {
+  it('is read despite empty pages and a brief service failure', async () => {
     endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'GetLogEvents', next: 2 });
     endpoint.faults.add({ kind: 'internalFailure' }, { operation: 'GetLogEvents', next: 1 });
     endpoint.store.seed('/aws/cloudhsm/cluster-odd', 'hsm-shy', [
@@ -145,7 +145,7 @@ describe('a stream of CloudWatch Logs', () => {
     });
   }
 
-  it('that does not exist says which stream and which log group', async () => {
+  it('fails with the names of the stream and log group if it does not exist', async () => {
     const gone = uri.with({ path: uri.path.replace(/hsm-\w+/, 'hsm-gone') });
     await assert.rejects(
       Promise.resolve(vscode.workspace.openTextDocument(gone)),
@@ -309,7 +309,7 @@ describe('a stream of CloudWatch Logs', () => {
         () => 0,
       );
 
-    it('stops at once, and can be fetched after that', async () => {
+    it('stops at once, and can be fetched again', async () => {
       // Longer than the test timeout, so waiting for the response fails the test.
       const off = endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 });
       const stream = fetched();
@@ -323,7 +323,7 @@ describe('a stream of CloudWatch Logs', () => {
       assert.equal(stream.eventCount, page);
     });
 
-    it('keeps what it had, and loses no page', async () => {
+    it('keeps the loaded events, and skips no page when it continues', async () => {
       const stream = fetched();
       await stream.load();
       const off = endpoint.faults.add({ kind: 'latency', milliseconds: 15_000 });

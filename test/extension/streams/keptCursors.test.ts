@@ -21,7 +21,7 @@ const logGroup = '/aws/cloudhsm/cluster-cursors';
 /** More than the first page. */
 const count = 700;
 
-describe('the cursor stays at its event, raw and decoded, while older events come in above', () => {
+describe('the cursor stays on its event when older events are loaded above it', () => {
   let endpoint: Endpoint;
 
   before(async () => {
@@ -84,7 +84,7 @@ describe('the cursor stays at its event, raw and decoded, while older events com
   }
 
   const address = (stream: string): vscode.Uri => streamUri({ connection, logGroup, stream });
-  /** Each begins at the newest page. */
+  /** Reloads the streams, so that each holds only its newest page. */
   async function newest(...streams: readonly string[]): Promise<readonly vscode.Uri[]> {
     const uris = streams.map(address);
     for (const uri of uris) await vscode.commands.executeCommand('cloudhsm.reloadStream', uri);
@@ -92,7 +92,7 @@ describe('the cursor stays at its event, raw and decoded, while older events com
   }
 
   for (const at of [1, 50]) {
-    it(`of one stream: line ${at}`, async () => {
+    it(`in the decoded view of one stream: line ${at}`, async () => {
       const [uri] = await newest('hsm-busy');
       await staysAtItsEvent(decodedUri(uri!), at);
     });

@@ -48,7 +48,7 @@ describe('a stream of the sample, opened by its address', () => {
     }
   });
 
-  it('is explained by hovers', async () => {
+  it('has hovers', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     const hover = await hoverAt(document, new vscode.Position(0, 2));
     assert.match(hover?.words ?? '', /^Time /);

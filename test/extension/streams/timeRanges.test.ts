@@ -40,7 +40,7 @@ describe('a time range of a file', () => {
     assert.equal(await textOf(rangeOf(source, 1, 2)), `${eventAt(2)}\n\n${eventAt(1)}\n\n`);
   });
 
-  it('is noted as a time range in Problems, and events outside it are not a gap', async () => {
+  it('is noted as a time range in Problems, with no gap reported for the events outside it', async () => {
     const source = await file('ranges/checked.log', [5, 6, 7].map(eventAt).join('\n\n'));
     const uri = rangeOf(source, 6, 7);
     await vscode.workspace.openTextDocument(uri);

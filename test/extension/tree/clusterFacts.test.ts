@@ -8,7 +8,7 @@ import { labels, treeOf } from './treeRows';
 const id = 'cluster-abcdefghij2';
 const logGroup = `/aws/cloudhsm/${id}`;
 
-describe('what CloudHSM says of the clusters in the tree', () => {
+describe('the tree with data from DescribeClusters', () => {
   useShortBackoff();
   let endpoint: Endpoint;
   beforeEach(async () => {
@@ -139,7 +139,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     assert.equal(labels(shown).at(-1), 'hsm-a');
   });
 
-  it('says that an unlisted cluster was deleted or copied, and does not end its HSMs', async () => {
+  it('marks an unlisted cluster as deleted or copied, and does not mark its HSMs as ended', async () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
     seedCluster([], { ClusterId: 'cluster-zzzzzzzzzz2', State: 'DELETED' });
     const { prod, row, rows, known } = await opened();
@@ -167,7 +167,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     });
   }
 
-  it('asks CloudHSM once, and again after a refresh', async () => {
+  it('calls DescribeClusters once, and again after a refresh', async () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
     const { tree, prod, rows, known } = await opened();
     await known;

@@ -92,7 +92,7 @@ describe('the health of a cluster in the tree', () => {
 
   const startHealthy = () => startCluster({ 'hsm-a': 'ACTIVE' }, { 'hsm-a': { HsmUnhealthy: 0 } });
 
-  it('lists only the sample’s alarm that is on, and opens the page on a click', async () => {
+  it('lists only the sample’s active alarm, and opens the health page on a click', async () => {
     const { health, rows, children, item } = treeOf(new SampleSource());
     const node = await health();
     assert.deepEqual(await rows(node), ['In alarm: payments-hsm-no-clients']);
@@ -135,7 +135,7 @@ describe('the health of a cluster in the tree', () => {
     ]);
   });
 
-  it('says in its one row what was not read, with the missing actions below it', async () => {
+  it('names what could not be read in its summary row, with the missing permissions below it', async () => {
     const { endpoint, tree, health, rows, children, item, reported } = await startHealthy();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
@@ -159,7 +159,7 @@ describe('the health of a cluster in the tree', () => {
     assert.match((await rows(node)).join(), /^All is well: 1 HSM is healthy/);
   });
 
-  it('says what was not read below what needs attention', async () => {
+  it('lists what could not be read after the rows that need attention', async () => {
     const { endpoint, health, rows } = await startCluster(
       { 'hsm-a': 'ACTIVE' },
       { 'hsm-a': { HsmUnhealthy: 1 } },
@@ -171,7 +171,7 @@ describe('the health of a cluster in the tree', () => {
     ]);
   });
 
-  it('is read again when its error may be over, unless it has metrics, which cost money', async () => {
+  it('retries after an error, but not once it has read metrics, which cost money', async () => {
     const { endpoint, source } = await start();
     const { tree, health, rows, children, item } = treeOf(source);
     const node = await health();
@@ -189,7 +189,7 @@ describe('the health of a cluster in the tree', () => {
     assert.match((await rows(node)).join(), /Not read: the alarms/);
   });
 
-  it('asks for nothing before it is opened, and then once', async () => {
+  it('requests nothing until it is expanded, and then only once', async () => {
     const { endpoint, source } = await start();
     const { health, children } = treeOf(source);
     const node = await health();
@@ -200,7 +200,7 @@ describe('the health of a cluster in the tree', () => {
     assert.equal(asked().filter((operation) => operation === 'ListMetrics').length, 1);
   });
 
-  it('shows an alarm on several metrics once, with all of them', async () => {
+  it('shows an alarm on several metrics once, and names all its metrics', async () => {
     const { endpoint, source } = await start();
     const query = (id: string, MetricName: string) => ({
       Id: id,
@@ -235,7 +235,7 @@ describe('the health of a cluster in the tree', () => {
     );
   });
 
-  it('shows its time, and reloads when it is reopened after a while', async () => {
+  it('shows when it was read, and reloads if it is expanded again after five minutes', async () => {
     const sample = new SampleSource();
     const told = await sample.health();
     let now = told.now();

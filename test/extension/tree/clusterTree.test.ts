@@ -58,7 +58,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(changed, [], 'no branch is asked for again');
   });
 
-  it('shows that endpoint even if listing clusters fails', async () => {
+  it('shows an endpoint from the environment even if listing clusters fails', async () => {
     const set = { url: 'http://127.0.0.1:4566', setBy: 'AWS_ENDPOINT_URL', services: ['CloudHSM'] };
     const source = Object.assign(new FakeSource([]), {
       endpoints: () => Promise.resolve([set]),
@@ -205,7 +205,7 @@ describe('the tree of clusters', () => {
     assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.Collapsed);
   });
 
-  it('shows the present region in a name that an earlier release proposed, and keeps its id', async () => {
+  it('shows the current region in a connection name that an earlier release proposed, and keeps its id', async () => {
     const settings = [
       { name: 'default@us-east-1' },
       { name: 'team-audit@us-gov-west-1', profile: 'team/audit' },
@@ -222,7 +222,7 @@ describe('the tree of clusters', () => {
     assert.equal(shown[0]?.item.id, '["default@us-east-1"]');
   });
 
-  it('asks again only for the list that is refreshed', async () => {
+  it('requests only the refreshed list again', async () => {
     const source = new FakeSource([['cluster-a']], [[{ name: 'hsm-a' }]]);
     const { tree, row, rows } = treeOf({ prod: source });
     const cluster = await row('cluster-a', await row('prod'));
@@ -296,7 +296,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(labels(await rows(prod)), ['cluster-a']);
   });
 
-  it('retries only the lists whose error may be over', async () => {
+  it('retries only the lists whose error may have been resolved', async () => {
     const sources = { prod: new FakeSource([['a']]), test: new FakeSource([['b']]) };
     sources.prod.failure = new HumanError('Signed out.', 'signIn');
     sources.test.failure = new HumanError('Denied.');
@@ -341,7 +341,7 @@ describe('the tree of clusters', () => {
     assert.match(none!.label, /^No log streams yet/);
   });
 
-  it('offers a row to sign in, and one to look beyond a region without clusters', async () => {
+  it('offers to sign in when signed out, and to search all regions when a region has no clusters', async () => {
     const failure = new HumanError('Signed out.', 'signIn', { terminal: 'aws login' });
     const { row, rows } = treeOf({
       empty: new FakeSource([[]]),
@@ -406,7 +406,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(reported, [error]);
   });
 
-  describe('of a service that fails', () => {
+  describe('when the service fails', () => {
     useShortBackoff();
     let endpoint: Endpoint;
     before(async () => {
@@ -478,7 +478,7 @@ describe('the tree of clusters', () => {
       });
     }
 
-    it('names the action and the log group that a policy lacks for the streams', async () => {
+    it('names the missing permission and the log group when listing streams is denied', async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogStreams' });
       const { row, rows } = treeOf({ prod: at(endpoint.url) });
       const [, message] = await rows(await row('cluster-a', await row('prod')));

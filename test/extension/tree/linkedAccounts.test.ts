@@ -38,7 +38,7 @@ describe('one log group name in two linked accounts', () => {
   });
   afterEach(() => endpoint.stop());
 
-  it('is two rows with their own streams and stars, and keeps an earlier favourite', async () => {
+  it('shows as two rows with separate streams and favourites, and keeps an earlier favourite', async () => {
     endpoint.store.createGroup('/aws/cloudhsm/cluster-a');
     const { tree, row, rows } = treeOf({ all: source });
     const all = await row('all');
@@ -67,7 +67,7 @@ describe('one log group name in two linked accounts', () => {
     }
   });
 
-  it('keeps the lists that were added under the name alone', async () => {
+  it('keeps the key and user lists that were added without an account', async () => {
     const listings = new AddedListings(memory());
     await listings.add(clusterUri('all', name), '/missing/keys.json');
     await listings.add(clusterUri('all', arnOf(second)), '/missing/users.json');

@@ -24,13 +24,13 @@ async function runFromPalette(
 describe('a command of the sidebar in the command palette', () => {
   const served = useSampleEndpoint();
 
-  it('asks for the log that it is about', async () => {
+  it('asks which cluster to act on', async () => {
     await vscode.env.clipboard.writeText('');
     await runFromPalette('copyName', async () => (await vscode.env.clipboard.readText()) !== '');
     assert.match(await vscode.env.clipboard.readText(), /^\/aws\/cloudhsm\/cluster-/);
   });
 
-  it('opens a log stream that is chosen', async () => {
+  it('opens the chosen log stream', async () => {
     const shown = () => {
       const uri = vscode.window.activeTextEditor?.document.uri;
       return uri && parseStreamUri(uri);
@@ -41,7 +41,7 @@ describe('a command of the sidebar in the command palette', () => {
     assert.match(activeEditor().document.getText(), /^Time: /);
   });
 
-  it('decodes a log stream that is chosen', async () => {
+  it('opens the chosen log stream in the explorer', async () => {
     const tab = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
     await runFromPalette('openStreamDecoded', () => tab() instanceof vscode.TabInputCustom);
   });
@@ -70,7 +70,7 @@ describe('a command of the sidebar in the command palette', () => {
     assert.equal(listings().at(-1)?.accessKeyId, 'renewed');
   });
 
-  it('neither asks nor guesses when the menu of a row passes no row', async () => {
+  it('warns and does nothing when a row’s menu passes no row', async () => {
     const said: string[] = [];
     answer('showWarningMessage', (message: string) => void said.push(message));
     await vscode.env.clipboard.writeText('');
@@ -81,7 +81,7 @@ describe('a command of the sidebar in the command palette', () => {
     assert.equal(await vscode.env.clipboard.readText(), '');
   });
 
-  it('shows the health of a cluster that is chosen', async () => {
+  it('shows the health of the chosen cluster', async () => {
     const page = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
     await runFromPalette('showHealth', () => page() instanceof vscode.TabInputWebview);
   });
@@ -136,7 +136,7 @@ describe('a decoded stream in a tab', () => {
     );
   });
 
-  it('reads its own log group, whatever the names are', async () => {
+  it('keeps its own tab and log group, even if stream names have special characters', async () => {
     const logGroup = '/copies/aws/cloudhsm/cluster-a';
     for (const name of ['a/b 100%', 'a_b 100%', '..']) await decode(logGroup, name);
     await until('each has a tab', () => tabs().length === 3);

@@ -3,7 +3,7 @@ import { EventEmitter, once } from 'node:events';
 import * as vscode from 'vscode';
 import { activated } from '../openDocuments';
 
-describe('the sign-in that an error names', () => {
+describe('the sign-in command that an error suggests', () => {
   const { createTerminal } = vscode.window;
   const { executeCommand } = vscode.commands;
   const command = 'aws sso login --profile audit';
@@ -14,7 +14,7 @@ describe('the sign-in that an error names', () => {
     Object.assign(vscode.commands, { executeCommand });
   });
 
-  it('is typed into a terminal, and left to a person to run', async () => {
+  it('is typed into a terminal, but not run', async () => {
     const done: unknown[] = [];
     Object.assign(vscode.window, {
       createTerminal: ({ name }: vscode.TerminalOptions) => ({

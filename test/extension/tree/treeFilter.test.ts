@@ -50,7 +50,7 @@ describe('long lists in the tree', () => {
     assert.deepEqual(labels(await rows(prod)), ['Filter: nothing']);
   });
 
-  it('stay narrowed when everything is reloaded', async () => {
+  it('stay filtered after a refresh', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
     await tree.filter(cluster.node as ClusterNode, 'hsm-00');

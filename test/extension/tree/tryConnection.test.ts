@@ -101,7 +101,7 @@ describe('a connection that is added or moved to another region', () => {
   const rows = async () =>
     (await sidebar.rows(await sidebar.row('default'))).map(({ label }) => label);
 
-  it('is tried, and offers another region if it has no clusters', async () => {
+  it('is tested, and offers another region if it has no clusters', async () => {
     await add('us-west-2');
     assert.deepEqual(await rows(), [
       'No clusters in this region',
@@ -119,7 +119,7 @@ describe('a connection that is added or moved to another region', () => {
     assert.deepEqual(stored.at(-1), { name: 'default@eu-west-1', region: 'eu-west-1' });
   });
 
-  it('is the one to remove when the sample has the focus', async () => {
+  it('is removed by Remove Connection even if the sample has the focus', async () => {
     await add('us-west-2');
     answer('showWarningMessage', () => 'Remove');
     await removeConnection(context)({ kind: 'connection', name: 'sample' } as never);
@@ -145,7 +145,7 @@ describe('a connection that is added or moved to another region', () => {
     return listedItems(context.sourceOf('default').clusters());
   }
 
-  it('loses the row of its failed test when any request succeeds', async () => {
+  it('drops the error row of its failed test when any request succeeds', async () => {
     endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
     await add('eu-west-1');
     assert.equal((await rows())[0], 'Keys expired');
