@@ -46,7 +46,7 @@ export class ExplorerPage {
     await this.page.locator('.row.selected', { hasText: text }).waitFor();
   }
 
-  /** How many pixels of the details' text, and of the raw text, take scrolling to see. */
+  /** How many pixels of the details' text, and of the raw text, overflow their panes. */
   hiddenDetails(): Promise<readonly number[]> {
     return this.page
       .locator('.details .parts > div')

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { startEndpoint, type Endpoint } from '../endpoint/server';
 import { useWindow } from './useWindow';
 
-describe('the output of the extension', () => {
+describe('the extension’s output channel', () => {
   let endpoint: Endpoint;
 
   beforeEach(async () => {
@@ -17,7 +17,7 @@ describe('the output of the extension', () => {
     },
   }));
 
-  it('shows an error, which fails a journey that does not expect it', async () => {
+  it('logs a denied request, which makes assertNoErrors fail', async () => {
     const error = /DescribeLogGroups/;
     await window().runCommand('CloudHSM: Show Extension Output');
     await window().page.locator('.part.panel .view-line', { hasText: /\S/ }).first().waitFor();

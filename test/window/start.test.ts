@@ -71,7 +71,7 @@ function answers(address: string): Promise<boolean> {
 }
 
 describe('npm start', () => {
-  it('leads from its URL to hovers, a decoded stream, a live cluster and the tutorial', async () => {
+  it('prints a URL that serves hovers, a decoded stream, a live cluster and the tutorial', async () => {
     const scratch = await temporaryFolder('start');
     const { window } = await started(scratch.path);
     try {

@@ -40,7 +40,7 @@ describe('the cluster of the active tab', () => {
     await window().enter('');
   }
 
-  it('comes first from its health, its raw stream and its decoded text', async () => {
+  it('is listed first in pickers when the tab shows its health, a raw stream or decoded text', async () => {
     await window().runCommand('CloudHSM: Show Health');
     await window().pick('cluster-b');
     await shown('Health of cluster-b');
@@ -62,7 +62,7 @@ describe('the cluster of the active tab', () => {
     await shown('cluster-b logs');
   });
 
-  it('comes first from its CloudTrail events, and so does its connection', async () => {
+  it('is listed first in pickers, as is its connection, when the tab shows its CloudTrail events', async () => {
     await window().runCommand('CloudHSM: Open CloudTrail Events');
     await window().pick('prod');
     await until('the clusters are listed', async () => (await window().pickRows()).length > 2);

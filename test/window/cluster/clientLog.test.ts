@@ -54,7 +54,7 @@ describe('a client log in the explorer', () => {
     await explorer.covered(/\d events, 124 client lines/);
   }
 
-  it('opens from its text, without its passwords', async () => {
+  it('opens from the text editor, with its passwords masked', async () => {
     await explore();
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
     await picture(window(), 'client-alone');
@@ -63,7 +63,7 @@ describe('a client log in the explorer', () => {
     await now.getByText('HSM 10.0.2.31 could not be reached').waitFor();
   });
 
-  it('is exported without its passwords', async () => {
+  it('is exported with its passwords masked', async () => {
     await explore();
     assert.deepEqual(
       await exported('Raw text', 'alone.log'),
@@ -71,7 +71,7 @@ describe('a client log in the explorer', () => {
     );
   });
 
-  it('is shown beside its cluster, with the HSM of an address and the user of a login, and leads back to its line @journey', async () => {
+  it('names the HSM and the refused user beside its cluster’s log, and goes back to its line @journey', async () => {
     await exploreBesideCluster();
     await explorer.row(/is connecting.*c2pm/).waitFor();
     // A click counts only for the table that it was made on, and each verdict replaces that.
@@ -99,7 +99,7 @@ describe('a client log in the explorer', () => {
     await explorer.covered(/\d events, 124 client lines/);
   });
 
-  it('goes from a line of its text to the audit log', async () => {
+  it('opens beside the audit log through a quick fix on one of its lines', async () => {
     await window().openFile('cloudhsm-pkcs11.log');
     await window().goToLine(122);
     await window().runCommand('Quick Fix...');
@@ -112,7 +112,7 @@ describe('a client log in the explorer', () => {
     await picture(window(), 'client-address');
   });
 
-  it('is exported by time with the events that the search finds', async () => {
+  it('is exported together with the matching audit events, in time order', async () => {
     await exploreBesideCluster();
     await explorer.search.fill('is:failed since:2026-04-17T18:00Z');
     await explorer.covered('82 of 124 client lines');

@@ -63,7 +63,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await window().editorShown(stream);
   }
 
-  it('shows its clusters and streams when it is opened, and asks for nothing before @journey', async () => {
+  it('makes no request until it is expanded, then lists its clusters and streams @journey', async () => {
     await window().showSideBar('CloudHSM');
     await window().treeRow(prod);
     assert.equal(endpoint.requests.length, 0);
@@ -89,7 +89,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   });
 
-  it('opens a stream at its newest events, and older ones by the button above it @journey', async () => {
+  it('opens a stream at its newest events, and loads older ones from the title bar @journey', async () => {
     await openStream();
     const first = await firstEvent();
     await openOlderEvents();
@@ -126,7 +126,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await window().line('Sequence No : 0x7f00');
   });
 
-  it('can be told to stop fetching', async () => {
+  it('stops fetching on Cancel, and opens no tab', async () => {
     await expand(prod, cluster);
     endpoint.faults.add({ kind: 'latency', milliseconds: 30_000 }, { operation: 'GetLogEvents' });
     const { page } = window();
@@ -140,7 +140,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     assert.deepEqual(await window().notifications(), []);
   });
 
-  it('loads more of a long list when asked, until it is whole', async () => {
+  it('loads a long list page by page with Load more…', async () => {
     await expand(prod, busy);
     const { page } = window();
     // The Health row comes before the streams.
@@ -163,7 +163,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     assert.equal(await count(next), manyStreams + 1);
   });
 
-  it('recovers after «Try Again»', async () => {
+  it('recovers from a denied request after Try Again', async () => {
     const denied = endpoints[1];
     assert.ok(denied);
     await expand('denied');
@@ -178,7 +178,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     );
   });
 
-  it('offers another region if it has no clusters, and tries that', async () => {
+  it('offers another region if it has no clusters, and tests the new region', async () => {
     await expand('no clusters');
     const offer = await window().treeRow('Change the region…');
     await picture(window(), 'no-clusters');
@@ -190,7 +190,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await picture(window(), 'other-region');
   });
 
-  it('shows a stream again after a reload, and asks only for what is new', async () => {
+  it('restores a stream after a window reload, and requests only new events', async () => {
     await openStream();
     await firstEvent();
     await openOlderEvents();

@@ -59,7 +59,7 @@ describe('the tree of clusters in the window', () => {
     await row.locator('.label-description', { hasText: wanted }).waitFor();
   }
 
-  it('says what CloudHSM says, and warns of events that expire', async () => {
+  it('shows the state of a cluster and its HSMs, and warns of events that expire', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await described(id, /^DEGRADED · expires after 30 days · 2 HSMs/);

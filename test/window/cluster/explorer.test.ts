@@ -28,7 +28,7 @@ describe('the explorer of a cluster', () => {
     await explorer.page.getByRole('heading', { name: /^Created key/ }).waitFor();
   }
 
-  it('says what is wrong, and a click shows those events with what to do @journey', async () => {
+  it('shows the top incident in a banner, and its events and details on a click @journey', async () => {
     await explore();
     await explorer.explained();
     const banners = explorer.page.locator('.banners p');
@@ -55,7 +55,7 @@ describe('the explorer of a cluster', () => {
     await picture(window(), 'explorer-incident');
   });
 
-  it("filters, shows the surroundings and copies from a row's menu, also by the keyboard", async () => {
+  it("filters, shows surrounding events and copies from a row's menu, by mouse or keyboard", async () => {
     const { page } = window();
     const searched = (text: string) =>
       explorer.page.locator('.below', { hasText: new RegExp(`^${text}$`) }).waitFor();
@@ -108,7 +108,7 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.search.inputValue(), 'key:262155 opcode:CN_WRAP_KEY');
   });
 
-  it('answers what needs attention and what is usual with one click', async () => {
+  it('opens Findings from the banner, with ongoing incidents and routine activity', async () => {
     await explore('key:262155');
     const { findings, page } = explorer;
     await page.getByRole('button', { name: 'Clear the Search' }).click();
@@ -164,7 +164,7 @@ describe('the explorer of a cluster', () => {
     }
   });
 
-  it('leads by keyboard from an incident to its events and back, and keeps it expanded @journey', async () => {
+  it('goes by keyboard from an incident to its events and back, and keeps it expanded @journey', async () => {
     await explore();
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     const { findings, page } = explorer;
@@ -202,7 +202,7 @@ describe('the explorer of a cluster', () => {
     await stolen.locator('.steps').waitFor();
   });
 
-  it('copies a link to an incident, whose events have a way back and open as text', async () => {
+  it('opens a copied link to an incident, shows its events as text, and goes back to Findings', async () => {
     await explore();
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     const { findings, page } = explorer;
@@ -223,7 +223,7 @@ describe('the explorer of a cluster', () => {
     await deleted.waitFor();
   });
 
-  it('answers who owns a key and whether it is on all HSMs @journey', async () => {
+  it('shows in Keys who owns a key and whether it is on all HSMs @journey', async () => {
     await explore();
     await explorer.page.getByRole('tab', { name: /^Keys/ }).click();
     const row = explorer.entry('release-signing 262155');
@@ -240,7 +240,7 @@ describe('the explorer of a cluster', () => {
     await explorer.entry('acquirer-kek').waitFor();
   });
 
-  it('answers who exists and has no MFA with one click on Users, and as of any time @journey', async () => {
+  it('lists the users and their MFA state, now or at a chosen time @journey', async () => {
     await explore();
     const { page } = explorer;
     await page.getByRole('tab', { name: 'Users, 6 users' }).click();
@@ -314,7 +314,7 @@ describe('the explorer of a cluster', () => {
     await picture(window(), 'explorer-key');
   });
 
-  it('names who did what where the event does not, and says whether anything is missing', async () => {
+  it('marks an inferred sender as inferred, and reports that no events are missing', async () => {
     await explore('key:262152');
     const who = explorer.row('Created key').locator('.who');
     assert.equal(await who.innerText(), 'payments_app');
@@ -336,14 +336,14 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.search.inputValue(), 'key:262152');
   });
 
-  it('goes with F12 to the event that made the key', async () => {
+  it('goes with F12 to the event that created the key', async () => {
     await explore('key:262152');
     await explorer.row('Exported').locator('.time').click();
     await window().page.keyboard.press('F12');
     await explorer.selected('Created key');
   });
 
-  it('gives exactly what it shows as text', async () => {
+  it('opens exactly the shown events with Show as Text, and returns to the selected one', async () => {
     await selectCreation();
     const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
     await editorAction(window(), 'Show as Text');
@@ -357,7 +357,7 @@ describe('the explorer of a cluster', () => {
     await explorer.selected('Created key');
   });
 
-  it('leads to the raw text of an event, and the palette keeps its commands in both', async () => {
+  it('goes to the raw text of an event and back, and offers its palette commands in both', async () => {
     await selectCreation();
     const offered = async (): Promise<void> => {
       for (const title of ['CloudHSM: Refresh', 'CloudHSM: Go to Next Failure'])

@@ -79,7 +79,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     return explorer.copiedLink();
   }
 
-  it('says what is missing, goes there, and fetches it again', async () => {
+  it('reports a gap, goes to it, and fetches the missing events', async () => {
     await showCluster();
     await explorer.open(cluster);
     await explorer.covered('38 events');
@@ -100,7 +100,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
   const sessions = (count: number): Promise<void> =>
     until(`${count} live tails are open`, () => endpoint.live.count === count);
 
-  it('lets a link neither add a connection nor start a tail', async () => {
+  it('does not let a link add a connection or start a live tail', async () => {
     const link = await linkToAnEvent();
     await explorer.openLink(`${link.replace('us-east-1', 'eu-west-1')}&endpoint=${endpoint.url}`);
     await window().notification(`None of your connections reads ${logGroup} in eu-west-1`);
@@ -113,7 +113,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     assert.equal(endpoint.live.count, 0);
   });
 
-  it('fetches a linked event that is older than what a cluster shows at first', async () => {
+  it('fetches a linked event that is older than the events it loads at first', async () => {
     const busy = '/aws/cloudhsm/cluster-busybusybu2';
     // One event a day, padded so that the newest ones use up what is fetched without asking.
     const events = Array.from({ length: 240 }, (_, day) => {
@@ -134,7 +134,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.covered('40 events');
   });
 
-  it('shows failures as they come, who fails and why, and what that costs', async () => {
+  it('shows live failures as they arrive, with their incident and a note on AWS’s charges', async () => {
     await explore({ isLive: true });
     await explorer.covered('AWS charges for each minute');
     send(40, Date.now());
@@ -158,7 +158,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.covered('41 events');
   });
 
-  it('polls after a reload, which is free, until it is resumed', async () => {
+  it('polls instead of using Live Tail after a window reload, until Resume is clicked', async () => {
     await explore({ isLive: true });
     await window().reload();
     await explorer.covered('Polling');

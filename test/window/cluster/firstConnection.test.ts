@@ -102,7 +102,7 @@ describe('connecting to AWS in the sidebar', () => {
     await window.treeRow('hsm-a4tzqk7wnme');
   });
 
-  it('searches from an empty region, and tells no clusters from no answers', async () => {
+  it('searches all regions from an empty one, and distinguishes no clusters from failed requests', async () => {
     await changeSettings(window, {
       'cloudhsm.connections': [{ name: 'sandbox', region: 'us-gov-west-1' }],
     });
@@ -125,7 +125,7 @@ describe('connecting to AWS in the sidebar', () => {
     await window.treeRow('cluster-east');
   });
 
-  it('drops the row of a failed test once Health is read, and lists only what needs attention', async () => {
+  it('drops a failed connection test’s row once a request succeeds, and lists only problems in Health', async () => {
     const clusters = { 'cluster-calm': 0, 'cluster-troubled': 1 };
     for (const [ClusterId, unhealthy] of Object.entries(clusters)) {
       seed('us-east-1', ClusterId);
@@ -178,7 +178,7 @@ describe('connecting to AWS in the sidebar', () => {
     await picture(window, 'health-rows');
   });
 
-  it('names each cause and its remedy in words that fit', async () => {
+  it('shows each connection error and its remedy in rows that are not cut off', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { region: 'eu-west-1' });
     endpoint.faults.add({ kind: 'expiredToken' }, { region: 'eu-west-2' });
     endpoint.faults.add({ kind: 'dropBeforeAnswer' }, { region: 'eu-west-3' });

@@ -123,7 +123,7 @@ describe('the health of a cluster in the window', () => {
     await view().locator('.timeline canvas[style*="width"]').waitFor();
   });
 
-  it('marks a time with the mouse and explores its events', async () => {
+  it('selects a time range with the mouse, and opens its events in the explorer', async () => {
     await showMonth();
     const timeline = view().locator('.timeline canvas');
     const box = await timeline.boundingBox();
@@ -149,7 +149,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'health-range-events');
   });
 
-  it('opens the event under a click in its document', async () => {
+  it('opens a clicked timeline event in its stream', async () => {
     await showMonth();
     const timeline = view().locator('.timeline canvas');
     const box = await timeline.boundingBox();
@@ -213,7 +213,7 @@ describe('the health of a cluster in the window', () => {
     assert.match(reached, /Failed to fetch/);
   });
 
-  it('takes the colours of another theme', async () => {
+  it('repaints the timeline when the theme changes', async () => {
     await showMonth();
     /** The theme's event colour, and whether the canvas uses it. */
     const painted = (): Promise<{ readonly isThere: boolean; readonly colour: string }> =>
@@ -248,7 +248,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'health-light-high-contrast');
   });
 
-  it('shows what was done to the cluster, rejected calls marked', async () => {
+  it('opens the cluster’s CloudTrail events, with rejected calls marked', async () => {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Open CloudTrail Events', 'Browse');
     await window().editorShown('CloudTrail.hsmtrail');

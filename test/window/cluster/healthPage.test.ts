@@ -177,7 +177,7 @@ describe("the health view's page in a browser of its own", function () {
     await page.getByRole('button', { name: 'Show all' }).waitFor({ state: 'hidden' });
   });
 
-  it('draws no warning on a chart that is far from its thresholds, and lines on others', async () => {
+  it('draws threshold lines only on a chart whose values come near them', async () => {
     const [warning, failure] = [
       [0xcc, 0xa7, 0x00],
       [0xf1, 0x4c, 0x4c],
@@ -189,7 +189,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.ok(limit > 100, `a line across, not ${limit} pixels`);
   });
 
-  it('draws the thresholds of alarms in dashes of their own, none over another line', async () => {
+  it('draws and lists alarm thresholds without hiding a warning line at the same value', async () => {
     const alarm = { ...sessionAlarm, name: 'many', threshold: 1800 };
     const alarms = [
       alarm,
@@ -228,7 +228,7 @@ describe("the health view's page in a browser of its own", function () {
     );
   });
 
-  it('opens the event of CloudTrail under a click on its lane', async () => {
+  it('opens a CloudTrail event on a click in its lane', async () => {
     const trail: HealthTimeline = {
       ...timeline,
       lanes: [...timeline.lanes, 'CloudTrail'],
@@ -280,7 +280,7 @@ describe("the health view's page in a browser of its own", function () {
     await showAll.waitFor({ state: 'hidden' });
   });
 
-  it('says the same in tables: thresholds, alarms, points and events, which open', async () => {
+  it('shows thresholds, alarms, points and clickable events as tables', async () => {
     const alarmTimes = [{ alarm: sessionAlarm.name, from: 60_000, to: 120_000 }];
     const points = sessionsOf('hsm-a', [
       [0, 3],
@@ -372,7 +372,7 @@ describe("the health view's page in a browser of its own", function () {
     );
   });
 
-  it('points at the same time in the timeline and in every chart, at the same place in one column', async () => {
+  it('synchronises the pointer between the timeline and the charts, stacked or side by side', async () => {
     const { page } = view;
     await view.send({ type: 'page', page: busy });
     await view.send({ type: 'timeline', timeline, notes: [] });
@@ -400,7 +400,7 @@ describe("the health view's page in a browser of its own", function () {
     await page.locator('.timeline .pointer').waitFor({ state: 'hidden' });
   });
 
-  it('says what it is reading and when it was read, and keeps the focus on what was pressed', async () => {
+  it('shows its loading status and time of reading, and keeps the focus on the pressed button', async () => {
     const { page } = view;
     const status = page.locator('.status');
     await view.send({ type: 'loading', span: 'hour' });
@@ -484,7 +484,7 @@ describe("the health view's page in a browser of its own", function () {
       return { width, height, colours };
     }, url);
 
-  it('says what failed in place of what was loading', async () => {
+  it('replaces the loading message with the error, and offers Refresh', async () => {
     await view.send({ type: 'loading', span: 'day' });
     const status = view.page.locator('.status');
     assert.equal(await status.textContent(), 'Reading the health of the cluster…');
@@ -497,7 +497,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.deepEqual((await view.sent()).at(-1), { type: 'span', span: 'day' });
   });
 
-  it('labels the same times on all axes, in the chosen zone, and counts in whole numbers', async () => {
+  it('labels all time axes alike, in the chosen time zone, and counts with whole numbers', async () => {
     await view.page.close();
     await open('dark', 'Asia/Kolkata');
     await view.page.evaluate(`void (CanvasRenderingContext2D.prototype.fillText = function (text) {

@@ -57,7 +57,7 @@ describe('one log group name in two linked accounts', () => {
   const rowOf = (account: string) =>
     window().page.locator('.part.sidebar .monaco-list-row', { hasText: account });
 
-  it('reads each row’s account in its tab, live, after a reload and by a link', async () => {
+  it('reads from the right account in a tab, in a live tail, after a reload and through a link', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('all');
     await rowOf(first).getByText(cluster).click();

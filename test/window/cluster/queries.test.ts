@@ -43,12 +43,12 @@ describe('a query with Logs Insights in the window', () => {
     await page.locator('.codelens-decoration', { hasText: 'Run Query' }).waitFor();
   }
 
-  it('is chosen from the library, with what it may cost, and opens as a document', async () => {
+  it('is chosen from the library, and opens as a document with a Run Query lens', async () => {
     await openQuery();
     await picture(window(), 'query-document');
   });
 
-  it('gives a table, after its range was changed, with what it scanned @journey @mac', async () => {
+  it('runs over a changed range, and shows a result table with the cost of the scan @journey @mac', async () => {
     await openQuery();
     const { page } = window();
     await window().runCommand('CloudHSM: Change the Range of This Query…');

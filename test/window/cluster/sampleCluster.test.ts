@@ -124,7 +124,7 @@ describe('the sample cluster in the window', () => {
     await window().line('CN_');
   });
 
-  it('is shared with assistants on request, after saying where answers go', async () => {
+  it('is shared with assistants after a warning that answers are sent to their provider', async () => {
     await window().showSideBar('CloudHSM');
     const { page } = window();
     await rowMenu(window(), cluster, 'Share with Assistants…', 'Copy and Share');
@@ -155,7 +155,7 @@ describe('the sample cluster in the window', () => {
     assert.equal((await window().treeRows())[1]?.expanded, true);
   });
 
-  it('gives way to a welcome view when it is hidden and there is no connection', async () => {
+  it('is replaced by a welcome view when it is hidden and there is no connection', async () => {
     await window().showSideBar('CloudHSM');
     const welcome = window().page.locator('.part.sidebar .welcome-view-content');
     await changeSettings(window(), { 'cloudhsm.showSample': false });

@@ -30,7 +30,7 @@ describe('a search in the window', () => {
     assert.equal(await explorer.search.inputValue(), 'failed login or logout -user:payments_app');
   });
 
-  it('explains an empty table, and offers the search that works', async () => {
+  it('explains why a regular expression finds nothing, and offers an equivalent search', async () => {
     await changeSettings(window(), { 'workbench.colorTheme': themeSetting('Light Modern') });
     await openSample();
     await explorer.find('/CN_LOG(IN|OUT)/');

@@ -156,7 +156,7 @@ describe('the tab of a stream', () => {
     await explorer.covered(/^3 of 16 events/);
   });
 
-  it('keeps a finding about the whole cluster out of its headline, and in Findings', async () => {
+  it('shows a finding about the whole cluster in Findings, but not in its banner', async () => {
     seedTwoStreams();
     endpoint.surroundings.trail.push({
       eventID: 'deletion',
@@ -172,7 +172,7 @@ describe('the tab of a stream', () => {
     assert.doesNotMatch((await explorer.page.locator('.banners').textContent()) ?? '', /mallory/);
   });
 
-  it('sets what Live adds apart from the earlier events', async () => {
+  it('separates live events from earlier ones with a “New since” row', async () => {
     const entries = labEntries(Date.now() - 60_000, 10);
     seed(labHsm(1), entries.slice(0, 8));
     listHsms(labHsm(1));
@@ -197,7 +197,7 @@ describe('the tab of a stream', () => {
     await assertExports(entries, labHsm(1));
   });
 
-  it('shows a retired HSM of a busy cluster, and saves it by keys', async () => {
+  it('shows a retired HSM of a busy cluster, and saves it with the Save As shortcut', async () => {
     const entries = seed(labHsm(1), labEntries(daysAgo(200)));
     for (const number of [2, 3]) seed(labHsm(number), labEntries(daysAgo(1) + number, 60_000));
     listHsms(labHsm(2), labHsm(3));
@@ -219,7 +219,7 @@ describe('the tab of a stream', () => {
     await assertExports(streams[15]!);
   });
 
-  it('ignores an old sibling, and says quietly which permission is missing', async () => {
+  it('ignores an old stream of the same cluster, and notes a missing permission without a warning', async () => {
     seed(labHsm(1), documentedEntries());
     seed(labHsm(2), labEntries(daysAgo(0.01), 400));
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });

@@ -23,7 +23,7 @@ describe('the tree of clusters while it reloads', () => {
     },
   }));
 
-  it('runs a command on the stream whose menu it is in', async () => {
+  it('still runs a context menu command on the right stream', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('slow');
     await window().expandTreeRow('cluster-sampledemo2');

@@ -11,7 +11,7 @@ const query = `# connection: own
 fields @message
 `;
 
-describe('a folder that nobody trusts', () => {
+describe('an untrusted folder', () => {
   let own: Endpoint;
   let planted: Endpoint;
 
@@ -50,7 +50,7 @@ describe('a folder that nobody trusts', () => {
   });
   const window = useWindow(needs, { isAlone: true });
 
-  it('cannot silence what is wrong in its logs', async () => {
+  it('cannot turn off problems or findings with its settings or rules file', async () => {
     const { page } = window();
     await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
     await window().openFile('gap.hsmaudit');
@@ -64,7 +64,7 @@ describe('a folder that nobody trusts', () => {
     await picture(window(), 'restricted-mode');
   });
 
-  it('adds no connection, and leaves the user’s own as they are', async () => {
+  it('cannot add a connection or change the user’s connections', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('own');
     await window().treeRow('cluster-own');

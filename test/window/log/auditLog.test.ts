@@ -55,21 +55,21 @@ describe('an audit log in the editor', () => {
     },
   }));
 
-  it('is known by its content in a .log file', async () => {
+  it('is detected by its content in a .log file', async () => {
     await window().openFile('device.log');
     await window()
       .page.locator('.part.statusbar .statusbar-item', { hasText: 'CloudHSM Audit Log' })
       .waitFor();
   });
 
-  it('has the tab stops by which an HSM aligns its labels', async () => {
+  it('uses a tab size of 8, which aligns the HSM’s labels', async () => {
     await window().openFile('device.log');
     await window()
       .page.locator('.part.statusbar .statusbar-item', { hasText: 'Spaces: 8' })
       .waitFor();
   });
 
-  it('says what an opcode means where the mouse points', async () => {
+  it('explains an opcode on hover, with a link to the User Guide', async () => {
     await window().openFile('device.log');
     const hover = await window().hover('CN_LOGIN');
     assert.match(hover, /User login · CN_LOGIN \(0xd\)/);
@@ -83,7 +83,7 @@ describe('an audit log in the editor', () => {
     await window().page.keyboard.press('Escape');
   });
 
-  it('says what a response means and what to do', async () => {
+  it('explains a response on hover, with a remedy and a source link', async () => {
     await window().openFile('device.log');
     const hover = await window().hover('RET_USER_LOGIN_FAILURE');
     assert.match(hover, /^Wrong password/);
@@ -99,7 +99,7 @@ describe('an audit log in the editor', () => {
   });
 
   for (const theme of Object.keys(themes) as Theme[]) {
-    it(`tells success, failure and opcode apart in ${theme}`, async () => {
+    it(`colours success, failure and opcode distinctly and readably in ${theme}`, async () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile('device.log');
       await window().page.locator(`.monaco-workbench.${themes[theme]}`).waitFor();

@@ -69,7 +69,7 @@ describe('decoded views in a window of usual width', () => {
     await page.locator('.statusbar-item', { hasText: /^2 events, over / }).waitFor();
   });
 
-  it('show several logs merged by time, and say which events are one action', async () => {
+  it('merge several logs by time, and mark the events that belong to the same action', async () => {
     await window().openFile(files[0]!);
     await window().openFile(files[1]!);
     const { page } = window();

@@ -43,7 +43,7 @@ describe('the explorer in the window', () => {
     await explorer.judged();
   }
 
-  it('opens from the text of a log, follows its file, and leads back by the same keys @mac', async () => {
+  it('opens from a raw log, shows appended events, and toggles back with one shortcut @mac', async () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
@@ -117,7 +117,7 @@ describe('the explorer in the window', () => {
     assert.equal(await findings.locator(':checked').count(), 0);
   });
 
-  it('gives each question the keyboard, however late the page and the extension are', async () => {
+  it('sends typed text to each prompt, even if messages to the page and the extension are delayed', async () => {
     await exploreFolder();
     const { page } = window();
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
@@ -147,7 +147,7 @@ describe('the explorer in the window', () => {
     await page.evaluate('window.isLate = false');
   });
 
-  it('excepts only the ticked findings, says what that silences, opens no file, and undoes it', async () => {
+  it('adds an exception for only the ticked findings, shows its effect, opens no file, and undoes it', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
     await page.getByRole('tab', { name: /^Findings/ }).click();
@@ -232,7 +232,7 @@ describe('the explorer in the window', () => {
     await findings.getByText('Only the built-in rules apply').waitFor({ state: 'detached' });
   });
 
-  it('copies a link to an incident, which leads to the open folder of that name', async () => {
+  it('copies a link to an incident, which opens it in the open folder of that name', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
     await page.getByRole('tab', { name: /^Findings/ }).click();
@@ -294,7 +294,7 @@ describe('the explorer in the window', () => {
     await picture(window(), 'explorer-columns');
   });
 
-  it('says what is wrong with a file that only begins like a log', async () => {
+  it('reports an unreadable event in a file that only begins like a log', async () => {
     await rowMenu(window(), 'soon.txt', 'Open in CloudHSM Log Explorer');
     await explorer.row('Event without an opcode').waitFor();
     await explorer.covered('could not be understood');

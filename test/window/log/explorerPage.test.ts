@@ -69,7 +69,7 @@ describe("the explorer's page in a browser of its own", () => {
   const row = (text: string) => page.locator('.rows .row', { hasText: text });
 
   for (const theme of ['dark', 'light', 'high contrast'] as const) {
-    it(`has all parts on the screen in ${theme}, whatever its width`, async () => {
+    it(`lays out its table, details, filters and summary at three widths in ${theme}`, async () => {
       for (const width of [700, 930, 1500]) {
         await open({ theme, size: { width, height: 710 } });
         await show({}, incidentLines, { selected: 1 });
@@ -99,7 +99,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await grid.getAttribute('aria-rowcount'), '5001');
   });
 
-  it('scrolls three million lines to the pixel, and says how many there are', async () => {
+  it('scrolls three million rows pixel by pixel, and gives screen readers the row count', async () => {
     await open();
     const lines = 3_200_000;
     await view.send({
@@ -129,7 +129,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal((await end.boundingBox())!.y - before!.y, 7);
   });
 
-  it('goes through the table by the keyboard, row by row as sentences', async () => {
+  it('navigates the table by keyboard, and gives screen readers each row as a sentence', async () => {
     await open();
     await show({ search: 'user:payments_app failed' });
     await page.getByRole('treegrid').focus();
@@ -179,7 +179,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await page.getByRole('combobox').inputValue(), 'by:');
   });
 
-  it('chooses a time in the chart, with the mouse and by the keyboard', async () => {
+  it('selects a time range in the chart, by mouse or keyboard', async () => {
     await open();
     await show();
     const { from, to } = incident.chart!;
@@ -201,7 +201,7 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('range', { from: from + 94 * bar, to });
   });
 
-  it('suggests on a click, but not when the search is cleared or the focus returns', async () => {
+  it('requests suggestions on a click in the search box, but not when the search is cleared', async () => {
     await open();
     await show({ search: 'key:524400' });
     await page.getByRole('button', { name: explorerStrings().clearSearch }).click();
@@ -211,7 +211,7 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('suggest', { text: '', caret: 0 });
   });
 
-  it('keeps what failed, and gives the headline its own lines, beside a side bar at 800 pixels', async () => {
+  it('does not cut off a failed action or squeeze the headline at a width of 440 pixels', async () => {
     await open({ size: { width: 440, height: 600 } });
     const what = [{ text: 'Login failed' }, { text: ' · wrong password', isReason: true }] as const;
     const repeated = { times: '67×', content: 'since 03:05:07' };
@@ -240,7 +240,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(names.join(''), 'abcdefghi');
   });
 
-  it('offers values while one types, and never takes typed text away', async () => {
+  it('suggests values during typing, and never overwrites the typed text', async () => {
     await open();
     await show();
     await page.keyboard.press('/');
@@ -273,7 +273,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await search.inputValue(), 'is:failed');
   });
 
-  it('keeps the rows until those of the next search are there, and its place in a log that grows', async () => {
+  it('keeps the old rows until new ones arrive, and keeps its scroll position in a growing log', async () => {
     await open();
     const lines = Array.from({ length: 400 }, (_, at) =>
       eventLine(`03:${String(at).padStart(3, '0')}`, 'app', `event ${at}`),
@@ -305,7 +305,7 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('top', { version: 2, line: undefined });
   });
 
-  it('says where it has scrolled to before it selects a revealed line, which may not have arrived', async () => {
+  it('reports its scroll position before it selects a revealed row that is not loaded yet', async () => {
     await open();
     await show({ lines: 5000 });
     await view.send({ type: 'reveal', version: 1, line: 4000 });
@@ -315,7 +315,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.ok(top.line > 3970 && top.line < 4000, `the top is line ${top.line}`);
   });
 
-  it('gives back the search and place that an earlier release stored', async () => {
+  it('restores the state that an earlier release stored', async () => {
     const file = path.join(projectRoot, 'test', 'fixtures', 'released', 'explorerState.json');
     const state = JSON.parse(await readFile(file, 'utf8')) as PageState;
     await open({ state });
@@ -328,7 +328,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.deepEqual([kept.search, kept.selected], ['is:failed', '03:14:13 payments_app']);
   });
 
-  it('lets the details be dragged, resized with keys and closed, and keeps that', async () => {
+  it('lets the details be resized by mouse or keyboard and closed, and remembers that', async () => {
     await open();
     await show({}, incidentLines, { selected: 1 });
     await view.send({ type: 'details', details: incidentDetails });
@@ -359,7 +359,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal((await size())?.width, 260);
   });
 
-  it("offers in a row's menu what the row has, and prefers the name under the pointer", async () => {
+  it("offers only a row's own fields in its menu, and prefers the name under the pointer", async () => {
     await open();
     const who = [{ text: 'admin', term: 'user:admin' }];
     await show({}, [
@@ -378,7 +378,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.match(context ?? '', /"cloudhsmItems":"user hsm opcode around link"/);
   });
 
-  it('shows the start of a label that does not fit its row, and follows it', async () => {
+  it('shows the start of a key label that is too long for its row, and keeps it clickable', async () => {
     await open();
     const label = { text: 'payments-wrap-'.repeat(20), term: 'key:262153' };
     const what = [{ text: 'Exported with ', look: 'failed' } as const, label];
@@ -421,13 +421,13 @@ describe("the explorer's page in a browser of its own", () => {
     await page.locator('.grid:focus').waitFor();
   });
 
-  it('gives the table its height without a chart or filters', async () => {
+  it('keeps the table tall when there is no chart and no filters', async () => {
     await open();
     await show({ chart: undefined, facets: [], findings: [] });
     assert.ok((await page.locator('.table .grid').boundingBox())!.height > 300);
   });
 
-  it('presses no button with a key that is meant for the next prompt', async () => {
+  it('ignores Enter and Space on a button while a prompt is about to open', async () => {
     await open({ size: { width: 600, height: 700 } });
     await show();
     await page.evaluate('AbortSignal.timeout = () => undefined');
@@ -455,7 +455,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await facet.isVisible(), false);
   });
 
-  it('shows hostile texts as text, wherever they stand', async () => {
+  it('shows hostile text as plain text in every part of the page', async () => {
     await open();
     for (const { text, mark } of hostileTexts) {
       const content = [{ text }, { text, look: 'strong' as const, term: text }];

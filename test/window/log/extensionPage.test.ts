@@ -30,7 +30,7 @@ describe('the manual and the page of the installed extension', () => {
     await picture(window(), 'manual-page');
   });
 
-  it('begins with what to do first, names the manual, and has no broken picture or link', async function () {
+  it('starts with highlighting and hovers, names the manual, and has no picture or relative link', async function () {
     if (!process.env[testEnvironment.extensions])
       skip(this, 'only the packaged extension has this page');
     await window().runCommand('Extensions: Show Installed Extensions');

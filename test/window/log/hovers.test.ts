@@ -12,7 +12,7 @@ import { changeSettings } from '../userSettings';
 
 const [cluster, stream] = ['cluster-abcdefghij2', 'hsm-abcdefghij2'];
 
-/** What the refused login of testuser says, wherever it is read. */
+/** The expected hovers on the refused login of testuser, in every kind of document. */
 const expected = {
   CN_LOGIN: /^User login · CN_LOGIN \(0xd\)\s+The login of testuser failed: wrong password\./,
   CN_MGMT_CMD: /^Management command · CN_MGMT_CMD \(0x0\)[^]*Other types: CN_CERT_AUTH_CMD/,
@@ -118,7 +118,7 @@ describe('the hovers of the events that AWS documents', () => {
     await window().runCommand('View: Revert and Close Editor');
   });
 
-  it('are reached by keyboard in the explorer, and lead to the login', async () => {
+  it('can be opened by keyboard in the explorer, and link to the login', async () => {
     await openStream('Exported key');
     const { keyboard } = window().page;
     await keyboard.press('Enter');
@@ -135,7 +135,7 @@ describe('the hovers of the events that AWS documents', () => {
     await explorer.page.locator('.details pre', { hasText: '19:42:22.695884' }).waitFor();
   });
 
-  it('stand beside details that fit, over aligned text', async () => {
+  it('fit a narrow window, over details that are aligned and need no scrolling', async () => {
     await openStream('wrong password');
     const parts = explorer.page.locator('.details .parts > div');
     for (const size of [

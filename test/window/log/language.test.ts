@@ -153,7 +153,7 @@ describe('reading an audit log with the tools of the editor', () => {
     assert.deepEqual((await sticky.allTextContents()).map(plainText), [lines[first]]);
   });
 
-  it('peeks at every event on a key, by what was done', async () => {
+  it('lists every event on a key by its opcode in Peek References', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
     const line = log.slice(0, log.indexOf('262152')).split('\n').length;
@@ -176,7 +176,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await page.locator('.part.panel').getByPlaceholder('Filter').fill(filter);
   }
 
-  it('says in Problems what is missing, with a link and the event before', async () => {
+  it('reports a gap in Problems, with a link and the previous event', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
     await showProblems('way.hsmaudit');
@@ -192,7 +192,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await picture(window(), 'problems');
   });
 
-  it('has an outline of the events, beside what is wrong in Problems @journey @mac', async () => {
+  it('lists the events in the outline, and a gap in Problems @journey @mac', async () => {
     const { page } = window();
     await window().openFile('shift.hsmaudit');
     await window().goToLine(1);
@@ -234,7 +234,7 @@ describe('reading an audit log with the tools of the editor', () => {
       .waitFor();
   }
 
-  it('goes to a time as it is typed, and says where that is', async () => {
+  it('previews the next event for a typed time, and goes to it', async () => {
     await typed(
       'CloudHSM: Go to Event by Time…',
       '04:00',
@@ -245,7 +245,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await isAtEvent('04:12:07');
   });
 
-  it('goes to a sequence number, and says so where no event has it', async () => {
+  it('goes to a sequence number, and reports one that no event has', async () => {
     const input = await typed(
       'CloudHSM: Go to Event by Sequence Number…',
       '0x77',
@@ -256,7 +256,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await isAtEvent('04:12:07');
   });
 
-  it('exports the events as CSV to the file that is chosen, and says so', async () => {
+  it('exports the events as CSV to the chosen file, and reports how many', async () => {
     const { page, folder } = window();
     await window().openFile('way.hsmaudit');
     await window().runCommand('CloudHSM: Export Events…');
@@ -275,7 +275,7 @@ describe('reading an audit log with the tools of the editor', () => {
     assert.match(lines[2] ?? '', /CN_GENERATE_KEY/);
   });
 
-  it('goes to the next failure by its keys, and counts a selection in the status bar', async () => {
+  it('goes to the next failure with a shortcut, and counts selected events in the status bar', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
     await window().goToLine(1);
@@ -307,7 +307,7 @@ describe('reading an audit log with the tools of the editor', () => {
         .waitFor({ state: 'detached' });
     });
 
-    it(`has the same colours in a document past the limits of VS Code in ${theme}`, async () => {
+    it(`has the same colours in a document too large for VS Code to highlight, in ${theme}`, async () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       const colours = async (file: string): Promise<ReadonlyMap<string, string>> => {
         await window().openFile(file);

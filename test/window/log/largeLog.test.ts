@@ -11,12 +11,12 @@ import { useWindow } from '../useWindow';
 /** VS Code does not pass documents over 50 MB to extensions. */
 const bytes = 53_000_000;
 
-describe('a log that VS Code hands to no extension', () => {
+describe('a log too large for VS Code to pass to extensions', () => {
   const window = useWindow();
 
   const explorer = new ExplorerPage(window);
 
-  it('says so in a notification and in the status bar, which leads to the explorer', async () => {
+  it('gets a notification, and a status bar item that opens the explorer', async () => {
     writeFileSync(path.join(window().folder ?? '', 'large.log'), auditLogOfSize(bytes, 7).text);
     // The notification may be gone before the text is shown.
     const [said] = await Promise.all([
@@ -30,7 +30,7 @@ describe('a log that VS Code hands to no extension', () => {
     await status.waitFor({ state: 'hidden' });
   });
 
-  it('of 1 GB answers what is wrong, what is missing, what happened to a key and who did it', async () => {
+  it('shows incidents, gaps, a key’s history and senders in the explorer at 1 GB', async () => {
     const name = `${busyHsm}.log`;
     const { events, key } = writeBusyYear(path.join(window().folder ?? '', name), 1e9);
     const said = (text: RegExp) => explorer.page.locator('.banners p', { hasText: text }).waitFor();

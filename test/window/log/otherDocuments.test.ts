@@ -21,7 +21,7 @@ const table = `timestamp,message\n${events.map((one) => `${one.timestamp},"${one
 const stored = events.map((one) => ({ ...one, stream: 'hsm-abcdefghij2' }));
 const packed = gzipSync(subscriptionRecord(stored)).toString('base64');
 
-describe('events in other people’s files', () => {
+describe('events in files of other formats', () => {
   const window = useWindow(() => ({
     settings: { 'editor.wordWrap': 'on' },
     files: {
@@ -78,7 +78,7 @@ describe('events in other people’s files', () => {
     ['Light Modern', 'rgb(121, 94, 38)', 'rgb(205, 49, 49)'],
     ['Dark High Contrast', 'rgb(220, 220, 170)', 'rgb(244, 71, 71)'],
   ] as const) {
-    it(`have the colours of a raw log in ${theme}, and a name on its own has none`, async () => {
+    it(`have the colours of a raw log in ${theme}, unlike an opcode outside an event`, async () => {
       await changeSettings(window(), {
         'editor.wordWrap': 'on',
         'workbench.colorTheme': themeSetting(theme),
@@ -126,7 +126,7 @@ describe('events in other people’s files', () => {
     });
   }
 
-  it('get the palette entry of a raw log', async () => {
+  it('get Open Log Decoded in the palette, unlike an unrelated file', async () => {
     for (const [file, name, entry] of [
       ['claimed.log', 'CloudHSM Audit Log', decoded],
       ['other.json', 'JSON', 'Open Logs Decoded…'],
@@ -144,7 +144,7 @@ describe('events in other people’s files', () => {
     await explorer.covered('2 events');
   });
 
-  it('are offered from a .gz file, and another one is left alone', async () => {
+  it('trigger an offer to decode a .gz file, unlike an unrelated .gz file', async () => {
     await window().showSideBar('Explorer');
     for (const file of ['other.gz', '000000.gz']) await (await window().treeRow(file)).dblclick();
     await window().notification('000000.gz is a compressed CloudHSM audit log');
@@ -154,7 +154,7 @@ describe('events in other people’s files', () => {
     await explorer.covered('2 events');
   });
 
-  it('are a raw log although another extension claims the file', async () => {
+  it('are detected as a raw log even if another extension claims the file', async () => {
     for (const file of ['claimed.log', 'associated.log']) {
       await window().openFile(file);
       await language('CloudHSM Audit Log');

@@ -26,7 +26,7 @@ describe('the extension among other files', () => {
   const window = useWindow(() => ({ files }), { isAlone: true });
   const explorer = new ExplorerPage(window);
 
-  it('has one entry in their menu, and does not offer its editor', async () => {
+  it('adds one entry to a file’s context menu, and is not listed in Open With', async () => {
     await window().openFile('other.json');
     await (await window().treeRow('other.json')).click({ button: 'right' });
     const ours = window().page.getByRole('menuitem', { name: /Cloud|Decoded|Assistants/ });
@@ -37,7 +37,7 @@ describe('the extension among other files', () => {
     assert.doesNotMatch((await window().pickRows()).join(), /CloudHSM/);
   });
 
-  it('opens CloudTrail files by that entry', async () => {
+  it('opens CloudTrail files from the context menu', async () => {
     for (const name of ['calls.json', 'packed.json.gz']) {
       await rowMenu(window(), name, entry);
       await window().editorShown('.hsmtrail');
@@ -46,21 +46,21 @@ describe('the extension among other files', () => {
     }
   });
 
-  it('restores the explorer of a file that its editor does not list', async () => {
+  it('restores the explorer of a .json file after a window reload', async () => {
     await rowMenu(window(), 'events.json', entry);
     await explorer.row('payments_app').waitFor();
     await window().reload();
     await explorer.row('payments_app').waitFor();
   });
 
-  it('opens such a file in the explorer if workbench.editorAssociations says so', async () => {
+  it('opens a .log file in the explorer if workbench.editorAssociations says so', async () => {
     const associations = { '*.log': 'cloudhsm.explorer.file' };
     await changeSettings(window(), { 'workbench.editorAssociations': associations });
     await (await window().treeRow('audit.log')).click();
     await explorer.row('payments_app').waitFor();
   });
 
-  it('keeps a language that another extension assigns by the whole name', async () => {
+  it('keeps a language that another extension assigns by exact file name', async () => {
     await window().openFile('Named.txt');
     await window().page.getByRole('button', { name: 'Open Log Decoded' }).first().waitFor();
     await window().page.locator('.statusbar-item', { hasText: 'Rival Log' }).waitFor();

@@ -109,7 +109,7 @@ describe('the failures of a raw log', () => {
     });
   }
 
-  it('keep the colour that the user gave their scope, in the themes that it is for', async () => {
+  it('use the user’s colour for their scope, only in the themes that the rule names', async () => {
     const textMateRules = [{ scope: 'invalid.response', settings: { foreground: '#0000ff' } }];
     await window().openFile('night.log');
     await window().goToLine(1);
@@ -166,7 +166,7 @@ describe('the failures of a raw log', () => {
     }
   });
 
-  it('are reached from the end of a raw stream, where it opens', async () => {
+  it('can be reached through the lens at the end of a raw stream', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await window().expandTreeRow('cluster-abcdefghij2');
@@ -181,7 +181,7 @@ describe('the failures of a raw log', () => {
     await isAtRow(1);
   });
 
-  it('lead in Problems with what happened, and the hover names the incident', async () => {
+  it('are described in Problems, and the hover names their incident', async () => {
     const { page } = window();
     await window().openFile('night.log');
     await page.keyboard.press(shortcuts.problems);

@@ -15,7 +15,7 @@ const text = (hsm?.events ?? []).map((event) => `${event.text}\n\n`).join('');
 describe('the audit report in the editor', () => {
   const window = useWindow(() => ({ files: { [file]: text } }));
 
-  it('opens rendered, and leads from a step to its event @journey', async () => {
+  it('opens rendered, and links a step to its event @journey', async () => {
     await window().openFile(file);
     await window().runCommand('CloudHSM: Write Report…');
     const list = window().page.locator('.quick-input-list');
@@ -53,7 +53,7 @@ describe('the printed audit report', () => {
   });
   after(() => browser.close());
 
-  /** @param hidden selects what is not counted */
+  /** @param hidden a CSS selector for the parts to leave out of the page count */
   async function pagesOf(html: string, hidden: string): Promise<number> {
     await page.setContent(html);
     await page.addStyleTag({ content: `${hidden} { display: none }` });
@@ -62,7 +62,7 @@ describe('the printed audit report', () => {
   }
 
   for (const name of ['change-of-applications', 'key-per-tenant']) {
-    it(`has a first page of its own, and at most 12 before the appendices, for a quarter of ${name}`, async () => {
+    it(`has a one-page summary, and at most 12 pages before the appendices, for 90 days of ${name}`, async () => {
       const { logs } = knownClusters.find((one) => one.name === name)!.generate();
       const files = Object.fromEntries(logs.map((log) => [`${log.hsm}.log`, log.text]));
       const { output } = await runCommand(

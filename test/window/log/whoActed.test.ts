@@ -23,7 +23,7 @@ function linesOf(part: string): readonly number[] {
 
 const deletion = linesOf('CN_DELETE_USER')[0] ?? 0;
 
-describe('who did it, in the editor', () => {
+describe('the inferred sender in the editor', () => {
   const window = useWindow(() => ({ files: { [file]: text }, size: { width: 1500, height: 860 } }));
 
   /** Waits until the cursor is on the line of another event. */
