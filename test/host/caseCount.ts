@@ -4,7 +4,6 @@ const step = process.env[testEnvironment.fewerCases] ? 5 : 1;
 
 /**
  * How many generated cases a unit test tries: a fifth in `npm test` and `quick`, and otherwise all.
- * Call it in the test's own file, by which `release` knows what to repeat in full.
  */
 export function caseCount(all: number): number {
   return Math.ceil(all / step);

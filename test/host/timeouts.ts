@@ -1,4 +1,4 @@
-// A timeout only names what hangs. Each is far longer than a slow, busy machine needs, and costs a
+// Timeouts only detect hangs. Each is far longer than a slow, busy machine needs, and costs a
 // passing test nothing. The whole run has one more, in `scripts/test.mjs`.
 
 /** For one thing that should happen: a server starts, an element appears. */

@@ -1,4 +1,4 @@
-// What a test must mind so that it passes on Windows too.
+// Path functions that let a test pass on Windows too.
 
 /** Whether Windows allows this relative path. */
 export function isPortablePath(file: string): boolean {

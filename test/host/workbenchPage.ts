@@ -18,7 +18,7 @@ const withoutBlobs = `{
   };
 }`;
 
-/** The way to the DevTools session of a page, in the version of Playwright that package.json pins. */
+/** The private path to a page's DevTools session, in the Playwright version that package.json pins. */
 interface PageInternals {
   readonly _connection: {
     toImpl(page: Page): {
