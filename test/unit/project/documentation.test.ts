@@ -38,7 +38,7 @@ describe('the documentation', () => {
   });
 
   it('has no command in the README that the workflow does not run', () => {
-    const steps = [...read('.github/workflows/readme.yml').matchAll(/- run: (.+)/g)];
+    const steps = [...read('.github/workflows/ci.yml').matchAll(/- run: (.+)/g)];
     const blocks = [...read('README.md').matchAll(/^```sh\n(.+?)\n```/gms)];
     assert.deepEqual(
       steps.map(([, step = '']) => step.replace(/ '--' --screenshot .*/, '')),

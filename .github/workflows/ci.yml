@@ -1,6 +1,6 @@
 # Runs the README's commands word for word, in each system's own shell. Each has a step to itself,
 # because PowerShell goes on after a command fails.
-name: README
+name: CI
 on:
   push:
     branches: [main]
@@ -9,7 +9,7 @@ on:
 permissions:
   contents: read
 concurrency:
-  group: readme-${{ github.ref }}
+  group: ci-${{ github.ref }}
   cancel-in-progress: true
 jobs:
   get-started:
