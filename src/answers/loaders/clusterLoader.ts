@@ -57,6 +57,19 @@ export interface ClusterLoaderHost extends ClusterAccess {
 }
 
 /**
+ * Where the search for new events stands.
+ * - `due`: the next read fetches them, because the tab has just opened, or Reload or Live was chosen.
+ * - `fetching`: a read has begun to. If it is cancelled, the next one goes on.
+ * - `done`: they are fetched, and the cache has been compared with the log group.
+ */
+type RefreshState = 'due' | 'fetching' | 'done';
+
+/** Where a call of `read` stands. With `searchDone`, only streams that the search does not show remain. */
+type ReadPhase =
+  | { readonly name: 'idle' | 'reading' }
+  | { readonly name: 'searchDone'; readonly search: string };
+
+/**
  * The events of all streams of a cluster. A search's time range is read backwards from its end, up
  * to an allowance. CloudWatch searches the rest, and `notes` reports what remains unread.
  */
@@ -70,15 +83,14 @@ export class ClusterLoader implements LogLoader {
   private readAt: number | undefined;
   private allowance: number;
   private readonly gaps: (MsRange & { readonly hsm: string })[] = [];
+  /** Whether the last read looked for the events of a gap, and CloudWatch had none. */
   private isGapEmpty = false;
-  private isReloadWanted = true;
-  /** Whether to look for late events everywhere. Only Reload does, because opening a cached cluster must be quick. */
-  private isThorough = false;
-  private isCompared = false;
-  /** Lifts the allowance. It is not remembered, so the cluster opens as quickly the next time. */
-  private isRestWanted = false;
-  private isReading = false;
-  private doneSearch: LoadedLogs['doneSearch'];
+  private refresh: RefreshState = 'due';
+  /** Where to look for late events. Only Reload looks everywhere, because opening a cached cluster must be quick. */
+  private lateEvents: 'recent' | 'everywhere' = 'recent';
+  /** How much to read. It is not remembered, so the cluster opens as quickly the next time. */
+  private extent: 'allowance' | 'everything' = 'allowance';
+  private phase: ReadPhase = { name: 'idle' };
   private tailStatus: TailStatus | undefined;
 
   constructor(private readonly host: ClusterLoaderHost) {
@@ -107,7 +119,7 @@ export class ClusterLoader implements LogLoader {
   needsRead(search: Search): boolean {
     return (
       this.isStale ||
-      !this.isCompared ||
+      this.refresh !== 'done' ||
       this.gaps.length > 0 ||
       nextPart(this.state, search) !== undefined ||
       this.searches.needs(search)
@@ -116,8 +128,10 @@ export class ClusterLoader implements LogLoader {
 
   request(action: string, search: Search): void {
     this.gaps.push(...parseGapsAction(action));
-    if (action === ReadAction.reload) this.isReloadWanted = this.isThorough = true;
-    else if (action === ReadAction.rest) this.isRestWanted = true;
+    if (action === ReadAction.reload) {
+      this.refresh = 'due';
+      this.lateEvents = 'everywhere';
+    } else if (action === ReadAction.rest) this.extent = 'everything';
     else if (action === ReadAction.search) this.searches.ask(search);
     else if (action === ReadAction.more) {
       const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>
@@ -149,31 +163,30 @@ export class ClusterLoader implements LogLoader {
     const onFound = ({ found }: SearchProgress): void =>
       onRead(this.snapshot(l10n.t('Searching CloudWatch: {0} found', found)));
     this.isGapEmpty = false;
-    this.isReading = true;
+    this.phase = { name: 'reading' };
     try {
       await Promise.all([this.preview(search, onRead, signal), this.list(search, signal)]);
       const fetcher = await host.createFetcher();
-      const context = { fetcher, signal, onProgress, isThorough: this.isThorough };
-      if (this.isStale) this.markOutdated(this.toServiceTime(begun));
+      const context = { fetcher, signal, onProgress, isThorough: this.lateEvents === 'everywhere' };
+      if (this.isStale) this.beginRefresh(this.toServiceTime(begun));
+      const isRefreshing = this.refresh === 'fetching';
       for (const { hsm, ...range } of [...this.gaps]) {
         if (!(await streams.readGap(hsm, range, context))) this.isGapEmpty = true;
         this.gaps.shift();
       }
       await this.readParts(search, context, onRead);
       await this.searches.run(search, onFound, signal);
-      if (!this.isCompared) await streams.compareCache(context);
-      this.isCompared = true;
-      this.isThorough &&= this.isReloadWanted;
+      if (isRefreshing) await streams.compareCache(context);
+      this.endRefresh();
     } finally {
-      this.isReading = false;
-      this.doneSearch = undefined;
+      this.phase = { name: 'idle' };
       await this.publish(onRead);
     }
   }
 
   async follow(viewer: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     // Reload too: a tail misses late events that arrived before it started.
-    this.isReloadWanted = true;
+    this.refresh = 'due';
     const status = (this.tailStatus = { viewer });
     try {
       await followCluster(this.streams.logs, status, {
@@ -193,7 +206,7 @@ export class ClusterLoader implements LogLoader {
     const { all, logs } = this.streams;
     return {
       streams: all,
-      allowance: this.isRestWanted ? Infinity : this.allowance,
+      allowance: this.extent === 'everything' ? Infinity : this.allowance,
       charactersIn: ({ streams, range }) =>
         streams.reduce((sum, { name }) => sum + logs.charactersIn(name, range), 0),
     };
@@ -202,22 +215,31 @@ export class ClusterLoader implements LogLoader {
   private get isStale(): boolean {
     const { askedAt = 0, tailStatus, host } = this;
     return (
-      this.isReloadWanted ||
+      this.refresh === 'due' ||
       (tailStatus === undefined && this.toServiceTime(host.clock.now()) - askedAt > freshMs)
     );
   }
 
-  private markOutdated(now: number): void {
-    this.streams.markOutdated(this.isReloadWanted ? 0 : (this.askedAt ?? 0));
-    if (this.isReloadWanted) this.searches.markOutdated();
-    this.isReloadWanted = false;
-    this.isCompared = false;
-    this.askedAt = now;
+  /** A refresh that is due covers all times. One that only the clock has caused covers the recent ones. */
+  private beginRefresh(nowMs: number): void {
+    const isDue = this.refresh === 'due';
+    this.streams.markOutdated(isDue ? 0 : (this.askedAt ?? 0));
+    if (isDue) this.searches.markOutdated();
+    this.refresh = 'fetching';
+    this.askedAt = nowMs;
+  }
+
+  private endRefresh(): void {
+    // Reload or Live may have asked for another refresh during the read.
+    if (this.refresh === 'due') return;
+    this.refresh = 'done';
+    this.lateEvents = 'recent';
   }
 
   /** Lists the unread times. Empty while reading, when they change with each step and the progress is shown. */
   private unreadNotes(search: Search): readonly PageNote[] {
-    if (this.isReading || this.streams.all.every(({ read }) => read.length === 0)) return [];
+    if (this.phase.name !== 'idle' || this.streams.all.every(({ read }) => read.length === 0))
+      return [];
     const time = toMsRange(search.time);
     const unread = this.unread(time, search);
     if (unread.length === 0) return otherStreamNotes(this.unread(time));
@@ -271,13 +293,13 @@ export class ClusterLoader implements LogLoader {
 
   /** Reports, once, that the searched streams are fully read, so that an export can begin. */
   private async publishIfDone(search: Search, onRead: LoadListener): Promise<void> {
-    if (this.doneSearch !== undefined) return;
+    if (this.phase.name === 'searchDone') return;
     const time = toMsRange(search.time);
     const streams = selectStreams(search, this.streams.all);
     if (nextPartWithin({ ...this.state, streams }, time) !== undefined) return;
     if (this.unread(time, search).length > 0 && this.searches.needs(search)) return;
     await this.streams.logs.index();
-    this.doneSearch = search.text;
+    this.phase = { name: 'searchDone', search: search.text };
     onRead(this.snapshot());
   }
 
@@ -303,7 +325,7 @@ export class ClusterLoader implements LogLoader {
       readAt,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
-    const { doneSearch } = this;
+    const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;
     return { ...indexed, logs, progressText, doneSearch, unread: this.unread().map(toUsecsRange) };
   }
 

@@ -37,13 +37,33 @@ type PagesOf = (
   range: MsRange,
 ) => AsyncIterable<EventPage> | Iterable<EventPage>;
 
+/** How far before its read position a pass begins, in order to find late events. */
+type LookBack = 'none' | 'minute' | 'hour';
+const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
+
+/** One read of a stream, from its read position towards the present. */
+interface Pass {
+  /**
+   * - `unfinished`: more pages follow. A pass that fails or is abandoned ends in this state.
+   * - `caughtUp`: everything that was ingested before the pass began has been read.
+   * - `startMoved`: the first response moved the start of the tail back, so the pass is repeated.
+   */
+  state: 'unfinished' | 'caughtUp' | 'startMoved';
+  pageCount: number;
+  readonly begunMs: number;
+  readonly lookBack: LookBack;
+  readonly range: MsRange;
+}
+
 /** One stream of a tail. Emits each event once, whether it arrives live or in a page. */
 export class TailedStream {
   private readonly seen: SeenEvents;
-  private hasBegun = false;
-  private hasLearned = false;
-  /** When the next checks for late events are due, in Unix ms. */
-  private next: { readonly minute: number; readonly all: number };
+  /** The first response settles the start time. Then the events that predate the start are recorded. */
+  private startup: 'awaitingResponse' | 'recordingEarlier' | 'done' = 'awaitingResponse';
+  /** While the pages are behind a new live session, they deliver its events, in order. */
+  private position: 'behindSession' | 'current' = 'current';
+  /** When each check for late events is next due. */
+  private readonly lookBackDueMs: { minute: number; hour: number };
   /** Everything ingested before this time has been emitted (service clock, Unix ms). */
   private readUntil = -Infinity;
   /**
@@ -51,7 +71,6 @@ export class TailedStream {
    * stopped early.
    */
   isUnconfirmed = false;
-  private isBehind = false;
   /** Prefetched events, from `maxDelayMs` before the start on. The next read uses them instead of a request. */
   preloaded: readonly StoredEvent[] | undefined;
   /** The time of the newest event in any page, in Unix ms. */
@@ -65,7 +84,7 @@ export class TailedStream {
   ) {
     this.seen = new SeenEvents(begin());
     const soon = clock.now() + lookBackEveryMs;
-    this.next = { minute: soon, all: soon };
+    this.lookBackDueMs = { minute: soon, hour: soon };
   }
 
   /**
@@ -77,7 +96,7 @@ export class TailedStream {
     signal: AbortSignal,
     options: TailPassOptions,
   ): AsyncGenerator<readonly TailedEvent[]> {
-    this.isBehind = options.isFirst === true;
+    this.position = options.isFirst === true ? 'behindSession' : 'current';
     return this.pages(source, signal, options);
   }
 
@@ -86,56 +105,75 @@ export class TailedStream {
     signal: AbortSignal,
     options: TailPassOptions,
   ): AsyncGenerator<readonly TailedEvent[]> {
-    const { lookBack: looksBack = false, isBacklog = false, to = endOfTime } = options;
-    const { clock, seen, preloaded, stream } = this;
+    const { clock, seen } = this;
+    const pagesOf = this.takePageReader(source, signal);
+    const pass = this.beginPass(options);
+    const catchingUp = new CatchUpDetector(() => clock.now());
+    try {
+      for await (const { events } of pagesOf('newer', pass.range)) {
+        if (this.correctStart()) {
+          pass.state = 'startMoved';
+          break;
+        }
+        const { clockAhead = 0 } = source;
+        pass.pageCount++;
+        this.last = Math.max(this.last, events.at(-1)?.timestamp ?? 0);
+        const fresh = sortStoredEvents(seen.takeNew(events, clock.now() + clockAhead));
+        const hasBacklog = options.isBacklog === true && this.last < pass.begunMs + clockAhead;
+        if (catchingUp.isDone(events, fresh.length, clockAhead) && !hasBacklog)
+          pass.state = 'caughtUp';
+        yield fresh.map((event) => this.toTailedEvent(event, this.readUntil));
+        if (pass.state === 'caughtUp') {
+          // Leave any remainder for the next round, so that other streams are not blocked.
+          this.isUnconfirmed = true;
+          break;
+        }
+      }
+      if (pass.state === 'unfinished') pass.state = 'caughtUp';
+    } finally {
+      this.endPass(pass, source.clockAhead);
+    }
+    if (pass.state === 'startMoved') yield* this.pages(source, signal, options);
+    else if (this.startup !== 'done') await this.recordEarlierEvents(pagesOf);
+  }
+
+  /** Uses up the prefetched events, if there are any, in place of requests. */
+  private takePageReader(source: LogSource, signal: AbortSignal): PagesOf {
+    const { preloaded, stream } = this;
     this.preloaded = undefined;
-    const pagesOf: PagesOf = (direction, range) =>
+    return (direction, range) =>
       preloaded === undefined
         ? source.read(stream, { direction, range, signal })
         : [{ events: eventsInRange(preloaded, range.from, range.to), next: undefined }];
-    const begun = clock.now();
-    // A session does not send late events that were ingested before it started.
-    const isAll = this.isBehind || begun >= this.next.all;
-    const isMinute = isAll || looksBack || begun >= this.next.minute;
-    const range = {
-      from: isMinute ? seen.horizon(isAll ? maxDelayMs : minuteMs) : seen.resumeAt,
-      to,
-    };
-    const catchingUp = new CatchUpDetector(() => clock.now());
+  }
+
+  private beginPass({ lookBack: isForced = false, to = endOfTime }: TailPassOptions): Pass {
+    const { seen } = this;
+    const begunMs = this.clock.now();
+    const lookBack = this.chooseLookBack(begunMs, isForced);
+    const from = lookBack === 'none' ? seen.resumeAt : seen.horizon(lookBackMs[lookBack]);
     seen.beginReading();
     this.isUnconfirmed = false;
-    let isTooLate = false;
-    let isWhole = false;
-    let count = 0;
-    try {
-      for await (const { events } of pagesOf('newer', range)) {
-        isTooLate = this.correctStart();
-        if (isTooLate) break;
-        count++;
-        this.last = Math.max(this.last, events.at(-1)?.timestamp ?? 0);
-        const fresh = sortStoredEvents(
-          seen.takeNew(events, clock.now() + (source.clockAhead ?? 0)),
-        );
-        isWhole = catchingUp.isDone(events, fresh.length, source.clockAhead);
-        if (isBacklog && this.last < begun + (source.clockAhead ?? 0)) isWhole = false;
-        yield fresh.map((event) => this.toTailedEvent(event, this.readUntil));
-        if (!isWhole) continue;
-        // Leave any remainder for the next round, so that other streams are not blocked.
-        this.isUnconfirmed = true;
-        break;
-      }
-      isWhole = !isTooLate;
-    } finally {
-      this.isBehind &&= isTooLate;
-      if (isWhole) {
-        this.readUntil = begun + (source.clockAhead ?? 0);
-        // The more pages a full look-back takes, the less often it runs.
-        if (isAll) this.next = { ...this.next, all: begun + lookBackEveryMs * Math.max(1, count) };
-        if (isMinute) this.next = { ...this.next, minute: begun + lookBackEveryMs };
-      } else this.isUnconfirmed = true;
+    return { state: 'unfinished', begunMs, lookBack, range: { from, to }, pageCount: 0 };
+  }
+
+  private chooseLookBack(nowMs: number, isForced: boolean): LookBack {
+    // A session does not send late events that were ingested before it started.
+    if (this.position === 'behindSession' || nowMs >= this.lookBackDueMs.hour) return 'hour';
+    return isForced || nowMs >= this.lookBackDueMs.minute ? 'minute' : 'none';
+  }
+
+  private endPass({ state, begunMs, lookBack, pageCount }: Pass, clockAheadMs = 0): void {
+    if (state !== 'startMoved') this.position = 'current';
+    if (state !== 'caughtUp') {
+      this.isUnconfirmed = true;
+      return;
     }
-    if (isTooLate) yield* this.pages(source, signal, options);
-    else if (!this.hasLearned) await this.recordEarlierEvents(pagesOf);
+    this.readUntil = begunMs + clockAheadMs;
+    // The more pages a full look-back takes, the less often it runs.
+    if (lookBack === 'hour')
+      this.lookBackDueMs.hour = begunMs + lookBackEveryMs * Math.max(1, pageCount);
+    if (lookBack !== 'none') this.lookBackDueMs.minute = begunMs + lookBackEveryMs;
   }
 
   /** Records the events that predate the tail. Any found in that period afterwards are late. */
@@ -150,7 +188,7 @@ export class TailedStream {
         if (!seen.learn(events, start)) break;
       }
     }
-    this.hasLearned = true;
+    this.startup = 'done';
   }
 
   /**
@@ -158,8 +196,8 @@ export class TailedStream {
    * behind.
    */
   private correctStart(): boolean {
-    if (this.hasBegun) return false;
-    this.hasBegun = true;
+    if (this.startup !== 'awaitingResponse') return false;
+    this.startup = 'recordingEarlier';
     const begin = this.begin();
     if (begin >= this.seen.start) return false;
     this.seen.beginAt(begin);
@@ -173,7 +211,7 @@ export class TailedStream {
   acceptLive(event: StoredEvent, now: number): TailedEvent | undefined {
     this.isUnconfirmed = true;
     this.preloaded = undefined;
-    if (this.isBehind && event.timestamp > this.seen.resumeAt) return undefined;
+    if (this.position === 'behindSession' && event.timestamp > this.seen.resumeAt) return undefined;
     return this.seen.isNewLive(event) ? this.toTailedEvent(event, now) : undefined;
   }
 
