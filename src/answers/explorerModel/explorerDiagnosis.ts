@@ -17,8 +17,40 @@ import { resolveIncidentTerms } from './incidentSearch';
 import { searchAction } from './overview/emptyState';
 import type { RichText } from './viewModel';
 
-/** Says why a search may not find what was meant in the explorer's logs. */
-export function diagnoseExplorerSearch(
+/** Says why a search may not find what was meant in the explorer's logs. It keeps the latest answer. */
+export class ExplorerDiagnosis {
+  private latest: { readonly search: Search; readonly diagnosis: Diagnosis } | undefined;
+
+  /** Until the logs are read and replayed, any term may yet match. */
+  isDue(search: Search, { record, state, events, clients }: ExplorerFacts): boolean {
+    const isReady =
+      !state.isReading && (events.length === 0 ? clients.rows.length > 0 : record !== undefined);
+    return isReady && this.latest?.search !== search && search.text !== '';
+  }
+
+  /** From the first step on, the search is no longer due. Until the last, an earlier diagnosis of its text stays. */
+  *update(
+    search: Search,
+    found: number,
+    facts: ExplorerFacts,
+    values: () => readonly KnownValue[],
+  ): Steps<void> {
+    const before = this.latest?.search.text === search.text ? this.latest.diagnosis : undefined;
+    this.latest = { search, diagnosis: before ?? { sentences: [] } };
+    this.latest = { search, diagnosis: yield* diagnose(search, found, facts, values) };
+  }
+
+  /** A diagnosis stays while terms are added after it, so that the table does not jump. Its offer would lose them. */
+  textFor(typed: string): RichText | undefined {
+    if (this.latest === undefined) return undefined;
+    const { search, diagnosis } = this.latest;
+    if (typed === search.text) return renderDiagnosis(diagnosis);
+    const isExtended = typed.startsWith(`${search.text.trimEnd()} `);
+    return isExtended ? renderDiagnosis({ sentences: diagnosis.sentences }) : undefined;
+  }
+}
+
+function diagnose(
   search: Search,
   found: number,
   facts: ExplorerFacts,
@@ -39,11 +71,7 @@ export function diagnoseExplorerSearch(
 }
 
 /** The diagnosis with its offer as a link; undefined if there is nothing to say. */
-export function renderDiagnosis({
-  sentences,
-  offer,
-  atOtherTimes,
-}: Diagnosis): RichText | undefined {
+function renderDiagnosis({ sentences, offer, atOtherTimes }: Diagnosis): RichText | undefined {
   if (sentences.length === 0) return undefined;
   const outOfTime =
     atOtherTimes === undefined ? [] : l10n.t('No event matches in this time range.');

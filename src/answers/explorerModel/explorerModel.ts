@@ -53,8 +53,7 @@ import { withLabels } from '../logSet/labelSearch';
 import { isInDateRange } from '../../log/time/timeInput';
 import { findTermState, withTerm, withTime } from '../../log/search/searchEdits';
 import type { StreamScope } from './streamScope';
-import { diagnoseExplorerSearch, renderDiagnosis } from './explorerDiagnosis';
-import type { Diagnosis } from '../../log/search/searchDiagnosis';
+import { ExplorerDiagnosis } from './explorerDiagnosis';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -94,8 +93,7 @@ export class ExplorerModel {
   private cachedValues: readonly KnownValue[] | undefined;
   /** Caches the latest selections and the unfiltered one, until the events or their order change. */
   private cachedSelections: readonly SearchSelection[] = [];
-  /** The latest diagnosis, and the search that it is for. */
-  private diagnosed: { readonly search: Search; readonly diagnosis: Diagnosis } | undefined;
+  private readonly diagnosis = new ExplorerDiagnosis();
   /** Counts the searches started, to detect one that is superseded. */
   private searchCount = 0;
 
@@ -147,50 +145,26 @@ export class ExplorerModel {
   private withLayout(content: OverviewContent, version = this.current.version + 1): Overview {
     const { length: lines, marks, order, selection } = this.table;
     const hasMoreLines = selection.topLines !== undefined;
-    const diagnosis = this.diagnosisFor(content.search);
+    const diagnosis = this.diagnosis.textFor(content.search);
     return { ...content, diagnosis, version, lines, hasMoreLines, marks, order };
   }
 
-  /** A diagnosis stays while terms are added after it, so that the table does not jump. Its offer would lose them. */
-  private diagnosisFor(text: string): Overview['diagnosis'] {
-    if (this.diagnosed === undefined) return undefined;
-    const { search, diagnosis } = this.diagnosed;
-    if (text === search.text) return renderDiagnosis(diagnosis);
-    const isExtended = text.startsWith(`${search.text.trimEnd()} `);
-    return isExtended ? renderDiagnosis({ sentences: diagnosis.sentences }) : undefined;
-  }
-
-  /** Whether `diagnose` is due. Until the logs are read and replayed, any term may yet match. */
   get needsDiagnosis(): boolean {
-    const { search } = this.selection;
-    const { record, state, events, clients } = this.facts;
-    const isReady =
-      !state.isReading && (events.length === 0 ? clients.rows.length > 0 : record !== undefined);
-    return isReady && this.diagnosed?.search !== search && search.text !== '';
+    return this.diagnosis.isDue(this.selection.search, this.facts);
   }
 
   /** Finds out why the search may not find what was meant. It gives up when another search starts. */
   *diagnose(): Steps<Overview> {
-    const {
-      facts,
-      searchCount,
-      selection: { search },
-    } = this;
-    const before =
-      this.diagnosed?.search.text === search.text ? this.diagnosed.diagnosis : undefined;
-    this.diagnosed = { search, diagnosis: before ?? { sentences: [] } };
-    const steps = diagnoseExplorerSearch(
-      search,
-      this.current.coverage.shown,
+    const { facts, searchCount, selection, current } = this;
+    const steps = this.diagnosis.update(
+      selection.search,
+      current.coverage.shown,
       facts,
       () => this.values,
     );
     while (searchCount === this.searchCount) {
-      const step = steps.next();
-      if (step.done === true) {
-        this.diagnosed = { search, diagnosis: step.value };
+      if (steps.next().done === true)
         return (this.current = this.withLayout(this.current, this.current.version));
-      }
       yield;
     }
     return this.current;
