@@ -115,8 +115,8 @@ export class ClientReport {
     return this.withLinks(this.table);
   }
 
-  private withLinks(buildFailureTable: RecordTable): readonly RecordTable[] {
-    return this.links === undefined ? [buildFailureTable] : [buildFailureTable, this.links];
+  private withLinks(failures: RecordTable): readonly RecordTable[] {
+    return this.links === undefined ? [failures] : [failures, this.links];
   }
 
   /** Messages and remedies are too long for columns, so each row is a paragraph. */
