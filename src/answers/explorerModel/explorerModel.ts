@@ -54,6 +54,7 @@ import { isInDateRange } from '../../log/time/timeInput';
 import { findTermState, withTerm, withTime } from '../../log/search/searchEdits';
 import type { StreamScope } from './streamScope';
 import { ExplorerDiagnosis } from './explorerDiagnosis';
+import { msToUsecs } from '../../log/time/units';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -353,7 +354,7 @@ export class ExplorerModel {
   /** Typed times are relative to now if events can still arrive, otherwise to the last audit event. */
   private get searchClock(): SearchClock {
     const { format, state, events } = this.facts;
-    const now = format.now() * 1000;
+    const now = msToUsecs(format.now());
     const [first, last] = findTimeEnds(this.facts) ?? [now, now];
     if (state.live !== 'unavailable') return { ...clockOfNow(now), first };
     const lastEvent = events.timeAt(events.length - 1);
@@ -473,7 +474,7 @@ export class ExplorerModel {
 
   /** The current search with a range selected in the chart, Unix ms. */
   withRange(from: number, to: number): string {
-    return timeTerms(from * 1000, to * 1000 - 1).reduce<string>(
+    return timeTerms(msToUsecs(from), msToUsecs(to) - 1).reduce<string>(
       (text, term) => withTerm(text, term, 'only'),
       this.current.search,
     );

@@ -7,7 +7,7 @@ import { HumanError } from '../../sources/humanError';
 import type { LogStream } from '../../sources/model/logGroup';
 import type { SearchProgress } from '../../sources/search/logSearch';
 import { allTime, toUsecsRange, toMsRange, subtractRanges } from '../../sources/model/timeRange';
-import type { MsRange } from '../../log/time/units';
+import { type MsRange, minuteMs, msToSeconds } from '../../log/time/units';
 import { parseGapsAction } from '../explorerModel/missingEvents';
 import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
@@ -33,8 +33,8 @@ import {
 } from './readingPlan';
 import { UnreadSearches } from './unreadSearches';
 
-/** A search fetches new events if the last read is older than this, in ms. */
-const freshMs = 60_000;
+/** A search fetches new events if the last read is older than this. */
+const freshMs = minuteMs;
 
 /** State that survives a window reload. */
 export interface ClusterMemory {
@@ -157,7 +157,7 @@ export class ClusterLoader implements LogLoader {
     const { streams, host } = this;
     const begun = host.clock.now();
     const onProgress = (sum: FetchTotals): void => {
-      const seconds = (host.clock.now() - begun) / 1000;
+      const seconds = msToSeconds(host.clock.now() - begun);
       if (seconds > 1) onRead(this.snapshot(formatFetchProgress(sum, seconds, host.source().pace)));
     };
     const onFound = ({ found }: SearchProgress): void =>

@@ -23,6 +23,7 @@ import { incidentOption, findNamedIncidents } from '../options/incidentOption';
 import { incidentBlocks, createAuditStyle } from './incidentText';
 import { readRulesFile, rulesOption } from '../options/rulesOption';
 import { readBaseline } from './sarifBaseline';
+import { upgradeBaseline } from './baselineUpgrade';
 
 export const auditCommand: CliCommand = {
   name: 'audit',
@@ -81,15 +82,16 @@ export const auditCommand: CliCommand = {
     const given = await readRulesFile(stringValue(args, 'rules'), io);
     if (given === undefined) return exitCodes.failed;
     const earlier = stringValue(args, 'baseline');
-    const baseline = earlier === undefined ? undefined : await readBaseline(earlier, io);
-    if (baseline === null) return exitCodes.failed;
-    const audited = await auditCluster(args, io, problems, given.rules, baseline);
+    const stored = earlier === undefined ? undefined : await readBaseline(earlier, io);
+    if (stored === null) return exitCodes.failed;
+    const audited = await auditCluster(args, io, problems, given.rules, stored);
     if (typeof audited === 'number') return audited;
     const { set, verdict, checkpoint, safety } = audited;
     const named = findNamedIncidents(args, verdict, io);
     if (named === undefined) return exitCodes.failed;
     let outcome = (): AuditOutcome => ({ exitCode: problems.exitCode });
     try {
+      const baseline = stored && upgradeBaseline(stored, verdict);
       const news = subtractBaseline(verdict, baseline, clustersOf(set.logs));
       const least = stringValue(args, 'fail-on') as Level | undefined;
       if (least !== undefined && named.length > 0)

@@ -5,7 +5,7 @@ import type { Disk } from '../../answers/input/disk';
 import { renderSarif, type SarifRun } from '../sarif/sarifLog';
 import { distinct } from '../../cluster/series';
 import { buildAlerts, describeAuditScope, baselineNotes, untestedResults } from './alerts';
-import type { Baseline } from './sarifBaseline';
+import type { Baseline } from './baselineUpgrade';
 import { buildSarifFindings } from './sarifFindings';
 import type { LogSet } from '../../answers/logSet/logSet';
 import { clustersOf, locateInSource, streamOfRow } from '../../answers/input/namedLog';

@@ -13,7 +13,7 @@ import { periodOptions, resolvePeriod } from '../input/periodOptions';
 import { diagnoseWhere, resolveSearch } from '../options/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
-import type { Baseline } from './sarifBaseline';
+import type { StoredBaseline } from './sarifBaseline';
 import { overlapsLog } from '../../log/search/searchTimes';
 import { withLogEnd } from '../../log/search/noMatchExplainer';
 import { limitToPeriod } from '../../log/search/search';
@@ -43,7 +43,7 @@ export async function auditCluster(
   io: Io,
   problems: InputProblems,
   rules: RuleSet,
-  baseline?: Baseline,
+  baseline?: StoredBaseline,
 ) {
   const verifying = await readCheckpointOption(args, io);
   if (verifying === undefined) return exitCodes.failed;

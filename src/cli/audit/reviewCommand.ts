@@ -28,6 +28,7 @@ import {
 import { readRulesFile } from '../options/rulesOption';
 import { withSuggestion } from '../terminal/suggestion';
 import type { Incident } from '../../cluster/findings/wording/incident';
+import { msToUsecs } from '../../log/time/units';
 
 export const reviewCommand: CliCommand = {
   name: 'review',
@@ -73,7 +74,7 @@ export const reviewCommand: CliCommand = {
       printNote(io, l10n.t('no review was written.'));
       return exitCodes.failed;
     }
-    const signed = { by, date: formatUtcDay((io.now?.() ?? Date.now()) * 1000) };
+    const signed = { by, date: formatUtcDay(msToUsecs(io.now?.() ?? Date.now())) };
     try {
       if (open.length > 0)
         await editFile(file, (text) =>

@@ -21,13 +21,18 @@ export interface AuditScope {
   readonly judged?: JudgedEvents | undefined;
 }
 
-/** What an earlier audit reported. The first format stored no `AuditScope`, so that is inferred from its results. */
-export interface Baseline extends AuditScope {
-  readonly isOfFirstVersion: boolean;
+/** What an earlier audit reported. */
+export interface EarlierAudit extends AuditScope {
   /** By fingerprint. */
   readonly results: ReadonlyMap<string, BaselineEntry>;
   /** The results as they stand in its file. */
   readonly written?: readonly WrittenResult[];
+}
+
+/** A baseline as its file has it. `upgradeBaseline` prepares it for a comparison. */
+export interface StoredBaseline extends EarlierAudit {
+  /** The first format stored no `AuditScope`, so that is inferred from its results. */
+  readonly isScopeInferred: boolean;
 }
 
 interface WrittenLocation {
@@ -53,7 +58,7 @@ class NoFingerprints extends Error {}
  * Reads the output of `audit --format sarif`.
  * @returns null after printing an error
  */
-export async function readBaseline(file: string, io: Io): Promise<Baseline | null> {
+export async function readBaseline(file: string, io: Io): Promise<StoredBaseline | null> {
   let text: string | undefined;
   try {
     text = decodeFileText(await readWhole(file, io));
@@ -73,12 +78,12 @@ export async function readBaseline(file: string, io: Io): Promise<Baseline | nul
 }
 
 /** @throws Error if the text is not the SARIF of an audit */
-export function parseBaseline(text: string): Baseline {
+export function parseBaseline(text: string): StoredBaseline {
   const [{ tool, results, properties }] = (JSON.parse(text) as { runs: [WrittenRun] }).runs;
   if (tool.driver.name !== toolName) throw new TypeError('Another tool');
   const reported = new Map(results.map(parseResult));
-  const isOfFirstVersion = typeof properties?.endUsecs !== 'number';
-  const audited = isOfFirstVersion
+  const isScopeInferred = typeof properties?.endUsecs !== 'number';
+  const audited = isScopeInferred
     ? inferScope(results, reported)
     : {
         clusters: stringsIn(properties.clusters),
@@ -86,7 +91,7 @@ export function parseBaseline(text: string): Baseline {
         endUsecs: Number(properties.endUsecs),
         judged: properties.judged as JudgedEvents | undefined,
       };
-  return { ...audited, isOfFirstVersion, results: reported, written: results };
+  return { ...audited, isScopeInferred, results: reported, written: results };
 }
 
 function parseResult({
@@ -123,7 +128,10 @@ function stringsIn(value: unknown): readonly string[] {
 }
 
 /** Infers from a baseline's results which logs it covered. */
-function inferScope(results: readonly WrittenResult[], reported: Baseline['results']): AuditScope {
+function inferScope(
+  results: readonly WrittenResult[],
+  reported: EarlierAudit['results'],
+): AuditScope {
   const locations = results.flatMap((result) => result.locations ?? []);
   const uris = stringsIn(locations.map((one) => one.physicalLocation?.artifactLocation?.uri));
   const streams = stringsIn(

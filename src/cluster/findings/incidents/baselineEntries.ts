@@ -27,12 +27,11 @@ export type Novelty = 'new' | 'updated' | 'unchanged';
  * As after a review, it counts as updated only with a further occasion or a higher level.
  */
 export function judgeNovelty(finding: Finding, now: BaselineEntry, before: BaselineEntry): Novelty {
-  const hasGrown = now.last > before.last;
   const hasRecurred =
-    hasGrown && !isOfRefusals(finding) && (now.through ?? 0) > (before.through ?? Infinity);
-  const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;
-  const level = isRegraded && finding.isOngoing === true ? lastingLevelOf(finding) : now.level;
-  const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);
+    now.last > before.last &&
+    !isOfRefusals(finding) &&
+    (now.through ?? 0) > (before.through ?? Infinity);
+  const hasRisen = rankOf(now.level) > rankOf(before.level);
   return hasRecurred || hasRisen ? 'updated' : 'unchanged';
 }
 
@@ -56,6 +55,21 @@ export function findExpiredEntry(
   const times = new Set(listRowEnds(finding));
   const rest = ofRule.find(({ last }) => times.has(last));
   return rest && { ...rest, level: finding.level, covers: undefined };
+}
+
+/**
+ * Gives an entry of version 0.1.0 the finding's present level, because that version had other levels.
+ * It keeps its own if the finding has since grown and risen, or if the rules file sets the level.
+ */
+export function regradeEntry(
+  finding: Finding,
+  now: BaselineEntry,
+  before: BaselineEntry,
+): BaselineEntry {
+  if (before.isOfFirstVersion !== true || finding.rule.isLevelSet === true) return before;
+  const level = finding.isOngoing === true ? lastingLevelOf(finding) : now.level;
+  const hasRisen = now.last > before.last && rankOf(level) > rankOf(before.level);
+  return hasRisen ? before : { ...before, level: now.level };
 }
 
 /**

@@ -46,7 +46,7 @@ function failingNights(cluster: SimulatedCluster, nights: number): number {
   let alerts = buildAlerts(before, undefined);
   return times(nights, (night) => {
     const results = new Map(alerts.map((one) => [one.fingerprint, one.reported]));
-    const baseline = { ...describeAuditScope(before, []), isOfFirstVersion: false, results };
+    const baseline = { ...describeAuditScope(before, []), results, converted: new Map() };
     before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights - night - 1) });
     alerts = buildAlerts(before, baseline);
     return alerts.some(

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { subtractBaseline } from '../../../../../src/cli/audit/alerts';
-import { parseBaseline, type Baseline } from '../../../../../src/cli/audit/sarifBaseline';
+import { parseBaseline } from '../../../../../src/cli/audit/sarifBaseline';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import {
   decideGate,
@@ -23,6 +23,7 @@ import {
   visit,
   type Scenario,
 } from '../scenarios/scenario';
+import { upgradeBaseline } from '../../../../../src/cli/audit/baselineUpgrade';
 
 const headlines = (verdict: Verdict): readonly string[] =>
   openIncidents(verdict).map(({ headline }) => headline);
@@ -36,8 +37,9 @@ function reviewsOf(name: string): readonly object[] {
   return (JSON.parse(released(`${name}.json`).toString()) as { reviews: object[] }).reviews;
 }
 
-function baseline(name: string): Baseline {
-  return parseBaseline(gunzipSync(released(`${name}.sarif.gz`)).toString());
+function subtractReleasedBaseline(verdict: Verdict, name: string): Verdict {
+  const stored = parseBaseline(gunzipSync(released(`${name}.sarif.gz`)).toString());
+  return subtractBaseline(verdict, upgradeBaseline(stored, verdict), []);
 }
 
 describe('findings in the same hour', () => {
@@ -204,10 +206,7 @@ describe('the reviews and baselines of version 0.3.0 for three incidents that ar
   it('do not cover a fourth occurrence', () => {
     const again = (rules?: object) => judge((cluster) => failingJob(cluster, 4), rules);
     assert.equal(decideGate(again({ reviews }), 'medium'), 'fail');
-    assert.equal(
-      decideGate(subtractBaseline(again(), baseline('failing-job'), []), 'medium'),
-      'fail',
-    );
+    assert.equal(decideGate(subtractReleasedBaseline(again(), 'failing-job'), 'medium'), 'fail');
   });
 
   it('leave no new incident against the baseline, even if it lacks a reviewed part', () => {
@@ -215,7 +214,7 @@ describe('the reviews and baselines of version 0.3.0 for three incidents that ar
       ['failing-job', {}],
       ['failing-job-reviewed-once', { reviews: reviews.slice(0, 1) }],
     ] as const) {
-      const news = subtractBaseline(judge(failingJob, rules), baseline(name), []);
+      const news = subtractReleasedBaseline(judge(failingJob, rules), name);
       assert.deepEqual([headlines(news), decideGate(news, 'low')], [[], 'pass']);
     }
   });
@@ -235,7 +234,7 @@ describe('the review and baseline of version 0.3.0 for an incident that is now t
   });
 
   it('leave no new incident against the baseline', () => {
-    const news = subtractBaseline(judge(coincidence), baseline('coincidence'), []);
+    const news = subtractReleasedBaseline(judge(coincidence), 'coincidence');
     assert.deepEqual([headlines(news), decideGate(news, 'low')], [[], 'pass']);
     assert.doesNotMatch(news.notes.join(), /no longer an incident/);
   });

@@ -7,6 +7,7 @@ import {
   judgeNovelty,
   isCovered,
   type BaselineEntry,
+  regradeEntry,
 } from '../../../../../src/cluster/findings/incidents/baselineEntries';
 import { applyReviews, measureExtent } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
@@ -297,8 +298,10 @@ describe('a finding that a baseline has reported', () => {
       old,
     ],
   ] as const)
-    it(`is ${expected} if ${when}`, () =>
-      assert.equal(judgeNovelty(one, { ...before, ...now }, then), expected));
+    it(`is ${expected} if ${when}`, () => {
+      const entry = { ...before, ...now };
+      assert.equal(judgeNovelty(one, entry, regradeEntry(one, entry, then)), expected);
+    });
 
   it('covers a circumstantial finding that began before it ended, and a surge that was over by then', () => {
     const covers = (hours: number[], more: Partial<Finding>) =>

@@ -19,6 +19,7 @@ import { recount } from '../../../../fixtures/workloads/recount/recount';
 import { figures, score } from '../../../../fixtures/workloads/score';
 import type { ClusterRecipe } from '../../../../fixtures/workloads/truth';
 import { projectRoot } from '../../../../host/projectPaths';
+import { upgradeBaseline } from '../../../../../src/cli/audit/baselineUpgrade';
 
 function audit(recipe: ClusterRecipe) {
   const cluster = recipe.generate({ scale: 0.3 });
@@ -126,7 +127,7 @@ for (const [what, recipes, planted, least] of sets) {
         const results = new Map(
           buildAlerts(earlier, undefined).map((one) => [one.fingerprint, one.reported]),
         );
-        const baseline = { ...describeAuditScope(earlier, []), isOfFirstVersion: false, results };
+        const baseline = { ...describeAuditScope(earlier, []), results, converted: new Map() };
         const again = buildAlerts(verdict, baseline).filter(
           ({ finding, novelty }) =>
             novelty !== 'unchanged' && finding.level !== 'low' && finding.time < to,
@@ -188,7 +189,7 @@ for (const [what, recipes, planted, least] of sets) {
         const baseline = parseBaseline(
           gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString(),
         );
-        const news = buildAlerts(verdict, baseline).filter(
+        const news = buildAlerts(verdict, upgradeBaseline(baseline, verdict)).filter(
           ({ finding, novelty }) =>
             novelty !== 'unchanged' && finding.level !== 'low' && !isRaised(finding),
         );
@@ -206,7 +207,7 @@ for (const [what, recipes, planted, least] of sets) {
         const rules = readRules(released(`${name}.json`).toString());
         const known = atOnce(buildVerdict(record, rules)).incidents.filter(({ review }) => review);
         const times = new Set(known.flatMap(({ findings }) => findings.map(({ time }) => time)));
-        const news = buildAlerts(verdict, baseline).filter(
+        const news = buildAlerts(verdict, upgradeBaseline(baseline, verdict)).filter(
           ({ finding, novelty }) =>
             novelty !== 'unchanged' && finding.level !== 'low' && times.has(finding.time),
         );

@@ -12,7 +12,7 @@ describe('a silence that the baseline has under another fingerprint and id', () 
     const { reported } = buildAlerts(verdict, undefined)[0] ?? assert.fail();
     assert.equal(reported.rule, 'routine-stopped');
     const results = new Map([['another fingerprint', { ...reported, incident: 'another id' }]]);
-    const baseline = { ...describeAuditScope(verdict, []), isOfFirstVersion: false, results };
+    const baseline = { ...describeAuditScope(verdict, []), results, converted: new Map() };
     return buildAlerts(verdict, baseline)[0]?.novelty;
   }
 
