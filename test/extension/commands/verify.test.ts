@@ -92,18 +92,13 @@ describe('Verify Logs…', () => {
         [uri, /^Information: Verified/],
         [changed, /^Error: Changed: /],
       ] as const) {
-        const { output, complaints } = await runOnDisk([
-          'verify',
-          log.fsPath,
-          '--against',
-          reference,
-        ]);
+        const { stdout, stderr } = await runOnDisk(['verify', log.fsPath, '--against', reference]);
         assert.equal(
           await verified(log, reference),
-          output.replaceAll(evidence, path.basename(evidence)),
+          stdout.replaceAll(evidence, path.basename(evidence)),
         );
         assert.match(said.at(-1)!, message);
-        assert.equal(complaints, '');
+        assert.equal(stderr, '');
       }
     }
   });

@@ -60,7 +60,7 @@ describe('a cache in the explorer', () => {
     });
     const evidence = path.join(parent.fsPath, readdirSync(parent.fsPath).sort().at(-1)!);
     assert.equal((await runOnDisk(['verify', cache.fsPath, '--against', evidence])).code, 0);
-    const { output } = await runOnDisk(['count', evidence, '--by', 'hsm']);
-    assert.match(output, /hsm-a+ +9 .*\nhsm-b+ +2 /);
+    const { stdout } = await runOnDisk(['count', evidence, '--by', 'hsm']);
+    assert.match(stdout, /hsm-a+ +9 .*\nhsm-b+ +2 /);
   });
 });

@@ -93,12 +93,12 @@ describe('the command line and the editor', () => {
       const folder = vscode.Uri.joinPath(outside, '..', kind);
       const cli = (...words: string[]) => runOnDisk([...words, folder.fsPath]);
       const json = async <Json>(...words: string[]): Promise<Json> =>
-        JSON.parse((await cli(...words, '--format', 'json')).output) as Json;
+        JSON.parse((await cli(...words, '--format', 'json')).stdout) as Json;
       const { model, notes } = await explored(folder);
       const shown = (search: string): number => atOnce(model.search(search)).coverage.shown;
 
-      const { complaints } = await cli('audit');
-      const told = complaints
+      const { stderr } = await cli('audit');
+      const told = stderr
         .split('\n')
         .filter((line) => line !== '' && !line.includes('counted once'));
       assert.deepEqual(
@@ -144,14 +144,14 @@ describe('the command line and the editor', () => {
         withRelativePaths(html, workspace)
           .replace(/Explorer [\d.]+/g, '')
           .split('\n');
-      const expected = linesOf((await cli('audit', '--format', 'html')).output);
+      const expected = linesOf((await cli('audit', '--format', 'html')).stdout);
       const report = linesOf(await written('cloudhsm.writeAuditReport', '<!doctype'));
       for (const [at, line] of expected.entries()) assert.equal(report[at], line);
 
       answer('showQuickPick', (items: readonly { readonly format?: string }[]) =>
         items.find(({ format }) => format === 'ndjson-who'),
       );
-      const decoded = (await cli('decode', '--who', '--format', 'ndjson')).output;
+      const decoded = (await cli('decode', '--who', '--format', 'ndjson')).stdout;
       assert.deepEqual(
         eventsIn(await written('cloudhsm.exportEvents', '{')),
         eventsIn(decoded).filter(withoutSecondCopy()),
@@ -169,7 +169,7 @@ describe('the command line and the editor', () => {
           .split(/\s+/);
       assert.deepEqual(
         cellsOf(activeEditor().document.getText()),
-        cellsOf((await cli('state')).output),
+        cellsOf((await cli('state')).stdout),
       );
     });
   }
@@ -210,16 +210,16 @@ describe('the command line and the editor', () => {
     const files: Record<string, Buffer> = {};
     for (const part of await readdir(evidence)) files[part] = await readFile(`${evidence}/${part}`);
     const { fsPath } = await file('one/evidence.zip', zipOf(files));
-    const { code, complaints } = await runOnDisk(['verify', archive.fsPath, '--against', fsPath]);
-    assert.deepEqual([code, complaints], [0, '']);
+    const { code, stderr } = await runOnDisk(['verify', archive.fsPath, '--against', fsPath]);
+    assert.deepEqual([code, stderr], [0, '']);
   });
 
   it('report the same problems and findings for a single open log', async () => {
     const [name, events] = hsms()[0]!;
     const uri = await file(`one/alone/${name}.log`, joined(events.toSpliced(40, 3)));
     const found = async (command: string): Promise<readonly string[]> => {
-      const { output } = await runOnDisk([command, '--format', 'sarif', uri.fsPath]);
-      const { runs } = JSON.parse(output) as SarifLog;
+      const { stdout } = await runOnDisk([command, '--format', 'sarif', uri.fsPath]);
+      const { runs } = JSON.parse(stdout) as SarifLog;
       return runs[0].results
         .map(
           ({ ruleId, locations }) => `${ruleId} ${locations[0].physicalLocation.region.startLine}`,

@@ -44,7 +44,7 @@ describe('the live cluster of npm start @slow', () => {
     cluster.advanceTo((now += 3 * dayMs));
     const connection = ['--profile', 'a', '--region', region, '--endpoint', endpoint.url];
     const audit = ['audit', clusterId, '--fail-on', 'medium', ...connection];
-    const { code, output, complaints } = await runOnDisk(audit, () => now);
-    assert.equal(code, 0, output + complaints);
+    const { code, stdout, stderr } = await runOnDisk(audit, () => now);
+    assert.equal(code, 0, stdout + stderr);
   });
 });

@@ -34,6 +34,6 @@ export function printed(output: string): readonly Printed[] {
 export async function sequences(
   files: Readonly<Record<string, Content>>,
 ): Promise<readonly number[]> {
-  const { output } = await decoded(files, '--format', 'ndjson');
-  return printed(output).map(({ sequence }) => Number(sequence));
+  const { stdout } = await decoded(files, '--format', 'ndjson');
+  return printed(stdout).map(({ sequence }) => Number(sequence));
 }

@@ -13,8 +13,8 @@ import { eagerRates } from '../../fixtures/eagerRates';
 
 export interface Outcome {
   readonly code: number;
-  readonly output: string;
-  readonly complaints: string;
+  readonly stdout: string;
+  readonly stderr: string;
 }
 
 /** A file's content, or the error that reading it throws. */
@@ -105,23 +105,23 @@ async function outcomeOf(
   input: Omit<Io, 'write' | 'complain'>,
   onWrite?: OnWrite,
 ): Promise<Outcome> {
-  let output = '';
-  let complaints = '';
+  let stdout = '';
+  let stderr = '';
   const io: Io = {
     rates: eagerRates(),
     ...input,
     write(text) {
       const piece = typeof text === 'string' ? text : Buffer.from(text).toString();
-      output += piece;
+      stdout += piece;
       onWrite?.(piece);
       return Promise.resolve();
     },
-    complain: (text) => (complaints += text),
+    complain: (text) => (stderr += text),
   };
   const asked = parseCommandLine(words, cliCommands);
   if (asked.kind !== 'run') throw new Error(`The words ask for ${asked.kind}.`);
   const code = await runProgram(words, io);
-  return { code, output, complaints };
+  return { code, stdout, stderr };
 }
 
 /** An error as Node throws it. */

@@ -9,14 +9,14 @@ export async function firstReview(
   inputs: readonly string[],
   files: Readonly<Record<string, Content>>,
 ): Promise<string> {
-  const { output } = await runCommand(['audit', ...inputs], files);
-  const [, id = ''] = /Incident: +([\w-]+)/.exec(output) ?? assert.fail(output);
+  const { stdout } = await runCommand(['audit', ...inputs], files);
+  const [, id = ''] = /Incident: +([\w-]+)/.exec(stdout) ?? assert.fail(stdout);
   const folder = await temporaryFolder('review');
   try {
     const rules = path.join(folder.path, 'rules.json');
     const words = ['review', ...inputs, '--incident', id, '--reason', 'Known', '--rules', rules];
-    const { code, complaints } = await runCommand(words, files);
-    assert.equal(code, 0, complaints);
+    const { code, stderr } = await runCommand(words, files);
+    assert.equal(code, 0, stderr);
     return readFileSync(rules, 'utf8');
   } finally {
     await folder.remove();

@@ -14,8 +14,8 @@ function printed(...words: readonly string[]): Surface {
     longest: 1000,
     async shown() {
       const io = { isTerminal: true, width: 5000 };
-      const { output, complaints } = await runCommand([...words, 'a.log', '-'], files, io);
-      return `${output}\n${complaints}`.split('\n');
+      const { stdout, stderr } = await runCommand([...words, 'a.log', '-'], files, io);
+      return `${stdout}\n${stderr}`.split('\n');
     },
   };
 }

@@ -7,12 +7,12 @@ import { runCommand } from '../cli/fakeIo';
 
 /** What a command line writes to a terminal. */
 async function printed(...words: readonly string[]): Promise<readonly string[]> {
-  const { output, complaints } = await runCommand(
+  const { stdout, stderr } = await runCommand(
     [...words, 'a.log'],
     { 'a.log': hostileLog },
     { isTerminal: true, width: 5000, hasColours: true },
   );
-  return `${output}\n${complaints}`.split('\n').map((line) =>
+  return `${stdout}\n${stderr}`.split('\n').map((line) =>
     // oxlint-disable-next-line no-control-regex -- the colours are our own
     line.replace(/\u001b\[\d*m/g, ''),
   );

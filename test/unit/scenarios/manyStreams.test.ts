@@ -127,14 +127,14 @@ describe('a log group with several streams @slow', () => {
     });
 
     it('is tailed in time order, over several pages', async () => {
-      const times = timesIn((await served.run(['tail', '--since', '1y', '--until', '1m'])).output);
+      const times = timesIn((await served.run(['tail', '--since', '1y', '--until', '1m'])).stdout);
       assert.equal(times.length, 12_006);
       assert.deepEqual(times, times.toSorted());
     });
 
     it('reads its small streams together, in few requests', async () => {
       for (let hsm = 3; hsm < 60; hsm++) seed(hsm, numberedEvents(2, now - hsm * day, minute));
-      assert.equal(timesIn((await served.run(['fetch'])).output).length, 12_006 + 2 * 57);
+      assert.equal(timesIn((await served.run(['fetch'])).stdout).length, 12_006 + 2 * 57);
       assertRequests(25);
     });
   });
@@ -161,7 +161,7 @@ describe('a log group with several streams @slow', () => {
         }
         const cached = ['decode', '--format', 'ndjson', '--cache', scratch.folder];
         for (const words of [['fetch'], cached, cached]) {
-          assert.equal(timesIn((await served.run(words)).output).length, 3 * count);
+          assert.equal(timesIn((await served.run(words)).stdout).length, 3 * count);
           assertRequests(most);
         }
       });
@@ -176,8 +176,8 @@ describe('a log group with several streams @slow', () => {
       assert.equal((await tab.reload()).count(labHsm(100)), 4);
       assertRequests(20);
       for (const command of ['fetch', 'tail']) {
-        const { output } = await served.run([command, '--since', '1h', '--until', '1m']);
-        assert.equal(timesIn(output).length, 1, command);
+        const { stdout } = await served.run([command, '--since', '1h', '--until', '1m']);
+        assert.equal(timesIn(stdout).length, 1, command);
         assertRequests(20);
       }
     });
@@ -194,8 +194,8 @@ describe('a log group with several streams @slow', () => {
 
     it('says how many streams tail skips if FilterLogEvents is denied', async () => {
       denySearch();
-      const { complaints } = await served.run(['tail', '--since', '1h', '--until', '1m']);
-      assert.match(complaints, /not asked for new events: 100\..*logs:FilterLogEvents/);
+      const { stderr } = await served.run(['tail', '--since', '1h', '--until', '1m']);
+      assert.match(stderr, /not asked for new events: 100\..*logs:FilterLogEvents/);
     });
   });
 });

@@ -149,10 +149,10 @@ class User {
   private async fetch(since: number): Promise<void> {
     const words = ['fetch', cluster.logGroup, '--since', new Date(since).toISOString()];
     const connection = ['--region', region, '--endpoint', this.endpoint.url];
-    const { code, output, complaints } = await runCommand([...words, ...connection], {});
+    const { code, stdout, stderr } = await runCommand([...words, ...connection], {});
     const expected = this.group.holds(since).map((event) => event.replace(/^\S+ /, ''));
-    if (code === 0) assert.deepEqual(eventsIn(output).sort(), expected.sort());
-    else assert.match(complaints, /throttl|limit|too many/i);
+    if (code === 0) assert.deepEqual(eventsIn(stdout).sort(), expected.sort());
+    else assert.match(stderr, /throttl|limit|too many/i);
   }
 }
 

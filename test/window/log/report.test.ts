@@ -65,21 +65,21 @@ describe('the printed audit report', () => {
     it(`has a one-page summary, and at most 12 pages before the appendices, for 90 days of ${name}`, async () => {
       const { logs } = knownClusters.find((one) => one.name === name)!.generate();
       const files = Object.fromEntries(logs.map((log) => [`${log.hsm}.log`, log.text]));
-      const { output } = await runCommand(
+      const { stdout } = await runCommand(
         ['audit', '--format', 'html', ...Object.keys(files)],
         files,
       );
-      assert.equal(await pagesOf(output, 'main > section'), 1);
+      assert.equal(await pagesOf(stdout, 'main > section'), 1);
       await page.setViewportSize({ width: 658, height: 964 });
       await page.emulateMedia({ media: 'print' });
       const free = await page.evaluate<string>(
         "getComputedStyle(document.querySelector('.attestation')).marginTop",
       );
       assert.ok(
-        !output.includes('in full from page 2') || parseFloat(free) < 100,
+        !stdout.includes('in full from page 2') || parseFloat(free) < 100,
         `${free} are free`,
       );
-      const pages = await pagesOf(output, '.appendix');
+      const pages = await pagesOf(stdout, '.appendix');
       assert.ok(pages > 3 && pages <= 12, `${pages} pages`);
     });
   }

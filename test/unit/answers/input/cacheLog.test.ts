@@ -25,8 +25,8 @@ describe('a cache as an input', () => {
       .map((name) => path.join(folder.path, name));
   const diskState = () => files().map((file) => [file, fs.statSync(file).ctimeMs]);
   async function count(operand = folder.path) {
-    const { output, ...rest } = await runOnDisk(['decode', operand, '--format', 'ndjson']);
-    return { events: output.split('\n').length - 1, ...rest };
+    const { stdout, ...rest } = await runOnDisk(['decode', operand, '--format', 'ndjson']);
+    return { events: stdout.split('\n').length - 1, ...rest };
   }
 
   for (const [fixture, expected] of [
@@ -39,9 +39,9 @@ describe('a cache as an input', () => {
       add(fixture);
       const before = diskState();
       for (const operand of [folder.path, path.join(folder.path, cacheFolder)]) {
-        const { events, code, complaints } = await count(operand);
+        const { events, code, stderr } = await count(operand);
         assert.deepEqual([events, code], [expected, 0]);
-        assert.match(complaints, /The cache of \S+ was filled up to 20\d\d-/);
+        assert.match(stderr, /The cache of \S+ was filled up to 20\d\d-/);
       }
       assert.deepEqual(diskState(), before);
     });
@@ -49,15 +49,15 @@ describe('a cache as an input', () => {
 
   it('takes the name of a stream without a label from --stream', async () => {
     add('cache');
-    const { output } = await runOnDisk(['count', folder.path, '--by', 'hsm', '--stream', 'hsm-z']);
-    assert.match(output, /^hsm-z +3 /m);
+    const { stdout } = await runOnDisk(['count', folder.path, '--by', 'hsm', '--stream', 'hsm-z']);
+    assert.match(stdout, /^hsm-z +3 /m);
   });
 
   it('notes events that expired before they were cached, but reports no finding', async () => {
     add('cache-0.6.0');
-    const { output, complaints } = await runOnDisk(['audit', folder.path]);
-    assert.match(complaints, /hsm-a+ between 2024-03-02.* expired before they were cached/);
-    assert.doesNotMatch(output, /events-missing/);
+    const { stdout, stderr } = await runOnDisk(['audit', folder.path]);
+    assert.match(stderr, /hsm-a+ between 2024-03-02.* expired before they were cached/);
+    assert.doesNotMatch(stdout, /events-missing/);
   });
 
   for (const [what, spoil] of [
@@ -71,31 +71,31 @@ describe('a cache as an input', () => {
       add('cache-0.6.0');
       files(/70894972.*text$/).forEach(spoil);
       const before = diskState();
-      const { events, code, complaints } = await count();
+      const { events, code, stderr } = await count();
       assert.deepEqual([events, code, diskState()], [5, 2, before]);
-      assert.match(complaints, /The cache is damaged, and lacks up to 6 events of hsm-a+\./);
+      assert.match(stderr, /The cache is damaged, and lacks up to 6 events of hsm-a+\./);
     });
   }
 
   it('detects from the event count that some cache files were deleted', async () => {
     add('cache-0.6.0');
     for (const file of files(/70894972/)) fs.rmSync(file);
-    assert.match((await runOnDisk(['audit', folder.path])).output, /part of the cache is damaged/);
+    assert.match((await runOnDisk(['audit', folder.path])).stdout, /part of the cache is damaged/);
   });
 
   it('exits with 2 if an interrupted run left a time range unfetched', async () => {
     add('cache-0.4.0');
     for (const file of files(/801d5408/)) fs.rmSync(file);
-    const { code, complaints } = await count();
+    const { code, stderr } = await count();
     assert.equal(code, 2);
-    assert.match(complaints, /hsm-a from the start to 2024-03-01\S+ were never fetched/);
+    assert.match(stderr, /hsm-a from the start to 2024-03-01\S+ were never fetched/);
   });
 
   it('decodes several clusters, and refuses to audit them together', async () => {
     add('cache-0.4.0');
     add('cache-0.5.0');
     assert.equal((await count()).events, 9);
-    assert.match((await runOnDisk(['audit', folder.path])).complaints, /from several clusters/);
+    assert.match((await runOnDisk(['audit', folder.path])).stderr, /from several clusters/);
   });
 
   it('is read if its folder has other files, but ignored if the folder has a log', async () => {
@@ -109,8 +109,8 @@ describe('a cache as an input', () => {
   it('refuses to be verified against itself under another path', async () => {
     add('cache-0.4.0');
     const other = path.relative(process.cwd(), folder.path);
-    const { complaints } = await runOnDisk(['verify', folder.path, '--against', other]);
-    assert.match(complaints, /compared with itself/);
+    const { stderr } = await runOnDisk(['verify', folder.path, '--against', other]);
+    assert.match(stderr, /compared with itself/);
   });
 
   it('opens in the explorer, with its notes', async () => {

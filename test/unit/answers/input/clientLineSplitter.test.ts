@@ -53,57 +53,57 @@ describe('client logs in CloudWatch', () => {
     );
 
   it('take the CloudWatch timestamp if a line has no time of its own', async () => {
-    const { output } = await run('fetch', group, '--format', 'ndjson');
-    assert.match(output, /"time":"[^"]+","message":"START"/);
+    const { stdout } = await run('fetch', group, '--format', 'ndjson');
+    assert.match(stdout, /"time":"[^"]+","message":"START"/);
   });
 
   for (const command of ['fetch', 'tail']) {
     for (const format of ['table', 'ndjson', 'csv']) {
       it(`are decoded by ${command} as ${format}, without passwords`, async () => {
-        const { output, code } = await run(command, group, '--format', format, '--limit', '5');
-        assert.match(output, /START.*HSM_PASSWORD=\*{4}.*is connecting.*CKR_FUNCTION_FAILED/s);
-        assert.doesNotMatch(output, /hunter2|not an audit event/);
+        const { stdout, code } = await run(command, group, '--format', format, '--limit', '5');
+        assert.match(stdout, /START.*HSM_PASSWORD=\*{4}.*is connecting.*CKR_FUNCTION_FAILED/s);
+        assert.doesNotMatch(stdout, /hunter2|not an audit event/);
         assert.equal(code, 0);
       });
     }
   }
 
   it('name their stream, and are recognised by lines beyond --limit @slow', async () => {
-    const { output } = await run('fetch', group, '--format=ndjson', '--limit=1', '--stream=a');
-    assert.deepEqual(schemaFaults('client', output), []);
-    assert.match(output, /"START","source":\{"file":"\/aws\/lambda\/signer:a","line":1\}/);
+    const { stdout } = await run('fetch', group, '--format=ndjson', '--limit=1', '--stream=a');
+    assert.deepEqual(schemaFaults('client', stdout), []);
+    assert.match(stdout, /"START","source":\{"file":"\/aws\/lambda\/signer:a","line":1\}/);
   });
 
   it('stay as they are in raw output', async () => {
-    assert.match((await run('fetch', group)).output, /^START\n\nHSM_PASSWORD=hunter2\n/);
+    assert.match((await run('fetch', group)).stdout, /^START\n\nHSM_PASSWORD=hunter2\n/);
   });
 
   it('have their failures listed by state, stream by stream', async () => {
-    const { output, complaints, code } = await run('state', group);
-    assert.match(output, /C_OpenSession failed.*\n +\/aws\/lambda\/signer:a:3,/);
+    const { stdout, stderr, code } = await run('state', group);
+    assert.match(stdout, /C_OpenSession failed.*\n +\/aws\/lambda\/signer:a:3,/);
     // Two processes with the same id have each tried once.
-    assert.doesNotMatch(output, /attempts/);
-    assert.deepEqual([complaints, code], ['', 0]);
+    assert.doesNotMatch(stdout, /attempts/);
+    assert.deepEqual([stderr, code], ['', 0]);
   });
 
   it('are reported by fetch as non-audit entries in a stream of audit events', async () => {
-    const { output, complaints } = await run('fetch', 'cluster-a', '--format=ndjson');
-    assert.doesNotMatch(output, /"client"/);
-    assert.match(complaints, /1 entry is not an audit event/);
+    const { stdout, stderr } = await run('fetch', 'cluster-a', '--format=ndjson');
+    assert.doesNotMatch(stdout, /"client"/);
+    assert.match(stderr, /1 entry is not an audit event/);
   });
 
   it('are reported by tail too as non-audit entries in a stream of audit events', async () => {
-    const { complaints } = await run('tail', 'cluster-a', '--format=ndjson', '--limit=2');
-    assert.match(complaints, /1 entry is not an audit event/);
+    const { stderr } = await run('tail', 'cluster-a', '--format=ndjson', '--limit=2');
+    assert.match(stderr, /1 entry is not an audit event/);
   });
 
   it('are still recognised if an application’s message mentions an opcode @slow', async () => {
-    assert.match((await run('state', '/ecs/opcodes')).output, /C_OpenSession failed/);
+    assert.match((await run('state', '/ecs/opcodes')).stdout, /C_OpenSession failed/);
   });
 
   it('do not stop an audit event among them from being decoded as one', async () => {
-    const { output } = await run('fetch', '/ecs/mixed', '--format=ndjson');
-    const kinds = Array.from(output.matchAll(/"kind":"(\w+)"/g), ([, kind]) => kind);
+    const { stdout } = await run('fetch', '/ecs/mixed', '--format=ndjson');
+    const kinds = Array.from(stdout.matchAll(/"kind":"(\w+)"/g), ([, kind]) => kind);
     assert.deepEqual(kinds, ['client', 'audit', 'client']);
   });
 
@@ -142,8 +142,8 @@ describe('client logs in CloudWatch', () => {
   });
 
   it('are found with --text, which search --failed suggests @slow', async () => {
-    assert.match((await run('search', group, '--failed')).complaints, /--text ERROR/);
-    const { output } = await run('search', group, '--text', 'ERROR', '--format=table');
-    assert.match(output, /error +CKR_FUNCTION_FAILED/);
+    assert.match((await run('search', group, '--failed')).stderr, /--text ERROR/);
+    const { stdout } = await run('search', group, '--text', 'ERROR', '--format=table');
+    assert.match(stdout, /error +CKR_FUNCTION_FAILED/);
   });
 });

@@ -25,8 +25,8 @@ const limited = (events: typeof ofA, recordsMatched = all.length): string =>
 async function assertAudit(files: Record<string, string>, isComplete: boolean): Promise<void> {
   const named = Object.entries(files).map(([name, text]) => [`logs/${name}`, text] as const);
   const words = ['audit', 'logs', '--fail-on', 'high', '--format', 'sarif'];
-  const { code, output } = await runCommand(words, Object.fromEntries(named));
-  const faults = [...new Set(output.match(/(?<="fault": ")[\w-]+/g))];
+  const { code, stdout } = await runCommand(words, Object.fromEntries(named));
+  const faults = [...new Set(stdout.match(/(?<="fault": ")[\w-]+/g))];
   assert.deepEqual([code, faults], isComplete ? [0, []] : [1, ['next-page']]);
 }
 

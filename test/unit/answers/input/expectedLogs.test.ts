@@ -14,7 +14,7 @@ describe('a file without events among daily logs', () => {
     logs[file] = `${logs[file] ?? ''}${text}\n\n`;
   }
   const notesOn = async (name: string, text: string): Promise<string> =>
-    (await runCommand(['summary', 'logs'], { ...logs, [`logs/${name}`]: text })).complaints;
+    (await runCommand(['summary', 'logs'], { ...logs, [`logs/${name}`]: text })).stderr;
 
   for (const [what, name, text] of [
     ['follows the last log', `prod-${hsm}-99.dat`, 'Killed'],

@@ -42,8 +42,8 @@ describe('a binary file beside the logs', () => {
     it(`is skipped if it is ${name}`, async () => {
       const folder = await folderWith(parts);
       for (const command of ['checkpoint', 'decode']) {
-        const { code, complaints } = await runOnDisk([command, folder]);
-        assert.equal(code, 0, complaints);
+        const { code, stderr } = await runOnDisk([command, folder]);
+        assert.equal(code, 0, stderr);
       }
       const explored = new FileReading(new AbortController().signal);
       await explored.read([folder]);
@@ -64,9 +64,9 @@ describe('a binary file beside the logs', () => {
   };
   for (const [name, parts] of Object.entries(suspect)) {
     it(`is reported, not skipped, if it has ${name}`, async () => {
-      const { complaints } = await runOnDisk(['summary', await folderWith(parts)]);
+      const { stderr } = await runOnDisk(['summary', await folderWith(parts)]);
 
-      assert.match(complaints, /other: (?!skipped)/);
+      assert.match(stderr, /other: (?!skipped)/);
     });
   }
 });

@@ -31,9 +31,9 @@ type Page = readonly [first: number, count: number];
 const json = (...page: Page): string => JSON.stringify(response(...page));
 
 async function isReported(files: Record<string, Content>): Promise<boolean> {
-  const { output } = await runCommand(['audit', ...Object.keys(files), '--format', 'sarif'], files);
-  assert.match(output, /"runs"/);
-  return output.includes('"fault": "next-page"');
+  const { stdout } = await runCommand(['audit', ...Object.keys(files), '--format', 'sarif'], files);
+  assert.match(stdout, /"runs"/);
+  return stdout.includes('"fault": "next-page"');
 }
 
 describe('pages of get-log-events @slow', () => {

@@ -80,13 +80,13 @@ describe('the name of a stream whose HSMs are guessed', () => {
   for (const command of ['decode', 'summary', 'count --by hsm', 'state', 'audit']) {
     it(`selects every event for ${command} --where`, async () => {
       const run = async (search: string): Promise<string> => {
-        const { output } = await runCommand(
+        const { stdout } = await runCommand(
           [...command.split(' '), `${id}.log`, '--where', search],
           {
             [`${id}.log`]: text,
           },
         );
-        return output.replaceAll(search, '');
+        return stdout.replaceAll(search, '');
       };
       const all = await run('hsm:*');
       assert.notEqual(all, '');

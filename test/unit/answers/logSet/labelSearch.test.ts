@@ -54,8 +54,8 @@ describe('a search for a label', () => {
       assert.deepEqual(
         [
           atOnce(model.search(search)).coverage.shown,
-          decoded.output.split('\n').length - 1,
-          Number(/"events":(\d+)/.exec(counted.output)?.[1]),
+          decoded.stdout.split('\n').length - 1,
+          Number(/"events":(\d+)/.exec(counted.stdout)?.[1]),
         ],
         [count, count, count],
         search,
@@ -74,8 +74,8 @@ describe('a search for a label', () => {
 
   it('says in every command that a label is not unique @slow', async () => {
     for (const command of commands) {
-      const { complaints } = await run(...command, '--where', 'key:twin');
-      assert.match(complaints, /"twin" is not unique. All 2 keys .*: 9, 10\./, command[0]);
+      const { stderr } = await run(...command, '--where', 'key:twin');
+      assert.match(stderr, /"twin" is not unique. All 2 keys .*: 9, 10\./, command[0]);
     }
   });
 
@@ -85,19 +85,19 @@ describe('a search for a label', () => {
       const unknown = await run(...words);
       const unlisted = await runCommand([...words, 'a.log'], { 'a.log': events });
       assert.deepEqual(
-        [unknown.code, unknown.output, unlisted.code, unlisted.output],
+        [unknown.code, unknown.stdout, unlisted.code, unlisted.stdout],
         [2, '', 2, ''],
       );
-      assert.match(unknown.complaints, /label "tls-rot"\. Did you mean "tls-root"\?/);
-      assert.match(unlisted.complaints, /add the output of “cloudhsm-cli key list”/);
+      assert.match(unknown.stderr, /label "tls-rot"\. Did you mean "tls-root"\?/);
+      assert.match(unlisted.stderr, /add the output of “cloudhsm-cli key list”/);
     }
   });
 
   it('does not match an earlier key with the same handle in state --at', async () => {
-    const { output } = await run('decode', '--format', 'ndjson', '--where', 'key:7');
-    const at = /"time":"([^"]+)"/.exec(output)?.[1] ?? '';
+    const { stdout } = await run('decode', '--format', 'ndjson', '--where', 'key:7');
+    const at = /"time":"([^"]+)"/.exec(stdout)?.[1] ?? '';
     const handles = async (search: string) =>
-      (await run('state', '--at', at, '--format', 'json', '--where', search)).output.match(
+      (await run('state', '--at', at, '--format', 'json', '--where', search)).stdout.match(
         /"handle":"\d+"/g,
       );
     assert.deepEqual(
@@ -191,7 +191,7 @@ describe('labels beside handles', () => {
     const script = Array.from({ length: 300 }, (_, at) => `${at + 1} a 1.1 GENERATE_KEY ${at + 1}`);
     const [log = ''] = scriptedTexts(script).values();
     const files = { 'a.log': log, '-': keyList([plainKey(1, 'first'), plainKey(250, 'late')]) };
-    const { output } = await runCommand(['decode', '--columns', 'subject', 'a.log', '-'], files);
-    assert.deepEqual(output.match(/key \d+ ".*"/g), ['key 1 "first"', 'key 250 "late"']);
+    const { stdout } = await runCommand(['decode', '--columns', 'subject', 'a.log', '-'], files);
+    assert.deepEqual(stdout.match(/key \d+ ".*"/g), ['key 1 "first"', 'key 250 "late"']);
   });
 });

@@ -58,7 +58,7 @@ function audit(
 }
 
 async function judged(calls: readonly object[], ...rest: [SimulatedCluster?, string?]) {
-  return read((await audit([...looks, ...calls], ['--format', 'json'], ...rest)).output);
+  return read((await audit([...looks, ...calls], ['--format', 'json'], ...rest)).stdout);
 }
 
 describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
@@ -217,14 +217,14 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     ]);
     const late = await judged([deletion(day + 6, second), deletion(day + 6, third)], cluster);
     assert.match(late.told(ofHsms).join(), /hsm-bbbbbbbbbbb was silent for 7 days/);
-    const { output } = await audit(calls, ['--format', 'md'], cluster);
-    assert.match(output, /\| hsm-bbbbbbbbbbb \| Not in the events[^|]*\| mallory from 192/);
-    assert.match(output, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
+    const { stdout } = await audit(calls, ['--format', 'md'], cluster);
+    assert.match(stdout, /\| hsm-bbbbbbbbbbb \| Not in the events[^|]*\| mallory from 192/);
+    assert.match(stdout, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
   });
 
   it('are listed as not tested, in one line and without failing --fail-on, if none are given', async () => {
-    const { code, output } = await audit(undefined, ['--fail-on', 'high']);
-    const lines = output.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
+    const { code, stdout } = await audit(undefined, ['--fail-on', 'high']);
+    const lines = stdout.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
     assert.equal(code, 0);
     assert.match(lines.join('\n'), /^ {2}backup-shared, .*log-deleted.*were not read[^\n]*$/);
   });
@@ -237,7 +237,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       [whole.slice(0, -50), /could not be read in full/],
     ] as const;
     for (const [trail, reason] of files) {
-      const { untested } = read((await audit(trail, ['--format', 'json'])).output);
+      const { untested } = read((await audit(trail, ['--format', 'json'])).stdout);
       assert.equal(untested.length, 8);
       assert.match(untested[0]!.reason, reason);
     }
@@ -329,9 +329,9 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   };
   for (const [name, text] of Object.entries(wrappings))
     it(`are read from ${name}`, async () => {
-      const { code, output, complaints } = await audit(text, ['--format', 'json']);
+      const { code, stdout, stderr } = await audit(text, ['--format', 'json']);
       assert.deepEqual(
-        [code, complaints, read(output).findings],
+        [code, stderr, read(stdout).findings],
         [
           0,
           '',
@@ -340,13 +340,13 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
           ],
         ],
       );
-      assert.ok(output.includes(shared.eventTime.slice(0, 19)));
+      assert.ok(stdout.includes(shared.eventTime.slice(0, 19)));
     });
 
   it('exit with 2 if a vertical bar in a value shifts the cells of a table', async () => {
-    const { code, complaints } = await audit(`${drawn({ userAgent: 'a | b' }).join('\n')}\n`);
+    const { code, stderr } = await audit(`${drawn({ userAgent: 'a | b' }).join('\n')}\n`);
     assert.equal(code, 2);
-    assert.match(complaints, /cut off or damaged/);
+    assert.match(stderr, /cut off or damaged/);
   });
 
   it('are read from the console’s CSV, but exit with 1 because it lacks their parameters', async () => {
@@ -359,13 +359,10 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       name,
       name === 'DeleteBackup' ? forged : 'event source',
     ]);
-    const { code, output, complaints } = await audit(table([header, ...rows]), [
-      '--format',
-      'json',
-    ]);
-    assert.deepEqual([code, read(output).untested.length], [1, 8]);
-    assert.match(read(output).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
-    assert.match(complaints, /CloudTrail events without .* parameters: 2\. Save .* as JSON/);
+    const { code, stdout, stderr } = await audit(table([header, ...rows]), ['--format', 'json']);
+    assert.deepEqual([code, read(stdout).untested.length], [1, 8]);
+    assert.match(read(stdout).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
+    assert.match(stderr, /CloudTrail events without .* parameters: 2\. Save .* as JSON/);
   });
 
   it('exit with 2 wherever the file is cut off', async () => {
@@ -377,9 +374,9 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       whole.slice(100),
       rows.slice(0, -9),
     ]) {
-      const { code, complaints } = await audit(text);
+      const { code, stderr } = await audit(text);
       assert.equal(code, 2, text);
-      assert.match(complaints, /cut off/);
+      assert.match(stderr, /cut off/);
     }
   });
 
@@ -392,8 +389,8 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       '{"Events": []}',
       '{"awsAccountId":"111122223333","digestStartTime":"2026-03-02T08:00:00Z"}',
     ]) {
-      const { code, output, complaints } = await audit(trail, ['--format', 'json']);
-      assert.deepEqual([code, complaints, read(output).untested.length], [0, '', 8]);
+      const { code, stdout, stderr } = await audit(trail, ['--format', 'json']);
+      assert.deepEqual([code, stderr, read(stdout).untested.length], [0, '', 8]);
     }
   });
 
@@ -428,8 +425,8 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   it('fail --fail-on only if they fall within the audited period', async () => {
     const calls = [...looks, copy(3, 'eu-west-1')];
     const gate = ['--format', 'sarif', '--fail-on', 'high'];
-    const { code, output } = await audit(calls, gate);
-    assert.deepEqual([code, alertFaults(JSON.parse(output) as Sarif)], [1, []]);
+    const { code, stdout } = await audit(calls, gate);
+    assert.deepEqual([code, alertFaults(JSON.parse(stdout) as Sarif)], [1, []]);
     assert.equal((await audit(calls, [...gate, '--since', '2026-03-10'])).code, 0);
   });
 
@@ -439,16 +436,16 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     );
     const refusals = calls.map((one) => ({ ...one, eventID: undefined, errorCode: 'x\u001b[2J' }));
     for (const format of ['text', 'md', 'html']) {
-      const { output } = await audit([...calls, ...refusals], ['--format', format]);
-      assert.match(output, /evil\d\d/);
+      const { stdout } = await audit([...calls, ...refusals], ['--format', format]);
+      assert.match(stdout, /evil\d\d/);
       // oxlint-disable-next-line no-control-regex -- they must not be there
-      assert.doesNotMatch(output, /[\u0000\u001b\u202e\u2028\r]|x{300}/);
-      if (format === 'html') assert.doesNotMatch(output, /<b><b>|<script|<img/);
+      assert.doesNotMatch(stdout, /[\u0000\u001b\u202e\u2028\r]|x{300}/);
+      if (format === 'html') assert.doesNotMatch(stdout, /<b><b>|<script|<img/);
     }
   });
 
   it('report the backup copy that the sample’s build agent attempted', async () => {
-    const { output } = await runOnDisk(['audit', '--sample']);
-    assert.match(output, /^medium: build-agent tried to copy backup-\w+ to ap-southeast-1/m);
+    const { stdout } = await runOnDisk(['audit', '--sample']);
+    assert.match(stdout, /^medium: build-agent tried to copy backup-\w+ to ap-southeast-1/m);
   });
 });

@@ -50,7 +50,7 @@ async function checkpointOf(logs: Logs, age = 90 * 86_400_000): Promise<Logs> {
   return {
     'kept.json': (
       await runCommand(['checkpoint', ...Object.keys(logs)], logs, { now: () => now - age })
-    ).output,
+    ).stdout,
   };
 }
 
@@ -61,7 +61,7 @@ async function report(
 ): Promise<string> {
   const kept = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
   const all = ['audit', '--format', 'md', ...kept, ...words, ...Object.keys(logs)];
-  return (await runCommand(all, { ...logs, ...others }, { now: () => now })).output;
+  return (await runCommand(all, { ...logs, ...others }, { now: () => now })).stdout;
 }
 
 async function page(...request: Parameters<typeof report>): Promise<string> {
@@ -93,8 +93,8 @@ describe('the first page of a report on the sample', () => {
     const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
     const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
     assert.match(await page(edited), /audited only in part:.* two copies of an event differ/);
-    const { output } = await runCommand(['audit', ...Object.keys(edited)], edited);
-    assert.match(output, /^high: .* two copies of an event differ/m);
+    const { stdout } = await runCommand(['audit', ...Object.keys(edited)], edited);
+    assert.match(stdout, /^high: .* two copies of an event differ/m);
     for (const copy of [text, text.slice(0, text.lastIndexOf('User Name'))])
       assert.doesNotMatch(await page(withCopy(copy)), /two copies/);
   });
@@ -160,8 +160,8 @@ describe('the first page of a report on the sample', () => {
       Object.entries(late).map(([file, text], at) => [`logs/custody/${at}/${file}`, text]),
     );
     assert.match(await page(logs), /^# custody\n/);
-    const { output } = await runCommand(['audit', '--format', 'json', ...Object.keys(logs)], logs);
-    assert.equal('cluster' in (JSON.parse(output) as object), false);
+    const { stdout } = await runCommand(['audit', '--format', 'json', ...Object.keys(logs)], logs);
+    assert.equal('cluster' in (JSON.parse(stdout) as object), false);
     assert.match(await page({ '-': late[oldest]! }), /^# AWS CloudHSM audit report\n/);
   });
 

@@ -76,44 +76,41 @@ describe('the audit of a KMS key store', () => {
     })) {
       it(`names KMS keys and reports undeleted key material, from ${form}`, async () => {
         const none = write('none', '{\n    "Events": []\n}\n');
-        const { output, code } = await runOnDisk(['audit', logs, write('trail', content), none]);
-        assertTold(output);
+        const { stdout, code } = await runOnDisk(['audit', logs, write('trail', content), none]);
+        assertTold(stdout);
         assert.equal(code, 0);
       });
     }
 
     it('shows the KMS key names in the output of state', async () => {
       const trail = write('trail', JSON.stringify(lookedUp));
-      const { output, complaints } = await runOnDisk(['state', logs, trail, '--format=json']);
-      assert.deepEqual(schemaFaults('state', output, 2), []);
-      assert.match(output, /key\/00000002-/);
-      assert.match(complaints, /the log has 2 of the 2 KMS keys/);
-      assert.match(output, /00a",[^}]*"labelInferred": ?true/);
+      const { stdout, stderr } = await runOnDisk(['state', logs, trail, '--format=json']);
+      assert.deepEqual(schemaFaults('state', stdout, 2), []);
+      assert.match(stdout, /key\/00000002-/);
+      assert.match(stderr, /the log has 2 of the 2 KMS keys/);
+      assert.match(stdout, /00a",[^}]*"labelInferred": ?true/);
     });
 
     it('marks the KMS key names as inferred in every command', async () => {
       const trail = write('trail', JSON.stringify(lookedUp));
       for (const command of ['state', 'decode', 'count --by=key', 'life --key=00000002-0000']) {
-        const { output } = await runOnDisk([...command.split(' '), logs, trail]);
-        assert.match(output, /KMS key 00000002… \(inferred\)/, command);
-        assert.doesNotMatch(output, /KMS key \w+…(?! \(inferred\))/, command);
+        const { stdout } = await runOnDisk([...command.split(' '), logs, trail]);
+        assert.match(stdout, /KMS key 00000002… \(inferred\)/, command);
+        assert.doesNotMatch(stdout, /KMS key \w+…(?! \(inferred\))/, command);
       }
     });
 
     it('asks for the audit logs if there is only CloudTrail', async () => {
-      const { complaints, code } = await runOnDisk([
-        'check',
-        write('trail', JSON.stringify(lookedUp)),
-      ]);
-      assert.match(complaints, /It has CloudTrail events/);
+      const { stderr, code } = await runOnDisk(['check', write('trail', JSON.stringify(lookedUp))]);
+      assert.match(stderr, /It has CloudTrail events/);
       assert.equal(code, 1);
     });
 
     it('reports a truncated CloudTrail file, and uses the rest', async () => {
       const cut = write('trail', JSON.stringify({ Records: [...calls, calls[0]] }).slice(0, -50));
-      const { output, complaints } = await runOnDisk(['audit', logs, cut]);
-      assertTold(output);
-      assert.match(complaints, /trail: it is cut off/);
+      const { stdout, stderr } = await runOnDisk(['audit', logs, cut]);
+      assertTold(stdout);
+      assert.match(stderr, /trail: it is cut off/);
     });
   });
 
@@ -128,10 +125,10 @@ describe('the audit of a KMS key store', () => {
     }
 
     it('looks up the KMS calls in CloudTrail @slow', async () =>
-      assertTold((await audit('kmsuser')).output));
+      assertTold((await audit('kmsuser')).stdout));
 
     it('does not look up KMS calls if the log has no kmsuser @slow', async () => {
-      assert.doesNotMatch((await audit('bob')).output, /KMS/i);
+      assert.doesNotMatch((await audit('bob')).stdout, /KMS/i);
       assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
     });
 
@@ -142,16 +139,16 @@ describe('the audit of a KMS key store', () => {
         eventsOf('kmsuser', start - 100 * 86_400_000),
       );
       const limit = /kms-material-left: .*only the last 90 days/;
-      assert.match((await audit('kmsuser', '--since', '120d')).output, limit);
-      const { output } = await group.run(['audit', '--since', '30d']);
-      assert.match(output, /AWS KMS could not delete the material/);
-      assert.doesNotMatch(output, limit);
+      assert.match((await audit('kmsuser', '--since', '120d')).stdout, limit);
+      const { stdout } = await group.run(['audit', '--since', '30d']);
+      assert.match(stdout, /AWS KMS could not delete the material/);
+      assert.doesNotMatch(stdout, limit);
     });
 
     it('lists the rule as not tested if CloudTrail denies access', async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-      const { output, code } = await audit('kmsuser', '--fail-on', 'high');
-      assert.match(output, /kms-material-left: .*LookupEvents/);
+      const { stdout, code } = await audit('kmsuser', '--fail-on', 'high');
+      assert.match(stdout, /kms-material-left: .*LookupEvents/);
       assert.equal(code, 0);
     });
   });

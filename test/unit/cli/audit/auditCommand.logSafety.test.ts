@@ -33,9 +33,9 @@ describe('the audit of a log group’s protection', () => {
   const audit = (words: readonly string[], files: Record<string, Content> = {}) =>
     run(['audit', ...words], files);
   async function judged(...words: readonly string[]) {
-    const { code, output } = await audit(['--format', 'json', '--fail-on', 'medium', ...words]);
-    assert.deepEqual(schemaFaults('audit', output), []);
-    const report = JSON.parse(output) as Record<
+    const { code, stdout } = await audit(['--format', 'json', '--fail-on', 'medium', ...words]);
+    assert.deepEqual(schemaFaults('audit', stdout), []);
+    const report = JSON.parse(stdout) as Record<
       'findings' | 'notTested',
       readonly Record<'rule' | 'level' | 'sentence' | 'reason', string>[]
     >;
@@ -167,7 +167,7 @@ describe('the audit of a log group’s protection', () => {
   it('reports a deletion only once against a baseline, although the log grows @slow', async () => {
     call('DeleteLogStream', { logStreamName: 'hsm-gone' });
     const gate = ['--format', 'sarif', '--fail-on', 'low'];
-    const last = (await audit(gate)).output;
+    const last = (await audit(gate)).stdout;
     assert.match(last, /deleted the log stream hsm-gone/);
     assert.deepEqual(alertFaults(JSON.parse(last) as Sarif), []);
     const known = first!.events.length;

@@ -24,7 +24,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
       deletedBackup(today - 4, 'backup-z', other),
       call(today - 6, 'CreateResourceShare', share, {}, ram),
     );
-    const { findings, untested } = read((await asked('--format', 'json')).output);
+    const { findings, untested } = read((await asked('--format', 'json')).stdout);
     assert.deepEqual(findings, [
       'high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).',
       'medium: mallory deleted backup-x (DeleteBackup from 192.0.2.1).',
@@ -38,7 +38,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
     const shared = (day: number) =>
       call(today - 89.5 + day, 'PutResourcePolicy', { resourceArn: arnOf(`backup-${day}`) });
     trail.push(...times(12, shared));
-    const idOf = async () => /Incident: +(backup-shared-\w+)/.exec((await asked()).output)?.[1];
+    const idOf = async () => /Incident: +(backup-shared-\w+)/.exec((await asked()).stdout)?.[1];
     const id = await idOf();
     trail.shift();
     assert.deepEqual([typeof id, await idOf()], ['string', id]);
@@ -51,21 +51,21 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
 
     it('are found if it recovers', async () => {
       endpoint.faults.add({ kind: 'throttling' }, { ...scope, after: 2, next: 13 });
-      const { output, complaints } = await asked('--fail-on', 'medium');
-      assert.match(output, /mallory deleted backup-x/);
-      assert.equal(complaints, '');
+      const { stdout, stderr } = await asked('--fail-on', 'medium');
+      assert.match(stdout, /mallory deleted backup-x/);
+      assert.equal(stderr, '');
     });
 
     it('stay in the baseline until they are reviewed, and are not new afterwards', async () => {
       const night = async (last: string, rules = '{}') => {
         const words = ['audit', '--format', 'sarif', '--baseline', 'last', '--rules', 'rules'];
-        const { output } = await group.run(words, { last, rules });
-        const log = JSON.parse(output) as Sarif;
+        const { stdout } = await group.run(words, { last, rules });
+        const log = JSON.parse(stdout) as Sarif;
         assert.deepEqual(alertFaults(log), []);
         const own = log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'backup-deleted');
-        return { output, states: own.map(({ baselineState }) => baselineState) };
+        return { output: stdout, states: own.map(({ baselineState }) => baselineState) };
       };
-      const first = (await asked('--format', 'sarif')).output;
+      const first = (await asked('--format', 'sarif')).stdout;
       const end = endpoint.faults.add({ kind: 'serviceUnavailable' }, scope);
       const during = await night(first);
       const incident = /backup-deleted-\w+/.exec(first)?.[0];
@@ -84,9 +84,9 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
     for (const kind of ['throttling', 'serviceUnavailable'] as const)
       it(`make --fail-on exit with 2 for ${kind}, or with 1 if there is a finding at that level`, async () => {
         endpoint.faults.add({ kind }, scope);
-        const { code, complaints } = await asked('--fail-on', 'critical');
+        const { code, stderr } = await asked('--fail-on', 'critical');
         assert.equal(code, 2);
-        assert.match(complaints, /the rules that need CloudTrail were not tested/);
+        assert.match(stderr, /the rules that need CloudTrail were not tested/);
         assert.equal((await asked('--fail-on', 'informational')).code, 1);
         assert.equal((await asked()).code, 0);
       });
@@ -94,7 +94,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
 
   it('are not tested without the permission', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-    const { untested } = read((await asked('--format', 'json')).output);
+    const { untested } = read((await asked('--format', 'json')).stdout);
     assert.equal(
       untested.filter(({ reason }) => reason.includes('cloudtrail:LookupEvents')).length,
       8,

@@ -17,9 +17,9 @@ const sample = path.join(projectRoot, 'sample/cluster-sampledemo2');
 
 async function report(format: string, logs: Logs, checkpoint?: string): Promise<string> {
   const words = ['audit', '--format', format, ...Object.keys(logs)];
-  if (checkpoint === undefined) return (await runCommand(words, logs)).output;
+  if (checkpoint === undefined) return (await runCommand(words, logs)).stdout;
   const files = { ...logs, 'kept.json': checkpoint };
-  return (await runCommand([...words, '--checkpoint', 'kept.json'], files)).output;
+  return (await runCommand([...words, '--checkpoint', 'kept.json'], files)).stdout;
 }
 
 function firstPage(markdown: string): string {
@@ -33,7 +33,7 @@ describe('the first page of a report', () => {
       await runCommand(['checkpoint', ...Object.keys(story)], story, {
         now: () => Date.UTC(2026, 4, 1),
       })
-    ).output;
+    ).stdout;
   });
   const events = story[first]!.split(/(?=^Time:)/m);
   const holed = { ...story, [first]: events.toSpliced(30, 4).join('') };
@@ -136,21 +136,21 @@ describe('the body of a report', () => {
       attributeChanges.map(({ keys }) => keys),
       [['7']],
     );
-    const { output } = await runOnDisk(['audit', '--format', 'md', sample]);
-    assert.match(output, /\| hsm-b6jx3rfdhyu \| Backup \| 16 \| 3 Mar 02:05, /);
-    assert.match(output, /\| hsm-c2pmvg5lsoa \| Restore \| 1 \| 26 Mar 07:24 \|/);
+    const { stdout } = await runOnDisk(['audit', '--format', 'md', sample]);
+    assert.match(stdout, /\| hsm-b6jx3rfdhyu \| Backup \| 16 \| 3 Mar 02:05, /);
+    assert.match(stdout, /\| hsm-c2pmvg5lsoa \| Restore \| 1 \| 26 Mar 07:24 \|/);
   });
 
   it('names keys by label and number, and the lists by checksum and match @slow', async () => {
-    const { output } = await runOnDisk(['audit', '--format', 'md', sample]);
-    assert.match(output, /^# AWS CloudHSM audit report: cluster-sampledemo2\n/);
-    assert.match(output, /\n\| payments-wrap 262153 \| AES-256 \| payments_app \| No \|/);
-    assert.match(output, /\n\| payments_app \| Crypto user \| No \| Yes \|/);
+    const { stdout } = await runOnDisk(['audit', '--format', 'md', sample]);
+    assert.match(stdout, /^# AWS CloudHSM audit report: cluster-sampledemo2\n/);
+    assert.match(stdout, /\n\| payments-wrap 262153 \| AES-256 \| payments_app \| No \|/);
+    assert.match(stdout, /\n\| payments_app \| Crypto user \| No \| Yes \|/);
     assert.match(
-      output,
+      stdout,
       /key-list.* \| This list matches 6 of 6 current keys in the log\. \| [\da-f]{64} \|/,
     );
-    const json = (await runOnDisk(['audit', '--format', 'json', sample])).output;
+    const json = (await runOnDisk(['audit', '--format', 'json', sample])).stdout;
     assert.deepEqual(schemaFaults('audit', json), []);
   });
 
@@ -199,7 +199,7 @@ describe('the body of a report', () => {
     const logs = logFiles(play((cluster) => makeKeys(cluster, 1)).hsms);
     assert.match(await report('md', logs), /\| Never \|/);
     const words = ['audit', '--format', 'md', ...Object.keys(logs), 'gone.log'];
-    assert.match((await runCommand(words, logs)).output, /\| Not in log \| 3 of 3 HSMs/);
+    assert.match((await runCommand(words, logs)).stdout, /\| Not in log \| 3 of 3 HSMs/);
   });
 
   it('gives the checksum of standard input', async () => {

@@ -74,9 +74,9 @@ async function audit(
   input: Readonly<Record<string, Content>> = files,
 ): Promise<string> {
   const named = Object.keys(input).filter((name) => name !== 'rules.json');
-  const { code, output, complaints } = await runCommand(['audit', ...options, ...named], input);
-  assert.deepEqual([code, complaints], [0, '']);
-  return output;
+  const { code, stdout, stderr } = await runCommand(['audit', ...options, ...named], input);
+  assert.deepEqual([code, stderr], [0, '']);
+  return stdout;
 }
 
 async function report(
@@ -253,24 +253,24 @@ describe('the findings of an audit', () => {
   it('are not printed if the rules file is invalid; the error gives its line and column', async () => {
     const input = { ...files, 'rules.json': '{\n  "levels": { "none": "low" }\n}' };
     const words = ['audit', '--rules', 'rules.json', ...Object.keys(files)];
-    const { code, output, complaints } = await runCommand(words, input);
-    assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /rules\.json:2:15: "none" is not allowed here/);
+    const { code, stdout, stderr } = await runCommand(words, input);
+    assert.deepEqual([code, stdout], [2, '']);
+    assert.match(stderr, /rules\.json:2:15: "none" is not allowed here/);
   });
 
   it('are not printed for a period without events, which exits with 1', async () => {
     const words = ['audit', '--since', '2030-01-01', ...Object.keys(files)];
-    const { code, output, complaints } = await runCommand(words, files);
-    assert.deepEqual([code, output], [1, '']);
-    assert.match(complaints, /there are no events in this period/);
+    const { code, stdout, stderr } = await runCommand(words, files);
+    assert.deepEqual([code, stdout], [1, '']);
+    assert.match(stderr, /there are no events in this period/);
   });
 
   it('need the logs of the HSMs, and not only certificate events', async () => {
-    const { code, complaints } = await runCommand(['audit', 'logs'], {
+    const { code, stderr } = await runCommand(['audit', 'logs'], {
       'logs/a.log': auditLog(certificateText),
     });
     assert.equal(code, 1);
-    assert.match(complaints, /^[^\n]*only certificate storage events\. Add the logs of[^\n]*\n$/);
+    assert.match(stderr, /^[^\n]*only certificate storage events\. Add the logs of[^\n]*\n$/);
   });
 });
 
@@ -358,13 +358,13 @@ describe('the incidents of an audit', () => {
       .map(({ text }) => text.replace(/(Reboot counter : |Session Handle : )0x\w+/g, '$10x1'));
     for (const format of ['text', 'md']) {
       const words = ['audit', '--format', format, 'all.log'];
-      const { output } = await runCommand(words, { 'all.log': `${alike.join('\n\n')}\n` });
+      const { stdout } = await runCommand(words, { 'all.log': `${alike.join('\n\n')}\n` });
       assert.match(
-        output,
+        stdout,
         /(?:Missing events: unknown\. They|missing events) cannot be counted/,
         format,
       );
-      assert.doesNotMatch(output, /Missing events: 0|no sequence number is missing/, format);
+      assert.doesNotMatch(stdout, /Missing events: 0|no sequence number is missing/, format);
     }
   });
 

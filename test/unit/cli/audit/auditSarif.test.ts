@@ -23,7 +23,7 @@ const audit = (files: Files, ...words: readonly string[]): Promise<Outcome> =>
   runCommand(['audit', 'logs', ...words], files);
 
 async function sarif(files: Files, ...words: readonly string[]): Promise<Sarif['runs'][number]> {
-  const log = JSON.parse((await audit(files, '--format', 'sarif', ...words)).output) as Sarif;
+  const log = JSON.parse((await audit(files, '--format', 'sarif', ...words)).stdout) as Sarif;
   assert.deepEqual(alertFaults(log), []);
   return log.runs[0]!;
 }
@@ -100,7 +100,7 @@ describe('an audit as SARIF', () => {
     const piped = await runCommand(['audit', '-', '--format', 'sarif'], {
       '-': Object.values(grown)[0]!,
     });
-    const log = JSON.parse(piped.output) as Sarif;
+    const log = JSON.parse(piped.stdout) as Sarif;
     assert.deepEqual(alertFaults(log), []);
     assert.ok(log.runs[0]!.results.some((one) => hashOf(one) === first[0]));
   });
@@ -113,34 +113,34 @@ describe('an audit with a baseline', () => {
 
   it('exits with 1 when another key is exported within the hour, and names that key', async () => {
     const cluster = play(oneExport);
-    const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
+    const last = (await audit(filesOf(cluster), '--format', 'sarif')).stdout;
     const next = (key: number): Promise<Outcome> => {
       cluster.pass(25 * 60);
       exportKeys(cluster, [key], 77);
       return audit({ ...filesOf(cluster), last }, '--baseline', 'last', '--fail-on', 'high');
     };
     assert.equal((await next(7)).code, 0);
-    const { code, output } = await next(8);
+    const { code, stdout } = await next(8);
     assert.equal(code, 1);
-    assert.match(output, /^New since the baseline, in 2026\S+: key 8\.$/m);
+    assert.match(stdout, /^New since the baseline, in 2026\S+: key 8\.$/m);
   });
 
   it('says that a reported incident is gone once its activity has become routine', async () => {
     const cluster = play(oneExport);
-    const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
+    const last = (await audit(filesOf(cluster), '--format', 'sarif')).stdout;
     daily(cluster, 10, () => oneExport(cluster));
-    const { output } = await audit({ ...filesOf(cluster), last }, '--baseline', 'last');
-    assert.match(output, /^Reported earlier, and no longer an incident: 2026/m);
+    const { stdout } = await audit({ ...filesOf(cluster), last }, '--baseline', 'last');
+    assert.match(stdout, /^Reported earlier, and no longer an incident: 2026/m);
   });
 
   it('refuses the baseline of another cluster', async () => {
     const of = (id: string): Files =>
       renamed(filesOf(play(oneExport)), /\//, `/cluster-${id.repeat(11)}/`);
-    const last = (await audit(of('a'), '--format', 'sarif')).output;
+    const last = (await audit(of('a'), '--format', 'sarif')).stdout;
     assert.equal((await audit({ ...of('a'), last }, '--baseline', 'last')).code, 0);
-    const { code, complaints } = await audit({ ...of('b'), last }, '--baseline', 'last');
+    const { code, stderr } = await audit({ ...of('b'), last }, '--baseline', 'last');
     assert.equal(code, 2);
-    assert.match(complaints, /last: it is the baseline of another cluster, cluster-a+, and/);
+    assert.match(stderr, /last: it is the baseline of another cluster, cluster-a+, and/);
   });
 
   it('ignores an old baseline that cannot be matched to the cluster', async () => {
@@ -153,17 +153,17 @@ describe('an audit with a baseline', () => {
     const words = ['--rules', 'rules', '--baseline', 'last', '--fail-on', 'critical'];
     const against = (text: string): Promise<Outcome> => audit({ ...files, last: text }, ...words);
     assert.equal((await against(last)).code, 0);
-    const { code, output } = await against(last.replaceAll('"hsm-', '"hsm-z'));
+    const { code, stdout } = await against(last.replaceAll('"hsm-', '"hsm-z'));
     assert.equal(code, 1);
-    assert.match(output, /Nothing shows that the baseline is of the same cluster/);
+    assert.match(stdout, /Nothing shows that the baseline is of the same cluster/);
   });
 
   it('says that a baseline without fingerprints is too old', async () => {
-    const last = (await audit(filesOf(play(oneExport)), '--format', 'sarif')).output;
+    const last = (await audit(filesOf(play(oneExport)), '--format', 'sarif')).stdout;
     const old = last.replaceAll('partialFingerprints', 'none');
-    const { code, complaints } = await audit({ last: old }, '--baseline', 'last');
+    const { code, stderr } = await audit({ last: old }, '--baseline', 'last');
     assert.equal(code, 2);
-    assert.match(complaints, /last: it is from an older version/);
+    assert.match(stderr, /last: it is from an older version/);
   });
 
   /** Returns a function that audits with the previous result as its baseline, and returns the exit code. */
@@ -173,7 +173,7 @@ describe('an audit with a baseline', () => {
       const earlier = baseline === undefined ? [] : ['--baseline', 'last'];
       const files = { ...filesOf(cluster), last: baseline ?? '' };
       const outcome = await audit(files, '--format', 'sarif', '--fail-on', 'medium', ...earlier);
-      baseline = outcome.output;
+      baseline = outcome.stdout;
       return outcome.code;
     };
   }
@@ -219,16 +219,16 @@ describe('an audit with a baseline', () => {
 
   it('says in text output how much is omitted as already reported', async () => {
     const files = filesOf(clusterStory());
-    const last = (await audit(files, '--format', 'sarif')).output;
-    const { output } = await audit({ ...files, last }, '--baseline', 'last');
-    assert.match(output, /the baseline has already reported[^\n]*: \d+\.\n\nNo new incidents\./);
+    const last = (await audit(files, '--format', 'sarif')).stdout;
+    const { stdout } = await audit({ ...files, last }, '--baseline', 'last');
+    assert.match(stdout, /the baseline has already reported[^\n]*: \d+\.\n\nNo new incidents\./);
   });
 
   it('refuses a file that is not a baseline, before it reads the logs', async () => {
     for (const last of ['', '{"runs":[]}', '{"runs":[{"tool":{"driver":{}},"results":[]}]}']) {
-      const { code, complaints } = await audit({ last }, '--baseline', 'last');
+      const { code, stderr } = await audit({ last }, '--baseline', 'last');
       assert.equal(code, 2);
-      assert.match(complaints, /^cloudhsm-logs: last: it is not a baseline\.[^\n]*\n$/);
+      assert.match(stderr, /^cloudhsm-logs: last: it is not a baseline\.[^\n]*\n$/);
     }
   });
 });

@@ -17,7 +17,7 @@ const renamed = {
 describe('audit --checkpoint', () => {
   let checkpoint = '';
   before(async () => {
-    checkpoint = (await runCommand(['checkpoint', ...names], logs)).output;
+    checkpoint = (await runCommand(['checkpoint', ...names], logs)).stdout;
   });
   const audit = (files: Readonly<Record<string, Content>>, ...words: string[]) =>
     runCommand(['audit', '--checkpoint', 'kept.json', ...words, ...names], {
@@ -27,18 +27,18 @@ describe('audit --checkpoint', () => {
 
   it('passes an unchanged log, and says what that proves', async () => {
     for (const format of ['text', 'sarif']) {
-      const { code, output } = await audit(logs, '--format', format, '--fail-on', 'critical');
+      const { code, stdout } = await audit(logs, '--format', format, '--fail-on', 'critical');
       assert.equal(code, 0);
-      assert.match(output, /Verified: [\d,]+ events are unchanged .* if somebody else keeps that/);
-      assert.match(output, /The checkpoint is too new to prove anything/);
+      assert.match(stdout, /Verified: [\d,]+ events are unchanged .* if somebody else keeps that/);
+      assert.match(stdout, /The checkpoint is too new to prove anything/);
     }
   });
 
   it('exits with 1 for an edited user name, with or without --fail-on, until it is reviewed @slow', async () => {
-    const { code, output } = await audit(renamed);
+    const { code, stdout } = await audit(renamed);
     assert.equal(code, 1);
     assert.match(
-      output,
+      stdout,
       /\ncritical: The log has changed since the checkpoint of .*\[log-changed\]/,
     );
     assert.equal((await audit(renamed, '--fail-on', 'critical', '--where', 'user:nobody')).code, 1);
@@ -54,7 +54,7 @@ describe('audit --checkpoint', () => {
   });
 
   it('verifies a log from standard input', async () => {
-    const own = (await runCommand(['checkpoint', first], logs)).output;
+    const own = (await runCommand(['checkpoint', first], logs)).stdout;
     const words = ['audit', '--checkpoint', 'kept.json', '--stream', hsms[0]!.name, '-'];
     const codeOf = async (text = ''): Promise<number> =>
       (await runCommand(words, { 'kept.json': own, '-': text })).code;
@@ -62,16 +62,16 @@ describe('audit --checkpoint', () => {
   });
 
   it('exits with 2 if the log or the checkpoint cannot be compared, even if the rule is off', async () => {
-    const decoded = (await runCommand(['decode', '--format', 'csv', first], logs)).output;
+    const decoded = (await runCommand(['decode', '--format', 'csv', first], logs)).stdout;
     const off = { 'rules.json': '{"levels":{"log-changed":"off"}}' };
-    const { code, complaints } = await audit(
+    const { code, stderr } = await audit(
       { ...logs, [first]: decoded, ...off },
       '--rules',
       'rules.json',
     );
     assert.equal(code, 2);
-    assert.match(complaints, /the log could not be verified\. .*split into fields/);
+    assert.match(stderr, /the log could not be verified\. .*split into fields/);
     const broken = await audit({ ...logs, 'kept.json': checkpoint.slice(0, 300) });
-    assert.deepEqual([broken.code, broken.output], [2, '']);
+    assert.deepEqual([broken.code, broken.stdout], [2, '']);
   });
 });

@@ -25,9 +25,9 @@ describe('review @slow', () => {
   const text = () => fs.readFileSync(rules, 'utf8');
 
   it('creates the rules file, with a review that closes the incident', async () => {
-    const { code, output } = await review('--incident', '00d8', '--by', 'Security');
+    const { code, stdout } = await review('--incident', '00d8', '--by', 'Security');
     assert.equal(code, 0);
-    assert.match(output, new RegExp(`^Reviewed ${theft}: signing_app exported key`));
+    assert.match(stdout, new RegExp(`^Reviewed ${theft}: signing_app exported key`));
     assert.deepEqual(JSON.parse(text()), {
       reviews: [
         {
@@ -43,15 +43,15 @@ describe('review @slow', () => {
       ],
     });
     const audit = await runOnDisk(['audit', '--sample', '--rules', rules]);
-    assert.match(audit.output, new RegExp(`^Reviewed \\(1\\)\n  ${theft} .*Ticket 4711`, 'm'));
+    assert.match(audit.stdout, new RegExp(`^Reviewed \\(1\\)\n  ${theft} .*Ticket 4711`, 'm'));
   });
 
   it('accepts several ids, keeps comments, and reviews no incident twice', async () => {
     fs.writeFileSync(rules, '// Ours\n{\n\t"reviews": [] // none yet\n}\n');
     await review('--incident', `00d8,${theft}`, '--incident', 'B5C0');
-    const { code, output } = await review('--incident', '00d8,dfe1');
+    const { code, stdout } = await review('--incident', '00d8,dfe1');
     assert.equal(code, 0);
-    assert.match(output, /^Already reviewed \S+00d8: .*\nReviewed \S+dfe1: /);
+    assert.match(stdout, /^Already reviewed \S+00d8: .*\nReviewed \S+dfe1: /);
     assert.deepEqual(text().match(/\w{4}(?=",\n\t+"cluster")/g), ['00d8', 'b5c0', 'dfe1']);
     assert.match(text(), /^\/\/ Ours\n[^]*\/\/ none yet/);
   });
@@ -59,16 +59,16 @@ describe('review @slow', () => {
   it('reviews the whole incident, which audit also shows in full under --since or --where', async () => {
     const audit = (...words: string[]) => runOnDisk(['audit', '--sample', ...words]);
     const story = /^high: signing_app exported[^]*?\n(?= +This is the whole| +What to do)/m;
-    const [whole = '?'] = story.exec((await audit()).output) ?? [];
+    const [whole = '?'] = story.exec((await audit()).stdout) ?? [];
     const since = '--since=2026-04-16T23:44:45Z';
     for (const words of [[since], ['--where=key:262155'], [since, '--where=key:262155']]) {
-      const { output } = await audit(...words);
-      assert.equal(story.exec(output)?.[0], whole);
-      assert.match(output, /whole incident.* counts as high: signing_app exported/);
+      const { stdout } = await audit(...words);
+      assert.equal(story.exec(stdout)?.[0], whole);
+      assert.match(stdout, /whole incident.* counts as high: signing_app exported/);
     }
-    assert.match((await review('--incident=00d8', since)).output, /reset the password/);
-    const { output } = await audit(since, '--format=json');
-    const { findings } = JSON.parse(output) as { findings: { incident: string; rule: string }[] };
+    assert.match((await review('--incident=00d8', since)).stdout, /reset the password/);
+    const { stdout } = await audit(since, '--format=json');
+    const { findings } = JSON.parse(stdout) as { findings: { incident: string; rule: string }[] };
     const counted = findings.filter(({ incident }) => incident === theft).map(({ rule }) => rule);
     assert.deepEqual(counted, ['key-exported']);
   });
@@ -81,9 +81,9 @@ describe('review @slow', () => {
         { ask: () => Promise.resolve(answer) },
       );
     for (const answer of ['', 'no', undefined]) {
-      const { code, complaints } = await answered('b5c0,0d8', answer);
+      const { code, stderr } = await answered('b5c0,0d8', answer);
       assert.deepEqual([code, fs.existsSync(rules)], [2, false]);
-      assert.match(complaints, /00d8: signing_app exported[^]*no review was written/);
+      assert.match(stderr, /00d8: signing_app exported[^]*no review was written/);
     }
     assert.equal((await answered('0d8', 'Y')).code, 0);
     assert.equal((await answered('b5c0', 'no')).code, 0);
@@ -104,27 +104,27 @@ describe('review @slow', () => {
 
   it('writes to an empty rules file, and its saved output is not mistaken for a log', async () => {
     fs.writeFileSync(rules, '');
-    const { output } = await review('--incident', '00d8');
+    const { stdout } = await review('--incident', '00d8');
     assert.ok(text().includes(theft));
     // A headline may quote what looks like part of an event.
-    fs.writeFileSync(path.join(folder.path, 'review.txt'), `${output}Opcode : CN_LOGIN (0xd)\n`);
+    fs.writeFileSync(path.join(folder.path, 'review.txt'), `${stdout}Opcode : CN_LOGIN (0xd)\n`);
     const audit = await runOnDisk(['audit', '--sample', folder.path]);
-    assert.doesNotMatch(audit.output, /not-audited/);
+    assert.doesNotMatch(audit.stdout, /not-audited/);
   });
 
   it('writes nothing if one id is unknown, or a log cannot be read', async () => {
     for (const words of [['00d8,ffff'], ['00d8', path.join(folder.path, 'missing.log')]]) {
-      const { code, output, complaints } = await review('--incident', ...words);
-      assert.deepEqual([code, output, fs.readdirSync(folder.path)], [2, '', []]);
-      assert.match(complaints, /no review was written/);
+      const { code, stdout, stderr } = await review('--incident', ...words);
+      assert.deepEqual([code, stdout, fs.readdirSync(folder.path)], [2, '', []]);
+      assert.match(stderr, /no review was written/);
     }
   });
 
   it('leaves a broken rules file as it is', async () => {
     fs.writeFileSync(rules, '{ "reviews": [');
-    const { code, complaints } = await review('--incident', '00d8');
+    const { code, stderr } = await review('--incident', '00d8');
     assert.deepEqual([code, text()], [2, '{ "reviews": [']);
-    assert.match(complaints, /rules\.json:1:\d+/);
+    assert.match(stderr, /rules\.json:1:\d+/);
   });
 
   it('closes a not-audited incident about unreadable events', async () => {
@@ -132,10 +132,10 @@ describe('review @slow', () => {
     fs.writeFileSync(log, rawLog().replace(/^Response.*\n/gm, ''));
     const audit = () => runOnDisk(['audit', log, '--rules', rules]);
     fs.writeFileSync(rules, '{}');
-    const [id = ''] = /not-audited-\w{8}/.exec((await audit()).output) ?? [];
+    const [id = ''] = /not-audited-\w{8}/.exec((await audit()).stdout) ?? [];
     const words = ['--incident', id.slice(-4), '--reason', 'Known', '--rules', rules];
     assert.equal((await runOnDisk(['review', log, ...words])).code, 0);
-    assert.match((await audit()).output, new RegExp(`^Reviewed \\(1\\)\n  ${id} `, 'm'));
+    assert.match((await audit()).stdout, new RegExp(`^Reviewed \\(1\\)\n  ${id} `, 'm'));
   });
 
   it('names the options that are missing or blank', () => {

@@ -7,7 +7,7 @@ describe('the text of an audit @slow', () => {
   /** Without a width, the output is a pipe. */
   async function sample(width: number | undefined, ...words: string[]): Promise<string> {
     const io = { ...createNodeDisk(), ...(width !== undefined && { width, isTerminal: true }) };
-    return (await runCommand(['audit', '--sample', ...words], {}, io)).output;
+    return (await runCommand(['audit', '--sample', ...words], {}, io)).stdout;
   }
 
   it('lists the sample in 70 lines of a terminal, each incident with an id', async () => {
@@ -53,7 +53,7 @@ describe('the text of an audit @slow', () => {
     );
     const files = { 'a.log': log.slice(0, 5000).replace(/^Time.*\n/gm, ''), 'b.log': log };
     const events = async (...names: string[]) =>
-      (await runCommand(['audit', '--incident', '00d8', ...names], files)).output.split(
+      (await runCommand(['audit', '--incident', '00d8', ...names], files)).stdout.split(
         '\nEvents\n',
       )[1];
     assert.match((await events('b.log')) ?? '', /Exported key/);
@@ -70,7 +70,7 @@ describe('the three groups of an audit @slow', () => {
       ]),
     );
     const all = ['audit', ...words, ...Object.keys(logs)];
-    return (await runCommand(all, { ...logs, ...others })).output;
+    return (await runCommand(all, { ...logs, ...others })).stdout;
   }
 
   it('lists each incident under the group that JSON gives it', async () => {
@@ -108,12 +108,12 @@ describe('the three groups of an audit @slow', () => {
       events.map(({ message }) => `${message}\n\n`),
     );
     const alone = await runCommand(['audit', 'a.log'], { 'a.log': first.join('') });
-    assert.match(alone.output, / admin logged in\.$/m);
-    assert.doesNotMatch(alone.output, /a\.log/);
+    assert.match(alone.stdout, / admin logged in\.$/m);
+    assert.doesNotMatch(alone.stdout, /a\.log/);
     const files = { 'a.log': first.join(''), 'b.log': second.join('') };
-    const { output } = await runCommand(['audit', 'a.log', 'b.log'], files);
-    assert.match(output, / admin logged in to the HSM of [ab]\.log\.$/m);
-    assert.doesNotMatch(output, /(?<![Tt]he HSM of )[ab]\.log/);
+    const { stdout } = await runCommand(['audit', 'a.log', 'b.log'], files);
+    assert.match(stdout, / admin logged in to the HSM of [ab]\.log\.$/m);
+    assert.doesNotMatch(stdout, /(?<![Tt]he HSM of )[ab]\.log/);
   });
 
   it('says that nothing is failing, and as of when', async () => {
@@ -130,10 +130,10 @@ describe('the three groups of an audit @slow', () => {
       .events.slice(0, 100)
       .map(({ message }) => `${message}\n\n`)
       .join('');
-    const { output } = await runCommand(['audit', 'a.log'], {
+    const { stdout } = await runCommand(['audit', 'a.log'], {
       'a.log': text.replace(/^Response.*\n/gm, ''),
     });
-    assert.match(output, /^Unresolved when the log ends\n {2}Unknown, because some/m);
+    assert.match(stdout, /^Unresolved when the log ends\n {2}Unknown, because some/m);
   });
 
   it('names a failure that a baseline or a search hides', async () => {
@@ -150,8 +150,8 @@ describe('the three groups of an audit @slow', () => {
 
   it('says that --fail-on counts more than the incident that is shown', async () => {
     const words = ['audit', '--sample', '--incident', '7a3b', '--fail-on', 'high'];
-    const { code, complaints } = await runOnDisk(words);
+    const { code, stderr } = await runOnDisk(words);
     assert.equal(code, 1);
-    assert.match(complaints, /--fail-on counts all incidents/);
+    assert.match(stderr, /--fail-on counts all incidents/);
   });
 });

@@ -11,15 +11,15 @@ describe('check --shapes', () => {
     runCommand(['check', '--shapes', file], { [file]: text });
 
   it('prints the counts of the assumptions, and the labels and kinds of values of each event', async () => {
-    const { output, code } = await shapes(log.replace(/(?<=Secret Key Handle : )\d+/g, '0x40007'));
+    const { stdout, code } = await shapes(log.replace(/(?<=Secret Key Handle : )\d+/g, '0x40007'));
     assert.equal(code, 0);
-    assert.match(output, /^logouts-match-logins: holds, \d+ of \d+ logouts$/m);
+    assert.match(stdout, /^logouts-match-logins: holds, \d+ of \d+ logouts$/m);
     assert.match(
-      output,
+      stdout,
       /^Events: \d+\n {2}Time: <time, usecs>\n[^]*? {2}Opcode: CN_LOGIN \(0xd\)$/m,
     );
-    assert.match(output, /^ {2}Priv\/Secret Key Handle: <hexadecimal>$/m);
-    assert.match(output, /^ {2}Response: 163 RET_USER_LOGIN_FAILURE$/m);
+    assert.match(stdout, /^ {2}Priv\/Secret Key Handle: <hexadecimal>$/m);
+    assert.match(stdout, /^ {2}Response: 163 RET_USER_LOGIN_FAILURE$/m);
   });
 
   it('prints no name, handle, id or time, wherever it appears in an event @slow', async () => {
@@ -37,10 +37,10 @@ describe('check --shapes', () => {
             /^Log type.*/m,
             `$&\nKey Type : ${name}\nLogin of carol : 1\n${name} : ${handle}\nstray ${name}`,
           );
-        const { output } = await shapes(planted, `hsm-aaaaaaaaaaa.${name}.log`);
-        assert.match(output, /^ {2}Key Type: <text>\n {2}Login \S+ <word>: <decimal>$/m);
-        assert.ok(!output.includes(name), name);
-        assert.doesNotMatch(output, /\d{5}|0x[\da-f]{5}|hsm-a|admin\b|_app|_officer|\d\d[:/]\d\d/);
+        const { stdout } = await shapes(planted, `hsm-aaaaaaaaaaa.${name}.log`);
+        assert.match(stdout, /^ {2}Key Type: <text>\n {2}Login \S+ <word>: <decimal>$/m);
+        assert.ok(!stdout.includes(name), name);
+        assert.doesNotMatch(stdout, /\d{5}|0x[\da-f]{5}|hsm-a|admin\b|_app|_officer|\d\d[:/]\d\d/);
       }),
       { numRuns: caseCount(25) },
     );

@@ -21,7 +21,7 @@ const event = (sequence: number, opcode = 'CN_LOGIN (0xd)') =>
 
 const sarif = async (files: Readonly<Record<string, string>>): Promise<Sarif> => {
   const words = ['check', '--format', 'sarif', ...Object.keys(files)];
-  return JSON.parse((await runCommand(words, files)).output) as Sarif;
+  return JSON.parse((await runCommand(words, files)).stdout) as Sarif;
 };
 
 describe('the findings of a check as SARIF', () => {
@@ -100,8 +100,8 @@ describe('the findings of a check as SARIF', () => {
     };
     for (const [file, text] of Object.entries(forms)) {
       const words = ['check', '--format', 'sarif', file];
-      const { output } = await runCommand(words, { [file]: text }, { chunkBytes: 7 });
-      const { results } = (JSON.parse(output) as Sarif).runs[0]!;
+      const { stdout } = await runCommand(words, { [file]: text }, { chunkBytes: 7 });
+      const { results } = (JSON.parse(stdout) as Sarif).runs[0]!;
       assert.equal(results.length, 2, file);
       const lines = text.replace('\ufeff', '').split('\n');
       for (const { locations } of results) {
@@ -130,11 +130,11 @@ describe('the findings of a check as SARIF', () => {
   });
 
   it('report text that is not an event, and files that could not be read', async () => {
-    const { output } = await runCommand(['check', '--format', 'sarif', 'a.log', 'b.log'], {
+    const { stdout } = await runCommand(['check', '--format', 'sarif', 'a.log', 'b.log'], {
       'a.log': `${event(0)}Timx: \u001b[2J\n\n${event(1)}`,
       'b.log': systemError('EACCES'),
     });
-    const log = JSON.parse(output) as Sarif;
+    const log = JSON.parse(stdout) as Sarif;
     assert.deepEqual(sarifFaults(log), []);
     const [{ executionSuccessful, toolExecutionNotifications } = {}] =
       log.runs[0]?.invocations ?? [];
@@ -168,11 +168,11 @@ describe('the findings of a check as SARIF', () => {
 describe('the findings of a check as JSON', () => {
   it('are one object, with a code, a sentence and a location for each finding', async () => {
     const files = { 'hsm-aaaaaaaaaaa.log': event(0) + event(3) };
-    const { output, code } = await runCommand(
+    const { stdout, code } = await runCommand(
       ['check', '--format', 'json', 'hsm-aaaaaaaaaaa.log'],
       files,
     );
-    const { findings, ...rest } = JSON.parse(output) as {
+    const { findings, ...rest } = JSON.parse(stdout) as {
       readonly findings: readonly Readonly<Record<string, unknown>>[];
     };
     assert.equal(code, 1);
@@ -223,9 +223,9 @@ describe('the check of several files', () => {
     for (const [name, text] of Object.entries(files)) {
       await writeFile(path.join(folder.path, name), text);
     }
-    const { output, complaints } = await runOnDisk(['check', '--format', 'json', folder.path]);
-    assert.equal(complaints.replace(/.* counted once\.\n/, ''), '');
-    const { findings } = JSON.parse(output) as {
+    const { stdout, stderr } = await runOnDisk(['check', '--format', 'json', folder.path]);
+    assert.equal(stderr.replace(/.* counted once\.\n/, ''), '');
+    const { findings } = JSON.parse(stdout) as {
       readonly findings: readonly { readonly code: string; readonly severity: string }[];
     };
     return findings.map(({ code, severity }) => `${severity} ${code}`);
@@ -234,7 +234,7 @@ describe('the check of several files', () => {
   it('reports an event as a duplicate if it is given both as text and as JSON lines', async () => {
     const text = event(0) + event(1);
     const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: event(1) });
-    const files = { [`${one}.log`]: text, [`again-${one}.ndjson`]: decoded.output };
+    const files = { [`${one}.log`]: text, [`again-${one}.ndjson`]: decoded.stdout };
     assert.deepEqual(await codesOf(files), ['warning duplicate-event']);
   });
 
@@ -243,7 +243,7 @@ describe('the check of several files', () => {
     const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
     const files = {
       [`source-1-${one}.log`]: text,
-      'events.ndjson': decoded.output,
+      'events.ndjson': decoded.stdout,
       'manifest.json': '{\n  "format": "cloudhsm-evidence/1"\n}\n',
       'README.txt': 'Evidence from AWS CloudHSM audit logs.\n',
       SHA256SUMS: '',
@@ -262,8 +262,8 @@ describe('the check of several files', () => {
 
   it('gives no warning for a comment column added to a CSV file', async () => {
     const text = Array.from({ length: 12 }, (_, at) => event(at)).join('');
-    const { output } = await runCommand(['decode', '--format', 'csv', 'x'], { x: text });
-    const commented = output
+    const { stdout } = await runCommand(['decode', '--format', 'csv', 'x'], { x: text });
+    const commented = stdout
       .split('\r\n')
       .map((line, at) => (line === '' ? '' : `${line},${['Comment', '', 'seen by Eva'][at] ?? ''}`))
       .join('\r\n');
@@ -285,8 +285,8 @@ describe('the check of several files', () => {
 
   it('reads records that come in several batches as one stream', async () => {
     const text = Array.from({ length: 700 }, (_, at) => event(at)).join('');
-    const { output } = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
-    assert.deepEqual(await codesOf({ 'a.ndjson': output }), []);
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
+    assert.deepEqual(await codesOf({ 'a.ndjson': stdout }), []);
   });
 });
 
@@ -299,8 +299,8 @@ describe('the check of damaged or changing files', () => {
     const file = path.join(folder.path, 'hsm-aaaaaaaaaaa.gz');
     const packed = gzipSync(event(0) + event(3));
     await writeFile(file, packed.subarray(0, packed.length - 4));
-    const { output, code } = await runOnDisk(['check', '--format', 'sarif', file]);
-    const [run] = (JSON.parse(output) as Sarif).runs;
+    const { stdout, code } = await runOnDisk(['check', '--format', 'sarif', file]);
+    const [run] = (JSON.parse(stdout) as Sarif).runs;
     const [{ locations, properties } = { locations: [], properties: undefined }] =
       run?.results ?? [];
     const start = { startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 };
@@ -312,7 +312,7 @@ describe('the check of damaged or changing files', () => {
     assert.equal(properties?.sequence, '0x3');
     assert.equal(run?.invocations[0]?.executionSuccessful, false);
     assert.equal(code, 2);
-    const json = JSON.parse((await runOnDisk(['check', '--format', 'json', file])).output) as {
+    const json = JSON.parse((await runOnDisk(['check', '--format', 'json', file])).stdout) as {
       readonly files: readonly { readonly complete: boolean; readonly unread: readonly string[] }[];
     };
     assert.deepEqual([json.files[0]?.complete, json.files[0]?.unread.length], [false, 1]);
@@ -344,9 +344,9 @@ describe('the check of damaged or changing files', () => {
           }
         );
       };
-      const { output, complaints, code } = await runCommand(['check', file], {}, { openRaw });
-      assert.match(complaints, /^cloudhsm-logs: .+gone\.log: the file was deleted or replaced /);
-      assert.match(output, /1 file could not be read completely\.\n$/);
+      const { stdout, stderr, code } = await runCommand(['check', file], {}, { openRaw });
+      assert.match(stderr, /^cloudhsm-logs: .+gone\.log: the file was deleted or replaced /);
+      assert.match(stdout, /1 file could not be read completely\.\n$/);
       assert.equal(code, 2);
     });
   }
@@ -362,30 +362,30 @@ describe('the check of damaged or changing files', () => {
         { openRaw: () => openRawFile(file, { workers: 0, partSize }) },
       );
     const whole = await runOnDisk(['check', file]);
-    assert.match(whole.output, /cut-event/);
-    assert.equal((await inParts(3000)).output, whole.output);
+    assert.match(whole.stdout, /cut-event/);
+    assert.equal((await inParts(3000)).stdout, whole.stdout);
   });
 
   it('reports thousands of equal findings in a row as one with a count', async () => {
     const text = Array.from({ length: 2400 }, (_, at) => event(at >> 1)).join('');
-    const { output } = await runCommand(['check', 'a.log'], { 'a.log': text });
-    assert.equal(output.match(/duplicate-event/g)?.length, 1);
-    assert.match(output, /1199 more findings of this kind follow in a row/);
+    const { stdout } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.equal(stdout.match(/duplicate-event/g)?.length, 1);
+    assert.match(stdout, /1199 more findings of this kind follow in a row/);
   });
 
   it('collapses each kind of finding if two kinds alternate', async () => {
     const text = Array.from({ length: 1200 }, (_, at) =>
       event(at + 1).replace(/(?<=Reboot counter : 0x).*/, at.toString(16)),
     ).join('');
-    const { output } = await runCommand(['check', 'a.log'], { 'a.log': text });
-    assert.deepEqual(output.match(/(?<=\[)[a-z-]+(?=\])/g), ['late-start', 'reboot-change']);
-    assert.equal(output.match(/119\d more findings/g)?.length, 2);
+    const { stdout } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.deepEqual(stdout.match(/(?<=\[)[a-z-]+(?=\])/g), ['late-start', 'reboot-change']);
+    assert.equal(stdout.match(/119\d more findings/g)?.length, 2);
   });
 
   it('exits with 1 if some text is not an event, and says so in the verdict', async () => {
     const text = `${event(0)}Timx: lost\n\n${event(1)}`;
-    const { output, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
-    assert.match(output, /no notes\.\nText in 1 place is not an event\.\n$/);
+    const { stdout, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.match(stdout, /no notes\.\nText in 1 place is not an event\.\n$/);
     assert.equal(code, 1);
   });
 
@@ -393,13 +393,13 @@ describe('the check of damaged or changing files', () => {
     skipOnWindows(this, 'links');
     const link = path.join(folder.path, 'link.log');
     await symlink(path.join(folder.path, 'none.log'), link);
-    const { complaints, code } = await runOnDisk(['check', link]);
-    assert.match(complaints, /link\.log: this link leads to a file that is not there\./);
+    const { stderr, code } = await runOnDisk(['check', link]);
+    assert.match(stderr, /link\.log: this link leads to a file that is not there\./);
     assert.equal(code, 2);
   });
 
   it('reads a hidden log in a folder', async () => {
     await writeFile(path.join(folder.path, '.hsm-b.log'), event(0));
-    assert.match((await runOnDisk(['summary', folder.path])).output, /^ +1 .*\.hsm-b\.log$/m);
+    assert.match((await runOnDisk(['summary', folder.path])).stdout, /^ +1 .*\.hsm-b\.log$/m);
   });
 });

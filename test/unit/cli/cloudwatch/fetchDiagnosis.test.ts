@@ -8,19 +8,19 @@ describe('the diagnosis of a search that fetch applies itself', () => {
   const fetch = (search: string) => run(['fetch', `--where=${search}`]);
 
   it('names a misspelt exclusion beside the results', async () => {
-    const { code, complaints } = await fetch('login -user:payment_app');
+    const { code, stderr } = await fetch('login -user:payment_app');
     assert.equal(code, 0);
     assert.match(
-      complaints,
+      stderr,
       /“user:payment_app”, so that excludes nothing.*'login -user:payments_app'/,
     );
   });
 
   it('names the word that matches nothing', async () => {
-    assert.match((await fetch('login nosuchword')).complaints, /fetched matches “nosuchword”/);
+    assert.match((await fetch('login nosuchword')).stderr, /fetched matches “nosuchword”/);
   });
 
   it('gives no warning for an excluded user that resembles no name in the log', async () => {
-    assert.doesNotMatch((await fetch('login -user:nobody')).complaints, /nobody/);
+    assert.doesNotMatch((await fetch('login -user:nobody')).stderr, /nobody/);
   });
 });

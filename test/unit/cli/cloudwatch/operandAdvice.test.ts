@@ -34,11 +34,11 @@ describe('a CloudWatch command whose operands are not one log group', () => {
 
     it('suggests the folder only if the log group cannot be read', async () => {
       const advice = /\n {2}cloudhsm-logs decode sample --where is:failed\n$/;
-      assert.match((await run(['search', '--failed'])).complaints, advice);
+      assert.match((await run(['search', '--failed'])).stderr, advice);
       endpoint.store.seed('sample', 'hsm-a', [{ timestamp: 1, message: 'text' }]);
-      const { code, complaints } = await run(['search', '--failed']);
+      const { code, stderr } = await run(['search', '--failed']);
       assert.equal(code, 0);
-      assert.doesNotMatch(complaints, advice);
+      assert.doesNotMatch(stderr, advice);
     });
   });
 });

@@ -58,24 +58,24 @@ describe('the query command', () => {
 
   it('gives the time range if nothing was found', async () => {
     await serve();
-    const { code, output, complaints } = await query([
+    const { code, stdout, stderr } = await query([
       ...['cluster-a', '--query', 'last-event', '--since', '2026-01-01', '--until', '2026-01-02'],
     ]);
-    assert.deepEqual([code, output], [0, '']);
+    assert.deepEqual([code, stdout], [0, '']);
     assert.match(
-      complaints,
+      stderr,
       /^cloudhsm-logs: Time: 2026-01-01T00:00:00\.000Z to 2026-01-02T00:00:00\.000Z\.\ncloudhsm-logs: Nothing was found\. --since/,
     );
   });
 
   it('prints a library query over several clusters as a table, with its cost', async () => {
     await serve();
-    const { code, output, complaints } = await query([
+    const { code, stdout, stderr } = await query([
       ...['cluster-a', groups[1], '--query', 'failed-logins', ...range],
     ]);
 
     assert.equal(code, 0);
-    const [header, first, second, end] = output.split('\n');
+    const [header, first, second, end] = stdout.split('\n');
     assert.match(header ?? '', /^userName +failures +first +last +lastResponse$/);
     assert.match(
       first ?? '',
@@ -84,7 +84,7 @@ describe('the query command', () => {
     assert.match(second ?? '', /^bob\\u001b\[31m +1 /);
     assert.equal(end, '');
     assert.match(
-      complaints,
+      stderr,
       /^cloudhsm-logs: Time: .*\ncloudhsm-logs: 2 rows from 4 events\. Scanned 1\.\d KB: less than \$0\.01 \(at the price of us-east-1 in [\d-]+; your region may differ\)\.\n$/,
     );
   });
@@ -92,16 +92,16 @@ describe('the query command', () => {
   it('fits its table to a narrow terminal, and names the columns that it leaves out', async () => {
     await serve();
     const words = ['cluster-a', groups[1], '--query', 'failed-logins', ...range];
-    const { output } = await query(words, {}, { isTerminal: true, width: 80 });
-    assert.ok(Math.max(...output.split('\n').map(({ length }) => length)) <= 80, output);
-    assert.match(output, /^ +ann +2 [^]*bob\\u001b[^]*Not shown: lastResponse\./m);
+    const { stdout } = await query(words, {}, { isTerminal: true, width: 80 });
+    assert.ok(Math.max(...stdout.split('\n').map(({ length }) => length)) <= 80, stdout);
+    assert.match(stdout, /^ +ann +2 [^]*bob\\u001b[^]*Not shown: lastResponse\./m);
   });
 
   it('says that the cost is unknown if the service returns no statistics', async () => {
     await serve({ insights: { hasStatistics: false } });
-    const { code, complaints } = await query([...groups, '--query', 'failed-logins', ...range]);
+    const { code, stderr } = await query([...groups, '--query', 'failed-logins', ...range]);
     assert.equal(code, 0);
-    assert.match(complaints, /^cloudhsm-logs: 2 rows\. Scan size and cost are unknown/m);
+    assert.match(stderr, /^cloudhsm-logs: 2 rows\. Scan size and cost are unknown/m);
   });
 
   it('prints JSON lines and CSV with control characters escaped @slow', async () => {
@@ -109,7 +109,7 @@ describe('the query command', () => {
     const text =
       'parse @message /User Name : (?<user>.*)/ | display user, @logStream | sort @timestamp';
     const json = await query([...groups, '--query', text, '--format', 'ndjson', ...range]);
-    const rows = json.output
+    const rows = json.stdout
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line) as Record<string, string>);
@@ -117,57 +117,57 @@ describe('the query command', () => {
       rows.map(({ user, '@logStream': stream }) => [user, stream]),
       ['ann', 'bob\u001b[31m', 'ann', 'ann'].map((user) => [user, 'hsm-a']),
     );
-    assert.ok(!json.output.includes('\u001b'));
+    assert.ok(!json.stdout.includes('\u001b'));
 
     const csv = await query([...groups, '--query', text, '--format', 'csv', ...range]);
-    assert.match(csv.output, /^user,logStream\r\nann,hsm-a\r\nbob\\u001b\[31m,hsm-a\r\n/);
+    assert.match(csv.stdout, /^user,logStream\r\nann,hsm-a\r\nbob\\u001b\[31m,hsm-a\r\n/);
   });
 
   it('reads a query from standard input', async () => {
     await serve();
     const input = { '-': '# how many?\nstats count(*) as events\n' };
-    const { output } = await query([...groups, '--query', '-', ...range], input);
-    assert.equal(output, 'events\n4\n');
+    const { stdout } = await query([...groups, '--query', '-', ...range], input);
+    assert.equal(stdout, 'events\n4\n');
   });
 
   it('applies the header of a saved query, and prints its time range @slow', async () => {
     await serve();
     const saved = `# connection: prod\n# log groups: ${groups[0]},\n#   ${groups[1]}\n# range: 2026-03-12 03:00-03:02\n# limit: 2\nfields @timestamp`;
-    const { output, complaints } = await query(['--query', '-', '--format', 'ndjson'], {
+    const { stdout, stderr } = await query(['--query', '-', '--format', 'ndjson'], {
       '-': saved,
     });
-    assert.equal(output.trimEnd().split('\n').length, 2);
-    assert.match(complaints, /^cloudhsm-logs: Time: 2026-03-12T03:00:00\.000Z to 2026-03-12T03:02/);
+    assert.equal(stdout.trimEnd().split('\n').length, 2);
+    assert.match(stderr, /^cloudhsm-logs: Time: 2026-03-12T03:00:00\.000Z to 2026-03-12T03:02/);
 
     const asked = [groups[0], '--query', '-', '--since', '2026-03-12 03:02', '--until', '03:10'];
     const other = await query(asked, { '-': saved.replace('03:00-03:02', 'soon') });
-    assert.equal(other.output, '@timestamp\n2026-03-12 03:02:00.000\n');
+    assert.equal(other.stdout, '@timestamp\n2026-03-12 03:02:00.000\n');
   });
 
   it('rejects an ambiguous date in the header, and lists both readings', async () => {
     await serve();
     const saved = '# range: 12/03/2026\nfields @timestamp';
-    const { code, complaints } = await query([groups[0], '--query', '-'], { '-': saved });
+    const { code, stderr } = await query([groups[0], '--query', '-'], { '-': saved });
     assert.equal(code, 1);
-    assert.match(complaints, /"12\/03\/2026" can be 2026-12-03 or 2026-03-12\./);
+    assert.match(stderr, /"12\/03\/2026" can be 2026-12-03 or 2026-03-12\./);
     assert.equal(endpoint.queries.all.length, 0);
   });
 
   it('estimates the scan size without running the query', async () => {
     await serve();
-    const { code, output } = await query([...groups, '--query', 'quorum', '--estimate', ...range]);
+    const { code, stdout } = await query([...groups, '--query', 'quorum', '--estimate', ...range]);
     assert.equal(code, 0);
-    assert.match(output, /^The query scans at most about [\d.]+ [KM]B, less than \$0\.01 \(at the/);
+    assert.match(stdout, /^The query scans at most about [\d.]+ [KM]B, less than \$0\.01 \(at the/);
     const other = await query(['cluster-gone', '--query', 'quorum', '--estimate', ...range]);
-    assert.match(other.output, /^The scan cannot be estimated /);
+    assert.match(other.stdout, /^The scan cannot be estimated /);
     assert.equal(endpoint.queries.all.length, 0);
   });
 
   it('queries the last day by default', async () => {
     await serve();
     endpoint.store.seed(groups[0], 'hsm-new', [{ timestamp: Date.now() - 60_000, message: 'x' }]);
-    const { output } = await query([...groups, '--query', 'stats count(*) as events']);
-    assert.equal(output, 'events\n1\n');
+    const { stdout } = await query([...groups, '--query', 'stats count(*) as events']);
+    assert.equal(stdout, 'events\n1\n');
   });
 
   it('runs key-history over the whole log, unless a time is given @slow', async () => {
@@ -176,30 +176,30 @@ describe('the query command', () => {
     const message = `${text}\nPriv/Secret Key Handle : 262177`;
     endpoint.store.seed(groups[0], 'hsm-a', [{ timestamp: Date.UTC(2019, 0, 1), message }]);
     const first = await query([groups[0], '--query', 'key-history']);
-    assert.match(first.output, /262177/);
+    assert.match(first.stdout, /262177/);
     const none = await query([groups[1], '--query', 'key-history']);
-    assert.match(none.complaints, /^cloudhsm-logs: Nothing was found in the whole log\.$/m);
+    assert.match(none.stderr, /^cloudhsm-logs: Nothing was found in the whole log\.$/m);
     const later = await query([groups[0], '--query', 'key-history', '--since', '2026-01-01']);
-    assert.equal(later.output, '');
+    assert.equal(later.stdout, '');
   });
 
   it('reports the line and column of a syntax error', async () => {
     await serve();
     const input = { '-': 'fields @message\n| filter @message = = 1' };
-    const { code, output, complaints } = await query([groups[0], '--query', '-', ...range], input);
-    assert.deepEqual([code, output], [1, '']);
-    assert.match(complaints, /unexpected symbol found = \(line 2, column 21\)\n$/);
+    const { code, stdout, stderr } = await query([groups[0], '--query', '-', ...range], input);
+    assert.deepEqual([code, stdout], [1, '']);
+    assert.match(stderr, /unexpected symbol found = \(line 2, column 21\)\n$/);
   });
 
   it('exits with 1 and names the unread time range if the query times out', async () => {
     await serve();
     endpoint.faults.add({ kind: 'queryTimesOut' });
-    const { code, complaints } = await query([
+    const { code, stderr } = await query([
       ...[groups[0], '--query', 'stats count(*) as c', ...range],
     ]);
     assert.equal(code, 1);
     assert.match(
-      complaints,
+      stderr,
       /Not read completely: 2026-03-12T00:00:00\.000Z to 2026-03-13T00:00:00\.000Z\. The query timed out/,
     );
   });
@@ -227,11 +227,11 @@ describe('the query command', () => {
     );
     await isRunning;
     interrupt();
-    const { code, complaints } = await ran;
+    const { code, stderr } = await ran;
 
     assert.equal(code, 1);
     assert.match(
-      complaints,
+      stderr,
       /^cloudhsm-logs: Not read completely: 2026-03-12T00:00:00\.000Z to the end\. The query was stopped\.$/m,
     );
     const [started = assert.fail()] = endpoint.queries.all;
@@ -241,9 +241,9 @@ describe('the query command', () => {
   it('names the missing permission', async () => {
     await serve();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'StartQuery' });
-    const { code, complaints } = await query([groups[0], '--query', 'quorum', ...range]);
+    const { code, stderr } = await query([groups[0], '--query', 'quorum', ...range]);
     assert.equal(code, 1);
-    assert.match(complaints, /^cloudhsm-logs: .*do not allow logs:StartQuery on .*cluster-a/m);
+    assert.match(stderr, /^cloudhsm-logs: .*do not allow logs:StartQuery on .*cluster-a/m);
   });
 });
 

@@ -61,11 +61,11 @@ describe('the search command', () => {
   ];
   for (const [words, filter] of filters) {
     it(`finds as many events as a local filter for ${words.join(' ')} @slow`, async () => {
-      const { code, output, complaints } = await search(...words, ...range, '--format', 'ndjson');
-      assert.deepEqual([code, complaints], [0, said]);
+      const { code, stdout, stderr } = await search(...words, ...range, '--format', 'ndjson');
+      assert.deepEqual([code, stderr], [0, said]);
       const count = shown(filter);
       assert.ok(count > 0);
-      assert.equal(output.trimEnd().split('\n').length, count);
+      assert.equal(stdout.trimEnd().split('\n').length, count);
     });
   }
 
@@ -86,11 +86,11 @@ describe('the search command', () => {
     it(`sends CloudWatch the part of ${where} that it supports, and filters the rest locally @slow`, async () => {
       for (const command of ['search', 'fetch']) {
         const words = ['--where', `${where} since:2026-01-01`, '--format', 'ndjson'];
-        const { code, output, complaints } = await run(command, ...words);
+        const { code, stdout, stderr } = await run(command, ...words);
         assert.equal(code, 0);
-        assert.match(complaints, sent);
-        assert.match(complaints, /Time: 2026-01-01T00:00:00.000Z to the end/);
-        assert.equal(output.trimEnd().split('\n').length, shown(filter), command);
+        assert.match(stderr, sent);
+        assert.match(stderr, /Time: 2026-01-01T00:00:00.000Z to the end/);
+        assert.equal(stdout.trimEnd().split('\n').length, shown(filter), command);
       }
     });
   }
@@ -107,42 +107,39 @@ describe('the search command', () => {
       ['--text', 'Handle : 987654321'],
       ['--pattern', '"987654321"'],
     ]) {
-      const { output } = await search(...words, '--stream', 'hsm-odd', ...range, '--format', 'csv');
-      assert.equal(output.trimEnd().split('\r\n').length, 2, words.join(' '));
-      assert.ok(!output.includes('\u001b'));
+      const { stdout } = await search(...words, '--stream', 'hsm-odd', ...range, '--format', 'csv');
+      assert.equal(stdout.trimEnd().split('\r\n').length, 2, words.join(' '));
+      assert.ok(!stdout.includes('\u001b'));
     }
   });
 
   it('exits with 1 and says what it did not search', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
-    const { code, complaints } = await search('--failed', ...range);
+    const { code, stderr } = await search('--failed', ...range);
     assert.equal(code, 1);
-    assert.match(complaints, /^cloudhsm-logs: .*do not allow logs:FilterLogEvents/m);
-    assert.match(
-      complaints,
-      /^cloudhsm-logs: Not searched to the end: 2026-\d\d-\d\dT.* to 2026-/m,
-    );
+    assert.match(stderr, /^cloudhsm-logs: .*do not allow logs:FilterLogEvents/m);
+    assert.match(stderr, /^cloudhsm-logs: Not searched to the end: 2026-\d\d-\d\dT.* to 2026-/m);
   });
 
   it('reports an outage while it retries, and then succeeds @slow', async () => {
     const tries = 3 * 4; // the SDK itself makes four attempts
     endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: tries });
-    const { code, complaints } = await search('--failed', ...range);
+    const { code, stderr } = await search('--failed', ...range);
     assert.equal(code, 0);
-    assert.match(complaints, /^cloudhsm-logs: Still trying: .* reported an internal error\./m);
+    assert.match(stderr, /^cloudhsm-logs: Still trying: .* reported an internal error\./m);
   });
 
   it('gives the time range if nothing was found', async () => {
-    const { code, complaints } = await search('--user', 'nobody', ...range);
+    const { code, stderr } = await search('--user', 'nobody', ...range);
     assert.equal(code, 0);
-    assert.ok(complaints.startsWith(`${said}cloudhsm-logs: Nothing was found. --since searches`));
+    assert.ok(stderr.startsWith(`${said}cloudhsm-logs: Nothing was found. --since searches`));
   });
 
   it('finds the events of every given stream, merged in time order @slow', async () => {
     const found = async (...names: string[]): Promise<string[]> => {
       const named = names.flatMap((name) => ['--stream', name]);
-      const { output } = await search('--failed', ...named, ...range, '--format', 'ndjson');
-      return output.trimEnd().split('\n');
+      const { stdout } = await search('--failed', ...named, ...range, '--format', 'ndjson');
+      return stdout.trimEnd().split('\n');
     };
     const [one = '', other = ''] = streams.map(({ name }) => name);
     const [ofOne, ofOther, ofBoth] = [
@@ -159,10 +156,10 @@ describe('the search command', () => {
   it('names only the missing stream if one of several does not exist', async () => {
     const [known = ''] = streams.map(({ name }) => name);
     const named = ['--stream', known, '--stream', 'hsm-missing'];
-    const { code, complaints } = await search('--failed', ...named, ...range);
+    const { code, stderr } = await search('--failed', ...named, ...range);
     assert.equal(code, 1);
-    assert.match(complaints, /Log stream hsm-missing does not exist in /);
-    assert.doesNotMatch(complaints, new RegExp(`stream ${known}`));
+    assert.match(stderr, /Log stream hsm-missing does not exist in /);
+    assert.doesNotMatch(stderr, new RegExp(`stream ${known}`));
   });
 
   it('suggests the nearest name for an unknown opcode @slow', async () => {
@@ -174,9 +171,9 @@ describe('the search command', () => {
       ['createobject', undefined],
       ['create object', undefined],
     ]) {
-      const { code, complaints } = await search('--opcode', name ?? '', ...range);
+      const { code, stderr } = await search('--opcode', name ?? '', ...range);
       assert.equal(code, 0);
-      assert.equal(/No opcode .* The nearest name is (\S+)\./.exec(complaints)?.[1], nearest, name);
+      assert.equal(/No opcode .* The nearest name is (\S+)\./.exec(stderr)?.[1], nearest, name);
     }
   });
 

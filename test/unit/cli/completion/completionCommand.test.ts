@@ -45,7 +45,7 @@ describe('shell completion', () => {
     skipOnWindows(this, 'shell');
     const help = cliCommands.find(({ name }) => name === 'completion')?.about() ?? '';
     const [, line] = /\.bashrc:\n(.*)/.exec(help) ?? [];
-    const { output: script } = await runCommand(['completion', 'bash'], {});
+    const { stdout: script } = await runCommand(['completion', 'bash'], {});
     const shell = `source() { :; }; cloudhsm-logs() { echo "$0"; }; ${line}; complete -p`;
     assert.match((await output('bash', '-c', shell, script)).join(), / cloudhsm-logs$/);
   });
@@ -54,7 +54,7 @@ describe('shell completion', () => {
     it(`offers commands, options and their values in ${shell}`, async function () {
       skipOnWindows(this, 'shell');
       if (spawnSync(shell, ['--version']).status !== 0) skip(this, `${shell} is not installed`);
-      const { output: script } = await runCommand(['completion', shell], {});
+      const { stdout: script } = await runCommand(['completion', shell], {});
       const offered = async (...words: readonly string[]) =>
         (await offers(script, 'cloudhsm-logs', ...words))
           .filter((word) => word.startsWith(words.at(-1) ?? ''))
@@ -80,7 +80,7 @@ describe('shell completion', () => {
   }
 
   it('lists every command, option and value in the PowerShell script, with balanced quotes', async () => {
-    const { output: script } = await runCommand(['completion', 'powershell'], {});
+    const { stdout: script } = await runCommand(['completion', 'powershell'], {});
     for (const { name, options } of cliCommands) {
       const place = script.split('\n').find((line) => line.includes(`'${name} *'`)) ?? '';
       for (const option of Object.keys(options)) assert.ok(place.includes(`'--${option}'`), place);

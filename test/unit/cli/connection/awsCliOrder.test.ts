@@ -33,12 +33,12 @@ describe('the order of credentials and regions on the command line', () => {
   afterEach(() => Promise.all([endpoint.stop(), files.remove()]));
 
   async function notesOf(...words: readonly string[]): Promise<readonly string[]> {
-    const { complaints } = await runCommand(
+    const { stderr } = await runCommand(
       [...words, '--endpoint', endpoint.url],
       {},
       { identify: () => undefined },
     );
-    return complaints.match(/Using .*/g) ?? [];
+    return stderr.match(/Using .*/g) ?? [];
   }
 
   const audit = ['--profile', 'audit'];

@@ -37,27 +37,27 @@ describe('a profile with MFA on the command line', () => {
   it('prompts on the terminal, and again if the answer is not a valid code', async () => {
     const asked: string[] = [];
     const answers = ['12345', '123 456'];
-    const { code, output, complaints } = await clusters((question) => {
+    const { code, stdout, stderr } = await clusters((question) => {
       asked.push(question);
       return Promise.resolve(answers.shift());
     });
-    assert.equal(code, 0, complaints);
-    assert.match(output, /cluster-a/);
-    assert.match(complaints, /^A code has six digits\./);
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /cluster-a/);
+    assert.match(stderr, /^A code has six digits\./);
     assert.deepEqual(asked, Array(2).fill(`MFA code of ${mfaDevice} for profile auditor: `));
     assert.deepEqual(services.asked, ['AssumeRole']);
   });
 
   it('fails with a message if no code is entered', async () => {
-    const { code, complaints } = await clusters(() => Promise.resolve(undefined));
+    const { code, stderr } = await clusters(() => Promise.resolve(undefined));
     assert.equal(code, 1);
-    assert.match(complaints, /asks for an MFA code, and none was entered/);
+    assert.match(stderr, /asks for an MFA code, and none was entered/);
     assert.deepEqual(services.asked, []);
   });
 
   it('says what to do if there is no terminal', async () => {
-    const { code, complaints } = await clusters();
+    const { code, stderr } = await clusters();
     assert.equal(code, 1);
-    assert.match(complaints, /there is no terminal to ask for it\. Run this in a terminal, or /);
+    assert.match(stderr, /there is no terminal to ask for it\. Run this in a terminal, or /);
   });
 });

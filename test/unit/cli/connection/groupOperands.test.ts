@@ -65,18 +65,18 @@ describe('a log group that is named by its ARN', () => {
     it(`is read by ${words[0]} only in the region and account of the ARN @slow`, async () => {
       const before = endpoint.requests.length;
       const read = await run(...words, `${arn}:*`);
-      assert.deepEqual([read.code, read.output !== ''], [0, true], read.complaints);
+      assert.deepEqual([read.code, read.stdout !== ''], [0, true], read.stderr);
       const regions = endpoint.requests.slice(before).map(({ region }) => region);
       assert.deepEqual([...new Set(regions)], ['eu-west-1']);
 
       const afterRead = endpoint.requests.length;
       const elsewhere = await run(...words, arn, '--region', 'us-east-1');
       assert.equal(elsewhere.code, 2);
-      assert.match(elsewhere.complaints, /names region eu-west-1, but --region is us-east-1/);
+      assert.match(elsewhere.stderr, /names region eu-west-1, but --region is us-east-1/);
 
       const foreign = await run(...words, arnOf('eu-west-1', other));
       assert.ok(foreign.code > 0);
-      assert.match(foreign.complaints, new RegExp(`names account ${other}, but .* account ${own}`));
+      assert.match(foreign.stderr, new RegExp(`names account ${other}, but .* account ${own}`));
       const asked = endpoint.requests.slice(afterRead).map(({ operation }) => operation);
       assert.deepEqual(
         asked.filter((name) => /Streams|Events|Query|Tail/.test(name)),
@@ -86,29 +86,29 @@ describe('a log group that is named by its ARN', () => {
   }
 
   it('has its account, its region and the checksum of its events in a report @slow', async () => {
-    const { output } = await run('audit', '--format', 'md', arn);
+    const { stdout } = await run('audit', '--format', 'md', arn);
     assert.match(
-      output,
+      stdout,
       new RegExp(`- Cluster: cluster-a\n- Account: ${own}\n- Region: eu-west-1\n`),
     );
-    assert.match(output, /\| short-retention \| Low \| 0 \|/);
-    const fetched = (await run('fetch', '--format', 'raw', arn)).output;
+    assert.match(stdout, /\| short-retention \| Low \| 0 \|/);
+    const fetched = (await run('fetch', '--format', 'raw', arn)).stdout;
     const text = `${fetched.replace(/\n(?=Time:)/g, '\n\n')}\n`;
-    assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
+    assert.ok(stdout.includes(createHash('sha256').update(text).digest('hex')));
   });
 
   it('is verified by audit against CloudWatch, never against the cache @slow', async () => {
-    const files = { 'kept.json': (await run('checkpoint', arn)).output };
+    const files = { 'kept.json': (await run('checkpoint', arn)).stdout };
     const words = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
     const audit = (...more: readonly string[]) =>
       runCommand([...words, ...more], files, { identify: () => undefined });
-    const { code, output, complaints } = await audit(
+    const { code, stdout, stderr } = await audit(
       '--cache',
       path.join(os.tmpdir(), 'cloudhsm-unused-cache'),
     );
-    assert.equal(code, 0, complaints);
-    assert.match(output, /\nVerified: \d+ events are unchanged/);
-    assert.match(complaints, /the cache is not used/);
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /\nVerified: \d+ events are unchanged/);
+    assert.match(stderr, /the cache is not used/);
     assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
   });
 
@@ -117,13 +117,13 @@ describe('a log group that is named by its ARN', () => {
     const read = await run('fetch', arn);
     const foreign = await run('fetch', arnOf('eu-west-1', other));
     off();
-    assert.deepEqual([read.code, foreign.code, foreign.output], [0, 1, '']);
+    assert.deepEqual([read.code, foreign.code, foreign.stdout], [0, 1, '']);
   });
 
   it('may be in a linked account', async () => {
     const linked = arnOf('eu-west-1', other, `${group}2`);
-    assert.match((await run('fetch', linked)).complaints, /see no log group .* --linked-accounts/);
-    assert.equal((await run('fetch', linked, '--linked-accounts')).output, 'linked\n');
+    assert.match((await run('fetch', linked)).stderr, /see no log group .* --linked-accounts/);
+    assert.equal((await run('fetch', linked, '--linked-accounts')).stdout, 'linked\n');
   });
 
   it('is suggested once if a plain name exists in two accounts', async () => {
@@ -134,14 +134,14 @@ describe('a log group that is named by its ARN', () => {
     endpoint.store.seed(`${other}:${name}`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
     const note = `in account ${own}. For another account’s log group of that name, use its ARN: ${linked}\n`;
     for (const [command = '', ...words] of commands.filter(([one]) => one !== 'tail')) {
-      const { complaints } = await run(command, name, ...words, ...options);
-      assert.equal(complaints.split(note).length, 2, `${command}: ${complaints}`);
+      const { stderr } = await run(command, name, ...words, ...options);
+      assert.equal(stderr.split(note).length, 2, `${command}: ${stderr}`);
     }
-    assert.equal((await run('fetch', name, ...options)).output, 'own\n');
-    const { output, complaints } = await run('fetch', linked, ...options);
-    assert.deepEqual([output, complaints], ['linked\n', '']);
-    assert.ok((await run('clusters', ...options)).output.endsWith(`${group}2\n${linked}\n`));
-    const json = (await run('clusters', '--format', 'json', ...options)).output;
+    assert.equal((await run('fetch', name, ...options)).stdout, 'own\n');
+    const { stdout, stderr } = await run('fetch', linked, ...options);
+    assert.deepEqual([stdout, stderr], ['linked\n', '']);
+    assert.ok((await run('clusters', ...options)).stdout.endsWith(`${group}2\n${linked}\n`));
+    const json = (await run('clusters', '--format', 'json', ...options)).stdout;
     assert.ok(json.includes(`"logGroup":"${name}","arn":"${linked}"`));
   });
 
@@ -151,7 +151,7 @@ describe('a log group that is named by its ARN', () => {
       [arnOf('eu-west-1', other), /in two accounts/],
       ['cluster-b', /log groups without one are in us-east-1/],
     ] as const) {
-      assert.match((await run('query', '--query', 'limit 1', arn, second)).complaints, sentence);
+      assert.match((await run('query', '--query', 'limit 1', arn, second)).stderr, sentence);
     }
   });
 });

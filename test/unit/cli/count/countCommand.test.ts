@@ -49,17 +49,17 @@ describe('counting events', () => {
     files: Record<string, string>,
     ...words: string[]
   ): Promise<readonly Row[]> {
-    const { output, code } = await runCommand(
+    const { stdout, code } = await runCommand(
       ['count', 'logs', '--format', 'json', ...words],
       files,
     );
-    assert.deepEqual([code, schemaFaults('count', output)], [0, []]);
-    return (JSON.parse(output) as { rows: Row[] }).rows;
+    assert.deepEqual([code, schemaFaults('count', stdout)], [0, []]);
+    return (JSON.parse(stdout) as { rows: Row[] }).rows;
   }
 
   it('gives the same counts as decode, with and without copies on other HSMs @slow', async () => {
-    const { output } = await runCommand(['decode', '--who', '--format', 'ndjson', 'logs'], cluster);
-    const events = output
+    const { stdout } = await runCommand(['decode', '--who', '--format', 'ndjson', 'logs'], cluster);
+    const events = stdout
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line) as Decoded);
@@ -125,19 +125,19 @@ describe('counting events', () => {
 
   it('draws bars on a terminal only', async () => {
     const words = ['count', 'logs', '--by', 'outcome'];
-    const { output } = await runCommand(words, logins, { isTerminal: true, width: 34 });
+    const { stdout } = await runCommand(words, logins, { isTerminal: true, width: 34 });
     assert.equal(
-      output,
+      stdout,
       'Outcome  Events  Commands\nfailed        3         3  ███████\nok            1         1  ██▍\n',
     );
-    assert.doesNotMatch((await runCommand(words, logins)).output, /█/);
+    assert.doesNotMatch((await runCommand(words, logins)).stdout, /█/);
   });
 
   it('keeps a hostile name as text in a table and in CSV', async () => {
     const words = ['count', 'a.log', '--by', 'user'];
     const files = { 'a.log': hostileLog };
-    assert.ok(!(await runCommand(words, files)).output.includes('\u001b'));
-    const [head, ...rows] = parse((await runCommand([...words, '--format', 'csv'], files)).output);
+    assert.ok(!(await runCommand(words, files)).stdout.includes('\u001b'));
+    const [head, ...rows] = parse((await runCommand([...words, '--format', 'csv'], files)).stdout);
     assert.deepEqual(head, ['user', 'events', 'commands']);
     assert.deepEqual(
       rows.filter(([user]) => /^[=+@]/.test(user!)),

@@ -17,10 +17,10 @@ describe('merging files @slow', () => {
     const files = { 'a.log': log, 'b.gz': gzipSync(`${log}\n${log}`).subarray(0, -200) };
     const decode = (...names: string[]) =>
       runCommand(['decode', '--format=ndjson', ...names], files);
-    const alone = countLines((await decode('b.gz')).output);
+    const alone = countLines((await decode('b.gz')).stdout);
     assert.ok(alone > 200);
-    const { output, code } = await decode('a.log', 'b.gz');
-    assert.equal(countLines(output), 200 + alone);
+    const { stdout, code } = await decode('a.log', 'b.gz');
+    assert.equal(countLines(stdout), 200 + alone);
     assert.equal(code, 2);
   });
 
@@ -32,7 +32,7 @@ describe('merging files @slow', () => {
     assert.ok(piped.length > 17 << 20);
     // Copies of the last events interleave with the pipe, so the writer still buffers some at the end.
     const tail = piped.slice(piped.indexOf('Time:', piped.length - 200_000));
-    const { output, code } = await runCommand(
+    const { stdout, code } = await runCommand(
       ['decode', '--format=csv', 'a.log', '-'],
       {
         'a.log': tail,
@@ -41,7 +41,7 @@ describe('merging files @slow', () => {
       { chunkBytes: 1 << 20 },
     );
     assert.equal(code, 0);
-    assert.ok(countLines(output) > 70_000);
+    assert.ok(countLines(stdout) > 70_000);
   });
 });
 
@@ -58,8 +58,8 @@ describe('merging files on the command line', () => {
   });
 
   it('shows the file name if a file names no HSM', async () => {
-    const { output } = await decoded({ 'hsm-a.log': at(1, 1), 'hsm-b.log': at(2, 2) });
-    assert.match(output, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
+    const { stdout } = await decoded({ 'hsm-a.log': at(1, 1), 'hsm-b.log': at(2, 2) });
+    assert.match(stdout, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
   });
 
   it('keeps an event without a time after the one before it', async () => {
@@ -86,8 +86,8 @@ describe('merging files on the command line', () => {
     const given = numbers.toSorted((one, other) => ((other - 1) >> 2) - ((one - 1) >> 2));
     const files = { '-': given.map((one) => at(one, one)).join(''), 'b.log': at(41, 41) };
     const words = ['decode', '--columns', 'sequence', '-', 'b.log'];
-    const { output } = await runCommand(words, files, { chunkBytes: 700 });
-    assert.deepEqual(output.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
+    const { stdout } = await runCommand(words, files, { chunkBytes: 700 });
+    assert.deepEqual(stdout.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
   });
 
   it('restores the order of events that are spread over several files @slow', async () => {
@@ -116,13 +116,13 @@ describe('merging files on the command line', () => {
   });
 
   it('prints what could be read of the files when one of them fails', async () => {
-    const { output, code, complaints } = await decoded(
+    const { stdout, code, stderr } = await decoded(
       { 'a.log': at(2, 2), 'gone.log': systemError('EACCES'), 'b.log': at(1, 1) },
       '--format',
       'ndjson',
     );
-    assert.deepEqual([code, printed(output).length], [2, 2]);
-    assert.equal(complaints.split('\n').length, 2);
+    assert.deepEqual([code, printed(stdout).length], [2, 2]);
+    assert.equal(stderr.split('\n').length, 2);
   });
 
   it('says that a log was replaced by a shorter one before it was merged', async () => {
@@ -131,8 +131,8 @@ describe('merging files on the command line', () => {
       if (file === 'a.log') files['b.log'] = auditLogText(1, 1);
       return undefined;
     };
-    const { complaints, code } = await runCommand(['decode', 'b.log', 'a.log'], files, { openRaw });
-    assert.match(complaints, /b\.log: the file was deleted or replaced/);
+    const { stderr, code } = await runCommand(['decode', 'b.log', 'a.log'], files, { openRaw });
+    assert.match(stderr, /b\.log: the file was deleted or replaced/);
     assert.equal(code, 2);
   });
 });

@@ -30,8 +30,8 @@ describe('decoding files on the command line', () => {
         .split('\n\n')
         .map((message, index) => [streams[index % streams.length], message]);
       const text = events.map(([stream, message]) => `${prefix(stream)}${message}\n`).join('');
-      const { output } = await decoded({ 'a.log': text }, '--format', 'ndjson');
-      const found = printed(output).map(({ stream, source: { offset = 0, length = 0 } }) => [
+      const { stdout } = await decoded({ 'a.log': text }, '--format', 'ndjson');
+      const found = printed(stdout).map(({ stream, source: { offset = 0, length = 0 } }) => [
         stream,
         text.slice(offset, offset + length),
       ]);
@@ -40,54 +40,51 @@ describe('decoding files on the command line', () => {
   }
 
   it('prints one line per event under a header, and exits with 0', async () => {
-    const { code, output, complaints } = await decoded({ 'a.log': event });
+    const { code, stdout, stderr } = await decoded({ 'a.log': event });
     assert.equal(code, 0);
-    assert.equal(output.split('\n').length, 3);
-    assert.match(output, /^Time \(UTC\) +Outcome .*\n2026-03-12T03:12:07\.140812Z .* 0x1d\n/);
-    assert.equal(complaints, '');
+    assert.equal(stdout.split('\n').length, 3);
+    assert.match(stdout, /^Time \(UTC\) +Outcome .*\n2026-03-12T03:12:07\.140812Z .* 0x1d\n/);
+    assert.equal(stderr, '');
   });
 
   it('exits with 2 if an event has no command, and says where and why', async () => {
     const time = event.split('\n')[0]!;
-    const { code, output, complaints } = await decoded({
+    const { code, stdout, stderr } = await decoded({
       'a.log': `${event}${time}\n--\n${event}`,
     });
     assert.equal(code, 2);
-    assert.equal(output.trimEnd().split('\n').length, 4);
-    assert.match(
-      complaints,
-      /a\.log: 1 event \(from line 4 on\) could not be understood: no command/,
-    );
+    assert.equal(stdout.trimEnd().split('\n').length, 4);
+    assert.match(stderr, /a\.log: 1 event \(from line 4 on\) could not be understood: no command/);
   });
 
   it('notes that a log begins in mid-event, without failing', async () => {
     const part = `Response : 0:HSM Return: SUCCESS\n${event}`;
-    const { code, complaints } = await decoded({ 'a.log': part });
+    const { code, stderr } = await decoded({ 'a.log': part });
     assert.equal(code, 0);
-    assert.match(complaints, /a\.log: the first event has lost its beginning/);
+    assert.match(stderr, /a\.log: the first event has lost its beginning/);
   });
 
   it('shows the more reliable of an event’s two times, and mentions the other', async () => {
     const cut = event.replace('140812\n', '\n');
     const moved = event.replace('03:12:07', '04:12:07');
-    const { code, output, complaints } = await decoded({ 'a.log': `${cut}${moved}` });
+    const { code, stdout, stderr } = await decoded({ 'a.log': `${cut}${moved}` });
     assert.equal(code, 0);
-    assert.match(output, /\n2026-03-12T03:12:07\.140812Z .*; its other time: usecs:1773285127 /);
+    assert.match(stdout, /\n2026-03-12T03:12:07\.140812Z .*; its other time: usecs:1773285127 /);
     assert.match(
-      output,
+      stdout,
       /\n2026-03-12T03:12:07\.140812Z .*; its other time: 03\/12\/26 04:12:07\.140812 /,
     );
-    assert.match(complaints, /usecs is cut off in 1 event \(from line 1 on\)/);
-    assert.match(complaints, /the two times differ in 1 event \(from line 4 on\)/);
+    assert.match(stderr, /usecs is cut off in 1 event \(from line 1 on\)/);
+    assert.match(stderr, /the two times differ in 1 event \(from line 4 on\)/);
   });
 
   it('reads an event with a duplicated line once, and reports it', async () => {
-    const { code, output, complaints } = await decoded({
+    const { code, stdout, stderr } = await decoded({
       'a.log': event.replace(/^Opcode.*\n/m, '$&$&'),
     });
     assert.equal(code, 0);
-    assert.equal(output.trimEnd().split('\n').length, 2);
-    assert.match(complaints, /a line occurs twice in 1 event \(from line 1 on\)/);
+    assert.equal(stdout.trimEnd().split('\n').length, 2);
+    assert.match(stderr, /a line occurs twice in 1 event \(from line 1 on\)/);
   });
 
   it('exits with 2 if text was appended in another encoding, even after a blank line', async () => {
@@ -98,35 +95,35 @@ describe('decoding files on the command line', () => {
       [Buffer.concat([narrow, Buffer.from('\n')]), wide],
       [wide, Buffer.concat([narrow, narrow])],
     ] as const) {
-      const { code, output, complaints } = await decoded({
+      const { code, stdout, stderr } = await decoded({
         'a.log': Buffer.concat([first, appended]),
       });
       assert.equal(code, 2);
-      assert.match(output, /CN_LOGIN/);
-      assert.match(complaints, /written in (?:UTF-16|another encoding), as PowerShell appends/);
+      assert.match(stdout, /CN_LOGIN/);
+      assert.match(stderr, /written in (?:UTF-16|another encoding), as PowerShell appends/);
     }
   });
 
   it('reports a name that is followed by unexpected text', async () => {
-    const { complaints } = await decoded({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
-    assert.match(complaints, /a name in 1 event \(from line 1 on\) is followed by other text/);
+    const { stderr } = await decoded({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
+    assert.match(stderr, /a name in 1 event \(from line 1 on\) is followed by other text/);
   });
 
   it('reports times that a spreadsheet has damaged', async () => {
     const table = (time: string): string =>
       `time,opcode,responseCode,sessionHandle\r\n${time},CN_LOGIN,0,0x7\r\n`;
     const two = await decoded({ 'a.csv': table('12/03/2026 03:12') });
-    assert.match(two.output, /\n- +ok +CN_LOGIN/);
-    assert.match(two.complaints, /the time of 1 event \(from line 2 on\) could not be read/);
+    assert.match(two.stdout, /\n- +ok +CN_LOGIN/);
+    assert.match(two.stderr, /the time of 1 event \(from line 2 on\) could not be read/);
     const short = await decoded({ 'a.csv': table('12.03.2026 03:12') });
-    assert.match(short.output, /\n2026-03-12T03:12:00\.000000Z +ok/);
-    assert.match(short.complaints, /the time of 1 event \(from line 2 on\) has no seconds/);
+    assert.match(short.stdout, /\n2026-03-12T03:12:00\.000000Z +ok/);
+    assert.match(short.stderr, /the time of 1 event \(from line 2 on\) has no seconds/);
   });
 
   it('detects a file’s format after a byte order mark', async () => {
     const escaped = `${JSON.stringify(event).slice(1, -1)}\n`;
     const plain = await decoded({ 'a.log': escaped });
-    assert.match(plain.output, /CN_LOGIN/);
+    assert.match(plain.stdout, /CN_LOGIN/);
     assert.deepEqual(await decoded({ 'a.log': `\ufeff${escaped}` }), plain);
   });
 
@@ -140,52 +137,52 @@ describe('decoding files on the command line', () => {
       ),
       'b.log': named,
     };
-    const { code, complaints } = await decoded(files);
+    const { code, stderr } = await decoded(files);
     assert.equal(code, 0);
     assert.match(
-      complaints,
+      stderr,
       /a\.log: characters in a user name are lost in 1 event \(from line 4 on\)/,
     );
     assert.match(
-      complaints,
+      stderr,
       /a\.csv: characters in a user name are lost in 1 event \(from line 6 on\)/,
     );
-    assert.doesNotMatch(complaints, /b\.log/);
+    assert.doesNotMatch(stderr, /b\.log/);
   });
 
   it('keeps the columns aligned', async () => {
-    const { output } = await decoded({ 'a.log': at(1, 1) + at(2, 0xabcdef012) });
-    const [header = '', ...lines] = output.trimEnd().split('\n');
+    const { stdout } = await decoded({ 'a.log': at(1, 1) + at(2, 0xabcdef012) });
+    const [header = '', ...lines] = stdout.trimEnd().split('\n');
     for (const line of lines) assert.equal(line.indexOf('  0x') + 2, header.indexOf('Sequence'));
   });
 
   it('prints the first events of a long log before the rest is formatted', async () => {
     const text = Array.from({ length: 12_000 }, (_, index) => at(7, index)).join('');
     const pieces: string[] = [];
-    const { output } = await runCommand(
+    const { stdout } = await runCommand(
       ['decode', '--columns', 'sequence', 'a.log'],
       { 'a.log': text },
       { onWrite: (piece) => pieces.push(piece) },
     );
-    assert.equal(output.split('\n').length, 12_002);
+    assert.equal(stdout.split('\n').length, 12_002);
     const lines = (pieces[0] ?? '').split('\n').length;
     assert.ok(lines > 2 && lines < 6000, `${lines} lines came first`);
   });
 
   it('prints local times with --local', async () => {
-    const { output } = await decoded({ 'a.log': event }, '--local');
-    const local = /^\S+/.exec(output.split('\n')[1] ?? '')?.[0] ?? '';
+    const { stdout } = await decoded({ 'a.log': event }, '--local');
+    const local = /^\S+/.exec(stdout.split('\n')[1] ?? '')?.[0] ?? '';
     assert.equal(Date.parse(local), 1773285127140);
-    assert.match(output, /^Time \(local\)/);
+    assert.match(stdout, /^Time \(local\)/);
     assert.match(local, /\.140812[+-]\d\d:\d\d$/);
   });
 
   it('prints the local time of a certificate event, and of an event without usecs', async () => {
     const certificate = '{"timestamp":1773285127140,"opCode":"StoreCert","response":"OK"}\n';
     const log = `${event.replace(/, usecs:\d+/, '')}\n${certificate}`;
-    const { output } = await decoded({ 'a.log': log }, '--local', '--columns', 'time');
+    const { stdout } = await decoded({ 'a.log': log }, '--local', '--columns', 'time');
     assert.deepEqual(
-      output.trim().split('\n').slice(1).map(Date.parse),
+      stdout.trim().split('\n').slice(1).map(Date.parse),
       [1773285127140, 1773285127140],
     );
   });
@@ -195,43 +192,47 @@ describe('decoding files on the command line', () => {
       Array<string>(30).fill(name),
     );
     const events = names.map((logStreamName) => ({ logStreamName, message: event }));
-    const { output } = await decoded(
+    const { stdout } = await decoded(
       { 'a.json': JSON.stringify({ events }) },
       '--format',
       'ndjson',
     );
     assert.deepEqual(
-      printed(output).map(({ stream }) => stream),
+      printed(stdout).map(({ stream }) => stream),
       names,
     );
   });
 
   it("takes the HSM's name from the file's own name, then from its folder, and else from --stream", async () => {
     const named = await decoded({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
-    assert.match(named.output, / hsm-bbbbbbbbbbb /);
+    assert.match(named.stdout, / hsm-bbbbbbbbbbb /);
     const inFolder = await decoded({ '/logs/hsm-aaaaaaaaaaa/audit.log': event });
-    assert.match(inFolder.output, / hsm-aaaaaaaaaaa /);
+    assert.match(inFolder.stdout, / hsm-aaaaaaaaaaa /);
     const files = { 'audit.log': event, 'hsm-bbbbbbbbbbb.log': event };
-    const { output } = await decoded(files, '--stream', 'mine', '--format', 'ndjson');
+    const { stdout } = await decoded(files, '--stream', 'mine', '--format', 'ndjson');
     assert.deepEqual(
-      printed(output).map(({ stream }) => stream),
+      printed(stdout).map(({ stream }) => stream),
       ['hsm-bbbbbbbbbbb', 'mine'],
     );
   });
 
   it('names an event’s HSM only if it has a prefix, since files may have been joined', async () => {
     const tailed = `2026-03-12T03:12:08.000000+00:00 hsm-bbbbbbbbbbb ${event}`;
-    const { output } = await decoded({ 'a.log': event + tailed + event }, '--format', 'ndjson');
+    const { stdout } = await decoded({ 'a.log': event + tailed + event }, '--format', 'ndjson');
     assert.deepEqual(
-      printed(output).map(({ stream }) => stream),
+      printed(stdout).map(({ stream }) => stream),
       [undefined, 'hsm-bbbbbbbbbbb', undefined],
     );
   });
 
   it('reads UTF-8 and UTF-16, and skips the byte order mark', async () => {
-    const { output } = await decoded({ 'a.log': event });
+    const { stdout } = await decoded({ 'a.log': event });
     for (const bytes of [Buffer.from(`\ufeff${event}`), utf16(event, false), utf16(event, true)]) {
-      assert.deepEqual(await decoded({ 'a.log': bytes }), { code: 0, output, complaints: '' });
+      assert.deepEqual(await decoded({ 'a.log': bytes }), {
+        code: 0,
+        output: stdout,
+        complaints: '',
+      });
     }
   });
 
@@ -242,9 +243,9 @@ describe('decoding files on the command line', () => {
         const bytes = Buffer.from(`\ufeff# \u00e9\u4e16\u{1f511}\n${text}`);
         const log = AuditLog.of(bytes.toString().slice(1));
         const words = ['decode', '--format', 'ndjson', '-'];
-        const { output } = await runCommand(words, { '-': bytes }, { chunkBytes: chunk });
+        const { stdout } = await runCommand(words, { '-': bytes }, { chunkBytes: chunk });
         assert.deepEqual(
-          printed(output).map(({ source: { offset = 0, length = 0, line } }) => [
+          printed(stdout).map(({ source: { offset = 0, length = 0, line } }) => [
             bytes.subarray(offset, offset + length).toString(),
             line,
           ]),
@@ -260,9 +261,9 @@ describe('decoding files on the command line', () => {
 
   it('gives record numbers instead of byte offsets for UTF-16 input', async () => {
     const bytes = utf16(event + event, false);
-    const { output } = await decoded({ 'a.log': bytes }, '--format', 'ndjson');
+    const { stdout } = await decoded({ 'a.log': bytes }, '--format', 'ndjson');
     assert.deepEqual(
-      printed(output).map(({ source }) => source),
+      printed(stdout).map(({ source }) => source),
       [
         { file: 'a.log', record: 0 },
         { file: 'a.log', record: 1 },
@@ -273,19 +274,19 @@ describe('decoding files on the command line', () => {
   it('shows text that is not an event in the table, and on standard error for other formats', async () => {
     const files = { 'a.log': `rubbish\u001b[2J\n${at(1, 1)}more\n\n${at(2, 2)}` };
     const table = await decoded(files);
-    assert.match(table.output, /\n! line 1 is not an audit event: rubbish\\u001b\[2J\n2026/);
-    assert.match(table.output, /\n! line 6 is not an audit event: more\n2026/);
-    assert.equal(table.complaints, '');
-    const { output, complaints, code } = await decoded(files, '--format', 'ndjson');
-    assert.equal(printed(output).length, 2);
-    assert.match(complaints, /^cloudhsm-logs: a\.log: text in 2 places .* first on line 1/);
+    assert.match(table.stdout, /\n! line 1 is not an audit event: rubbish\\u001b\[2J\n2026/);
+    assert.match(table.stdout, /\n! line 6 is not an audit event: more\n2026/);
+    assert.equal(table.stderr, '');
+    const { stdout, stderr, code } = await decoded(files, '--format', 'ndjson');
+    assert.equal(printed(stdout).length, 2);
+    assert.match(stderr, /^cloudhsm-logs: a\.log: text in 2 places .* first on line 1/);
     assert.equal(code, 0);
   });
 
   it('shows stray text within an event after its meaning', async () => {
-    const { complaints, output } = await decoded({ 'a.log': `${event}hello\n\n${event}` });
-    assert.match(output, /User login; also there: hello /);
-    assert.equal(complaints, '');
+    const { stderr, stdout } = await decoded({ 'a.log': `${event}hello\n\n${event}` });
+    assert.match(stdout, /User login; also there: hello /);
+    assert.equal(stderr, '');
   });
 
   it('exits with 1 and prints nothing if a file has no audit events @slow', async () => {
@@ -303,15 +304,15 @@ describe('decoding files on the command line', () => {
   });
 
   it('exits with 2 if a file cannot be read, and decodes the others', async () => {
-    const { code, output, complaints } = await decoded({
+    const { code, stdout, stderr } = await decoded({
       'gone.log': systemError('ENOENT'),
       'empty.log': '',
       'a.log': event,
     });
     assert.equal(code, 2);
-    assert.match(output, / 0x1d\n/);
-    assert.match(complaints, /gone\.log: there is no such file\./);
-    assert.match(complaints, /empty\.log: there are no audit events/);
+    assert.match(stdout, / 0x1d\n/);
+    assert.match(stderr, /gone\.log: there is no such file\./);
+    assert.match(stderr, /empty\.log: there are no audit events/);
   });
 
   for (const [errorCode, sentence] of [
@@ -322,8 +323,8 @@ describe('decoding files on the command line', () => {
     ['EIO', 'it could not be read (EIO). Copy it to a local disk and decode the copy.'],
   ] as const) {
     it(`explains ${errorCode} in plain words`, async () => {
-      const { complaints } = await decoded({ 'a.log': systemError(errorCode) });
-      assert.equal(complaints, `cloudhsm-logs: a.log: ${sentence}\n`);
+      const { stderr } = await decoded({ 'a.log': systemError(errorCode) });
+      assert.equal(stderr, `cloudhsm-logs: a.log: ${sentence}\n`);
     });
   }
 
@@ -335,14 +336,14 @@ describe('decoding files on the command line', () => {
         'there is no such file. To get a cluster’s logs from CloudWatch, run “cloudhsm-logs fetch cluster-abc”.',
       ],
     ] as const) {
-      const { complaints } = await decoded({ [name]: systemError('ENOENT') });
-      assert.equal(complaints, `cloudhsm-logs: ${name}: ${sentence}\n`);
+      const { stderr } = await decoded({ [name]: systemError('ENOENT') });
+      assert.equal(stderr, `cloudhsm-logs: ${name}: ${sentence}\n`);
     }
   });
 
   for (const format of ['table', 'ndjson', 'csv']) {
     it(`escapes control characters in file names and events as ${format}`, async () => {
-      const { output, complaints } = await decoded(
+      const { stdout, stderr } = await decoded(
         {
           'a\u001b[2J\n.log': systemError('ENOENT'),
           'b\u202e.log': `${event}Opcode : CN_\u001b[31m\u202e (0xff)\n\u009b2J\n`,
@@ -350,15 +351,15 @@ describe('decoding files on the command line', () => {
         '--format',
         format,
       );
-      const shown = (output + complaints).replaceAll('\r\n', '\n');
+      const shown = (stdout + stderr).replaceAll('\r\n', '\n');
       // oxlint-disable-next-line no-control-regex -- they are what it looks for
       assert.doesNotMatch(shown, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
-      assert.match(complaints, /^cloudhsm-logs: a\\u001b\[2J\\n\.log: [^\n]+\n$/);
+      assert.match(stderr, /^cloudhsm-logs: a\\u001b\[2J\\n\.log: [^\n]+\n$/);
     });
   }
 
   it('skips files without audit events in a folder, but fails for one that is named explicitly', async () => {
-    const { code, complaints } = await runCommand(['decode', 'logs', 'b.txt'], {
+    const { code, stderr } = await runCommand(['decode', 'logs', 'b.txt'], {
       'logs/hsm-aaaaaaaaaaa.log': event,
       'logs/notes.txt': 'hello',
       'logs/pic\u001b.png': 'PNG',
@@ -366,7 +367,7 @@ describe('decoding files on the command line', () => {
       'b.txt': 'hello',
     });
     assert.equal(code, 1);
-    assert.deepEqual(complaints.trimEnd().split('\n'), [
+    assert.deepEqual(stderr.trimEnd().split('\n'), [
       'cloudhsm-logs: b.txt: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.',
       'cloudhsm-logs: logs: skipped 3 files that are not audit logs: notes.txt, pic\\u001b.png, z.log.',
     ]);
@@ -374,9 +375,9 @@ describe('decoding files on the command line', () => {
 
   it('decodes all files of a folder', async () => {
     const files = { 'logs/b.log': at(1, 1), 'logs/a.log': at(2, 2) };
-    const { output } = await runCommand(['decode', '--format', 'ndjson', 'logs'], files);
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'logs'], files);
     assert.deepEqual(
-      printed(output).map(({ source }) => source.file),
+      printed(stdout).map(({ source }) => source.file),
       ['logs/b.log', 'logs/a.log'],
     );
   });

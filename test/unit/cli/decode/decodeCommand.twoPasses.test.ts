@@ -33,7 +33,7 @@ describe('decode in two passes', () => {
   it('indexes a file once, and prints it whole although it is rotated meanwhile @slow', async () => {
     const expected = await runCommand(['decode', file], {}, { openClient, openRaw });
     assert.deepEqual(opened, [file]);
-    assert.equal(expected.output.trimEnd().split('\n').length, 601);
+    assert.equal(expected.stdout.trimEnd().split('\n').length, 601);
     assert.deepEqual(
       await runCommand(['decode', file], {}, { openClient, openRaw, onWrite: rotate }),
       expected,
@@ -47,7 +47,7 @@ describe('decode in two passes', () => {
     it(`merges the other files if one is ${what} between the passes`, async () => {
       const other = path.join(folder.path, 'b.log');
       writeFileSync(other, text);
-      const { output, complaints, code } = await runCommand(
+      const { stdout, stderr, code } = await runCommand(
         ['decode', '--format', 'ndjson', file, other],
         {},
         {
@@ -58,8 +58,8 @@ describe('decode in two passes', () => {
           },
         },
       );
-      assert.match(complaints, /a\.log: the file was deleted or replaced/);
-      assert.deepEqual([code, output.trimEnd().split('\n').length], [2, 600]);
+      assert.match(stderr, /a\.log: the file was deleted or replaced/);
+      assert.deepEqual([code, stdout.trimEnd().split('\n').length], [2, 600]);
     });
   }
 });

@@ -62,12 +62,12 @@ describe('decode on a pipe that stalls', function () {
     await Promise.all(
       texts.map(async (text) => {
         const whole = await decode(text, undefined);
-        const { early, output } = await decode(text, text.length);
-        assert.deepEqual(rowsOf(early), rowsOf(whole.output));
-        assert.equal(output, early);
+        const { early, stdout } = await decode(text, text.length);
+        assert.deepEqual(rowsOf(early), rowsOf(whole.stdout));
+        assert.equal(stdout, early);
       }),
     );
-    assert.match((await decode(forms.raw, undefined)).output, /signer \(inferred\)/);
+    assert.match((await decode(forms.raw, undefined)).stdout, /signer \(inferred\)/);
   });
 
   it('applies --where and --limit to that event', async () => {
@@ -91,13 +91,13 @@ describe('decode on a pipe that stalls', function () {
     it(`repeats a row of ${form} text only if it stalls before the last line of a key pair`, async () => {
       const whole = await decode(text, undefined);
       const repeated: number[] = [];
-      for await (const { at, output, code, complaints } of decodeWithStalls(text, step)) {
-        const rows = rowsOf(output);
+      for await (const { at, stdout, code, stderr } of decodeWithStalls(text, step)) {
+        const rows = rowsOf(stdout);
         if (rows.length === 3) {
           assert.match(rows.splice(1, 1).join(), /\b262155\b/);
           repeated.push(at);
         }
-        assert.deepEqual([rows, code, complaints], [rowsOf(whole.output), 0, ''], `byte ${at}`);
+        assert.deepEqual([rows, code, stderr], [rowsOf(whole.stdout), 0, ''], `byte ${at}`);
       }
       assert.ok(repeated.length > 0);
       assert.ok(repeated.every((at) => at >= text.indexOf('Public Key') && at < text.length));

@@ -14,8 +14,8 @@ const failure = '163:HSM Error: RET_USER_LOGIN_FAILURE';
 const log = login(1, 'bob') + login(2, '鍵管理者', failure) + login(3, 'x'.repeat(200));
 
 async function lines(around: Partial<Io>, ...options: readonly string[]): Promise<string[]> {
-  const { output } = await runCommand(['decode', ...options, 'a'], { a: log }, around);
-  return output.trimEnd().split('\n');
+  const { stdout } = await runCommand(['decode', ...options, 'a'], { a: log }, around);
+  return stdout.trimEnd().split('\n');
 }
 
 describe('the table on a terminal', () => {
@@ -27,8 +27,8 @@ describe('the table on a terminal', () => {
       const shown = header.split(/ {2,}/);
       // A narrow table marks inferred names with ? and explains that in the header.
       const plain = shown.map((title) => title.replace(' (? inferred)', ''));
-      const { complaints } = await runCommand(['decode', 'a'], { a: log }, { width });
-      const [, hidden] = /Not shown: (.*?)\. /.exec(complaints) ?? [];
+      const { stderr } = await runCommand(['decode', 'a'], { a: log }, { width });
+      const [, hidden] = /Not shown: (.*?)\. /.exec(stderr) ?? [];
       assert.deepEqual([...plain, ...(hidden?.split(', ') ?? [])].sort(), titles.toSorted());
       if (width >= 80) assert.match(events[1] ?? '', / User login /);
       for (const line of [header, ...events]) assert.ok(textWidth(line) <= width, line);
@@ -48,20 +48,20 @@ describe('the table on a terminal', () => {
 
   it('keeps the whole key or user at 80 columns', async () => {
     const a = wrap('2305843009213696257') + login(2, 'security_officer_two', failure);
-    const { output } = await runCommand(['decode', 'a'], { a }, { width: 80 });
-    assert.match(output, / key 2305843009213696257\n.* user "security_officer_two"\n$/);
+    const { stdout } = await runCommand(['decode', 'a'], { a }, { width: 80 });
+    assert.match(stdout, / key 2305843009213696257\n.* user "security_officer_two"\n$/);
   });
 
   it('leaves out empty columns first', async () => {
-    const { complaints } = await runCommand(['decode', 'a'], { a: wrap('7') }, { width: 146 });
-    assert.match(complaints, /Not shown: By, HSM\. /);
+    const { stderr } = await runCommand(['decode', 'a'], { a: wrap('7') }, { width: 146 });
+    assert.match(stderr, /Not shown: By, HSM\. /);
   });
 
   it('fits the width in state and life too, and names the omitted columns @slow', async () => {
     const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
     const [state = '', life = ''] = await Promise.all(
       [['state'], ['life', '--user', 'payments_app', '--all']].map(
-        async (words) => (await runCommand([...words, 'a'], files, { width: 80 })).output,
+        async (words) => (await runCommand([...words, 'a'], files, { width: 80 })).stdout,
       ),
     );
     for (const line of (state + life).split('\n')) assert.ok(line.length <= 80, line);
@@ -69,13 +69,13 @@ describe('the table on a terminal', () => {
       life,
       /03:12:02Z +CN_LOGIN +false +payments_app +recorded\n +Not shown: .*Sequence\./,
     );
-    assert.doesNotMatch((await runCommand(['state', 'a'], files)).output, /Not shown/);
+    assert.doesNotMatch((await runCommand(['state', 'a'], files)).stdout, /Not shown/);
   });
 
   it('shows the name of an unknown command in place of its meaning', async () => {
     const a = log.replace('CN_LOGIN (0xd)', 'CN_NEW_THING (0x777)');
     assert.match(
-      (await runCommand(['decode', 'a'], { a }, { width: 80 })).output,
+      (await runCommand(['decode', 'a'], { a }, { width: 80 })).stdout,
       / CN_NEW_THING /,
     );
   });

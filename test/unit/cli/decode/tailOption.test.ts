@@ -26,7 +26,7 @@ describe('--tail', () => {
         const all = await runOnDisk(['decode', '--sample', ...words]);
         for (const count of [1, 700, 1e6]) {
           const last = await runOnDisk(['decode', '--sample', ...words, '-n', String(count)]);
-          assert.deepEqual(linesOf(last.output), lastRows(all.output, count));
+          assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, count));
           assert.equal(last.code, all.code);
         }
       }).timeout(60_000);
@@ -36,9 +36,9 @@ describe('--tail', () => {
       const events = [1, 2, 3].map((sequence) => loginText({ sequence }));
       const files = { '-': `${events.join('\n')}\n\n--- not an event ---\n` };
       const words = ['decode', '-', '--columns', 'sequence', '-n', '2'];
-      const { output, complaints } = await runCommand(words, files, { chunkBytes: 100 });
-      assert.deepEqual(linesOf(output).slice(1), ['0x2', '0x3']);
-      assert.match(complaints, /not an event/);
+      const { stdout, stderr } = await runCommand(words, files, { chunkBytes: 100 });
+      assert.deepEqual(linesOf(stdout).slice(1), ['0x2', '0x3']);
+      assert.match(stderr, /not an event/);
     });
 
     it('prints the last lines of a client log', async () => {
@@ -47,8 +47,8 @@ describe('--tail', () => {
       const files = { 'a.log': [1, 2, 3].map(line).join('') };
       const all = await runCommand(['decode', 'a.log'], files);
       const last = await runCommand(['decode', 'a.log', '-n', '1'], files);
-      assert.deepEqual(linesOf(last.output), lastRows(all.output, 1));
-      assert.match(last.output, /failure 3/);
+      assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, 1));
+      assert.match(last.stdout, /failure 3/);
     });
 
     it('is rejected together with --limit or with a count of 0, except in tail', () => {
@@ -103,8 +103,8 @@ describe('--tail', () => {
       it(`prints the last ${count} rows of “${words.slice(0, 5).join(' ')}”`, async () => {
         const all = await run([...words, '--since', '30d']);
         const last = await run([...words, '--tail', String(count)]);
-        assert.deepEqual(linesOf(last.output), lastRows(all.output, count));
-        assert.equal(last.code, 0, last.complaints);
+        assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, count));
+        assert.equal(last.code, 0, last.stderr);
       });
     }
 
@@ -120,14 +120,14 @@ describe('--tail', () => {
       for (let at = 0; at < 12; at++) seed(`hsm-short${at}`, 2, endMs - (at % 3) * 60_000);
       const all = await run(['fetch']);
       const last = await run(['fetch', '-n', '25']);
-      assert.deepEqual(last.output.split('Time: ').slice(1), all.output.split('Time: ').slice(-25));
+      assert.deepEqual(last.stdout.split('Time: ').slice(1), all.stdout.split('Time: ').slice(-25));
     });
 
     it('does not count entries that the format leaves out', async () => {
       endpoint.store.seed(group, 'hsm-a', [{ timestamp: endMs + 1, message: 'hello' }]);
-      const { output, complaints } = await run(['fetch', ...ndjson, '-n', '2']);
-      assert.equal(linesOf(output).length, 2);
-      assert.match(complaints, /1 entry is not an audit event/);
+      const { stdout, stderr } = await run(['fetch', ...ndjson, '-n', '2']);
+      assert.equal(linesOf(stdout).length, 2);
+      assert.match(stderr, /1 entry is not an audit event/);
     });
 
     it('starts tail with that many audit events, not counting other entries', async () => {
@@ -136,13 +136,13 @@ describe('--tail', () => {
         'hsm-a',
         [1, 2].map((ms) => ({ timestamp: endMs + ms, message: 'hello' })),
       );
-      const { output } = await run(['tail', ...ndjson, '-n', '2', '--until', '1m']);
-      assert.equal(linesOf(output).length, 2);
+      const { stdout } = await run(['tail', ...ndjson, '-n', '2', '--until', '1m']);
+      assert.equal(linesOf(stdout).length, 2);
     });
 
     it('exits with 0 if the log has events but none matches', async () => {
-      const { code, output } = await run(['decode', ...ndjson, '--where', 'key:7', '-n', '1']);
-      assert.deepEqual([code, output], [0, '']);
+      const { code, stdout } = await run(['decode', ...ndjson, '--where', 'key:7', '-n', '1']);
+      assert.deepEqual([code, stdout], [0, '']);
     });
 
     for (const [command, code] of [
@@ -152,8 +152,8 @@ describe('--tail', () => {
       it(`makes ${command} exit with 1 if a stream cannot be read`, async () => {
         const streams = ['--stream', 'hsm-a', '--stream', 'hsm-gone'];
         const outcome = await run([command, ...ndjson, ...streams, '-n', '2']);
-        assert.deepEqual([outcome.code, linesOf(outcome.output).length], [code, 2]);
-        assert.match(outcome.complaints, /hsm-gone was not fully read/);
+        assert.deepEqual([outcome.code, linesOf(outcome.stdout).length], [code, 2]);
+        assert.match(outcome.stderr, /hsm-gone was not fully read/);
       });
     }
 
@@ -166,7 +166,7 @@ describe('--tail', () => {
       add(1000, nowMs);
       const words = ['tail', group, '--failed', '--stream', 'hsm-a', '--columns', 'sequence'];
       const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
-      const { output } = await runCommand(
+      const { stdout } = await runCommand(
         [...words, ...connection, '-n', '2', '--limit', '3'],
         {},
         {
@@ -175,20 +175,20 @@ describe('--tail', () => {
           },
         },
       );
-      assert.deepEqual(linesOf(output).slice(1), ['0x327', '0x3e8', '0x3e9']);
+      assert.deepEqual(linesOf(stdout).slice(1), ['0x327', '0x3e8', '0x3e9']);
     });
 
     it('is suggested, with the time of the last event, when tail has nothing to show', async () => {
-      const { complaints } = await run(['tail', '--until', '1m']);
+      const { stderr } = await run(['tail', '--until', '1m']);
       const time = new Date(endMs).toISOString().slice(0, 19);
-      assert.match(complaints, new RegExp(`The last event was at ${time}Z\\. .*--tail 10`));
+      assert.match(stderr, new RegExp(`The last event was at ${time}Z\\. .*--tail 10`));
     });
 
     it('warns once if raw events of several HSMs go into a file', async () => {
       const warnings = async (isFile: boolean, ...words: string[]) => {
         const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
         const outcome = await runCommand(['fetch', group, ...connection, ...words], {}, { isFile });
-        return outcome.complaints.split('Add --format ndjson').length - 1;
+        return outcome.stderr.split('Add --format ndjson').length - 1;
       };
       assert.equal(await warnings(true), 1);
       assert.equal(await warnings(false), 0);

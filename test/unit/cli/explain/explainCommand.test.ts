@@ -10,24 +10,24 @@ const explain = (words: readonly string[], input: Content = '') =>
 
 describe('the explain command', () => {
   it('shows every meaning of an ambiguous code, and says how to tell them apart', async () => {
-    const { code, output } = await explain(['0xB3']);
+    const { code, stdout } = await explain(['0xB3']);
     assert.equal(code, 0);
-    assert.match(output, /^PKCS #11 code 0xb3: CKR_SESSION_HANDLE_INVALID\n {2}There is no open/);
-    assert.match(output, /^HSM code 179 \(0xb3\): This operation violates.*\n {2}The policy/m);
-    assert.match(output, /“returning”.*“Internal error code”/);
+    assert.match(stdout, /^PKCS #11 code 0xb3: CKR_SESSION_HANDLE_INVALID\n {2}There is no open/);
+    assert.match(stdout, /^HSM code 179 \(0xb3\): This operation violates.*\n {2}The policy/m);
+    assert.match(stdout, /“returning”.*“Internal error code”/);
   });
 
   it('accepts the user guide’s alternative spelling of an opcode', async () => {
-    const { code, output } = await explain(['cn_session_close']);
+    const { code, stdout } = await explain(['cn_session_close']);
     assert.equal(code, 0);
-    assert.match(output, /It is read as CN_CLOSE_SESSION\.\s+Closes one session/);
+    assert.match(stdout, /It is read as CN_CLOSE_SESSION\.\s+Closes one session/);
   });
 
   it('explains a rule by its id', async () => {
-    const { code, output } = await explain(['few-hsms']);
+    const { code, stdout } = await explain(['few-hsms']);
     assert.equal(code, 0);
     assert.match(
-      output,
+      stdout,
       /^Rule few-hsms\n {2}The cluster had fewer HSMs[^]*Usual level: +high[^]*DeleteHsm/,
     );
     assert.equal((await explain(['no-such-rule'])).code, 1);
@@ -35,10 +35,10 @@ describe('the explain command', () => {
 
   it('accepts decimal numbers, names and opcodes, several at a time', async () => {
     const words = ['187', 'ckr_pin_incorrect', 'RET_USER_LOGIN_FAILURE', 'CN_LOGIN', 'wrap_key'];
-    const { code, output } = await explain(words);
+    const { code, stdout } = await explain(words);
     assert.equal(code, 0);
     assert.deepEqual(
-      output.split('\n').filter((line) => /^\S/.test(line)),
+      stdout.split('\n').filter((line) => /^\S/.test(line)),
       [
         'HSM code 187 (0xbb): This operation is already in progress',
         'PKCS #11 code 0xa0: CKR_PIN_INCORRECT',
@@ -50,10 +50,10 @@ describe('the explain command', () => {
   });
 
   it('explains the known codes if one is unknown, and exits with 1', async () => {
-    const { code, output, complaints } = await explain(['0x777', '0x6']);
+    const { code, stdout, stderr } = await explain(['0x777', '0x6']);
     assert.equal(code, 1);
-    assert.match(output, /^PKCS #11 code 0x6: CKR_FUNCTION_FAILED\n/);
-    assert.match(complaints, /"0x777" is not a known code/);
+    assert.match(stdout, /^PKCS #11 code 0x6: CKR_FUNCTION_FAILED\n/);
+    assert.match(stderr, /"0x777" is not a known code/);
   });
 
   for (const [phrase, code] of Object.entries({
@@ -69,15 +69,15 @@ describe('the explain command', () => {
       for (const words of [[phrase], phrase.split(' ')]) {
         const result = await explain(words);
         assert.equal(result.code, expected.code);
-        assert.ok(expected.output.includes(result.output));
-        assert.equal(result.complaints, expected.complaints);
+        assert.ok(expected.stdout.includes(result.stdout));
+        assert.equal(result.stderr, expected.stderr);
       }
     });
   }
 
   it('shows only the HSM or the PKCS #11 meaning if the phrase says which', async () => {
     const titles = async (phrase: string) =>
-      (await explain([phrase])).output.match(/^\S.*? code \w+/gm);
+      (await explain([phrase])).stdout.match(/^\S.*? code \w+/gm);
     assert.deepEqual(await titles('HSM Error: 0xb3'), ['HSM code 179']);
     assert.deepEqual(await titles('Response : 179'), ['HSM code 179']);
     assert.deepEqual(await titles('PKCS #11 error 0xb3'), ['PKCS #11 code 0xb3']);
@@ -92,52 +92,52 @@ describe('the explain command', () => {
   it('reads standard input in UTF-16 and in gzip', async () => {
     const line = `${clientRecord()}\n`;
     const expected = await explain(['-'], line);
-    assert.match(expected.output, /CKR_FUNCTION_FAILED/);
+    assert.match(expected.stdout, /CKR_FUNCTION_FAILED/);
     assert.deepEqual(await explain(['-'], Buffer.from(`\ufeff${line}`, 'utf16le')), expected);
     assert.deepEqual(await explain(['-'], gzipSync(line)), expected);
   });
 
   it('recognises a cluster error as the tools print it', async () => {
-    const { output } = await explain(['HSM CLUSTER ERROR: Server in cluster is unavailable']);
-    assert.match(output, /^HSM code .*Server in cluster is unavailable/);
+    const { stdout } = await explain(['HSM CLUSTER ERROR: Server in cluster is unavailable']);
+    assert.match(stdout, /^HSM code .*Server in cluster is unavailable/);
   });
 
   it('finds a response without its number in standard input', async () => {
-    const { output } = await explain(['-'], 'failed: HSM Error: Key Access is denied\r\n');
-    assert.match(output, /^ {2}HSM code 198 /m);
+    const { stdout } = await explain(['-'], 'failed: HSM Error: Key Access is denied\r\n');
+    assert.match(stdout, /^ {2}HSM code 198 /m);
   });
 
   it('says that a message code is undocumented, and marks its meaning as a guess', async () => {
-    const { code, output } = await explain(['BP000']);
+    const { code, stdout } = await explain(['BP000']);
     assert.equal(code, 0);
-    assert.match(output, /^Message code BP000\n.*AWS does not document.*\n {2}BP000: perhaps/);
+    assert.match(stdout, /^Message code BP000\n.*AWS does not document.*\n {2}BP000: perhaps/);
     assert.equal((await explain(['ZZ000'])).code, 1);
   });
 
   it('suggests standard input if its argument is a file', async () => {
-    const { code, complaints } = await runCommand(
+    const { code, stderr } = await runCommand(
       ['explain', 'a.log'],
       {},
       { identify: (id) => ({ id, isPipe: false }) },
     );
     assert.equal(code, 1);
-    assert.match(complaints, /is a file\. .*explain - < FILE/);
+    assert.match(stderr, /is a file\. .*explain - < FILE/);
   });
 
   it('treats pasted text that begins with dashes as text, not as an option', async () => {
-    const { code, output } = await explain([
+    const { code, stdout } = await explain([
       '--- FAIL: TestSign: pkcs11: 0xB3: CKR_SESSION_HANDLE_INVALID',
     ]);
     assert.equal(code, 0);
-    assert.match(output, /CKR_SESSION_HANDLE_INVALID/);
+    assert.match(stdout, /CKR_SESSION_HANDLE_INVALID/);
   });
 
   it('accepts a pasted line as one argument or as many', async () => {
     const line = clientRecord({ message: 'Key 7 does not meet the availability requirements - x' });
-    const { code, output } = await explain([line]);
+    const { code, stdout } = await explain([line]);
     assert.equal(code, 0);
-    assert.match(output, /^Key 7 does not meet.*\n {2}The client SDK refuses the key.*\n/);
-    assert.deepEqual(await explain(line.split(' ')), { code, output, complaints: '' });
+    assert.match(stdout, /^Key 7 does not meet.*\n {2}The client SDK refuses the key.*\n/);
+    assert.deepEqual(await explain(line.split(' ')), { code, output: stdout, complaints: '' });
   });
 
   it('explains what failed in a log from standard input, each failure once', async () => {
@@ -147,10 +147,10 @@ describe('the explain command', () => {
       ...Array.from({ length: 9 }, () => connecting('10.0.1.10')),
       'a line of the application',
     ];
-    const { code, output } = await explain(['-'], lines.join('\r\n'));
+    const { code, stdout } = await explain(['-'], lines.join('\r\n'));
     assert.equal(code, 0);
     assert.deepEqual(
-      output.split('\n').filter((line) => /^\S/.test(line)),
+      stdout.split('\n').filter((line) => /^\S/.test(line)),
       [
         'C_OpenSession: ReadOnly cannot be created by Hsm1 provider',
         '10.0.1.10: connecting since 03:12, 9 attempts',
@@ -164,9 +164,9 @@ describe('the explain command', () => {
       'cannot sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID',
       auditLog(auditText({})),
     ];
-    const { code, output } = await explain(['-'], lines.join('\n'));
+    const { code, stdout } = await explain(['-'], lines.join('\n'));
     assert.equal(code, 0);
-    assert.match(output, /^cannot sign: .*\n {2}PKCS #11 code 0x82[^]*^Opcode CN_LOGIN/m);
+    assert.match(stdout, /^cannot sign: .*\n {2}PKCS #11 code 0x82[^]*^Opcode CN_LOGIN/m);
   });
 
   for (const text of [
@@ -176,56 +176,56 @@ describe('the explain command', () => {
     'Something new: pkcs11: 0x80000123: ',
   ]) {
     it(`lists a failure that it cannot explain, and exits with 1: ${JSON.stringify(text)}`, async () => {
-      const { code, output, complaints } = await explain([text]);
+      const { code, stdout, stderr } = await explain([text]);
       assert.equal(code, 1);
-      assert.match(output, /Something new/);
-      assert.match(complaints, /no explanation is known/);
+      assert.match(stdout, /Something new/);
+      assert.match(stderr, /no explanation is known/);
     });
   }
 
   it('explains an unknown error by the code that its call returned', async () => {
     const lines = ['Something new', 'C_Login failed, returning 0x00000007'];
     const text = lines.map((message) => clientRecord({ message })).join('\n');
-    const { code, output } = await explain([text]);
+    const { code, stdout } = await explain([text]);
     assert.equal(code, 0);
-    assert.match(output, /^C_Login: Something new\n[^]*a colon and the password/);
+    assert.match(stdout, /^C_Login: Something new\n[^]*a colon and the password/);
   });
 
   it('lists the causes of a bare code, each with the call that returns it', async () => {
-    const { output } = await explain(['CKR_ARGUMENTS_BAD']);
-    assert.match(output, /^ {2}From C_Login: .*colon.*\n {2}From C_OpenSession: .*callback/m);
+    const { stdout } = await explain(['CKR_ARGUMENTS_BAD']);
+    assert.match(stdout, /^ {2}From C_Login: .*colon.*\n {2}From C_OpenSession: .*callback/m);
   });
 
   it('explains a bare KMS connection error code', async () => {
-    assert.match((await explain(['USER_LOCKED_OUT'])).output, /locked kmsuser/);
+    assert.match((await explain(['USER_LOCKED_OUT'])).stdout, /locked kmsuser/);
   });
 
   it('says that its input is cut off', async () => {
     const cut = gzipSync(`${clientRecord()}\n`.repeat(500)).subarray(0, -20);
-    const { code, complaints } = await explain(['-'], cut);
+    const { code, stderr } = await explain(['-'], cut);
     assert.equal(code, 2);
-    assert.match(complaints, /cut off/);
+    assert.match(stderr, /cut off/);
   });
 
   it('explains an event of the audit log', async () => {
     const event = auditText({
       response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
     });
-    const { output } = await explain([auditLog(event)]);
-    assert.match(output, /^Opcode CN_LOGIN/m);
-    assert.match(output, /^Response : 163.*\n {2}HSM code 163/m);
+    const { stdout } = await explain([auditLog(event)]);
+    assert.match(stdout, /^Opcode CN_LOGIN/m);
+    assert.match(stdout, /^Response : 163.*\n {2}HSM code 163/m);
   });
 
   it('reports text that contains nothing known, or cannot be read', async () => {
     const unknown = await explain(['hello', 'world']);
-    assert.deepEqual([unknown.code, unknown.output], [1, '']);
+    assert.deepEqual([unknown.code, unknown.stdout], [1, '']);
     assert.match(
-      unknown.complaints,
+      unknown.stderr,
       /this text has no error, code or known message\. If the client SDK ran/,
     );
     const broken = await explain(['-'], systemError('EIO'));
     assert.equal(broken.code, 2);
-    assert.match(broken.complaints, /could not be read \(EIO\)/);
+    assert.match(broken.stderr, /could not be read \(EIO\)/);
   });
 
   it('lets no control character and no password reach the terminal', async () => {
@@ -233,8 +233,8 @@ describe('the explain command', () => {
     const lines = hostileTexts.map(({ text }) =>
       clientRecord({ message: `${text.replaceAll('\n', ' ')} ${secret}` }),
     );
-    const { output } = await explain(['-'], lines.join('\n'));
-    assert.match(output, /evil00/);
-    assert.doesNotMatch(output, /[^\n\P{Cc}]|\p{Cf}|hunter2/u);
+    const { stdout } = await explain(['-'], lines.join('\n'));
+    assert.match(stdout, /evil00/);
+    assert.doesNotMatch(stdout, /[^\n\P{Cc}]|\p{Cf}|hunter2/u);
   });
 });

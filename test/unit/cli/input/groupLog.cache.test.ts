@@ -73,7 +73,7 @@ describe('--cache @slow', () => {
     await cached();
     for (const words of [state, ['life', '--user', user], ['audit', '--format', 'csv']]) {
       const expected = await plain(words);
-      assert.ok(expected.output.length > 100);
+      assert.ok(expected.stdout.length > 100);
       const before = endpoint.requests.length;
       assert.deepEqual(await cached(words), expected);
       const reads = endpoint.requests.slice(before).filter((r) => r.operation === 'GetLogEvents');
@@ -115,9 +115,9 @@ describe('--cache @slow', () => {
     arrive(busiest.events);
     await cached();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
-    const { code, complaints } = await cached();
+    const { code, stderr } = await cached();
     assert.equal(code, 2);
-    assert.match(complaints, /logs:GetLogEvents/);
+    assert.match(stderr, /logs:GetLogEvents/);
   });
 
   it('reads a deleted stream together with a recreated one of the same name @slow', async () => {
@@ -129,7 +129,7 @@ describe('--cache @slow', () => {
     endpoint.store.deleteStream(group, busiest.name);
     endpoint.store.createStream(endpoint.store.group(group), busiest.name, Date.now());
     arrive(busiest.events.slice(-50));
-    assert.equal((await cached()).output, whole.output);
+    assert.equal((await cached()).stdout, whole.stdout);
   });
 
   for (const [what, extraDays, isReported] of [
@@ -148,8 +148,8 @@ describe('--cache @slow', () => {
         outcomes.push(await cached(audit));
       }
       outcomes.push(await runOnDisk([...audit, folder.path]));
-      for (const { output } of outcomes)
-        assert.equal(output.includes('the log stream was deleted'), isReported);
+      for (const { stdout } of outcomes)
+        assert.equal(stdout.includes('the log stream was deleted'), isReported);
     });
   }
 
@@ -163,7 +163,7 @@ describe('--cache @slow', () => {
     assert.equal((await cached()).code, 2);
     mend();
     endpoint.store.deleteStream(group, busiest.name);
-    assert.match((await cached()).complaints, new RegExp(`${busiest.name} was deleted`));
+    assert.match((await cached()).stderr, new RegExp(`${busiest.name} was deleted`));
   });
 
   it('reports a recreated stream as deleted, not as created late', async () => {
@@ -172,17 +172,17 @@ describe('--cache @slow', () => {
     endpoint.store.deleteStream(group, busiest.name);
     endpoint.store.createStream(endpoint.store.group(group), busiest.name, Date.now());
     arrive(busiest.events.slice(-50));
-    const { output } = await cached(['audit']);
-    assert.match(output, /the log stream was deleted/);
-    assert.doesNotMatch(output, new RegExp(`${busiest.name} was created`));
+    const { stdout } = await cached(['audit']);
+    assert.match(stdout, /the log stream was deleted/);
+    assert.doesNotMatch(stdout, new RegExp(`${busiest.name} was created`));
   });
 
   it('suggests reading the cache directly if the log group is gone', async () => {
     await cached();
     const gone = ['state', ...asked().with(0, `${group}x`), '--cache', folder.path];
-    const { code, complaints } = await runOnDisk(gone);
+    const { code, stderr } = await runOnDisk(gone);
     assert.equal(code, 2);
-    assert.match(complaints, /To read the cached events without AWS, pass .* instead/);
+    assert.match(stderr, /To read the cached events without AWS, pass .* instead/);
   });
 
   it('keeps log groups of the same name in two accounts apart @slow', async () => {
@@ -231,9 +231,9 @@ describe('--cache @slow', () => {
     ];
     for (const [at, damage] of damages.entries()) {
       damage();
-      const { code, output, complaints } = await cached();
-      assert.deepEqual([code, output], [expected.code, expected.output], String(damage));
-      if (at < 2) assert.match(complaints, /Part of the cache is damaged, so it is fetched again/);
+      const { code, stdout, stderr } = await cached();
+      assert.deepEqual([code, stdout], [expected.code, expected.stdout], String(damage));
+      if (at < 2) assert.match(stderr, /Part of the cache is damaged, so it is fetched again/);
     }
   });
 
@@ -243,9 +243,9 @@ describe('--cache @slow', () => {
     fs.writeFileSync(own, 'mine');
     fs.utimesSync(own, 0, 0);
     assert.equal((await cached()).code, 0);
-    const { code, complaints } = await plain([...state, '--cache', own]);
+    const { code, stderr } = await plain([...state, '--cache', own]);
     assert.equal(code, 2);
-    assert.match(complaints, /The cache in .*old\.text cannot be used \(\w+\)/);
+    assert.match(stderr, /The cache in .*old\.text cannot be used \(\w+\)/);
     assert.equal(fs.readFileSync(own, 'utf8'), 'mine');
   });
 

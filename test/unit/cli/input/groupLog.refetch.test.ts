@@ -70,15 +70,15 @@ describe('--refetch @slow', () => {
     awsFiles.setEnvironment({ AWS_ENDPOINT_URL: endpoint.url });
     await fill();
     for (const hsm of hsms) arrive(hsm, event(count));
-    const { asked, code, output } = await quick();
+    const { asked, code, stdout } = await quick();
     const promised = /a run makes (\d+)\srequests/.exec(readFileSync('docs/nightly.md', 'utf8'));
     assert.equal(asked.length, Number(promised?.[1]), asked.join());
     assert.ok(!asked.includes('LookupEvents'));
     assert.equal(code, 0);
-    assert.match(output, /log-deleted.*: CloudTrail was not asked/);
+    assert.match(stdout, /log-deleted.*: CloudTrail was not asked/);
     const full = await audit();
     assert.ok(full.asked.length > 28, String(full.asked.length));
-    assert.equal(output, full.output);
+    assert.equal(stdout, full.stdout);
   });
 
   it('stays within 20 requests with an expired beginning and 25 deleted HSMs', async () => {
@@ -90,22 +90,22 @@ describe('--refetch @slow', () => {
     assert.equal(code, 0);
     assert.ok(asked.length <= 20, asked.join());
     arrive('hsm-deleted0', event(900, 'CN_ZEROIZE', 1));
-    assert.match((await quick()).output, /initialised-again\b[^:\n]*\]/);
+    assert.match((await quick()).stdout, /initialised-again\b[^:\n]*\]/);
   });
 
   it('still fetches a gap that is days old', async () => {
-    assert.match((await fill(numbers.filter((at) => at !== 700))).output, /events-missing/);
+    assert.match((await fill(numbers.filter((at) => at !== 700))).stdout, /events-missing/);
     for (const hsm of hsms) arrive(hsm, event(700));
-    const { output, asked } = await quick();
-    assert.doesNotMatch(output, /events-missing/);
+    const { stdout, asked } = await quick();
+    assert.doesNotMatch(stdout, /events-missing/);
     assert.ok(asked.length <= 20, asked.join());
   });
 
   it('finds an older late event that fills no gap only if the duration reaches back to it', async () => {
     await fill();
     arrive(hsms[0], event(count - 600, 'CN_ZEROIZE', 5000));
-    assert.doesNotMatch((await quick()).output, /initialised-again/);
-    assert.match((await audit('--refetch', '3d')).output, /initialised-again/);
+    assert.doesNotMatch((await quick()).stdout, /initialised-again/);
+    assert.match((await audit('--refetch', '3d')).stdout, /initialised-again/);
   });
 
   it('refuses a value that is not a duration', () => {

@@ -79,10 +79,10 @@ describe('the record of a cluster in CloudWatch', () => {
         await run([...words, ...Object.keys(files)], files),
         await run([...words, cluster]),
       ];
-      assert.match(ofFiles.output, part);
+      assert.match(ofFiles.stdout, part);
       assert.deepEqual(
-        [ofGroup.code, part.exec(ofGroup.output)?.[0]],
-        [ofFiles.code, part.exec(ofFiles.output)?.[0]],
+        [ofGroup.code, part.exec(ofGroup.stdout)?.[0]],
+        [ofFiles.code, part.exec(ofFiles.stdout)?.[0]],
       );
     }
   });
@@ -95,8 +95,8 @@ describe('the record of a cluster in CloudWatch', () => {
 
   it('can be limited to one HSM', async () => {
     const [{ name } = { name: '' }] = hsms;
-    const { output } = await run(['state', '--format', 'json', '--stream', name, cluster]);
-    const found = JSON.parse(output) as { readonly hsms: readonly { readonly name: string }[] };
+    const { stdout } = await run(['state', '--format', 'json', '--stream', name, cluster]);
+    const found = JSON.parse(stdout) as { readonly hsms: readonly { readonly name: string }[] };
     assert.deepEqual(
       found.hsms.map((hsm) => hsm.name),
       [name],
@@ -105,15 +105,15 @@ describe('the record of a cluster in CloudWatch', () => {
 
   it('is read from a file if one has the cluster’s name', async () => {
     const [text = ''] = Object.values(files);
-    const { code, complaints } = await run(['state', cluster], { [cluster]: text });
+    const { code, stderr } = await run(['state', cluster], { [cluster]: text });
     assert.equal(code, 0);
-    assert.match(complaints, /not CloudWatch/);
-    assert.match((await run(['state', 'hsm-a'])).complaints, /there is no such file/);
+    assert.match(stderr, /not CloudWatch/);
+    assert.match((await run(['state', 'hsm-a'])).stderr, /there is no such file/);
   });
 
   it('exits with 2 and names a cluster that cannot be read', async () => {
-    const { code, complaints } = await run(['state', 'cluster-none']);
+    const { code, stderr } = await run(['state', 'cluster-none']);
     assert.equal(code, 2);
-    assert.match(complaints, /^cloudhsm-logs: cluster-none: /);
+    assert.match(stderr, /^cloudhsm-logs: cluster-none: /);
   });
 });

@@ -56,9 +56,9 @@ describe('a key or user list among the inputs', () => {
   });
 
   it('adds labels, facts, and older keys and users to the state', async () => {
-    const { output, complaints, code } = await runOnDisk(['state', folder, '--format', 'json']);
-    assert.deepEqual([code, schemaFaults('state', output, 2)], [0, []]);
-    const state = stateIn(output);
+    const { stdout, stderr, code } = await runOnDisk(['state', folder, '--format', 'json']);
+    assert.deepEqual([code, schemaFaults('state', stdout, 2)], [0, []]);
+    const state = stateIn(stdout);
     assert.deepEqual(
       state.keys.map((key) => [key.handle, key.label, key.kind, key.madeBy, key.sharedWith]),
       [
@@ -74,14 +74,14 @@ describe('a key or user list among the inputs', () => {
       ],
     );
     assert.match(
-      complaints,
+      stderr,
       /keys.json: this list matches 1 of 1 [^]*keys.json: the time .* is assumed/,
     );
   });
 
   it('keeps the existing CSV columns in their positions', async () => {
     const csv = async (input: string) =>
-      (await runOnDisk(['state', input, '--format', 'csv'])).output;
+      (await runOnDisk(['state', input, '--format', 'csv'])).stdout;
     const [head = ''] = (await csv(log)).split('\r\n');
     assert.ok((await csv(folder)).startsWith(`${head},mfa,locked,label,`));
   });
@@ -89,7 +89,7 @@ describe('a key or user list among the inputs', () => {
   it('takes its time from --listed-at unless its file name has a date', async () => {
     const words = ['state', folder, '--format', 'json', '--listed-at', '2026-03-05'];
     assert.deepEqual(
-      stateIn((await runOnDisk(words)).output).listings.map(({ at, timeFrom }) => [at, timeFrom]),
+      stateIn((await runOnDisk(words)).stdout).listings.map(({ at, timeFrom }) => [at, timeFrom]),
       [
         ['2026-03-05T23:59:59.999999Z', 'given'],
         ['2026-03-02T23:59:59.999999Z', 'name'],
@@ -98,12 +98,12 @@ describe('a key or user list among the inputs', () => {
   });
 
   it('is read from a pipe', async () => {
-    const { output, code } = await runCommand(['state', 'a.log', '-'], {
+    const { stdout, code } = await runCommand(['state', 'a.log', '-'], {
       'a.log': events,
       '-': keys,
     });
     assert.equal(code, 0);
-    assert.match(output, /7 +=root +AES-256 +bob +eve +yes/);
+    assert.match(stdout, /7 +=root +AES-256 +bob +eve +yes/);
   });
 
   it('is also read as a client log if it contains a failure', async () => {
@@ -112,8 +112,8 @@ describe('a key or user list among the inputs', () => {
       'terminal.txt',
       `aws-cloudhsm > login\n${failure}aws-cloudhsm > key list\n${keys}`,
     );
-    const { output } = await runOnDisk(['state', log, file]);
-    assert.match(output, /=root[^]*Incorrect authentication/);
+    const { stdout } = await runOnDisk(['state', log, file]);
+    assert.match(stdout, /=root[^]*Incorrect authentication/);
     assert.equal((await runOnDisk(['check', log, file])).code, 0);
   });
 
@@ -124,17 +124,17 @@ describe('a key or user list among the inputs', () => {
       [await runCommand(['summary', '-'], { '-': users }), /eve +crypto user +no +yes/],
     ] as const) {
       assert.equal(run.code, 0);
-      assert.match(run.output, row);
-      assert.doesNotMatch(run.output, /Failures/);
-      assert.match(run.complaints, /It is a list/);
+      assert.match(run.stdout, row);
+      assert.doesNotMatch(run.stdout, /Failures/);
+      assert.match(run.stderr, /It is a list/);
     }
   });
 
   it('gets a note that JSON and CSV do not show it, if it is alone', async () => {
     for (const command of ['summary --format json', 'state --format json', 'state --format csv']) {
       const run = await runOnDisk([...command.split(' '), path.join(folder, 'keys.json')]);
-      assert.match(run.complaints, /only --format text shows the listed/, command);
-      assert.doesNotMatch((await runOnDisk([...command.split(' '), folder])).complaints, /only --/);
+      assert.match(run.stderr, /only --format text shows the listed/, command);
+      assert.doesNotMatch((await runOnDisk([...command.split(' '), folder])).stderr, /only --/);
     }
   });
 
@@ -148,16 +148,16 @@ describe('a key or user list among the inputs', () => {
     const file = path.join(scratch.path, 'large.json.gz');
     writeFileSync(file, gzipSync(keys.padEnd(maxListingBytes + 1), { level: 1 }));
     for (const command of ['state', 'audit']) {
-      const { complaints } = await runOnDisk([command, log, file]);
-      assert.match(complaints, /^.*larger than 128 MB, the limit for a list.*\n$/);
+      const { stderr } = await runOnDisk([command, log, file]);
+      assert.match(stderr, /^.*larger than 128 MB, the limit for a list.*\n$/);
     }
   });
 
   it('prints no empty tables if the only input is other CLI output', async () => {
     const file = write('alone/hsms.json', cliAnswer({ hsms: [{ 'serial-number': '1' }] }));
-    const { output, complaints, code } = await runOnDisk(['state', file]);
-    assert.deepEqual([output, code], ['', 1]);
-    assert.match(complaints, /“cluster hsm-info”/);
+    const { stdout, stderr, code } = await runOnDisk(['state', file]);
+    assert.deepEqual([stdout, code], ['', 1]);
+    assert.match(stderr, /“cluster hsm-info”/);
   });
 
   it('is distinguished from other output, which is identified in the message', async () => {
@@ -174,16 +174,16 @@ describe('a key or user list among the inputs', () => {
     ] as const) {
       const run = await runOnDisk(['state', log, write('other/output.txt', text)]);
       assert.equal(run.code, code, text);
-      assert.match(run.complaints, words);
+      assert.match(run.stderr, words);
       const inFolder = await runOnDisk(['state', log, path.join(scratch.path, 'other')]);
-      assert.match(inFolder.complaints, words);
+      assert.match(inFolder.stderr, words);
     }
   });
 
   it('is refused by check if it is alone', async () => {
-    const { code, complaints } = await runOnDisk(['check', path.join(folder, 'keys.json')]);
+    const { code, stderr } = await runOnDisk(['check', path.join(folder, 'keys.json')]);
     assert.equal(code, 1);
-    assert.match(complaints, /pass it together with the audit logs/);
+    assert.match(stderr, /pass it together with the audit logs/);
   });
 
   it('supplies labels when the explorer opens its folder', async () => {
@@ -197,7 +197,7 @@ describe('a key or user list among the inputs', () => {
   });
 
   it('labels every key of the sample', async () => {
-    const state = stateIn((await runOnDisk(['state', '--sample', '--format', 'json'])).output);
+    const state = stateIn((await runOnDisk(['state', '--sample', '--format', 'json'])).stdout);
     assert.ok(state.keys.length > 0);
     for (const { label, owner, madeBy } of state.keys)
       assert.deepEqual([typeof label, owner], ['string', madeBy]);

@@ -37,14 +37,14 @@ describe('a name that could be a folder or a cluster @slow', () => {
     await save(id);
     const note = new RegExp(`${id}: reading the local .* Use ${group} for the log group`);
     for (const words of [['decode'], ['audit'], ['checkpoint'], ['verify', group, '--against']])
-      assert.match((await run(...words, id)).complaints, note);
-    assert.match((await runOnDisk(['decode', id])).complaints, note);
-    assert.equal((await run('decode', `./${id}`)).complaints, '');
+      assert.match((await run(...words, id)).stderr, note);
+    assert.match((await runOnDisk(['decode', id])).stderr, note);
+    assert.equal((await run('decode', `./${id}`)).stderr, '');
   });
 
   it('gets no note if it is not a valid cluster id and no AWS option is given', async () => {
     await save('cluster-logs');
-    assert.equal((await runOnDisk(['decode', 'cluster-logs'])).complaints, '');
+    assert.equal((await runOnDisk(['decode', 'cluster-logs'])).stderr, '');
   });
 
   for (const cache of [id, `./${id}/cache/`]) {
@@ -53,10 +53,10 @@ describe('a name that could be a folder or a cluster @slow', () => {
       const first = await run(...words);
       assert.equal(first.code, 0);
       assert.deepEqual(await run(...words), first);
-      await writeFile('checkpoint.json', (await run('checkpoint', group)).output);
+      await writeFile('checkpoint.json', (await run('checkpoint', group)).stdout);
       assert.equal((await run(...words, '--checkpoint', 'checkpoint.json')).code, 0);
       await save(id);
-      assert.match((await run(...words)).complaints, /reading CloudWatch, not the folder/);
+      assert.match((await run(...words)).stderr, /reading CloudWatch, not the folder/);
     });
   }
 
@@ -71,7 +71,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
       assert.deepEqual([code, endpoint.requests.length > before], [0, asksAws]);
     }
     await save(id);
-    assert.match((await run('summary', id)).complaints, /^[^\n]*reading the local folder[^\n]*\n$/);
+    assert.match((await run('summary', id)).stderr, /^[^\n]*reading the local folder[^\n]*\n$/);
   });
 
   it('is read without the files of the cache, even if the cache is in or among the operands', async () => {
@@ -83,7 +83,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
   });
 
   it('is reported as a missing file or folder if it is neither', async () => {
-    for (const { code, complaints } of [
+    for (const { code, stderr } of [
       await run('decode', 'cluster-lgos'),
       await run('decode', 'cluster-lgos', '--stream', 'hsm-a'),
       await run('decode', 'cluster-lgos', '--profile', 'none'),
@@ -92,7 +92,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
       await run('audit', 'lgos'),
     ]) {
       assert.equal(code, 2);
-      assert.match(complaints, /lgos: there is no such file or folder/);
+      assert.match(stderr, /lgos: there is no such file or folder/);
     }
   });
 });

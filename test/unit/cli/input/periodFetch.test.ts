@@ -26,16 +26,16 @@ describe('a period of a log group @slow', () => {
     const whole = await run([...words, '--cache', cache.path]);
     endpoint.requests.length = 0;
     const outcome = await run(words);
-    assert.deepEqual([outcome.code, outcome.output], [whole.code, whole.output]);
-    assert.doesNotMatch(whole.complaints, /--cache/);
+    assert.deepEqual([outcome.code, outcome.stdout], [whole.code, whole.stdout]);
+    assert.doesNotMatch(whole.stderr, /--cache/);
     return outcome;
   }
 
   it('is relative to now, not to the end of the log, in --where of every command', async () => {
     seed(...hsms);
     for (const command of [ndjson, ['summary'], ['count', '--by', 'hsm'], ['check'], ['audit']]) {
-      const { complaints } = await run([...command, '--where', 'since:1s']);
-      assert.match(complaints, /no event.* The log ends at 2026-03-13/i, command[0]);
+      const { stderr } = await run([...command, '--where', 'since:1s']);
+      assert.match(stderr, /no event.* The log ends at 2026-03-13/i, command[0]);
     }
   });
 
@@ -47,8 +47,8 @@ describe('a period of a log group @slow', () => {
       [usecs, 1],
       [usecs + 1n, 0],
     ] as const) {
-      const { output } = await run(['fetch', `--since=${from}`, `--until=${from + 1n}`]);
-      assert.equal(output.split('usecs:').length - 1, count);
+      const { stdout } = await run(['fetch', `--since=${from}`, `--until=${from + 1n}`]);
+      assert.equal(stdout.split('usecs:').length - 1, count);
     }
   });
 
@@ -68,10 +68,10 @@ describe('a period of a log group @slow', () => {
   ]) {
     it(`is fetched without earlier events for ${words.slice(0, 3).join(' ')}`, async () => {
       seed(hsms[0]!);
-      const { output, complaints } = await compared(words);
-      assert.notEqual(output, '');
+      const { stdout, stderr } = await compared(words);
+      assert.notEqual(stdout, '');
       assert.deepEqual([3, 6, 9].map(wasFetched), [false, true, false]);
-      assert.doesNotMatch(complaints, /--cache/);
+      assert.doesNotMatch(stderr, /--cache/);
     });
   }
 
@@ -83,9 +83,9 @@ describe('a period of a log group @slow', () => {
   ]) {
     it(`is fetched with earlier events, and one hint about --cache, for ${words.join(' ')}`, async () => {
       seed(...hsms);
-      const { complaints } = await compared([...words, ...period]);
+      const { stderr } = await compared([...words, ...period]);
       assert.ok(wasFetched(0));
-      assert.equal(complaints.match(/--cache/g)?.length, 1);
+      assert.equal(stderr.match(/--cache/g)?.length, 1);
     });
   }
 
@@ -97,7 +97,7 @@ describe('a period of a log group @slow', () => {
         name: 'hsm-late',
         events: events.map((one) => ({ ...one, usecs: one.usecs + shift })),
       });
-      assert.match((await compared([...ndjson, ...period])).output, /hsm-late/);
+      assert.match((await compared([...ndjson, ...period])).stdout, /hsm-late/);
     });
   }
 
@@ -105,7 +105,7 @@ describe('a period of a log group @slow', () => {
     seed(...hsms);
     const words = [...ndjson, '--since', day(20)];
     assert.match(
-      (await compared(words)).complaints,
+      (await compared(words)).stderr,
       /No event in that time range matches\. The log ends at 2026-03-13T08:15:55\.816Z\.\n$/,
     );
     assert.ok(!wasFetched(3));

@@ -5,7 +5,7 @@ import { runCommand, runOnDisk } from '../fakeIo';
 
 const period = ['--since', '2026-04-16T23:44:40Z', '--until', '2026-04-17'];
 const sample = async (...words: readonly string[]): Promise<string> =>
-  (await runOnDisk([...words, '--sample'])).output;
+  (await runOnDisk([...words, '--sample'])).stdout;
 
 const login = (minute: number, sequence: number): string =>
   `Time: 03/12/26 03:0${minute}:00.000000, usecs:${1773284400 + minute * 60}000000\nSequence No : 0x${sequence}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 0:HSM Return: SUCCESS\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
@@ -28,10 +28,10 @@ describe('--since and --until', () => {
     );
 
   it('include the start and exclude the end', async () => {
-    assert.equal((await run(1, 8, 'decode', '--format=ndjson')).output.match(/\n/g)?.length, 2);
-    assert.match((await run(1, 8, 'summary')).output, /^Events {4}2\n/);
-    assert.match((await run(1, 8, 'count', '--by=user', '--format=csv')).output, /^bob,2,2\r$/m);
-    assert.match((await run(1, 8, 'life', '--user=bob', '--all')).output, /^Events \(2\)/m);
+    assert.equal((await run(1, 8, 'decode', '--format=ndjson')).stdout.match(/\n/g)?.length, 2);
+    assert.match((await run(1, 8, 'summary')).stdout, /^Events {4}2\n/);
+    assert.match((await run(1, 8, 'count', '--by=user', '--format=csv')).stdout, /^bob,2,2\r$/m);
+    assert.match((await run(1, 8, 'life', '--user=bob', '--all')).stdout, /^Events \(2\)/m);
   });
 
   const now = Date.UTC(2026, 5, 1, 12);
@@ -61,7 +61,7 @@ describe('--since and --until', () => {
   ] as const) {
     it(`select the same events of a file and a pipe for ${options}`, async () => {
       for (const file of [undefined, '-']) {
-        const output = async (command: string) => (await ask(`${command} ${options}`, file)).output;
+        const output = async (command: string) => (await ask(`${command} ${options}`, file)).stdout;
         assert.equal((await output('decode --format=ndjson')).match(/\n/g)?.length, events);
         assert.match(await output('summary'), new RegExp(`^Events +${events}\n`));
         assert.match(await output('count --by=user --format=csv'), new RegExp(`bob,${events},`));
@@ -71,27 +71,23 @@ describe('--since and --until', () => {
   }
 
   it('date a time of day from the log in state, but from today in audit, so a stale log fails', async () => {
-    assert.match((await ask('state --until=03:05')).output, /^At 2026-03-12T03:04:59Z/);
-    const { code, complaints } = await ask('audit --since=03:05 --fail-on=critical');
+    assert.match((await ask('state --until=03:05')).stdout, /^At 2026-03-12T03:04:59Z/);
+    const { code, stderr } = await ask('audit --since=03:05 --fail-on=critical');
     assert.equal(code, 1);
-    assert.match(complaints, /log ends at 2026-03-12T03:09:00Z/);
+    assert.match(stderr, /log ends at 2026-03-12T03:09:00Z/);
   });
 
   it('count from now in a pipe that may still be running', async () => {
     for (const command of ['decode', 'count --by=hsm']) {
-      const { complaints } = await ask(
-        `${command} --where=since:1h`,
-        '-',
-        Date.UTC(2026, 2, 12, 4),
-      );
-      assert.match(complaints, /Time: 2026-03-12T03:00:00\.000Z to the end/);
+      const { stderr } = await ask(`${command} --where=since:1h`, '-', Date.UTC(2026, 2, 12, 4));
+      assert.match(stderr, /Time: 2026-03-12T03:00:00\.000Z to the end/);
     }
   });
 
   it('count a duration from now, and say when the log ends if nothing matches', async () => {
     for (const command of readers) {
-      const { complaints } = await ask(`${command} --since=2h`);
-      assert.match(complaints, /log ends at 2026-03-12T03:09:00Z/, command);
+      const { stderr } = await ask(`${command} --since=2h`);
+      assert.match(stderr, /log ends at 2026-03-12T03:09:00Z/, command);
     }
   });
 
@@ -102,8 +98,8 @@ describe('--since and --until', () => {
       '--since=2h --where=until:1h',
       '--where=since:2026-03-12 until:1d',
     ]) {
-      const { code, output } = await ask(`decode ${options}`);
-      assert.deepEqual([code, output], [0, ''], options);
+      const { code, stdout } = await ask(`decode ${options}`);
+      assert.deepEqual([code, stdout], [0, ''], options);
       assert.equal((await ask(`count --by=hsm ${options}`)).code, 0, options);
       assert.equal((await ask(`audit --fail-on=critical ${options}`)).code, 1, options);
     }
@@ -111,8 +107,8 @@ describe('--since and --until', () => {
   });
 
   it('are echoed with their microseconds', async () => {
-    const { complaints } = await ask('decode --since=2026-03-12T03:00Z --until=03:01:00.000900');
-    assert.match(complaints, /Time: \S+T03:00:00\.000Z to \S+T03:01:00\.000900Z\./);
+    const { stderr } = await ask('decode --since=2026-03-12T03:00Z --until=03:01:00.000900');
+    assert.match(stderr, /Time: \S+T03:00:00\.000Z to \S+T03:01:00\.000900Z\./);
   });
 
   it('let audit pass a quiet period inside the log', async () => {
@@ -126,8 +122,8 @@ describe('--since and --until', () => {
   });
 
   it('narrow --where further', async () => {
-    const { output } = await run(1, 9, 'summary', '--where', 'since:2026-03-12T03:02Z');
-    assert.match(output, /^Events {4}2\n/);
+    const { stdout } = await run(1, 9, 'summary', '--where', 'since:2026-03-12T03:02Z');
+    assert.match(stdout, /^Events {4}2\n/);
   });
 
   it('cause no false gap in check, and hide no gap that overlaps the period', async () => {
@@ -137,25 +133,22 @@ describe('--since and --until', () => {
       [4, 5],
       [7, 9],
     ] as const) {
-      const { code, output } = await run(from, to, 'check');
+      const { code, stdout } = await run(from, to, 'check');
       assert.equal(code, 1);
-      assert.match(output, /\[sequence-gap\]/);
+      assert.match(stdout, /\[sequence-gap\]/);
     }
   });
 
   it('make check say that its result covers only the selection', async () => {
-    const { output } = await run(1, 2, 'check');
-    assert.equal(output, 'Checked 5 events. In the selection: no errors, no warnings, no notes.\n');
+    const { stdout } = await run(1, 2, 'check');
+    assert.equal(stdout, 'Checked 5 events. In the selection: no errors, no warnings, no notes.\n');
   });
 
   it('make check exit with 1 for a period without events, like audit', async () => {
     for (const option of ['--since=2026-03-13', '--until=2026-03-12']) {
-      const { code, complaints } = await runCommand(
-        ['check', option, ...Object.keys(files)],
-        files,
-      );
+      const { code, stderr } = await runCommand(['check', option, ...Object.keys(files)], files);
       assert.equal(code, 1);
-      assert.match(complaints, /there are no events in this period/);
+      assert.match(stderr, /there are no events in this period/);
     }
   });
 
@@ -163,9 +156,9 @@ describe('--since and --until', () => {
     const since = (day: string) =>
       runCommand(['state', '--since', day, ...Object.keys(files)], files);
     const [early, late] = [await since('2026-03-01'), await since('2026-03-13')];
-    assert.match(early.complaints, /the log begins at .*: nothing is known of the time before/);
-    assert.match(late.complaints, /the log ends at .*: nothing is known of the time after/);
-    assert.doesNotMatch(late.output, /no changes/);
+    assert.match(early.stderr, /the log begins at .*: nothing is known of the time before/);
+    assert.match(late.stderr, /the log ends at .*: nothing is known of the time after/);
+    assert.doesNotMatch(late.stdout, /no changes/);
     assert.deepEqual([early.code, late.code], [1, 0]);
   });
 

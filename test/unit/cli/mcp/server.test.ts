@@ -93,7 +93,7 @@ describe('the MCP server', () => {
   it('lists the same events as decode, newest first, each with a search that finds it @slow', async () => {
     const assistant = await start(['--sample']);
     const words = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
-    const decoded = (await runOnDisk(words)).output.trim().split('\n').reverse();
+    const decoded = (await runOnDisk(words)).stdout.trim().split('\n').reverse();
     const { events = [] } = await assistant.lists('events', { where: 'is:failed' });
     assert.deepEqual(
       events.map(({ time, by }) => [time, by]),
@@ -110,8 +110,8 @@ describe('the MCP server', () => {
     const words = ['--sample', '--since', '2026-03-09', '--until', '2026-03-21'];
     const assistant = await start(words);
     const json = async (...command: readonly string[]) => {
-      const { output } = await runOnDisk([...command, ...words, '--format', 'json']);
-      return JSON.parse(output) as Record<string, readonly Row[]>;
+      const { stdout } = await runOnDisk([...command, ...words, '--format', 'json']);
+      return JSON.parse(stdout) as Record<string, readonly Row[]>;
     };
     const same = (told: readonly Row[] = [], printed: readonly Row[] = [], member: string) => {
       const [one, other] = [told, printed].map((rows) => rows.map((row) => row[member]));
@@ -341,9 +341,9 @@ describe('the MCP server', () => {
       assert.match(answer, /C_Login/);
       assert.ok(!answer.includes(secret), answer);
     }
-    const { output } = await runOnDisk(['explain', 'CKR_PIN_LOCKED']);
+    const { stdout } = await runOnDisk(['explain', 'CKR_PIN_LOCKED']);
     const [pin] = (await assistant.lists('explain', { text: 'CKR_PIN_LOCKED' })).explanations ?? [];
-    assert.ok(output.startsWith([pin?.title, pin?.sentences].flat().join('\n  ')), output);
+    assert.ok(stdout.startsWith([pin?.title, pin?.sentences].flat().join('\n  ')), stdout);
     const { untrusted } = await assistant.page('explain', { text: 'hello' });
     assert.match(untrusted.notes.join(), /No explanation is known/);
   });
@@ -361,8 +361,8 @@ describe('the MCP server', () => {
       JSON.stringify({ jsonrpc: '2.0', id: 8, method: 'no/such', params: { _meta } }),
       JSON.stringify({ jsonrpc: '2.0', id: 9, method: 'tools/call', params }),
     ];
-    const { code, output } = await runCommand(['mcp', 'a.log'], { '-': lines.join('\r\n') });
-    const answers = output.trim().split('\n');
+    const { code, stdout } = await runCommand(['mcp', 'a.log'], { '-': lines.join('\r\n') });
+    const answers = stdout.trim().split('\n');
     assert.deepEqual(
       answers.map((line) => {
         const { id, error } = JSON.parse(line) as { id: unknown; error?: Row };
@@ -381,10 +381,10 @@ describe('the MCP server', () => {
 
   const exchange = async (...messages: readonly object[]): Promise<unknown[]> => {
     const input = messages.map((message) => JSON.stringify(message)).join('\n');
-    const { output } = await runCommand(['mcp', 'a.log'], { '-': input });
+    const { stdout } = await runCommand(['mcp', 'a.log'], { '-': input });
     const brief = ({ id, error }: { id?: unknown; error?: Row }) =>
       [id, error?.code].join(' ').trim();
-    return output
+    return stdout
       .trim()
       .split('\n')
       .map((line) => {

@@ -25,9 +25,9 @@ const [first = ''] = texts;
 
 async function lines(files: Files, ...options: readonly string[]): Promise<readonly string[]> {
   const words = ['decode', '--format', 'ndjson', ...options, ...Object.keys(files)];
-  const { output, code } = await runCommand(words, files);
+  const { stdout, code } = await runCommand(words, files);
   assert.equal(code, 0);
-  return output.split('\n').filter((line) => line !== '');
+  return stdout.split('\n').filter((line) => line !== '');
 }
 
 const where = (search: string, files: Files = { 'a.log': first }, ...more: readonly string[]) =>
@@ -87,14 +87,14 @@ describe('--where', () => {
     );
     assert.equal(await found(`user:${name}`), named.length);
     const table = ['decode', '--where', `user:${name}`, ...Object.keys(merged)];
-    const { output } = await runCommand(table, merged);
-    assert.equal(output.trimEnd().split('\n').length - 1, named.length);
+    const { stdout } = await runCommand(table, merged);
+    assert.equal(stdout.trimEnd().split('\n').length - 1, named.length);
   });
 
   it('counts only the matching events in a summary', async () => {
     const words = ['summary', '--format', 'json', '--where', 'failed', 'a.log'];
-    const { output } = await runCommand(words, { 'a.log': first });
-    const { events, failures } = JSON.parse(output) as { events: number; failures: number };
+    const { stdout } = await runCommand(words, { 'a.log': first });
+    const { events, failures } = JSON.parse(stdout) as { events: number; failures: number };
     assert.equal(events, failures);
     assert.equal(events, (await lines({ 'a.log': first }, '--where', 'failed')).length);
   });
@@ -102,7 +102,7 @@ describe('--where', () => {
   for (const command of ['audit', 'state', 'check']) {
     it(`says in ${command} that nothing matches, and only then`, async () => {
       const said = async (search: string): Promise<string> =>
-        (await runCommand([command, 'a.log', '--where', search], { 'a.log': first })).complaints;
+        (await runCommand([command, 'a.log', '--where', search], { 'a.log': first })).stderr;
       assert.match(await said('user:nobody'), /No event matches/);
       assert.doesNotMatch(await said('opcode:login'), /No event matches/);
     });
@@ -113,15 +113,15 @@ describe('--where', () => {
       (await lines({ 'a.log': first }, '--where', 'opcode:login'))[0] ?? '{}',
     ) as Row;
     const name = user?.name ?? '';
-    const { complaints, code, output } = await where(`user:${name}x`);
-    assert.deepEqual([output, code], ['', 0]);
+    const { stderr, code, stdout } = await where(`user:${name}x`);
+    assert.deepEqual([stdout, code], ['', 0]);
     assert.ok(
-      complaints.includes(`No event matches “user:${name}x”. Did you mean --where user:${name} (`),
-      complaints,
+      stderr.includes(`No event matches “user:${name}x”. Did you mean --where user:${name} (`),
+      stderr,
     );
     const late = await where('login since:2040-01-01');
     assert.match(
-      late.complaints,
+      late.stderr,
       /No event in that time range matches\. At other times [\d,]+ do, the last/,
     );
   });
@@ -134,14 +134,14 @@ describe('--where', () => {
       (line) => Date.parse((JSON.parse(line) as Row).time) >= last - 3_600_000,
     );
     assert.deepEqual(found, recent);
-    const { complaints } = await where('since:1h');
-    assert.match(complaints, /^cloudhsm-logs: Time: \d{4}-.* to the end\.\n$/);
+    const { stderr } = await where('since:1h');
+    assert.match(stderr, /^cloudhsm-logs: Time: \d{4}-.* to the end\.\n$/);
   });
 
   it('narrows what state, check and audit report @slow', async () => {
     const run = async (command: string, search?: string): Promise<string> => {
       const words = [command, ...(search === undefined ? [] : ['--where', search])];
-      return (await runCommand([...words, ...Object.keys(merged)], merged)).output;
+      return (await runCommand([...words, ...Object.keys(merged)], merged)).stdout;
     };
     const [user] = [
       ...(await run('state', 'what:"key deletion"')).matchAll(/^ +(\w+) +crypto user/gm),
@@ -160,7 +160,7 @@ describe('--where', () => {
     assert.ok(some > 0 && some < all, `${some} of ${all}`);
     const cut = { 'a.log': first.replaceAll(/Sequence No : 0x1[0-3]\n/g, '') };
     const checked = async (search: string): Promise<string> =>
-      (await runCommand(['check', '--where', search, 'a.log'], cut)).output;
+      (await runCommand(['check', '--where', search, 'a.log'], cut)).stdout;
     assert.match(await checked('-nobody'), /\[/);
     assert.doesNotMatch(await checked('nobody'), /\[/);
   });

@@ -91,7 +91,7 @@ describe('the help', () => {
       const command = cliCommands.find(({ name }) => name === words[0]) ?? assert.fail(line);
       const [, format] = /--format \S+\s+default: (\w+)/.exec(formatCommandHelp(command)) ?? [];
       const named = await runOnDisk([...words, `--format=${format}`]);
-      assert.equal(named.output, (await runOnDisk(words)).output, line);
+      assert.equal(named.stdout, (await runOnDisk(words)).stdout, line);
     }
   });
 });

@@ -35,14 +35,14 @@ describe('a glob pattern among the arguments', () => {
   });
 
   it('is not expanded on other platforms, where the shell does that', async () => {
-    const { code, output } = await run('linux', 'decode', at('*.log'));
-    assert.deepEqual([code, output], [2, '']);
+    const { code, stdout } = await run('linux', 'decode', at('*.log'));
+    assert.deepEqual([code, stdout], [2, '']);
   });
 
   it('fails like a missing file if nothing matches', async () => {
-    const { code, complaints } = await run('win32', 'summary', at('a.*'), at('*.gz'));
+    const { code, stderr } = await run('win32', 'summary', at('a.*'), at('*.gz'));
     assert.equal(code, 2);
-    assert.ok(complaints.includes(`${at('*.gz')}: `), complaints);
+    assert.ok(stderr.includes(`${at('*.gz')}: `), stderr);
   });
 
   it('is expanded in place for every command that reads logs', async () => {
@@ -77,8 +77,8 @@ describe('a glob pattern among the arguments', () => {
   });
 
   it('is refused if an option would get several files', async () => {
-    const { code, complaints } = await run('win32', 'verify', 'logs', '--against', at('*.log'));
+    const { code, stderr } = await run('win32', 'verify', 'logs', '--against', at('*.log'));
     assert.equal(code, 2);
-    assert.match(complaints, /verify: --against takes one path, but .*\*\.log matches 2 /);
+    assert.match(stderr, /verify: --against takes one path, but .*\*\.log matches 2 /);
   });
 });

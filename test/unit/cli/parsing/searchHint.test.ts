@@ -10,15 +10,15 @@ describe('arguments that a new user might guess', () => {
   };
 
   it('get a hint to use --where for field=value, which is still searched as text', async () => {
-    const { output, complaints } = await runCommand(['decode', 'a.log', 'user=bob'], files);
-    assert.match(complaints, /^ {2}cloudhsm-logs decode a.log --where user:bob$/m);
-    assert.match(output, /user=bob/);
+    const { stdout, stderr } = await runCommand(['decode', 'a.log', 'user=bob'], files);
+    assert.match(stderr, /^ {2}cloudhsm-logs decode a.log --where user:bob$/m);
+    assert.match(stdout, /user=bob/);
   });
 
   it('get no hint for field=value in --where if the log contains that text', async () => {
-    const { output, complaints } = await runCommand(['decode', 'a.log', '--where=user=bob'], files);
-    assert.match(output, /user=bob/);
-    assert.equal(complaints, '');
+    const { stdout, stderr } = await runCommand(['decode', 'a.log', '--where=user=bob'], files);
+    assert.match(stdout, /user=bob/);
+    assert.equal(stderr, '');
   });
 
   it('may include -f for tail', () => {

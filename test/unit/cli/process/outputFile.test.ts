@@ -37,7 +37,7 @@ describe('--output', () => {
       const piped = await runOnDisk([command, at('logs')], now);
       const terminal = { isTerminal: true, width: 40, hasColours: true };
       const written = await runOnDisk([command, at('logs'), '-o', at('out')], now, terminal);
-      assert.deepEqual([written.code, written.output, read('out')], [piped.code, '', piped.output]);
+      assert.deepEqual([written.code, written.stdout, read('out')], [piped.code, '', piped.stdout]);
       assert.deepEqual(readdirSync(folder.path).sort(), ['logs', 'out']);
     });
   }
@@ -45,16 +45,16 @@ describe('--output', () => {
   it('writes output that is larger than its copy buffer @slow', async () => {
     writeFileSync(at('logs/a.log'), `${text}\n`.repeat(3000));
     const words = ['decode', '--format', 'ndjson', at('logs')];
-    const { output } = await runOnDisk(words);
-    assert.ok(output.length > 2 ** 20);
+    const { stdout } = await runOnDisk(words);
+    assert.ok(stdout.length > 2 ** 20);
     assert.equal((await runOnDisk([...words, '-o', at('out')])).code, 0);
-    assert.ok(read('out') === output);
+    assert.ok(read('out') === stdout);
   });
 
   it('keeps the earlier file if some input could not be read', async () => {
-    const { code, complaints } = await runOnDisk(['decode', at('logs'), at('no'), '-o', at('out')]);
+    const { code, stderr } = await runOnDisk(['decode', at('logs'), at('no'), '-o', at('out')]);
     assert.deepEqual([code, read('out')], [2, 'earlier']);
-    assert.match(complaints, /out was not written, because it would be incomplete/);
+    assert.match(stderr, /out was not written, because it would be incomplete/);
   });
 
   for (const line of ['audit', 'decode', 'summary', 'check', 'state', 'count --by=hsm']) {
@@ -91,21 +91,21 @@ describe('--output', () => {
       `${one} --format=csv`,
     ]);
     for (const line of [...lines, 'summary', 'summary --format=json', 'decode', 'audit', 'audit']) {
-      const { code, complaints } = await runOnDisk([
+      const { code, stderr } = await runOnDisk([
         ...line.split(' '),
         at('logs'),
         '-o',
         at('logs/out'),
       ]);
-      assert.equal(code, 0, `${line}: ${complaints}`);
+      assert.equal(code, 0, `${line}: ${stderr}`);
     }
   });
 
   it('refuses to overwrite a file in the log folder that is an input or may hold events', async () => {
     const zip = zipOf({ 'a.log': text });
-    const { output } = await runOnDisk(['decode', at('logs'), '--format=ndjson']);
+    const { stdout } = await runOnDisk(['decode', at('logs'), '--format=ndjson']);
     for (const content of [
-      output,
+      stdout,
       zip,
       zip.subarray(0, 60),
       text.slice(56),
@@ -126,10 +126,10 @@ describe('--output', () => {
       readFile(at('pipe'), 'utf8'),
       runOnDisk([...words, '-o', at('pipe')]),
     ]);
-    assert.equal(piped, (await runOnDisk(words)).output);
+    assert.equal(piped, (await runOnDisk(words)).stdout);
     // Only once it is clear that no device is replaced.
-    const { code, output } = await runOnDisk([...words, '-o', devNull]);
-    assert.deepEqual([code, output], [0, '']);
+    const { code, stdout } = await runOnDisk([...words, '-o', devNull]);
+    assert.deepEqual([code, stdout], [0, '']);
   });
 
   it('leaves the lock file of another program alone', async () => {
@@ -151,9 +151,9 @@ describe('--output', () => {
       [at('logs'), '-o', at('logs/a.log')],
       [at('logs'), '--baseline', at('out'), '-o', at('out')],
     ]) {
-      const { code, complaints } = await runOnDisk(['audit', ...words]);
+      const { code, stderr } = await runOnDisk(['audit', ...words]);
       assert.deepEqual([code, read('logs/a.log'), read('out')], [2, text, 'earlier']);
-      assert.match(complaints, /this command reads it/);
+      assert.match(stderr, /this command reads it/);
     }
   });
 
@@ -169,10 +169,10 @@ describe('--output', () => {
       ['logs', /folder/],
       ['no/out', /ENOENT/],
     ] as const) {
-      const { code, complaints } = await runOnDisk(['decode', 'missing.log', '-o', at(file)]);
+      const { code, stderr } = await runOnDisk(['decode', 'missing.log', '-o', at(file)]);
       assert.equal(code, 2);
-      assert.match(complaints, reason);
-      assert.doesNotMatch(complaints, /missing/);
+      assert.match(stderr, reason);
+      assert.doesNotMatch(stderr, /missing/);
     }
   });
 

@@ -6,7 +6,7 @@ import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFo
 import { runCommand, runOnDisk } from '../fakeIo';
 
 const life = async (...words: readonly string[]): Promise<string> =>
-  (await runOnDisk(['life', '--sample', ...words])).output;
+  (await runOnDisk(['life', '--sample', ...words])).stdout;
 
 describe('the text output of life @slow', () => {
   let scratch: TemporaryFolder;
@@ -27,15 +27,15 @@ describe('the text output of life @slow', () => {
     const log = auditLog(...[1, 2, 9].map((sequence) => loginOf('alice', { sequence })));
     for (const words of [[], ['--local']]) {
       const files = { 'hsm-a4tzqk7wnme.log': log };
-      const { output } = await runCommand(
+      const { stdout } = await runCommand(
         ['life', ...Object.keys(files), '--user', 'alice', ...words],
         files,
       );
       assert.match(
-        output,
+        stdout,
         /^Missing events[^]*\nThe log goes from [\d-]+ [\d:]+ to [\d-]+ [\d:]+\./m,
       );
-      assert.doesNotMatch(output, /\dT\d/);
+      assert.doesNotMatch(stdout, /\dT\d/);
     }
   });
 
@@ -74,8 +74,8 @@ describe('the text output of life @slow', () => {
     const refusal = (day: number): string =>
       `Time: 03/1${day}/26 03:00:00.000000, usecs:${1773111600 + day * 86_400}000000\nSequence No : 0x${day}\nReboot counter : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
     const a = [0, 1, 2, 3].map(refusal).join('');
-    const { output } = await runCommand(['life', '--user', 'bob', 'a'], { a });
-    assert.match(output, /Login failed · wrong password · 4× until 2026-03-13 03:00:00/);
+    const { stdout } = await runCommand(['life', '--user', 'bob', 'a'], { a });
+    assert.match(stdout, /Login failed · wrong password · 4× until 2026-03-13 03:00:00/);
   });
 
   it('says so if the log only has attempts to use a name', async () => {

@@ -50,9 +50,9 @@ const files: Readonly<Record<string, Content>> = Object.fromEntries(
 
 async function report(command: string, ...options: readonly string[]): Promise<Report> {
   const words = [command, '--format', 'json', ...options, ...Object.keys(files)];
-  const { code, output, complaints } = await runCommand(words, files);
-  assert.deepEqual([code, complaints], [0, '']);
-  return JSON.parse(output) as Report;
+  const { code, stdout, stderr } = await runCommand(words, files);
+  assert.deepEqual([code, stderr], [0, '']);
+  return JSON.parse(stdout) as Report;
 }
 
 const iso = (usecs: number): string => isoMicroseconds(BigInt(usecs)) ?? '';
@@ -155,8 +155,8 @@ describe('the state of a cluster', () => {
     const left = events.filter((_, at) => at < from || at > from + 2).map(({ text }) => text);
     const cut = { ...files, [`${hsmNames.second}.log`]: left.join('\n\n') };
     const words = ['state', '--format', 'json', '--at', iso(Number(events[from + 8]?.usecs))];
-    const { output } = await runCommand([...words, ...Object.keys(cut)], cut);
-    const { gaps, users } = JSON.parse(output) as Report;
+    const { stdout } = await runCommand([...words, ...Object.keys(cut)], cut);
+    const { gaps, users } = JSON.parse(stdout) as Report;
     assert.deepEqual(
       gaps.map(({ hsm, count }) => [hsm, count]),
       [[hsmNames.second, 3]],
@@ -170,11 +170,11 @@ describe('the state of a cluster', () => {
       .flatMap((hsm) => hsm.events)
       .sort((one, other) => Number(one.usecs - other.usecs));
     const merged = { 'cluster.log': events.map(({ text }) => `${text}\n\n`).join('') };
-    const { output } = await runCommand(['state', '--format', 'json', 'cluster.log'], merged);
+    const { stdout } = await runCommand(['state', '--format', 'json', 'cluster.log'], merged);
     const names = new Map(
-      (JSON.parse(output) as Report).hsms.map(({ name }, at) => [name, story.hsms[at]?.name]),
+      (JSON.parse(stdout) as Report).hsms.map(({ name }, at) => [name, story.hsms[at]?.name]),
     );
-    const renamed = JSON.parse(output, (_, value: unknown) =>
+    const renamed = JSON.parse(stdout, (_, value: unknown) =>
       typeof value === 'string' ? (names.get(value) ?? value) : value,
     ) as Report;
     assert.deepEqual(renamed, await report('state'));
@@ -189,11 +189,11 @@ describe('the state of a cluster', () => {
           message: text,
           ...(at !== unnamed && { logStreamName: name }),
         }));
-      const { output } = await runCommand(['state', '--format', 'json', 'all.json'], {
+      const { stdout } = await runCommand(['state', '--format', 'json', 'all.json'], {
         'all.json': JSON.stringify({ events: records }),
       });
       assert.deepEqual(
-        new Set((JSON.parse(output) as Report).hsms.map(({ name }) => name)),
+        new Set((JSON.parse(stdout) as Report).hsms.map(({ name }) => name)),
         new Set(['all.json', ...story.hsms.map(({ name }) => name)]),
       );
     });
@@ -208,7 +208,7 @@ describe('the state of a cluster', () => {
       }));
       return (
         await runCommand(['state', 'one.json'], { 'one.json': JSON.stringify({ events: records }) })
-      ).output;
+      ).stdout;
     };
     assert.match(await stateOf(-1), /^HSMs \(1\)/m);
     for (const unnamed of [0, 10]) assert.equal(await stateOf(unnamed), await stateOf(-1));
@@ -217,8 +217,8 @@ describe('the state of a cluster', () => {
   it('does not mistake a cut within the first event for a restart', async () => {
     const text = auditLogText(30, 1);
     const cut = { 'a.log': text.slice(text.indexOf('Opcode')) };
-    const { output } = await runCommand(['state', '--format', 'json', 'a.log'], cut);
-    const { hsms } = JSON.parse(output) as { hsms: { first: string; restarts: number }[] };
+    const { stdout } = await runCommand(['state', '--format', 'json', 'a.log'], cut);
+    const { hsms } = JSON.parse(stdout) as { hsms: { first: string; restarts: number }[] };
     const second = isoMicroseconds(AuditLog.of(text).table.time(1));
     assert.deepEqual(
       hsms.map(({ first, restarts }) => [first, restarts]),
@@ -228,31 +228,31 @@ describe('the state of a cluster', () => {
 
   it('leaves out a file without times, and names it @slow', async () => {
     const timeless = { 'a.log': auditLogText(30, 1).replace(/^Time.*\n/gm, ''), ...files };
-    const { code, output, complaints } = await runCommand(
+    const { code, stdout, stderr } = await runCommand(
       ['state', ...Object.keys(timeless)],
       timeless,
     );
     assert.deepEqual(
-      [code, output],
-      [2, (await runCommand(['state', ...Object.keys(files)], files)).output],
+      [code, stdout],
+      [2, (await runCommand(['state', ...Object.keys(files)], files)).stdout],
     );
-    assert.match(complaints, /a\.log: its events have no times/);
+    assert.match(stderr, /a\.log: its events have no times/);
   });
 
   it('exits with 1 for a time before the log begins', async () => {
     const words = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
-    const { code, output, complaints } = await runCommand(words, files);
+    const { code, stdout, stderr } = await runCommand(words, files);
     assert.equal(code, 1);
-    assert.match(complaints, /the log begins at 2026-03-02T0.*nothing is known/);
-    assert.deepEqual((JSON.parse(output) as Report).users, []);
+    assert.match(stderr, /the log begins at 2026-03-02T0.*nothing is known/);
+    assert.deepEqual((JSON.parse(stdout) as Report).users, []);
   });
 
   it('exits with 2 for logs of several clusters', async () => {
     const [text = ''] = Object.values(files);
     const two = { 'cluster-aaaaaaaaaaa/hsm-a.log': text, 'cluster-bbbbbbbbbbb/hsm-b.log': text };
-    const { code, output, complaints } = await runCommand(['state', ...Object.keys(two)], two);
-    assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /several clusters, cluster-aaaaaaaaaaa and cluster-bbbbbbbbbbb/);
+    const { code, stdout, stderr } = await runCommand(['state', ...Object.keys(two)], two);
+    assert.deepEqual([code, stdout], [2, '']);
+    assert.match(stderr, /several clusters, cluster-aaaaaaaaaaa and cluster-bbbbbbbbbbb/);
   });
 });
 
@@ -297,7 +297,7 @@ describe('the life of a user or a key', () => {
   it('reports a key without events, and requires exactly one of --key and --user', async () => {
     const none = await runCommand(['life', '--key', '999', ...Object.keys(files)], files);
     assert.equal(none.code, 1);
-    assert.match(none.complaints, /no event involves "999"/);
+    assert.match(none.stderr, /no event involves "999"/);
     for (const options of [[], ['--key', '1', '--user', 'a']]) {
       assert.equal(parseCommandLine(['life', ...options, 'a.log'], cliCommands).kind, 'mistake');
     }
@@ -314,22 +314,22 @@ describe('the output formats of state and life', () => {
   for (const [schema, words] of Object.entries(reports)) {
     it(`match the ${schema} schema, whatever a log contains`, async () => {
       for (const input of [files, all, { 'text.log': 'hello\n' }]) {
-        const { output } = await runCommand(
+        const { stdout } = await runCommand(
           [...words, '--format', 'json', ...Object.keys(input)],
           input,
         );
-        assert.deepEqual(schemaFaults(schema, output), []);
+        assert.deepEqual(schemaFaults(schema, stdout), []);
       }
     });
 
     it(`contain no control characters in text and CSV for ${schema}`, async () => {
       for (const format of ['text', 'csv']) {
-        const { output } = await runCommand(
+        const { stdout } = await runCommand(
           [...words, '--format', format, ...Object.keys(all)],
           all,
         );
-        assert.doesNotMatch(output, /[^\P{C}\r\n]/u);
-        assert.ok(output.includes('admin'));
+        assert.doesNotMatch(stdout, /[^\P{C}\r\n]/u);
+        assert.ok(stdout.includes('admin'));
       }
     });
   }
@@ -341,10 +341,10 @@ describe('the logs of more than 1,000 HSMs', () => {
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
     const events = Array.from({ length: 1001 }, (_, at) => ({ logStreamName: `h${at}`, message }));
     const files = { all: JSON.stringify(events), fewer: JSON.stringify(events.slice(1)) };
-    const { code, complaints, output } = await runCommand(['state', 'all'], files);
-    assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /more than 1000 HSMs.*name it after its HSM/);
-    assert.match((await runCommand(['state', 'fewer'], files)).output, /HSMs \(1000\)/);
+    const { code, stderr, stdout } = await runCommand(['state', 'all'], files);
+    assert.deepEqual([code, stdout], [2, '']);
+    assert.match(stderr, /more than 1000 HSMs.*name it after its HSM/);
+    assert.match((await runCommand(['state', 'fewer'], files)).stdout, /HSMs \(1000\)/);
     assert.equal((await runCommand(['decode', 'all'], files)).code, 0);
   });
 });
@@ -352,10 +352,10 @@ describe('the logs of more than 1,000 HSMs', () => {
 describe('certificate events alone', () => {
   for (const words of [['state'], ['life', '--user', 'admin']]) {
     it(`make ${words[0]} ask for the logs of the HSMs`, async () => {
-      const { complaints } = await runCommand([...words, 'a.log'], {
+      const { stderr } = await runCommand([...words, 'a.log'], {
         'a.log': auditLog(certificateText),
       });
-      assert.match(complaints, /only certificate storage events\. Add the logs of/);
+      assert.match(stderr, /only certificate storage events\. Add the logs of/);
     });
   }
 });

@@ -72,19 +72,19 @@ describe('a log group that has gone quiet @slow', () => {
     it(`reports for how long, in text, Markdown and HTML, with a log of ${days * 24} hours`, async () => {
       seed(busy(days), 61);
       for (const format of ['text', 'md', 'html']) {
-        const { output, code } = await audit('--format', format, '--fail-on', 'critical');
+        const { stdout, code } = await audit('--format', format, '--fail-on', 'critical');
         assert.match(
-          output,
+          stdout,
           /The cluster has been quiet for 6\d minutes, .*Late delivery could explain it\./,
         );
-        assert.doesNotMatch(output, /Nothing is failing/);
+        assert.doesNotMatch(stdout, /Nothing is failing/);
         assert.equal(code, 0);
       }
     });
 
   it('is reported even if the silence is longer than the log', async () => {
     seed(busy(1), 3 * 1440);
-    assert.match((await audit()).output, /The cluster has been quiet for 3 days/);
+    assert.match((await audit()).stdout, /The cluster has been quiet for 3 days/);
   });
 
   it('reports the missing regular activity although another user has logged in since', async () => {
@@ -93,31 +93,31 @@ describe('a log group that has gone quiet @slow', () => {
     visit(cluster, 'signing_app');
     seed(cluster, 20);
     assert.match(
-      (await audit()).output,
+      (await audit()).stdout,
       /Regular work of payments_app has been missing for (?:1 hour|6\d minutes)/,
     );
   });
 
   it('is not reported for a usual pause, or for a period in the past', async () => {
     seed(busy(9), 12);
-    assert.match((await audit()).output, /Nothing is failing/);
-    assert.doesNotMatch((await audit('--until', '1d')).output, /quiet/);
+    assert.match((await audit()).stdout, /Nothing is failing/);
+    assert.doesNotMatch((await audit('--until', '1d')).stdout, /quiet/);
   });
 
   it('measures a reported silence up to now', async () => {
     seed(busy(9), 6 * 60);
-    const { output } = await audit();
-    assert.match(output, /has lasted 6 hours|for 6 hours/);
-    assert.doesNotMatch(output, /(?:lasted|for) 5 hours|Late delivery/);
+    const { stdout } = await audit();
+    assert.match(stdout, /has lasted 6 hours|for 6 hours/);
+    assert.doesNotMatch(stdout, /(?:lasted|for) 5 hours|Late delivery/);
   });
 
   it('uses the service’s clock if this host’s is days ahead', async () => {
     const behind = 3 * aDay * 1000;
     endpoint.faults.add({ kind: 'clockSkew', milliseconds: -behind });
     seed(busy(9), behind / minute + 2);
-    const { output } = await audit();
-    assert.match(output, /Nothing is failing/);
-    assert.doesNotMatch(output, /routine-stopped\]/);
+    const { stdout } = await audit();
+    assert.match(stdout, /Nothing is failing/);
+    assert.doesNotMatch(stdout, /routine-stopped\]/);
   });
 
   it('is noticed after an event that is dated a year ahead, also through a cache', async () => {
@@ -146,10 +146,10 @@ describe('a log group that has gone quiet @slow', () => {
             ingestionTime: Date.now(),
           })),
         );
-      const { output } = await audit('--cache', folder.path);
-      assert.match(output, /has lasted 6 hours|for 6 hours/);
-      assert.match(output, /was 365 days ahead/);
-      assert.doesNotMatch(output, /events-missing\]/);
+      const { stdout } = await audit('--cache', folder.path);
+      assert.match(stdout, /has lasted 6 hours|for 6 hours/);
+      assert.match(stdout, /was 365 days ahead/);
+      assert.doesNotMatch(stdout, /events-missing\]/);
     } finally {
       await folder.remove();
     }
@@ -168,12 +168,12 @@ describe('an event that is dated a year ahead @slow', () => {
       const cluster = busy(2);
       const [odd, by] = [cluster.events[0]!.at(index)!.usecs, toAgo(cluster, 600) - ago];
       const plain = await auditFiles(filesOf(moved(cluster, () => by)));
-      const { output } = await auditFiles(
+      const { stdout } = await auditFiles(
         filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0))),
       );
-      assert.match(output, /The clock of hsm-\w+ was 365 days ahead\. Events with such a date/);
-      assert.equal(endOf(output), endOf(plain.output));
-      assert.doesNotMatch(output, /hsm-silent\]|routine-stopped\]/);
+      assert.match(stdout, /The clock of hsm-\w+ was 365 days ahead\. Events with such a date/);
+      assert.equal(endOf(stdout), endOf(plain.stdout));
+      assert.doesNotMatch(stdout, /hsm-silent\]|routine-stopped\]/);
     });
 
   it('is not reported if the whole log merely runs ahead of this host’s clock', async () => {
@@ -181,7 +181,7 @@ describe('an event that is dated a year ahead @slow', () => {
     cluster.pass(4 * aDay);
     work(cluster, 0.5);
     const by = toAgo(cluster, -3 * 1440);
-    assert.doesNotMatch((await auditFiles(filesOf(moved(cluster, () => by)))).output, /ahead/);
+    assert.doesNotMatch((await auditFiles(filesOf(moved(cluster, () => by)))).stdout, /ahead/);
   });
 
   it('is still audited, and hides nothing from a later run with its baseline', async () => {
@@ -193,10 +193,10 @@ describe('an event that is dated a year ahead @slow', () => {
     const night = async (baseline?: string) => {
       const files = filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0)));
       const words = ['--format', 'sarif', ...(baseline ? ['--baseline', 'baseline'] : [])];
-      const { output } = await auditFiles(files, words, { baseline });
-      const { results } = (JSON.parse(output) as Sarif).runs[0]!;
+      const { stdout } = await auditFiles(files, words, { baseline });
+      const { results } = (JSON.parse(stdout) as Sarif).runs[0]!;
       const news = results.filter(({ baselineState }) => baselineState !== 'unchanged');
-      return { output, news: news.map(({ ruleId }) => ruleId) };
+      return { output: stdout, news: news.map(({ ruleId }) => ruleId) };
     };
     const first = await night();
     assert.ok(first.news.includes('key-exported'), first.news.join());
@@ -218,11 +218,11 @@ describe('an event that is dated a year ahead @slow', () => {
     const [odd, by] = [cluster.events[0]!.at(-1)!.usecs, toAgo(cluster, 1440)];
     const files = () => filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0)));
     const end = odd + BigInt(by + year) * 1000n;
-    const { output } = await auditFiles(files(), ['--format', 'sarif']);
-    const baseline = output.replace(/"endUsecs": ?\d+/, `"endUsecs":${end}`);
+    const { stdout } = await auditFiles(files(), ['--format', 'sarif']);
+    const baseline = stdout.replace(/"endUsecs": ?\d+/, `"endUsecs":${end}`);
     exportKeys(cluster, [other], wrapping);
     const later = await auditFiles(files(), ['--baseline', 'baseline'], { baseline });
-    assert.match(later.output, /New since the baseline.*further keys/);
+    assert.match(later.stdout, /New since the baseline.*further keys/);
   });
 
   it('does not prevent continuing a checkpoint with newer files', async () => {
@@ -239,23 +239,23 @@ describe('an event that is dated a year ahead @slow', () => {
         })),
       ),
     );
-    const { output: saved } = await runCommand(['checkpoint', ...Object.keys(older)], older);
+    const { stdout: saved } = await runCommand(['checkpoint', ...Object.keys(older)], older);
     const next = await runCommand(['checkpoint', ...Object.keys(newer), '--previous', 'saved'], {
       ...newer,
       saved,
     });
-    assert.equal(next.code, 0, next.complaints);
+    assert.equal(next.code, 0, next.stderr);
   });
 });
 
 describe('a search that matches no event', () => {
   it('is not reported as “No open incidents”', async () => {
     const files = filesOf(moved(busy(0.1), () => 0));
-    const { output } = await auditFiles(files, ['--where', 'routine-stopped']);
-    assert.match(output, /^No event matches the search/m);
-    assert.doesNotMatch(output, /No open incidents/);
+    const { stdout } = await auditFiles(files, ['--where', 'routine-stopped']);
+    assert.match(stdout, /^No event matches the search/m);
+    assert.doesNotMatch(stdout, /No open incidents/);
     assert.doesNotMatch(
-      (await auditFiles(files, ['--where', 'user:payments_app'])).output,
+      (await auditFiles(files, ['--where', 'user:payments_app'])).stdout,
       /No event matches/,
     );
   });
@@ -278,13 +278,13 @@ describe('logins whose names cannot be read @slow', () => {
     );
 
   it('are not reported as a problem with session handles', async () => {
-    const { output } = await auditFiles(edited(/^User Name/gm, 'Principal'));
-    assert.doesNotMatch(output, /Session handles do not tie|masked:/);
+    const { stdout } = await auditFiles(edited(/^User Name/gm, 'Principal'));
+    assert.doesNotMatch(stdout, /Session handles do not tie|masked:/);
   });
 
   it('have their unknown label shown by check --shapes, unless only one login has it', async () => {
     const shapes = async (files: Record<string, string>) =>
-      (await runCommand(['check', '--shapes', ...Object.keys(files)], files)).output;
+      (await runCommand(['check', '--shapes', ...Object.keys(files)], files)).stdout;
     assert.match(await shapes(edited(/^User Name/gm, 'Principal')), /Principal: <text>/);
     const once = await shapes(edited(/(CN_LOGIN[^]*?\n)User Name/, '$1Principal'));
     assert.match(once, /<word>: <text>/);
@@ -292,17 +292,17 @@ describe('logins whose names cannot be read @slow', () => {
   });
 
   it('are reported as masked, without treating the asterisks as a user name', async () => {
-    const { output } = await auditFiles(edited(/payments_app/g, '************'));
-    assert.match(output, /values are masked[^]*logs:Unmask/);
+    const { stdout } = await auditFiles(edited(/payments_app/g, '************'));
+    assert.match(stdout, /values are masked[^]*logs:Unmask/);
     assert.doesNotMatch(
-      output,
+      stdout,
       /\*\*\*|Session handles do not tie|hsms-differ[^:\n]*\]|Nothing is failing/,
     );
-    assert.match(output, /exported key/);
+    assert.match(stdout, /exported key/);
   });
 
   it('are not the only masked values: masked key handles are reported too', async () => {
-    const { output } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
-    assert.match(output, /values are masked/);
+    const { stdout } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
+    assert.match(stdout, /values are masked/);
   });
 });

@@ -19,25 +19,25 @@ describe('a copy of a log group in another account @slow', () => {
   beforeEach(() => group.seed(...suffixed));
 
   it('has the CloudTrail rules tested if DescribeClusters lists the cluster', async () => {
-    const { code, output } = await audit();
+    const { code, stdout } = await audit();
     assert.equal(code, 0);
-    assert.doesNotMatch(output, doubt);
+    assert.doesNotMatch(stdout, doubt);
   });
 
   it('is a finding if the cluster is not listed, except with --no-cloudtrail', async () => {
     endpoint.surroundings.clusters.length = 0;
-    const { output } = await audit();
-    assert.match(output, /^high: .* deleted, or the log group may be a copy.*\[not-audited\]/m);
-    assert.match(output, doubt);
-    assert.match(output, /backup-shared.*: Nothing shows/);
-    assert.doesNotMatch((await audit('--no-cloudtrail')).output, /may be a copy/);
+    const { stdout } = await audit();
+    assert.match(stdout, /^high: .* deleted, or the log group may be a copy.*\[not-audited\]/m);
+    assert.match(stdout, doubt);
+    assert.match(stdout, /backup-shared.*: Nothing shows/);
+    assert.doesNotMatch((await audit('--no-cloudtrail')).stdout, /may be a copy/);
   });
 
   it('stays in the baseline through a run with --no-cloudtrail', async () => {
     endpoint.surroundings.clusters.length = 0;
     const since = async (baseline: string, ...words: string[]): Promise<string> =>
-      (await group.run(['audit', '--baseline', 'baseline', ...words], { baseline })).output;
-    const night = (await audit('--format', 'sarif')).output;
+      (await group.run(['audit', '--baseline', 'baseline', ...words], { baseline })).stdout;
+    const night = (await audit('--format', 'sarif')).stdout;
     const frequent = await since(night, '--format', 'sarif', '--no-cloudtrail');
     assert.match(await since(frequent), /No new incidents/);
   });
@@ -52,31 +52,31 @@ describe('a copy of a log group in another account @slow', () => {
       deletedBackup(today - 2, 'backup-x'),
     );
     const unchecked = /log-deleted.*: Could not check .*cloudhsm:DescribeClusters/;
-    assert.match((await audit()).output, unchecked);
+    assert.match((await audit()).stdout, unchecked);
     trail.push(added(1));
-    assert.doesNotMatch((await audit()).output, unchecked);
+    assert.doesNotMatch((await audit()).stdout, unchecked);
   });
 
   it('is a finding after a denied DescribeClusters only if its events have stopped', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
-    assert.match((await audit()).output, /^high: .*may be a copy.*\[not-audited\]/m);
+    assert.match((await audit()).stdout, /^high: .*may be a copy.*\[not-audited\]/m);
     const { name, events } = suffixed[0]!;
     const arriving = { timestamp: Date.now() - aDay * 1000, message: events.at(-1)!.text };
     endpoint.store.seed(`/aws/cloudhsm/${own}`, name, [arriving]);
-    const { output } = await audit();
-    assert.match(output, /Could not check .*cloudhsm:DescribeClusters/);
-    assert.doesNotMatch(output, /may be a copy/);
+    const { stdout } = await audit();
+    assert.match(stdout, /Could not check .*cloudhsm:DescribeClusters/);
+    assert.doesNotMatch(stdout, /may be a copy/);
   });
 
   it('is recognised as being in a linked account even if DescribeLogGroups is denied', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
     const arn = `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${own}`;
     const words = ['audit', arn, '--linked-accounts', '--endpoint', endpoint.url];
-    const { output, complaints } = await runCommand(words, {}, { identify: () => undefined });
+    const { stdout, stderr } = await runCommand(words, {}, { identify: () => undefined });
     assert.match(
-      output,
+      stdout,
       /log-deleted.*: CloudTrail does not show calls in linked accounts/,
-      complaints,
+      stderr,
     );
   });
 
@@ -88,8 +88,8 @@ describe('a copy of a log group in another account @slow', () => {
       ]),
     );
     const names = Object.keys(files);
-    const ofOriginal = (await runCommand(['checkpoint', ...names], files)).output;
-    const ofCopy = (await group.run(['checkpoint'])).output;
+    const ofOriginal = (await runCommand(['checkpoint', ...names], files)).stdout;
+    const ofCopy = (await group.run(['checkpoint'])).stdout;
     assert.ok(ofCopy.includes(suffixed[0]!.name));
     for (const saved of [ofOriginal, ofCopy]) {
       const copy = await group.run(['verify', '--against', 'saved'], { saved });
@@ -97,7 +97,7 @@ describe('a copy of a log group in another account @slow', () => {
         ...files,
         saved,
       });
-      assert.deepEqual([copy.code, original.code], [0, 0], copy.output + copy.complaints);
+      assert.deepEqual([copy.code, original.code], [0, 0], copy.stdout + copy.stderr);
     }
   });
 });
@@ -107,11 +107,11 @@ describe('a copy of a log group under another name @slow', () => {
 
   it('is read as a log group', async () => {
     group.seed(...suffixed);
-    assert.match((await group.run(['audit'])).output, /^From /);
+    assert.match((await group.run(['audit'])).stdout, /^From /);
   });
 
   it('needs its ARN if nothing is left of the original name', async () => {
-    const { complaints } = await runCommand(['audit', '/centralized/111122223333/eu-west-3'], {});
-    assert.match(complaints, /If it is a log group, use its ARN/);
+    const { stderr } = await runCommand(['audit', '/centralized/111122223333/eu-west-3'], {});
+    assert.match(stderr, /If it is a log group, use its ARN/);
   });
 });

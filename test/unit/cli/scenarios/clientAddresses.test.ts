@@ -34,16 +34,16 @@ describe('addresses in a client log beside a cluster', () => {
   }
 
   it('are linked to the HSMs that AWS lists @slow', async () => {
-    const { output } = await state();
-    assert.match(output, /10\.0\.1\.17 is now the address of hsm-a4tzqk7wnme/);
-    assert.match(output, /No HSM of the cluster has the address 10\.0\.9\.9 now/);
+    const { stdout } = await state();
+    assert.match(stdout, /10\.0\.1\.17 is now the address of hsm-a4tzqk7wnme/);
+    assert.match(stdout, /No HSM of the cluster has the address 10\.0\.9\.9 now/);
   });
 
   it('are left unlinked, with the reason, if AWS denies the list', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
-    const { output, complaints, code } = await state();
-    assert.doesNotMatch(output, /address/);
-    assert.match(complaints, /not linked.*DescribeClusters/);
+    const { stdout, stderr, code } = await state();
+    assert.doesNotMatch(stdout, /address/);
+    assert.match(stderr, /not linked.*DescribeClusters/);
     assert.equal(code, 0);
   });
 });

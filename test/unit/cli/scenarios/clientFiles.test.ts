@@ -100,7 +100,7 @@ describe('a client log on the disk', () => {
       it(`makes decode stop with an error if it now has ${what}`, async () => {
         writeFileSync(file, head + usual.repeat(40_000));
         let writes = 0;
-        const { output, complaints, code } = await runCommand(
+        const { stdout, stderr, code } = await runCommand(
           ['decode', '--format', 'csv', 'a'],
           {},
           {
@@ -110,8 +110,8 @@ describe('a client log on the disk', () => {
             },
           },
         );
-        assert.ok(!output.includes('hunt'));
-        assert.match(complaints, /deleted or replaced/);
+        assert.ok(!stdout.includes('hunt'));
+        assert.match(stderr, /deleted or replaced/);
         assert.equal(code, 2);
       });
     }
@@ -156,8 +156,8 @@ describe('a client log on the disk', () => {
       Buffer.from(`${text}\n`),
       Buffer.from('some words that were appended\n', 'utf16le'),
     ]);
-    const { complaints } = await runCommand(['summary', 'a'], { a });
-    assert.match(complaints, new RegExp(`from byte ${text.length + 1} on it is written in UTF-16`));
+    const { stderr } = await runCommand(['summary', 'a'], { a });
+    assert.match(stderr, new RegExp(`from byte ${text.length + 1} on it is written in UTF-16`));
   });
 
   it('is read from a large gzip file up to where that is cut @slow', async () => {
@@ -170,8 +170,8 @@ describe('a client log on the disk', () => {
       [whole, 0],
       [whole.subarray(0, -20), 2],
     ] as const) {
-      const { output, code } = await runCommand(['summary', 'a'], { a });
-      assert.match(output, /in 4,001 lines/);
+      const { stdout, code } = await runCommand(['summary', 'a'], { a });
+      assert.match(stdout, /in 4,001 lines/);
       assert.equal(code, exit);
     }
   });
@@ -181,7 +181,7 @@ describe('a client log on the disk', () => {
     const files = { a: '', b: '' };
     for (let at = 0; at < 3000; at++) files[at % 2 === 0 ? 'a' : 'b'] += `${log.next().value}\n`;
     const decoded = async (...names: string[]) =>
-      (await runCommand(['decode', '--format', 'ndjson', ...names], files)).output.split(/(?<=\n)/);
+      (await runCommand(['decode', '--format', 'ndjson', ...names], files)).stdout.split(/(?<=\n)/);
     const merged = await decoded('a', 'b');
     for (const name of ['a', 'b'])
       assert.deepEqual(

@@ -15,7 +15,7 @@ interface Printed {
 
 async function decoded(log: string | Buffer) {
   const run = await runCommand(['decode', '--format', 'ndjson', 'app.log'], { 'app.log': log });
-  const rows = run.output
+  const rows = run.stdout
     .split('\n')
     .slice(0, -1)
     .map((row) => JSON.parse(row) as Printed);
@@ -66,7 +66,7 @@ describe('a client log', () => {
   for (const [name, log] of Object.entries(forms)) {
     it(`is read ${name}`, async () => {
       const run = await decoded(log);
-      assert.deepEqual([run.messages, run.complaints, run.code], [messages, '', 0]);
+      assert.deepEqual([run.messages, run.stderr, run.code], [messages, '', 0]);
     });
   }
 
@@ -95,19 +95,19 @@ describe('a client log', () => {
   it('is read up to where its compressed file is cut off, with an error @slow', async () => {
     const run = await decoded(gzipSync(text.repeat(500)).subarray(0, -100));
     assert.deepEqual([run.messages.slice(0, 4), run.code], [messages, 2]);
-    assert.match(run.complaints, /cut off/);
+    assert.match(run.stderr, /cut off/);
   });
 
   it('is not taken for a damaged audit log when it is a transcript', async () => {
     const run = await decoded('Cfm3FindKey returned: 0x00 : HSM Return: SUCCESS\n'.repeat(5));
-    assert.deepEqual([run.rows.length, run.complaints], [5, '']);
+    assert.deepEqual([run.rows.length, run.stderr], [5, '']);
   });
 
   it('is not detected from a user name in an exported audit event', async () => {
     const event = auditLogText(20, 1).replace(/(User Name\s*: ).*/, '$1aws-cloudhsm>');
-    const { output } = await decoded((await decoded(event)).output);
-    assert.match(output, /"kind":"audit".*aws-cloudhsm>/);
-    assert.doesNotMatch(output, /"kind":"client"/);
+    const { stdout } = await decoded((await decoded(event)).stdout);
+    assert.match(stdout, /"kind":"audit".*aws-cloudhsm>/);
+    assert.doesNotMatch(stdout, /"kind":"client"/);
   });
 
   it('yields a line from a pipe without waiting for the next', async () => {
@@ -123,6 +123,6 @@ describe('a client log', () => {
   it('shows context brackets and the message code as printed', async () => {
     const log = clientRecord({ context: ['', 'a b'], message: 'QQ123: New' });
     assert.deepEqual((await decoded(log)).messages, ['New']);
-    assert.match((await runCommand(['decode', 'a'], { a: log })).output, /\[\]\[a b\] QQ123: New/);
+    assert.match((await runCommand(['decode', 'a'], { a: log })).stdout, /\[\]\[a b\] QQ123: New/);
   });
 });

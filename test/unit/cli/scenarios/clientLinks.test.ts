@@ -32,9 +32,9 @@ describe('a client log beside the audit log', () => {
     });
 
   async function links(lines: readonly string[]): Promise<string> {
-    const { output } = await run(['state', '--format', 'json'], lines);
-    assert.deepEqual(schemaFaults('state', output), []);
-    const { clientLinks } = JSON.parse(output) as { clientLinks: { what: string }[] };
+    const { stdout } = await run(['state', '--format', 'json'], lines);
+    assert.deepEqual(schemaFaults('state', stdout), []);
+    const { clientLinks } = JSON.parse(stdout) as { clientLinks: { what: string }[] };
     return clientLinks.map(({ what }) => what).join('\n');
   }
 
@@ -73,11 +73,8 @@ describe('a client log beside the audit log', () => {
 
   it('detects clock skew, and still finds the matching events @slow', async () => {
     assert.match(await links(logins(7_200_000)), /2 h.* ahead of .*\n.*of payments_app by time.*$/);
-    assert.match(
-      (await run(['decode'], logins(-7_200_000))).complaints,
-      /client.log: .* 2 h.* behind/,
-    );
-    assert.equal((await run(['decode'], logins(0))).complaints, '');
+    assert.match((await run(['decode'], logins(-7_200_000))).stderr, /client.log: .* 2 h.* behind/);
+    assert.equal((await run(['decode'], logins(0))).stderr, '');
   });
 });
 

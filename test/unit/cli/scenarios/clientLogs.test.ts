@@ -27,8 +27,8 @@ const names = Object.keys(files);
 
 describe('client logs', () => {
   it('are decoded beside audit logs, by time @slow', async () => {
-    const { output, code } = await runCommand(['decode', '--format', 'ndjson', ...names], files);
-    const printed = output.trimEnd().split('\n');
+    const { stdout, code } = await runCommand(['decode', '--format', 'ndjson', ...names], files);
+    const printed = stdout.trimEnd().split('\n');
     const kinds = printed.map((line) => (JSON.parse(line) as { kind: string }).kind);
     assert.deepEqual([kinds, code], [['client', 'audit', 'client', 'client', 'client'], 0]);
     const clients = printed.filter((_, at) => kinds[at] === 'client');
@@ -37,7 +37,7 @@ describe('client logs', () => {
       [],
     );
     const alone = await runCommand(['decode', '--format', 'ndjson', names[0] ?? ''], files);
-    assert.equal(`${printed[1]}\n`, alone.output);
+    assert.equal(`${printed[1]}\n`, alone.stdout);
   });
 
   it('get the remedy for the cause logged earlier in the same thread, instead of a guess @slow', async () => {
@@ -51,8 +51,8 @@ describe('client logs', () => {
     // Enough lines for templates to be learned, and for several pieces.
     const log = { 'client.log': `${call.join('\n')}\n`.repeat(5000) };
     for (const format of ['ndjson', 'csv']) {
-      const { output } = await runCommand(['decode', '--format', format, 'client.log'], log);
-      const remedies = output
+      const { stdout } = await runCommand(['decode', '--format', format, 'client.log'], log);
+      const remedies = stdout
         .trimEnd()
         .split('\n')
         .slice(-15_000)
@@ -65,7 +65,7 @@ describe('client logs', () => {
   it('count a JSON line once, however many messages it contains', async () => {
     const stack = 'Pkcs11Error: CKR_PIN_INCORRECT\n    at login (index.js:12:9)';
     const log = JSON.stringify({ message: 'login failed', error: { stack } });
-    assert.match((await runCommand(['summary', '-'], { '-': log })).output, /in 1 line /);
+    assert.match((await runCommand(['summary', '-'], { '-': log })).stdout, /in 1 line /);
   });
 
   it('keep their order around a burst of events and around a very long line', async () => {
@@ -75,11 +75,11 @@ describe('client logs', () => {
     );
     // The first rows are flushed at once, so the burst comes later.
     const early = event.replace(':08.', ':06.').replace('128000000', '126000000');
-    const { output } = await runCommand(['decode', '--format', 'ndjson', 'a.log', 'b.log'], {
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a.log', 'b.log'], {
       'a.log': `${early}\n${`${event}\n`.repeat(100)}`,
       'b.log': `${client.join('\n')}\n`,
     });
-    const printed = output
+    const printed = stdout
       .trimEnd()
       .split('\n')
       .map((line) => (JSON.parse(line) as { message?: string }).message ?? 'event');
@@ -88,8 +88,8 @@ describe('client logs', () => {
   });
 
   it('have their failures listed by summary without an audit log', async () => {
-    const { output } = await runCommand(['summary', 'client.log'], files);
-    assert.match(output, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
+    const { stdout } = await runCommand(['summary', 'client.log'], files);
+    assert.match(stdout, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
   });
 
   it('use the same time zone in a headline as in the times below it', async () => {
@@ -99,12 +99,12 @@ describe('client logs', () => {
     const { TZ } = process.env;
     process.env.TZ = 'Asia/Tokyo';
     try {
-      assert.match((await runCommand(['summary', 'a'], log)).output, /since 06:35,.*\n.*T06:35/);
-      const { output } = await runCommand(['summary', '--local', 'a'], log);
-      assert.match(output, /since 15:35,.*\n.*T15:35/);
+      assert.match((await runCommand(['summary', 'a'], log)).stdout, /since 06:35,.*\n.*T06:35/);
+      const { stdout } = await runCommand(['summary', '--local', 'a'], log);
+      assert.match(stdout, /since 15:35,.*\n.*T15:35/);
       const piped = { '-': log.a };
-      assert.match((await runCommand(['explain', '-'], piped)).output, /since 08:35,/);
-      assert.match((await runCommand(['explain', '--local', '-'], piped)).output, /since 15:35,/);
+      assert.match((await runCommand(['explain', '-'], piped)).stdout, /since 08:35,/);
+      assert.match((await runCommand(['explain', '--local', '-'], piped)).stdout, /since 15:35,/);
     } finally {
       if (TZ === undefined) delete process.env.TZ;
       else process.env.TZ = TZ;
@@ -112,16 +112,16 @@ describe('client logs', () => {
   });
 
   it('have their counts formatted consistently', async () => {
-    const summary = async (a: string) => (await runCommand(['summary', 'a'], { a })).output;
+    const summary = async (a: string) => (await runCommand(['summary', 'a'], { a })).stdout;
     assert.match(await summary(clientRecord()), /in 1 line /);
     const many = await summary(`${connecting('10.0.1.10')}\n`.repeat(1000));
     assert.match(many, /1,000 lines.*1,000 attempts.*1,000 times/s);
   });
 
   it('get a time in the heading of state only if one was asked for', async () => {
-    assert.match((await runCommand(['state', 'client.log'], files)).output, /^Failures of/);
-    const { output } = await runCommand(['state', '--at=2026-03-13', 'client.log'], files);
-    assert.match(output, /^At 2026-03-13/);
+    assert.match((await runCommand(['state', 'client.log'], files)).stdout, /^Failures of/);
+    const { stdout } = await runCommand(['state', '--at=2026-03-13', 'client.log'], files);
+    assert.match(stdout, /^At 2026-03-13/);
   });
 
   for (const [search, expected] of Object.entries({
@@ -133,12 +133,12 @@ describe('client logs', () => {
     'since:03:12:09 until:03:12:10': ['client 2', 'client 3'],
   })) {
     it(`are selected by --where ${search}`, async () => {
-      const { output } = await runCommand(
+      const { stdout } = await runCommand(
         ['decode', '--format=ndjson', `--where=${search}`, ...names],
         files,
       );
       const found = Array.from(
-        output.matchAll(/"kind":"(\w+)".*"line":(\d+)/g),
+        stdout.matchAll(/"kind":"(\w+)".*"line":(\d+)/g),
         ([, kind, line]) => `${kind} ${line}`,
       );
       assert.deepEqual(found, expected);
@@ -150,8 +150,8 @@ describe('client logs', () => {
       const run = (search: string) =>
         runCommand([command, '--exit-code', '--where', search, 'client.log'], files);
       assert.equal((await run('is:failed')).code, 0);
-      const { code, complaints } = await run('key:1');
-      assert.deepEqual([code, complaints], [1, 'cloudhsm-logs: No client line matches “key:1”.\n']);
+      const { code, stderr } = await run('key:1');
+      assert.deepEqual([code, stderr], [1, 'cloudhsm-logs: No client line matches “key:1”.\n']);
     }
   });
 
@@ -164,21 +164,21 @@ describe('client logs', () => {
     'state --at 03:12:09 client.log hsm-aaaaaaaaaaa.log',
   ]) {
     it(`have only the selected failures listed by ${words}`, async () => {
-      const { output } = await runCommand(words.split(' '), { ...files, '-': files['client.log'] });
-      assert.match(output, /2 attempts/);
-      assert.doesNotMatch(output, /C_OpenSession/);
+      const { stdout } = await runCommand(words.split(' '), { ...files, '-': files['client.log'] });
+      assert.match(stdout, /2 attempts/);
+      assert.doesNotMatch(stdout, /C_OpenSession/);
     });
   }
 
   it('give the byte range of each line, however the input is chunked', async () => {
     const text = files['client.log'];
     for (const chunkBytes of [7, 1 << 16]) {
-      const { output } = await runCommand(
+      const { stdout } = await runCommand(
         ['decode', '--format', 'ndjson', '-'],
         { '-': text },
         { chunkBytes },
       );
-      const places = output
+      const places = stdout
         .trimEnd()
         .split('\n')
         .map((line) => (JSON.parse(line) as { source: { offset: number; length: number } }).source)
@@ -188,9 +188,9 @@ describe('client logs', () => {
   });
 
   it('put fields without a column into the CSV column “other”', async () => {
-    const { output } = await runCommand(['decode', '--format', 'csv', 'client.log'], files);
+    const { stdout } = await runCommand(['decode', '--format', 'csv', 'client.log'], files);
     assert.match(
-      output,
+      stdout,
       /^client,2026-03-12T03:12:10\.000000Z,.*""message"":""C_OpenSession failed/m,
     );
   });
@@ -198,8 +198,8 @@ describe('client logs', () => {
   it('fill the columns of CSV, also with --who', async () => {
     const log = { 'a,b': clientRecord({ module: 'm', message: 'Key 7 is "odd"' }) };
     for (const who of [[], ['--who']]) {
-      const { output } = await runCommand(['decode', '--format', 'csv', ...who, 'a,b'], log);
-      const [row = {}] = parse<Record<string, string>>(output, { columns: true });
+      const { stdout } = await runCommand(['decode', '--format', 'csv', ...who, 'a,b'], log);
+      const [row = {}] = parse<Record<string, string>>(stdout, { columns: true });
       assert.deepEqual(Object.fromEntries(Object.entries(row).filter(([, cell]) => cell !== '')), {
         kind: 'client',
         time: '2026-03-12T03:12:07.140000Z',
@@ -220,19 +220,19 @@ describe('client logs', () => {
   });
 
   it('show their messages on a narrow terminal', async () => {
-    const { output } = await runCommand(['decode', ...names], files, {
+    const { stdout } = await runCommand(['decode', ...names], files, {
       isTerminal: true,
       width: 80,
     });
     assert.match(
-      output,
+      stdout,
       /client: a line of the application\n.*error +client: CKR_FUNCTION_FAILED: C_Open/,
     );
   });
 
   for (const width of [80, 120, undefined]) {
     const table = async (...words: readonly string[]) =>
-      (await runCommand(['decode', ...words], files, { ...(width && { width }) })).output.split(
+      (await runCommand(['decode', ...words], files, { ...(width && { width }) })).stdout.split(
         '\n',
       );
 
@@ -259,22 +259,22 @@ describe('client logs', () => {
   }
 
   it('show the failures of tools, which have no level, as failed and in red', async () => {
-    const { output } = await runCommand(['decode', '--color=always', 'a'], {
+    const { stdout } = await runCommand(['decode', '--color=always', 'a'], {
       a: 'Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS\nCfm3FindKey returned: 0xa8 : HSM Error: Invalid object handle is passed to this operation\n',
     });
-    const [, good = '', bad = ''] = output.replaceAll('\u001b[31m', '<red>').split('\n');
+    const [, good = '', bad = ''] = stdout.replaceAll('\u001b[31m', '<red>').split('\n');
     assert.match(good, /^- +ok /);
     assert.match(bad, /^<red>- +FAILED +Cfm3FindKey: /);
   });
 
   it('are summarised by failure, also when gzipped', async () => {
     const packed = { 'client.log.gz': gzipSync(files['client.log']) };
-    const { output, code } = await runCommand(
+    const { stdout, code } = await runCommand(
       ['summary', '--format', 'json', 'client.log.gz'],
       packed,
     );
-    assert.deepEqual([schemaFaults('summary', output), code], [[], 0]);
-    const { client } = JSON.parse(output) as { client: { what: string; count: number }[] };
+    assert.deepEqual([schemaFaults('summary', stdout), code], [[], 0]);
+    const { client } = JSON.parse(stdout) as { client: { what: string; count: number }[] };
     assert.deepEqual(
       client.map(({ what, count }) => [what, count]),
       [
@@ -286,9 +286,9 @@ describe('client logs', () => {
 
   it('have the failures up to a time listed by state --at', async () => {
     const at = ['--at', '2026-03-12T03:12:09Z'];
-    const { output } = await runCommand(['state', '--format', 'json', ...at, ...names], files);
-    assert.deepEqual(schemaFaults('state', output), []);
-    const { client } = JSON.parse(output) as { client: { hsm: string }[] };
+    const { stdout } = await runCommand(['state', '--format', 'json', ...at, ...names], files);
+    assert.deepEqual(schemaFaults('state', stdout), []);
+    const { client } = JSON.parse(stdout) as { client: { hsm: string }[] };
     assert.deepEqual(
       client.map(({ hsm }) => hsm),
       ['10.0.1.10'],
@@ -296,14 +296,14 @@ describe('client logs', () => {
   });
 
   it('are rejected by check, which suggests summary', async () => {
-    const { complaints, code } = await runCommand(['check', 'client.log'], files);
-    assert.match(complaints, /there are no audit events in it\. It is a client log: .*summary/);
+    const { stderr, code } = await runCommand(['check', 'client.log'], files);
+    assert.match(stderr, /there are no audit events in it\. It is a client log: .*summary/);
     assert.equal(code, 1);
     const folder = await runCommand(['check', 'run'], {
       'run/a': '',
       'run/b': files['client.log'],
     });
-    assert.match(folder.complaints, /run\/b: skipped: it is a client log\. .*summary/);
+    assert.match(folder.stderr, /run\/b: skipped: it is a client log\. .*summary/);
     assert.equal(folder.code, 1);
   });
 
@@ -314,7 +314,7 @@ describe('client logs', () => {
     };
     for (const command of [['check'], ['life', '--user', 'payments_app'], ['audit']]) {
       const folder = await runCommand([...command, 'run'], all);
-      assert.match(folder.complaints, /skipped: it is a client log/);
+      assert.match(folder.stderr, /skipped: it is a client log/);
       const named = await runCommand([...command, ...Object.keys(all)], all);
       assert.deepEqual([folder.code, named.code], [0, 1]);
     }
@@ -327,26 +327,26 @@ describe('client logs', () => {
       'run/app.log.2026-03-12': files['client.log'],
       'run/cloudhsm-jce.log': '',
     };
-    const { complaints, code } = await runCommand(['summary', ...Object.keys(all)], all);
-    assert.deepEqual([complaints, code], ['', 0]);
+    const { stderr, code } = await runCommand(['summary', ...Object.keys(all)], all);
+    assert.deepEqual([stderr, code], ['', 0]);
     const more = { ...all, 'run/app.audit.log': '' };
     const withAudit = await runCommand(['summary', ...Object.keys(more)], more);
-    assert.match(withAudit.complaints, /app\.audit\.log: there are no audit events/);
+    assert.match(withAudit.stderr, /app\.audit\.log: there are no audit events/);
     assert.equal(withAudit.code, 1);
   });
 
   it('get advice to save them to a file if they begin late in a pipe', async () => {
     const late = 'a line of the application\n'.repeat(10_000) + files['client.log'];
-    const { complaints } = await runCommand(['summary', '-'], { '-': late });
-    assert.match(complaints, /If it is a client log, save it to a file/);
+    const { stderr } = await runCommand(['summary', '-'], { '-': late });
+    assert.match(stderr, /If it is a client log, save it to a file/);
   });
 
   it('show no password of a transcript that was pasted above audit events', async () => {
     for (const format of ['table', 'ndjson']) {
-      const { output, complaints } = await runCommand(['decode', '--format', format, 'a'], {
+      const { stdout, stderr } = await runCommand(['decode', '--format', format, 'a'], {
         a: `aws-cloudhsm>loginHSM CO admin hunter2\n\n${event}`,
       });
-      assert.match(output + complaints, /admin \*{4}/);
+      assert.match(stdout + stderr, /admin \*{4}/);
     }
   });
 
@@ -354,11 +354,11 @@ describe('client logs', () => {
     const secret =
       'loginHSM CO admin hunter2\naws-cloudhsm > login --username admin --password hunter2\n';
     for (const format of ['table', 'ndjson', 'csv']) {
-      const { output } = await runCommand(['decode', '--format', format, 'a.txt'], {
+      const { stdout } = await runCommand(['decode', '--format', format, 'a.txt'], {
         'a.txt': secret,
       });
-      assert.match(output, /\*\*\*\*/);
-      assert.doesNotMatch(output, /hunter2/);
+      assert.match(stdout, /\*\*\*\*/);
+      assert.doesNotMatch(stdout, /hunter2/);
     }
   });
 });

@@ -64,9 +64,9 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message }]);
     const words = ['fetch', 'cluster-a', ...connection()];
 
-    assert.equal((await runCommand(words, {})).output, `${message}\n`);
+    assert.equal((await runCommand(words, {})).stdout, `${message}\n`);
     assert.equal(
-      (await runCommand([...words, '--format', 'raw'], {}, { isTerminal: true })).output,
+      (await runCommand([...words, '--format', 'raw'], {}, { isTerminal: true })).stdout,
       `${event(start, 1)}\n\tnote\\u001b]0;title\\u0007 \\u202e\n`,
     );
   });
@@ -77,12 +77,12 @@ describe('the CloudWatch commands', () => {
     const ahead = /^cloudhsm-logs: This machine's clock is 1[12]\d minutes ahead of CloudWatch/m;
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
     for (const words of [['fetch'], ['search', '--failed']]) {
-      assert.match((await run(...words, 'cluster-a', '--since', '2h')).complaints, ahead);
-      const { complaints } = await run(...words, 'cluster-a', '--since', '2020-09-01');
-      assert.doesNotMatch(complaints, /clock/);
+      assert.match((await run(...words, 'cluster-a', '--since', '2h')).stderr, ahead);
+      const { stderr } = await run(...words, 'cluster-a', '--since', '2020-09-01');
+      assert.doesNotMatch(stderr, /clock/);
     }
-    assert.doesNotMatch((await run('fetch', 'cluster-a')).complaints, /clock/);
-    assert.match((await run('search', '--failed', 'cluster-a')).complaints, ahead);
+    assert.doesNotMatch((await run('fetch', 'cluster-a')).stderr, /clock/);
+    assert.match((await run('search', '--failed', 'cluster-a')).stderr, ahead);
   });
 
   it('print a table to a terminal and raw text to a pipe by default @slow', async () => {
@@ -90,7 +90,7 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
     const fetched = async (isTerminal: boolean, ...options: string[]) =>
       (await runCommand(['fetch', 'cluster-a', ...options, ...connection()], {}, { isTerminal }))
-        .output;
+        .stdout;
     const raw = `${event(start, 1)}\n`;
     assert.match(await fetched(true), /^Time \(UTC\) .*\n2020-09-13T12:26:40.* CN_LOGIN /);
     assert.equal(await fetched(false), raw);
@@ -110,8 +110,8 @@ describe('the CloudWatch commands', () => {
     }));
     endpoint.store.seed(group, 'hsm-a', messages);
     for (const command of ['fetch', 'tail']) {
-      const { code, output } = await run(command, group, '--limit', '2');
-      assert.deepEqual([code, output], [0, 'one\ntwo\n'], command);
+      const { code, stdout } = await run(command, group, '--limit', '2');
+      assert.deepEqual([code, stdout], [0, 'one\ntwo\n'], command);
     }
   });
 
@@ -135,12 +135,12 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed(group, hostile, [{ timestamp: start, message: 'x' }]);
     endpoint.store.seed(group, 'hsm-empty', []);
     const clusters = await run('clusters', '--format', 'json');
-    assert.deepEqual(schemaFaults('clusters', clusters.output), []);
-    assert.match(clusters.output, /"name":"cluster-a","logGroup":"\/aws\/cloudhsm\/cluster-a"/);
-    const { output } = await run('streams', group, '--format', 'json');
-    assert.deepEqual(schemaFaults('streams', output), []);
-    assert.ok(!output.includes('\u001b') && !output.includes('\u202e'));
-    assert.deepEqual(JSON.parse(output), {
+    assert.deepEqual(schemaFaults('clusters', clusters.stdout), []);
+    assert.match(clusters.stdout, /"name":"cluster-a","logGroup":"\/aws\/cloudhsm\/cluster-a"/);
+    const { stdout } = await run('streams', group, '--format', 'json');
+    assert.deepEqual(schemaFaults('streams', stdout), []);
+    assert.ok(!stdout.includes('\u001b') && !stdout.includes('\u202e'));
+    assert.deepEqual(JSON.parse(stdout), {
       v: 1,
       streams: [
         { name: hostile, lastEventTime: '2020-09-13T12:26:40.000Z' },
@@ -148,12 +148,12 @@ describe('the CloudWatch commands', () => {
       ],
     });
     const listed = await run('streams', group, '--local');
-    const [, local = ''] = /\t(\S+\.000[+-]\d\d:\d\d)\n/.exec(listed.output) ?? [];
+    const [, local = ''] = /\t(\S+\.000[+-]\d\d:\d\d)\n/.exec(listed.stdout) ?? [];
     assert.equal(Date.parse(local), start);
 
     endpoint.faults.add({ kind: 'accessDenied' });
     const failed = await run('streams', group, '--format', 'json');
-    assert.deepEqual([failed.code, failed.output], [1, '']);
+    assert.deepEqual([failed.code, failed.stdout], [1, '']);
   });
 
   it('list clusters and their streams', async () => {
@@ -164,14 +164,14 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed('/aws/lambda/other', 'x', []);
 
     assert.deepEqual(await run('clusters'), { code: 0, output: `${group}\n`, complaints: '' });
-    const { output } = await run('streams', 'cluster-a');
-    const lines = output.split('\n');
+    const { stdout } = await run('streams', 'cluster-a');
+    const lines = stdout.split('\n');
     assert.match(lines[0]!, /^hsm-new\S+\t2020-09-13T12:26:40\.001Z$/);
-    assert.ok(!output.includes('\u001b'));
+    assert.ok(!stdout.includes('\u001b'));
     assert.deepEqual(lines.slice(1), ['hsm-old\t2020-09-13T12:26:40.000Z', 'hsm-empty\t-', '']);
 
     const shown = await runCommand(['streams', group, ...connection()], {}, { isTerminal: true });
-    const [header = '', , old = ''] = shown.output.split('\n');
+    const [header = '', , old = ''] = shown.stdout.split('\n');
     assert.match(header, /^Log stream +Last event/);
     assert.equal(old.indexOf('2020'), header.indexOf('Last'));
   });
@@ -186,14 +186,14 @@ describe('the CloudWatch commands', () => {
     });
 
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
-    const { complaints } = await run('fetch', group, '--since', '2020-09-14', '--until', '03:12');
+    const { stderr } = await run('fetch', group, '--since', '2020-09-14', '--until', '03:12');
     assert.equal(
-      complaints,
+      stderr,
       'cloudhsm-logs: Time: 2020-09-14T00:00:00.000Z to 2020-09-14T03:12:00.000Z.\ncloudhsm-logs: There are no events in this time range. “cloudhsm-logs streams” shows when each HSM last wrote.\n',
     );
 
     endpoint.store.deleteStream(group, 'hsm-a');
-    assert.match((await run('streams', group)).complaints, /The log group has no streams yet/);
+    assert.match((await run('streams', group)).stderr, /The log group has no streams yet/);
   });
 
   it('accept a log group’s name, its ARN or a cluster id, but not a stream’s ARN', async () => {
@@ -201,7 +201,7 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
     const arn = `arn:aws:logs:eu-central-1:123456789012:log-group:${group}`;
     for (const name of [group, 'cluster-a', arn, `${arn}:*`]) {
-      assert.equal((await run('fetch', name)).output, 'x\n', name);
+      assert.equal((await run('fetch', name)).stdout, 'x\n', name);
     }
     for (const command of ['fetch', 'streams', 'tail', 'search', 'query']) {
       const asked = parseCommandLine([command, `${arn}:log-stream:hsm-a`], cliCommands);
@@ -217,10 +217,10 @@ describe('the CloudWatch commands', () => {
     await serve();
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
     files.setEnvironment({ TMPDIR: '/nowhere', TEMP: '/nowhere', TMP: '/nowhere' });
-    const { code, complaints } = await run('fetch', group);
+    const { code, stderr } = await run('fetch', group);
     assert.equal(code, 1);
     assert.match(
-      complaints,
+      stderr,
       /temporary files, .*nowhere \(ENOENT\)\. Make room there, or set (TMPDIR|TEMP) /,
     );
   });
@@ -242,10 +242,10 @@ describe('the CloudWatch commands', () => {
     }
     stored.sort((one, other) => one.usecs - other.usecs || one.sequence - other.sequence);
 
-    const { code, output, complaints } = await run('fetch', group);
+    const { code, stdout, stderr } = await run('fetch', group);
 
-    assert.deepEqual([code, complaints], [0, '']);
-    assert.equal(output, stored.map(({ message }) => `${message}\n`).join(''));
+    assert.deepEqual([code, stderr], [0, '']);
+    assert.equal(stdout, stored.map(({ message }) => `${message}\n`).join(''));
   });
 
   it('fetch only the streams and the times that are asked for', async () => {
@@ -260,9 +260,9 @@ describe('the CloudWatch commands', () => {
     const since = ['--since', '2020-09-13T12:26:41Z', '--until', String(start + 3000)];
 
     const streams = ['--stream', 'hsm-c', '--stream', 'hsm-a'];
-    const { output } = await run('fetch', group, ...streams, ...since);
+    const { stdout } = await run('fetch', group, ...streams, ...since);
 
-    assert.deepEqual(output, 'hsm-c 1000\nhsm-a 1000\nhsm-c 2000\nhsm-a 2000\n');
+    assert.deepEqual(stdout, 'hsm-c 1000\nhsm-a 1000\nhsm-c 2000\nhsm-a 2000\n');
   });
 
   it('fetch events in decoded formats, each with its cluster and stream @slow', async () => {
@@ -272,7 +272,7 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed(group, 'hsm-b', [{ timestamp: start, message: event(start, 0) }]);
 
     const ndjson = await run('fetch', group, '--format', 'ndjson');
-    const objects = ndjson.output
+    const objects = ndjson.stdout
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as Record<string, unknown>);
@@ -283,17 +283,17 @@ describe('the CloudWatch commands', () => {
         ['cluster-a', 'hsm-a'],
       ],
     );
-    assert.match(ndjson.complaints, /1 entry is not an audit event/);
+    assert.match(ndjson.stderr, /1 entry is not an audit event/);
     assert.equal(ndjson.code, 0);
 
     const table = await run('fetch', group, '--format', 'table');
     assert.match(
-      table.output,
+      table.stdout,
       /^Time .*\n.*CN_LOGIN.*\n.*CN_LOGIN.*\n! not an audit event: no event\n$/,
     );
     const csv = await run('fetch', group, '--format', 'csv');
     assert.match(
-      csv.output,
+      csv.stdout,
       /^kind,time,cluster,stream,.*\r\n.*cluster-a,hsm-b.*\r\n.*cluster-a,hsm-a/,
     );
   });
@@ -307,11 +307,11 @@ describe('the CloudWatch commands', () => {
       Array.from({ length: events.length }, (_, index) => `${events.at(index)!.message}\n`),
     );
 
-    const { output, code } = await run('fetch', sampleGroup!.name);
+    const { stdout, code } = await run('fetch', sampleGroup!.name);
 
     assert.equal(code, 0);
-    assert.equal(output.length, messages.join('').length);
-    for (const message of messages) assert.ok(output.includes(message));
+    assert.equal(stdout.length, messages.join('').length);
+    for (const message of messages) assert.ok(stdout.includes(message));
   });
 
   it('print what they could read, say what is missing and exit with 1 @slow', async () => {
@@ -323,12 +323,12 @@ describe('the CloudWatch commands', () => {
     endpoint.store.seed(group, 'hsm-a', events);
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents', after: 9 });
 
-    const { code, output, complaints } = await run('fetch', group);
+    const { code, stdout, stderr } = await run('fetch', group);
 
     assert.equal(code, 1);
-    assert.ok(output.split('\n').length > 50);
+    assert.ok(stdout.split('\n').length > 50);
     assert.match(
-      complaints,
+      stderr,
       /^cloudhsm-logs: hsm-a was not fully read\. The credentials in use do not allow logs:GetLogEvents .* Missing: 2020-09-13T\S+Z to 2020-09-13T\S+Z.*\.\n$/,
     );
   });
@@ -342,11 +342,11 @@ describe('the CloudWatch commands', () => {
     it(`say that there is no such log group: ${words.join(' ')}`, async () => {
       await serve();
 
-      const { code, output, complaints } = await run(...words);
+      const { code, stdout, stderr } = await run(...words);
 
-      assert.deepEqual([code, output], [1, '']);
-      assert.match(complaints, /Log group \/aws\/cloudhsm\/missing does not exist/);
-      assert.match(complaints, /check --profile and --region\./);
+      assert.deepEqual([code, stdout], [1, '']);
+      assert.match(stderr, /Log group \/aws\/cloudhsm\/missing does not exist/);
+      assert.match(stderr, /check --profile and --region\./);
     });
   }
 
@@ -358,10 +358,10 @@ describe('the CloudWatch commands', () => {
       await serve();
       endpoint.faults.add({ kind: fault });
       for (const words of [['clusters'], ['streams', 'cluster-a'], ['fetch', 'cluster-a']]) {
-        const { code, complaints } = await run(...words);
+        const { code, stderr } = await run(...words);
         assert.equal(code, 1);
-        assert.match(complaints, sentence);
-        assert.doesNotMatch(complaints, /connection/);
+        assert.match(stderr, sentence);
+        assert.doesNotMatch(stderr, /connection/);
       }
     });
   }
@@ -373,21 +373,15 @@ describe('the CloudWatch commands', () => {
     const to = (...options: string[]) => runCommand(['clusters', ...options], {});
     const region = ['--region', 'eu-central-1'];
 
-    const { complaints } = await to(...region, '--profile', 'auditor', '--endpoint', unused.url);
-    assert.match(complaints, /^cloudhsm-logs: Nothing answers at .* or correct --endpoint\.\n$/);
+    const { stderr } = await to(...region, '--profile', 'auditor', '--endpoint', unused.url);
+    assert.match(stderr, /^cloudhsm-logs: Nothing answers at .* or correct --endpoint\.\n$/);
     const nobody = await to(...region, '--profile', 'nobody', '--endpoint', endpoint.url);
-    assert.match(
-      nobody.complaints,
-      /no profile "nobody"\. Correct --profile, .* --profile nobody$/m,
-    );
+    assert.match(nobody.stderr, /no profile "nobody"\. Correct --profile, .* --profile nobody$/m);
     // A misspelt profile has no region either, but that is not the error to report.
     const misspelt = await to('--profile', 'audtior', '--endpoint', endpoint.url);
-    assert.match(misspelt.complaints, /have no profile "audtior"\. Correct --profile/);
+    assert.match(misspelt.stderr, /have no profile "audtior"\. Correct --profile/);
     const keyless = await to(...region, '--endpoint', endpoint.url);
-    assert.match(
-      keyless.complaints,
-      /There are no AWS credentials\. Name a profile with --profile/,
-    );
+    assert.match(keyless.stderr, /There are no AWS credentials\. Name a profile with --profile/);
     for (const [option, value] of [
       ['--region', 'Frankfurt'],
       ['--endpoint', 'localhost:4566'],

@@ -158,10 +158,10 @@ describe('an audit of a folder @slow', () => {
     const input = packing ? path.join(scratch.path, `logs.${packing}`) : await folderOf(files);
     if (packing) await writeFile(input, await packed(packing, { ...logFiles(quiet), ...files }));
     const words = ['audit', input, '--fail-on', 'high', '--format', 'sarif'];
-    const { code, output, complaints } = await runOnDisk(words);
-    const { results } = (JSON.parse(output) as Sarif).runs[0]!;
+    const { code, stdout, stderr } = await runOnDisk(words);
+    const { results } = (JSON.parse(stdout) as Sarif).runs[0]!;
     const rules = results.filter(({ level }) => level === 'error').map(({ ruleId }) => ruleId);
-    return { code, rules, complaints };
+    return { code, rules, complaints: stderr };
   }
 
   it('reports a key theft whose events are damaged, or that it could not audit them', () =>
@@ -192,10 +192,10 @@ describe('an audit of a folder @slow', () => {
   it('passes a quiet cluster, whatever harmless files or text accompany its logs', async () => {
     const [own, log] = [await folderOf({}), textOf(textsOf(earlier))];
     const printed = async (...words: string[]): Promise<Files> => {
-      const [name, { output }] = [words.join('_'), await runOnDisk([...words, own])];
+      const [name, { stdout }] = [words.join('_'), await runOnDisk([...words, own])];
       const above = `$ cloudhsm-logs ${words.join(' ')}\ncloudhsm-logs: a: skipped.\n`;
-      const transcript = `\ufeff${above}${output}`.replace(/\r?\n/g, '\r\n');
-      return { [`${name}.out`]: output, [`${name}.txt`]: Buffer.from(transcript, 'utf16le') };
+      const transcript = `\ufeff${above}${stdout}`.replace(/\r?\n/g, '\r\n');
+      return { [`${name}.out`]: stdout, [`${name}.txt`]: Buffer.from(transcript, 'utf16le') };
     };
     const outputs = await Promise.all([
       ...['text', 'html', 'md', 'json', 'csv', 'sarif'].map((one) =>

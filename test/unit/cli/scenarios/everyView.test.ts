@@ -77,9 +77,9 @@ class Views {
   }
 
   async text(...words: readonly string[]): Promise<string> {
-    const { code, output, complaints } = await this.run(words);
-    assert.ok(code < 2, `${words.join(' ')}: ${complaints}`);
-    return output;
+    const { code, stdout, stderr } = await this.run(words);
+    assert.ok(code < 2, `${words.join(' ')}: ${stderr}`);
+    return stdout;
   }
 
   async json(...words: readonly string[]): Promise<Record<string, Row[]>> {

@@ -21,10 +21,10 @@ describe('a log with sequence gaps that does not name its HSMs', () => {
     [['life', '--user', 'bob'], /Sequence numbers that the guessed HSMs skip/],
   ] as const) {
     it(`is not called incomplete by ${words.join(' ')}`, async () => {
-      const { code, output } = await run(...words);
+      const { code, stdout } = await run(...words);
       assert.equal(code, 0);
-      assert.match(output, said);
-      assert.doesNotMatch(output, /is incomplete|are missing from the log|pasted\.log 0x/);
+      assert.match(stdout, said);
+      assert.doesNotMatch(stdout, /is incomplete|are missing from the log|pasted\.log 0x/);
     });
   }
 
@@ -35,15 +35,15 @@ describe('a log with sequence gaps that does not name its HSMs', () => {
       ['audit', /high: 1 event is missing from the log of hsm-0xa/],
       ['state', /Events are missing from the log/],
     ] as const) {
-      const { output } = await runCommand([command, 'a.log', 'b.log'], files);
-      assert.match(output, said);
-      assert.doesNotMatch(output, /excerpt/);
+      const { stdout } = await runCommand([command, 'a.log', 'b.log'], files);
+      assert.match(stdout, said);
+      assert.doesNotMatch(stdout, /excerpt/);
     }
   });
 
   it('fails --fail-on high, with the reason and a remedy', async () => {
-    const { code, complaints } = await run('audit', '--fail-on', 'high');
+    const { code, stderr } = await run('audit', '--fail-on', 'high');
     assert.equal(code, 1);
-    assert.match(complaints, /may be an excerpt.*separate file, or add an exception/);
+    assert.match(stderr, /may be an excerpt.*separate file, or add an exception/);
   });
 });

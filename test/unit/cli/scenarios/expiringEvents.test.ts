@@ -43,7 +43,7 @@ function audit(files: Files, ...words: readonly string[]) {
 }
 
 const sarif = async (files: Files, ...words: readonly string[]) =>
-  (await audit(files, '--format', 'sarif', ...words)).output;
+  (await audit(files, '--format', 'sarif', ...words)).stdout;
 
 const reviewed = (files: Files) => firstReview(['logs'], files);
 
@@ -61,7 +61,7 @@ describe('a daily activity whose first day expires @slow', () => {
     for (const day of [1, 2, 10, 20]) {
       const night = await audit({ ...habit(day, day + 15), baseline }, '--format', 'sarif');
       assert.equal(night.code, 0, `day ${day}`);
-      baseline = night.output;
+      baseline = night.stdout;
     }
     assert.equal((await audit(habit(20, 35))).code, 1);
   });
@@ -81,13 +81,13 @@ describe('a daily activity whose first day expires @slow', () => {
 
   it('does not extend its review to a key export during one of its repeats', async () => {
     const theft = logsOf((cluster, day) => temporaryAccount(cluster, day, day === 5));
-    const { incidents } = JSON.parse((await audit(theft(0, 15), '--format', 'json')).output) as {
+    const { incidents } = JSON.parse((await audit(theft(0, 15), '--format', 'json')).stdout) as {
       incidents: { id: string; headline: string; through: string }[];
     };
     const { id, through } = incidents.find(({ headline }) => headline.startsWith('ci_0'))!;
     const rules = JSON.stringify({ reviews: [{ incident: id, through, reason: 'CI' }] });
     assert.match(
-      (await audit({ ...theft(5, 20), rules })).output,
+      (await audit({ ...theft(5, 20), rules })).stdout,
       /New since review: +ci_5 exported key 7/,
     );
   });
@@ -180,22 +180,22 @@ describe('events without a result @slow', () => {
   });
 
   it('at the end of the log give an unknown status, not a stopped job or an all-clear', async () => {
-    const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
-    assert.match(output, /Unresolved when the log ends\n {2}Unknown, because some/);
-    assert.doesNotMatch(output, /routine-stopped/);
+    const { stdout } = await audit(stripped(logs(39, 43), logs(0, 39)));
+    assert.match(stdout, /Unresolved when the log ends\n {2}Unknown, because some/);
+    assert.doesNotMatch(stdout, /routine-stopped/);
   });
 
   it('fail --fail-on if they are new since the baseline', async () => {
     const baseline = await sarif(logs(0, 41));
     assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
-    const { code, output } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
+    const { code, stdout } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
     assert.equal(code, 1);
-    assert.match(output, /^high: .* the result cannot be read/m);
+    assert.match(stdout, /^high: .* the result cannot be read/m);
   });
 
   it('keep the report from giving an all-clear', async () => {
-    const { output } = await audit(stripped(logs(0, 30)), '--format', 'md');
-    assert.match(output, /The log was audited only in part/);
-    assert.doesNotMatch(output, /No incident needs attention|none was created/);
+    const { stdout } = await audit(stripped(logs(0, 30)), '--format', 'md');
+    assert.match(stdout, /The log was audited only in part/);
+    assert.doesNotMatch(stdout, /No incident needs attention|none was created/);
   });
 });

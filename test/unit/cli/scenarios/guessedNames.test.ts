@@ -33,7 +33,7 @@ for (const [title, files] of Object.entries<Record<string, string>>({
     for (const [search, events] of Object.entries(searches)) {
       it(`has ${events} events for ${search} in every view`, async () => {
         const printed = async (...words: string[]) =>
-          (await run([...words, '--where', search])).output;
+          (await run([...words, '--where', search])).stdout;
         const model = listedExplorer(
           Object.entries(files).map(([fileName, text]) => ({
             name: undefined,
@@ -54,12 +54,12 @@ for (const [title, files] of Object.entries<Record<string, string>>({
     }
 
     it('matches a baseline from version 0.3.0 to the log', async () => {
-      const baseline = (await run(['audit', '--format=sarif'])).output
+      const baseline = (await run(['audit', '--format=sarif'])).stdout
         .replace(/"hsms": ?\[[^\]]*\]/, '"hsms":["all.log 0xa"]')
         .replace(/LineHash": ?"/g, '$&expired');
-      const { output } = await run(['audit', '--baseline=baseline'], { baseline });
-      assert.match(output, /^From /);
-      assert.doesNotMatch(output, /Nothing shows that the baseline/);
+      const { stdout } = await run(['audit', '--baseline=baseline'], { baseline });
+      assert.match(stdout, /^From /);
+      assert.doesNotMatch(stdout, /Nothing shows that the baseline/);
     });
 
     it('is still matched by its name from version 0.3.0 in a rules file', async () => {
@@ -71,10 +71,10 @@ for (const [title, files] of Object.entries<Record<string, string>>({
           table: 'actions',
           where: { hsm },
         };
-        const { output } = await run(['audit', '--rules=rules'], {
+        const { stdout } = await run(['audit', '--rules=rules'], {
           rules: JSON.stringify({ rules: [rule] }),
         });
-        assert.equal(/^critical/m.test(output), hsm.startsWith('all'), hsm);
+        assert.equal(/^critical/m.test(stdout), hsm.startsWith('all'), hsm);
       }
     });
   });

@@ -103,8 +103,8 @@ const underStreamName = oneFile('logs/all.json', ({ hsm, text }) => ({
 }));
 
 async function audit(files: Record<string, Content>, ...options: string[]) {
-  const { code, output } = await runCommand(['audit', 'logs', ...options], files);
-  return { code, output };
+  const { code, stdout } = await runCommand(['audit', 'logs', ...options], files);
+  return { code, output: stdout };
 }
 
 describe('a damaged log that names its HSMs @slow', () => {
@@ -142,8 +142,8 @@ describe('an id that several HSMs share', () => {
         for (const name of ['part#.log', '#.log']) {
           const form = filePerHsm((_, at) => `logs/${folder}/${name.replace('#', String(at))}`);
           const files = form(logs.flat().map(print));
-          const { output } = await runCommand(['count', 'logs', '--by=hsm'], files);
-          assert.equal(output.match(/\.log +100 /g)?.length, 2, output);
+          const { stdout } = await runCommand(['count', 'logs', '--by=hsm'], files);
+          assert.equal(stdout.match(/\.log +100 /g)?.length, 2, stdout);
         }
       }
     });
@@ -180,7 +180,7 @@ describe('a checkpoint stored under the other HSM-like id of a record', () => {
   it('verifies the same events, and reports one that is removed', async () => {
     const events = logOf(first).map(print);
     const former = underStreamName(events.map(({ text }) => ({ hsm: 'hsm-prd01useast', text })));
-    const { output: checkpoint } = await runCommand(['checkpoint', 'logs'], former);
+    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], former);
     const verify = (some: readonly SavedEvent[]) =>
       runCommand(['verify', '--against', 'checkpoint', 'logs'], {
         ...forms.twoIds(some),
@@ -192,7 +192,7 @@ describe('a checkpoint stored under the other HSM-like id of a record', () => {
 
   it('does not accept the events of one HSM under the id of another', async () => {
     const saved = (hsm: string) => underStreamName(logOf(hsm).map(print));
-    const { output: checkpoint } = await runCommand(['checkpoint', 'logs'], saved(first));
+    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], saved(first));
     const words = ['verify', '--against', 'checkpoint', 'logs'];
     assert.equal((await runCommand(words, { ...saved(second), checkpoint })).code, 1);
   });

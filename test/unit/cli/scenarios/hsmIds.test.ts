@@ -32,8 +32,8 @@ async function decodeStreams(
   files: Files,
   ...options: string[]
 ): Promise<readonly (string | null)[]> {
-  const { output } = await runCommand(['decode', 'logs', '--format=ndjson', ...options], files);
-  return output
+  const { stdout } = await runCommand(['decode', 'logs', '--format=ndjson', ...options], files);
+  return stdout
     .trim()
     .split('\n')
     .map((line) => (JSON.parse(line) as { stream?: string }).stream ?? null);
@@ -148,8 +148,8 @@ describe('an HSM id that is recognised by its pattern', () => {
 
   it('reveals that the folders of two HSMs contain the same log', async () => {
     const twice = [...ofFirst, ...ofFirst.map(({ text }) => ({ hsm: second, text }))];
-    const { output } = await runCommand(['audit', 'logs'], formsWithIds.folders(twice));
-    assert.match(output, /has the same events as/);
+    const { stdout } = await runCommand(['audit', 'logs'], formsWithIds.folders(twice));
+    assert.match(stdout, /has the same events as/);
   });
 
   it('is taken from the folder of a file whose name mentions its cluster', () =>
@@ -166,7 +166,7 @@ describe('an HSM id that is recognised by its pattern', () => {
             ...formsWithIds.folders(ofFirst),
             [`logs/${hsm}/${name}`]: '',
           })
-        ).output;
+        ).stdout;
       for (const hsm of [second, 'hsm-c2pmvg5lsoa3x7qz'])
         assert.match(await audit(hsm), /failed download/);
       if (!name.startsWith('0')) assert.doesNotMatch(await audit(first), /failed download/);
@@ -177,9 +177,9 @@ describe('an HSM id that is recognised by its pattern', () => {
     for (const folder of ['hsm-soc2evidence', 'hsm-prd01useast']) {
       const logs = filePerHsm((hsm) => `logs/${folder}/${hsm}.log`)(ofFirst);
       for (const file of [`${folder}/.gitkeep`, `${folder}/notes.md`, `${second}/.gitkeep`]) {
-        const { output } = await runCommand(['audit', 'logs'], { ...logs, [`logs/${file}`]: '' });
-        assert.match(output, /Findings: /);
-        assert.doesNotMatch(output, /failed download/, file);
+        const { stdout } = await runCommand(['audit', 'logs'], { ...logs, [`logs/${file}`]: '' });
+        assert.match(stdout, /Findings: /);
+        assert.doesNotMatch(stdout, /failed download/, file);
       }
     }
   });
@@ -191,7 +191,7 @@ describe('an HSM id that is recognised by its pattern', () => {
           [`logs/${first}/000000.gz`]: ofFirst.map(({ text }) => text).join('\n\n'),
           [`logs/${first}/${leftover}`]: '',
         })
-      ).output;
+      ).stdout;
     assert.doesNotMatch(await audit('000000.gz.6eA3bF1c'), /failed download/);
     assert.match(await audit('000001.gz.6eA3bF1c'), /failed download/);
   });
@@ -205,21 +205,21 @@ describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
 
     it(`verifies the checkpoint of the form ${name}`, async () => {
       const words = ['verify', '--against', 'checkpoint'];
-      const { code, output } = await run(words);
-      assert.equal(code, 0, output);
+      const { code, stdout } = await run(words);
+      assert.equal(code, 0, stdout);
       assert.equal((await run(words, events.toSpliced(3, 1))).code, 1);
     });
 
     it(`applies the reviews and the baseline of the form ${name}`, async () => {
       const words = ['audit', '--fail-on', 'medium'];
-      assert.match((await run(words)).output, /\[not-audited\]/);
+      assert.match((await run(words)).stdout, /\[not-audited\]/);
       const reviewed = await run([...words, '--rules', 'rules']);
-      assert.match(reviewed.output, /Reviewed findings/);
-      assert.doesNotMatch(reviewed.output, /^high: .*\[not-audited\]|New since review/m);
+      assert.match(reviewed.stdout, /Reviewed findings/);
+      assert.doesNotMatch(reviewed.stdout, /^high: .*\[not-audited\]|New since review/m);
       const compared = [...words, '--baseline', 'baseline'];
-      const { code, output } = await run(compared);
+      const { code, stdout } = await run(compared);
       // Where that version could not tell the HSMs apart at all, their gaps count as new.
-      assert.equal(code, hsms.length > 1 ? 0 : 1, output);
+      assert.equal(code, hsms.length > 1 ? 0 : 1, stdout);
       assert.equal((await run(compared, events.toSpliced(3, 1))).code, 1);
     });
 
@@ -279,8 +279,8 @@ describe('a second copy of a log without HSM names @slow', () => {
     },
   ];
   const answer = async (files: Files): Promise<string> =>
-    (await runCommand(['audit', 'logs'], files)).output +
-    (await runCommand(['count', 'logs', '--by=hsm'], files)).output;
+    (await runCommand(['audit', 'logs'], files)).stdout +
+    (await runCommand(['count', 'logs', '--by=hsm'], files)).stdout;
 
   for (const [title, all] of logs) {
     for (const [name, form] of Object.entries(originals)) {

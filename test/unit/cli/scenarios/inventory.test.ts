@@ -16,7 +16,7 @@ const files = Object.keys(logs);
 
 describe('the inferred facts about users and keys', () => {
   const printed = async (...words: readonly string[]): Promise<string> =>
-    (await runCommand([...words, ...files], logs)).output;
+    (await runCommand([...words, ...files], logs)).stdout;
 
   it('are marked as inferred in the text of state', async () => {
     const text = await printed('state');
@@ -57,17 +57,17 @@ describe('a cryptoperiod in the rules file', () => {
     it(`names each old key in ${format}, or exits with 2 without a key list`, async () => {
       const listed = await audit(format, 'payments-wrap');
       assert.equal(listed.code, 1);
-      assert.match(listed.output, /Key payments-wrap 7 is 40 days old\./);
-      assert.match(listed.output, /Key payments-first 5 is at least 40 days old\./);
+      assert.match(listed.stdout, /Key payments-wrap 7 is 40 days old\./);
+      assert.match(listed.stdout, /Key payments-first 5 is at least 40 days old\./);
       const unlisted = await audit(format);
       assert.equal(unlisted.code, 2);
-      assert.match(unlisted.output, /It cannot be decided for key 7\./);
+      assert.match(unlisted.stdout, /It cannot be decided for key 7\./);
     });
   }
 
   it('escapes a hostile label in text and HTML @slow', async () => {
     const label = `payments-\u001b[2J<script>${hostileTexts.map(({ text }) => text).join('')}`;
-    assert.ok(!(await audit('text', label)).output.includes('\u001b'));
-    assert.ok(!(await audit('html', label)).output.includes('<script>'));
+    assert.ok(!(await audit('text', label)).stdout.includes('\u001b'));
+    assert.ok(!(await audit('html', label)).stdout.includes('<script>'));
   });
 });

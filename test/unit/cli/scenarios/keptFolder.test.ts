@@ -26,7 +26,7 @@ describe('an audit of a folder that holds more than logs', () => {
 
   it('applies a review or baseline to an unreadable file only while its content is unchanged', async () => {
     const rules = await firstReview(['logs'], one);
-    const { output: baseline } = await runCommand(['audit', 'logs', '--format', 'sarif'], one);
+    const { stdout: baseline } = await runCommand(['audit', 'logs', '--format', 'sarif'], one);
     for (const [option, stored] of Object.entries({ '--rules': rules, '--baseline': baseline }))
       assert.deepEqual(
         [await codeOf(one, option, stored), await codeOf(other, option, stored)],
@@ -45,17 +45,17 @@ describe('an audit of a folder that holds more than logs', () => {
 
   it('lists the skipped files in the report, as text', async () => {
     const files = folder({ '<b>.md': 'Notes', 'old/.gitkeep': '' });
-    const { output } = await runCommand(['audit', 'logs', '--format', 'html'], files);
-    assert.match(output, /not audit logs: &(?:lt|#60);b&(?:gt|#62);\.md, old.\.gitkeep\./);
+    const { stdout } = await runCommand(['audit', 'logs', '--format', 'html'], files);
+    assert.match(stdout, /not audit logs: &(?:lt|#60);b&(?:gt|#62);\.md, old.\.gitkeep\./);
   });
 
   it('skips its own CSV output after a spreadsheet has saved it with semicolons', async () => {
-    const { output } = await runCommand(
+    const { stdout } = await runCommand(
       ['life', 'logs', '--user=admin', '--format=csv'],
       folder({}),
     );
-    const files = folder({ 'admin.csv': output.replaceAll(',', ';') });
-    assert.match((await runCommand(['audit', 'logs'], files)).complaints, /admin\.csv: skipped/);
+    const files = folder({ 'admin.csv': stdout.replaceAll(',', ';') });
+    assert.match((await runCommand(['audit', 'logs'], files)).stderr, /admin\.csv: skipped/);
   });
 
   it('passes a page that ends in an error if a retry continues it', async () => {
@@ -67,10 +67,10 @@ describe('an audit of a folder that holds more than logs', () => {
 
   it('names two HSMs that have the same log', async () => {
     const [name, text] = Object.entries(logs)[0]!;
-    const { output } = await runCommand(['audit', 'logs'], folder({ 'hsm-zzzzzzzzzzz.log': text }));
+    const { stdout } = await runCommand(['audit', 'logs'], folder({ 'hsm-zzzzzzzzzzz.log': text }));
     assert.ok(
-      output.includes(`hsm-zzzzzzzzzzz has the same events as ${name.slice(0, -4)}.`),
-      output,
+      stdout.includes(`hsm-zzzzzzzzzzz has the same events as ${name.slice(0, -4)}.`),
+      stdout,
     );
   });
 
@@ -81,9 +81,9 @@ describe('an audit of a folder that holds more than logs', () => {
       '2 a 1.1 LOGOUT app',
     ];
     const [log = ''] = scriptedTexts(script).values();
-    const { output } = await runCommand(['audit', 'hsm-aaaaaaaaaaa.log'], {
+    const { stdout } = await runCommand(['audit', 'hsm-aaaaaaaaaaa.log'], {
       'hsm-aaaaaaaaaaa.log': log,
     });
-    assert.match(output, /^From .*\nThe log may be incomplete: it is that of one HSM/);
+    assert.match(stdout, /^From .*\nThe log may be incomplete: it is that of one HSM/);
   });
 });

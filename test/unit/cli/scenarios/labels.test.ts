@@ -19,23 +19,23 @@ const compare = ['state', '--compare', '2026-01-01'];
 
 describe('labels on the command line', () => {
   it('select the history of only the labelled key if its handle was reused', async () => {
-    const { output, code } = await run('life', '--key', 'tls-root', '--format', 'json');
-    assert.deepEqual([code, schemaFaults('life', output, 2)], [0, []]);
-    assert.deepEqual(rowsIn(output, 'lives', 'handle', 'label', 'deleted'), [
+    const { stdout, code } = await run('life', '--key', 'tls-root', '--format', 'json');
+    assert.deepEqual([code, schemaFaults('life', stdout, 2)], [0, []]);
+    assert.deepEqual(rowsIn(stdout, 'lives', 'handle', 'label', 'deleted'), [
       ['7', 'tls-root', null],
     ]);
-    assert.deepEqual(rowsIn(output, 'events', 'opcode', 'keys', 'labels'), [
+    assert.deepEqual(rowsIn(stdout, 'events', 'opcode', 'keys', 'labels'), [
       ['CN_GENERATE_KEY', ['7'], ['tls-root']],
       ['CN_WRAP_KEY', ['7'], ['tls-root']],
     ]);
     const byHandle = await run('life', '--key', '0x7', '--format', 'json');
-    assert.deepEqual(rowsIn(byHandle.output, 'lives', 'label'), [[null], ['tls-root']]);
+    assert.deepEqual(rowsIn(byHandle.stdout, 'lives', 'label'), [[null], ['tls-root']]);
   });
 
   it('select the history of every key with that label, and note that it is not unique', async () => {
-    const { output, complaints } = await run('life', '--key', 'twin');
-    assert.match(output, /^Key twin 9: .*\nKey twin 10: [^]*Created key twin 9 /);
-    assert.match(complaints, /not unique/);
+    const { stdout, stderr } = await run('life', '--key', 'twin');
+    assert.match(stdout, /^Key twin 9: .*\nKey twin 10: [^]*Created key twin 9 /);
+    assert.match(stderr, /not unique/);
   });
 
   it('are refused by life if no key has them', async () => {
@@ -43,9 +43,9 @@ describe('labels on the command line', () => {
       await run('life', '--key', 'tls-*'),
       await unlisted('life', '--key', 'a'),
     ];
-    assert.deepEqual([unknown.code, unknown.output, alone.code, alone.output], [2, '', 2, '']);
-    assert.match(unknown.complaints, /No listed key has the label/);
-    assert.match(alone.complaints, /is not a key handle.*key list/);
+    assert.deepEqual([unknown.code, unknown.stdout, alone.code, alone.stdout], [2, '', 2, '']);
+    assert.match(unknown.stderr, /No listed key has the label/);
+    assert.match(alone.stderr, /is not a key handle.*key list/);
   });
 
   it('are never parsed as events, even in a list that is also a client log', async () => {
@@ -56,9 +56,9 @@ describe('labels on the command line', () => {
     try {
       const file = path.join(scratch.path, 'keys.json');
       writeFileSync(file, list);
-      const { output, complaints } = await runOnDisk(['state', '--format=json', '--sample', file]);
-      assert.doesNotMatch(complaints, /not an audit event/);
-      assert.equal(rowsIn(output, 'hsms', 'name')?.length, 3);
+      const { stdout, stderr } = await runOnDisk(['state', '--format=json', '--sample', file]);
+      assert.doesNotMatch(stderr, /not an audit event/);
+      assert.equal(rowsIn(stdout, 'hsms', 'name')?.length, 3);
     } finally {
       await scratch.remove();
     }
@@ -66,38 +66,38 @@ describe('labels on the command line', () => {
 
   it('do not show a user as locked at a time before a later login', async () => {
     const locked = async (at: string) => {
-      const { output } = await runOnDisk(['state', '--sample', '--format=json', '--at', at]);
-      return rowsIn(output, 'users', 'name', 'locked')?.find(([name]) => name === 'payments_app');
+      const { stdout } = await runOnDisk(['state', '--sample', '--format=json', '--at', at]);
+      return rowsIn(stdout, 'users', 'name', 'locked')?.find(([name]) => name === 'payments_app');
     };
     assert.deepEqual(await locked('2026-03-05'), ['payments_app', null]);
     assert.deepEqual(await locked('2026-04-17T18:39:00Z'), ['payments_app', true]);
   });
 
   it('are credited to the sample’s key list by its file name, without a path', async () => {
-    const { complaints } = await runOnDisk(['state', '--sample']);
-    assert.match(complaints, /^cloudhsm-logs: key-list-[\w.-]+: this list matches 6 of 6/);
+    const { stderr } = await runOnDisk(['state', '--sample']);
+    assert.match(stderr, /^cloudhsm-logs: key-list-[\w.-]+: this list matches 6 of 6/);
   });
 
   it('are used by count to separate the keys of a reused handle', async () => {
     const words = ['count', '--by', 'key', '--where', 'key:7'];
-    const { output, complaints } = await run(...words, '--format', 'json');
-    assert.deepEqual(schemaFaults('count', output), []);
+    const { stdout, stderr } = await run(...words, '--format', 'json');
+    assert.deepEqual(schemaFaults('count', stdout), []);
     assert.deepEqual(
-      new Set(rowsIn(output, 'rows', 'key', 'label', 'events')),
+      new Set(rowsIn(stdout, 'rows', 'key', 'label', 'events')),
       new Set([
         ['7', null, 2],
         ['7', 'tls-root', 2],
       ]),
     );
-    assert.match(complaints, /this list matches 6 of 6 current keys/);
-    assert.match((await run(...words)).output, /^tls-root 7 +2 +2$/m);
+    assert.match(stderr, /this list matches 6 of 6 current keys/);
+    assert.match((await run(...words)).stdout, /^tls-root 7 +2 +2$/m);
   });
 
   it('appear in the changes between two times', async () => {
-    const { output } = await run(...compare, '--format', 'json');
-    assert.deepEqual(schemaFaults('changes', output, 2), []);
-    assert.deepEqual(rowsIn(output, 'keys', 'label')?.slice(0, 3), [[null], [null], ['tls-root']]);
-    assert.match((await run(...compare)).output, /ledger master 8/);
+    const { stdout } = await run(...compare, '--format', 'json');
+    assert.deepEqual(schemaFaults('changes', stdout, 2), []);
+    assert.deepEqual(rowsIn(stdout, 'keys', 'label')?.slice(0, 3), [[null], [null], ['tls-root']]);
+    assert.match((await run(...compare)).stdout, /ledger master 8/);
   });
 
   it('come last in CSV', async () => {
@@ -107,8 +107,8 @@ describe('labels on the command line', () => {
       [['count', '--by', 'key,who'], 'label'],
       [compare, 'label'],
     ] as const) {
-      const [before] = (await unlisted(...words, '--format', 'csv')).output.split('\r\n');
-      const [after] = (await run(...words, '--format', 'csv')).output.split('\r\n');
+      const [before] = (await unlisted(...words, '--format', 'csv')).stdout.split('\r\n');
+      const [after] = (await run(...words, '--format', 'csv')).stdout.split('\r\n');
       assert.equal(after, `${before},${added}`);
     }
   });

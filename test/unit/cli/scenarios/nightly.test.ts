@@ -23,22 +23,22 @@ describe('the nightly job @slow', () => {
 
   it('does not start without a checkpoint, unless --first is given', async () => {
     deliver();
-    const { code, complaints } = await night();
+    const { code, stderr } = await night();
     assert.deepEqual([code, commands], [2, []]);
-    assert.match(complaints, /checkpoint\.json is missing\. Restore it, or use --first/);
+    assert.match(stderr, /checkpoint\.json is missing\. Restore it, or use --first/);
   });
 
   it('reports past incidents with --first, and refuses --first a second time', async () => {
-    const { code, complaints } = await night(['--first']);
+    const { code, stderr } = await night(['--first']);
     assert.equal(code, 1);
-    assert.match(complaints, /archive_app deleted key 6[^]*has a new incident/);
+    assert.match(stderr, /archive_app deleted key 6[^]*has a new incident/);
     assert.deepEqual([(await night(['--first'])).code, commands], [2, []]);
   });
 
   it('passes a quiet night, and leaves a report and a checkpoint', async () => {
     const outcome = await nextNight();
     assertQuiet(outcome);
-    assert.match(outcome.output, /Verified against the checkpoint of/);
+    assert.match(outcome.stdout, /Verified against the checkpoint of/);
     const tonight = (await readdir(state('nights'))).sort().at(-1)!;
     const files = await readdir(state(`nights/${tonight}`));
     assert.deepEqual(files, ['checkpoint.json', 'findings.sarif', 'report.html', 'verify.txt']);
@@ -51,10 +51,10 @@ describe('the nightly job @slow', () => {
   it('fails only once for an incident, and keeps its alert’s fingerprint', async () => {
     const yesterday = Number(cluster.now / 1_000_000n);
     steal(7);
-    const { code, complaints } = await nextNight();
+    const { code, stderr } = await nextNight();
     assert.equal(code, 1);
-    assert.match(complaints, /^high: signing_app .*exported key 7/m);
-    assert.equal(complaints.match(/Incident:/g)?.length, 1);
+    assert.match(stderr, /^high: signing_app .*exported key 7/m);
+    assert.equal(stderr.match(/Incident:/g)?.length, 1);
     assert.equal(argument('verify', '--since'), String(yesterday - 7 * aDay));
     assert.equal(argument('checkpoint', '--since'), argument('verify', '--since'));
     assert.equal(argument('audit', '--since'), String(yesterday));
@@ -76,12 +76,12 @@ describe('the nightly job @slow', () => {
     await gone.stop();
     const failed = await night([], gone.url);
     assert.equal(failed.code, 2);
-    assert.match(failed.complaints, /not be verified[^]*not be audited[^]*No checkpoint/);
+    assert.match(failed.stderr, /not be verified[^]*not be audited[^]*No checkpoint/);
     assert.deepEqual(await readFile(state('checkpoint.json')), before);
-    const { code, complaints } = await nextNight(10);
+    const { code, stderr } = await nextNight(10);
     assert.equal(code, 1);
-    assert.match(complaints, /exported key 8/);
-    assert.doesNotMatch(complaints, /exported key 7/);
+    assert.match(stderr, /exported key 8/);
+    assert.doesNotMatch(stderr, /exported key 7/);
   });
 
   it('fails while CloudTrail is down, and still prints a new incident', async () => {
@@ -93,9 +93,9 @@ describe('the nightly job @slow', () => {
     job.endpoint().faults.clear();
     job.endpoint().faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     assert.deepEqual([quiet.code, eventful.code], [2, 1]);
-    for (const { complaints } of [quiet, eventful])
-      assert.match(complaints, /the rules that need CloudTrail were not tested/);
-    assert.match(eventful.complaints, /New since the baseline.* key 5[^]*\[key-exported\]/);
+    for (const { stderr } of [quiet, eventful])
+      assert.match(stderr, /the rules that need CloudTrail were not tested/);
+    assert.match(eventful.stderr, /New since the baseline.* key 5[^]*\[key-exported\]/);
   });
 
   it('passes a day without events, and reports those that arrive a night late', async () => {
@@ -104,17 +104,17 @@ describe('the nightly job @slow', () => {
     work(1);
     const idle = await night();
     assertQuiet(idle);
-    assert.match(idle.output, /no events in this period/);
-    const { code, complaints } = await nextNight();
+    assert.match(idle.stdout, /no events in this period/);
+    const { code, stderr } = await nextNight();
     assert.equal(code, 1);
-    assert.match(complaints, /exported key 9/);
+    assert.match(stderr, /exported key 9/);
   });
 
   it('fails once for an application that has fallen silent, although no event has arrived', async () => {
     cluster.pass(3 * aDay);
-    const { code, complaints } = await night();
+    const { code, stderr } = await night();
     assert.equal(code, 1);
-    assert.match(complaints, /^high, ongoing: payments_app has stopped logging in/m);
+    assert.match(stderr, /^high, ongoing: payments_app has stopped logging in/m);
     assertQuiet(await nextNight());
   });
 
@@ -125,11 +125,11 @@ describe('the nightly job @slow', () => {
     const renamed = events.with(at, { ...events[at]!, text });
     job.endpoint().store.deleteStream(logGroup, name);
     job.endpoint().store.seed(logGroup, name, renamed.map(stored));
-    assert.doesNotMatch((await nextNight()).complaints, /has changed/);
+    assert.doesNotMatch((await nextNight()).stderr, /has changed/);
     for (const days of [27, 1]) {
-      const { code, complaints } = await nextNight(days);
+      const { code, stderr } = await nextNight(days);
       assert.deepEqual([code, argument('verify', '--since')], [1, undefined]);
-      assert.match(complaints, /^changed +hsm-\w+ +0x\w+ +2026-03-02 [^]*has changed since/m);
+      assert.match(stderr, /^changed +hsm-\w+ +0x\w+ +2026-03-02 [^]*has changed since/m);
     }
   });
 

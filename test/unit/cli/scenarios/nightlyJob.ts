@@ -37,8 +37,8 @@ export function stored({ usecs, text: message }: Pick<KnownEvent, 'usecs' | 'tex
   return { timestamp: Number(usecs / 1000n), message, ingestionTime: Date.now() };
 }
 
-export function assertQuiet({ code, complaints }: Outcome): void {
-  assert.deepEqual([code, complaints], [0, '']);
+export function assertQuiet({ code, stderr }: Outcome): void {
+  assert.deepEqual([code, stderr], [0, '']);
 }
 
 /** @param earlierActivity what happens before 20 days of ordinary work */
@@ -81,11 +81,9 @@ export function useNightlyJob(past: Scenario) {
       const [line] = (await once(lines, 'line')) as [string];
       const words = line.split('\t').slice(0, -1);
       commands.push(words);
-      const { code, output, complaints } = await runOnDisk(words, () =>
-        Number(cluster.now / 1000n),
-      );
-      await program('cloudhsm-logs.output', output);
-      await program('cloudhsm-logs.complaints', complaints);
+      const { code, stdout, stderr } = await runOnDisk(words, () => Number(cluster.now / 1000n));
+      await program('cloudhsm-logs.output', stdout);
+      await program('cloudhsm-logs.complaints', stderr);
       await hooks.afterCommand?.(words);
       socket.on('error', () => undefined).end(`${code}\n`);
     };
@@ -133,13 +131,13 @@ export function useNightlyJob(past: Scenario) {
     commands.length = 0;
     const child = spawn(script, words, { env, detached: true });
     running.add(child.pid!);
-    const [output, complaints, [code]] = await Promise.all([
+    const [stdout, stderr, [code]] = await Promise.all([
       text(child.stdout),
       text(child.stderr),
       once(child, 'exit') as Promise<[number | null]>,
     ]);
     running.delete(child.pid!);
-    return { code: code ?? NaN, output, complaints };
+    return { code: code ?? NaN, stdout, stderr };
   };
 
   /** Lets some days pass, and runs the job. */

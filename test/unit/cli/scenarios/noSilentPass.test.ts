@@ -55,10 +55,10 @@ describe('the result of a command on files', () => {
     for (const format of ['html', 'md', 'json', 'csv', 'sarif', 'text']) {
       it(`is not changed by its own report as ${format} @slow`, async () => {
         const before = await runOnDisk(['state', logs]);
-        write('logs/report', (await runOnDisk(['audit', '--format', format, logs])).output);
-        const { output, complaints, code } = await runOnDisk(['state', logs]);
-        assert.deepEqual([output, code], [before.output, 0]);
-        assert.match(complaints, /report: skipped: /);
+        write('logs/report', (await runOnDisk(['audit', '--format', format, logs])).stdout);
+        const { stdout, stderr, code } = await runOnDisk(['state', logs]);
+        assert.deepEqual([stdout, code], [before.stdout, 0]);
+        assert.match(stderr, /report: skipped: /);
       });
     }
 
@@ -70,19 +70,19 @@ describe('the result of a command on files', () => {
     ]) {
       it(`is not changed by the output of life ${words.join(' ')}`, async () => {
         const before = await runOnDisk(['state', logs]);
-        write('logs/history', (await runOnDisk(['life', ...words, '--sample'])).output);
-        const { output, complaints } = await runOnDisk(['state', logs]);
-        assert.equal(output, before.output);
-        assert.match(complaints, /history: skipped: it is the history/);
+        write('logs/history', (await runOnDisk(['life', ...words, '--sample'])).stdout);
+        const { stdout, stderr } = await runOnDisk(['state', logs]);
+        assert.equal(stdout, before.stdout);
+        assert.match(stderr, /history: skipped: it is the history/);
       });
     }
 
     it('skips a report in the folder of an HSM', async () => {
       write(
         'logs/hsm-zzzzzzzzzzz/report',
-        (await runOnDisk(['audit', '--format=md', logs])).output,
+        (await runOnDisk(['audit', '--format=md', logs])).stdout,
       );
-      assert.match((await runOnDisk(['state', logs])).complaints, /report: skipped: /);
+      assert.match((await runOnDisk(['state', logs])).stderr, /report: skipped: /);
     });
 
     it('skips a note, a picture and an empty file, and names each', async () => {
@@ -90,10 +90,10 @@ describe('the result of a command on files', () => {
       write('logs/note.txt', 'Called at\nTime: 03:12\nOpcode : CN_LOGIN\n');
       write('logs/chart.png', Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'));
       write('logs/empty', '');
-      const { output, complaints, code } = await runOnDisk(['audit', logs]);
-      assert.deepEqual([output, code], [before.output, 0]);
+      const { stdout, stderr, code } = await runOnDisk(['audit', logs]);
+      assert.deepEqual([stdout, code], [before.stdout, 0]);
       assert.equal(
-        complaints,
+        stderr,
         `cloudhsm-logs: ${logs}: skipped 3 files that are not audit logs: chart.png, empty, note.txt.\n`,
       );
     });
@@ -114,21 +114,18 @@ describe('the result of a command on files', () => {
       const { name, events } = hsms[0]!;
       const late = `${'a line of something else\n'.repeat(100_000)}\n${joined(events)}`;
       write('late/export.gz', gzipSync(`${events[0]!.split('\n')[0]}\n\n${late}`));
-      const { output } = await runOnDisk([
+      const { stdout } = await runOnDisk([
         'summary',
         '--format',
         'json',
         path.join(scratch.path, 'late'),
       ]);
-      assert.ok((JSON.parse(output) as { events: number }).events >= events.length, name);
+      assert.ok((JSON.parse(stdout) as { events: number }).events >= events.length, name);
     });
 
     it('does not pass if the folder holds no log at all', async () => {
-      const { complaints, code } = await runOnDisk([
-        'check',
-        path.dirname(write('x/a.txt', 'Hello')),
-      ]);
-      assert.match(complaints, /there are no audit events in this folder/);
+      const { stderr, code } = await runOnDisk(['check', path.dirname(write('x/a.txt', 'Hello'))]);
+      assert.match(stderr, /there are no audit events in this folder/);
       assert.equal(code, 1);
     });
   });
@@ -142,10 +139,10 @@ describe('the result of a command on files', () => {
           write(`both/monday/${name}.log`, joined(events.slice(0, -5)));
           write(`both/tuesday/${name}.log`, joined(events.slice(5)));
         }
-        const { output, complaints } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
-        assert.equal(output, (await runOnDisk([...words, logs])).output);
+        const { stdout, stderr } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
+        assert.equal(stdout, (await runOnDisk([...words, logs])).stdout);
         const twice = hsms.reduce((sum, { events }) => sum + Math.max(0, events.length - 10), 0);
-        assert.match(complaints, new RegExp(`${twice} events are duplicates`));
+        assert.match(stderr, new RegExp(`${twice} events are duplicates`));
       });
     }
 
@@ -156,14 +153,14 @@ describe('the result of a command on files', () => {
         const records = events.map((message) => ({ logStreamName: name, message }));
         write(`both/${name}.json`, JSON.stringify({ events: records }));
       }
-      const { output } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
-      assert.equal(output, (await runOnDisk([...words, '--sample'])).output);
+      const { stdout } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
+      assert.equal(stdout, (await runOnDisk([...words, '--sample'])).stdout);
     });
 
     it('assigns an unnamed file to the HSM with which it shares events', async () => {
       const before = await runOnDisk(['state', logs]);
       write('logs/again.log', joined(hsms[0]!.events.slice(3)));
-      assert.equal((await runOnDisk(['state', logs])).output, before.output);
+      assert.equal((await runOnDisk(['state', logs])).stdout, before.stdout);
     });
 
     for (const name of ['console.txt', 'whole-cluster.txt']) {
@@ -174,18 +171,18 @@ describe('the result of a command on files', () => {
           write(`both/${hsm.name}.log`, joined(hsm.events.filter((event) => early.has(event))));
         write(`both/${name}`, joined(all.slice(100)));
         const both = path.join(scratch.path, 'both');
-        const { output } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
+        const { stdout } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
         // Only the sample's folder names its cluster, which the proposed review gives.
         const sample = await runOnDisk(['audit', '--sample']);
-        assert.equal(output, sample.output.replace('["cluster-sampledemo2",', '['));
+        assert.equal(stdout, sample.stdout.replace('["cluster-sampledemo2",', '['));
       });
     }
   });
 
   for (const words of [['state'], ['life', '--user', 'admin']]) {
     it(`has no tables from ${words[0]} if nothing could be read`, async () => {
-      const { output, code } = await runOnDisk([...words, path.join(logs, 'absent.log')]);
-      assert.deepEqual([output, code], ['', 2]);
+      const { stdout, code } = await runOnDisk([...words, path.join(logs, 'absent.log')]);
+      assert.deepEqual([stdout, code], ['', 2]);
     });
   }
 
@@ -200,25 +197,25 @@ describe('the result of a command on files', () => {
     const { events } = sampleEvents().own[0]!;
     write('rotated/audit.log.2', joined(events.slice(0, 100)));
     write('rotated/audit.log', joined(events.slice(130)));
-    const { output } = await runOnDisk([
+    const { stdout } = await runOnDisk([
       'audit',
       '--format=md',
       path.join(scratch.path, 'rotated'),
     ]);
-    assert.match(output, /30 sequence numbers are missing/);
+    assert.match(stdout, /30 sequence numbers are missing/);
   });
 
   it('treats unnamed rotated files as one HSM', async () => {
     const { events } = hsms[0]!;
     write('rotated/audit.log.1', joined(events.slice(0, 12)));
     write('rotated/audit.log', joined(events.slice(12)));
-    const { output } = await runOnDisk([
+    const { stdout } = await runOnDisk([
       'state',
       '--format',
       'json',
       path.join(scratch.path, 'rotated'),
     ]);
-    assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 1);
+    assert.equal((JSON.parse(stdout) as { hsms: unknown[] }).hsms.length, 1);
   });
 
   describe('from an archive', () => {
@@ -242,16 +239,13 @@ describe('the result of a command on files', () => {
       write('s3/1', gzipSync(lambda + own('/centralized/111122223333/audit') + lambda));
       write('s3/2', gzipSync(record('', '', ['CWL CONTROL MESSAGE'], 'CONTROL_MESSAGE')));
       write('s3/3', gzipSync(lambda));
-      const { output, complaints, code } = await runOnDisk([
-        'check',
-        path.join(scratch.path, 's3'),
-      ]);
+      const { stdout, stderr, code } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
       const expected = await runOnDisk(['check', logs]);
       assert.deepEqual(
-        [output.split('\n').at(-2), code],
-        [expected.output.split('\n').at(-2), expected.code],
+        [stdout.split('\n').at(-2), code],
+        [expected.stdout.split('\n').at(-2), expected.code],
       );
-      assert.deepEqual(complaints.match(/Skipped \d \w+ \w+/g), [
+      assert.deepEqual(stderr.match(/Skipped \d \w+ \w+/g), [
         'Skipped 1 control record',
         'Skipped 3 records of',
       ]);
@@ -263,16 +257,16 @@ describe('the result of a command on files', () => {
         write(`s3/${1000 + at}`, joined(all.slice(at, at + 25)));
       const archive = path.join(scratch.path, 's3');
       const totals = async (...operands: string[]) =>
-        /^Findings: .*/m.exec((await runOnDisk(['audit', ...operands])).output)![0];
+        /^Findings: .*/m.exec((await runOnDisk(['audit', ...operands])).stdout)![0];
       assert.equal(await totals(archive, userListFile, trailFile), await totals('--sample'));
-      assert.doesNotMatch((await runOnDisk(['check', archive])).output, /error:|missing/);
+      assert.doesNotMatch((await runOnDisk(['check', archive])).stdout, /error:|missing/);
     });
 
     it('tells HSMs apart if each object has one event @slow', async () => {
       const { all } = sampleEvents();
       for (const [at, event] of all.slice(330, 400).entries()) write(`s3/${1000 + at}`, event);
-      const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
-      assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
+      const { stdout } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
+      assert.equal((JSON.parse(stdout) as { hsms: unknown[] }).hsms.length, 3);
     });
 
     it('says that missing events cannot be counted if the objects of two HSMs look alike @slow', async () => {
@@ -285,28 +279,28 @@ describe('the result of a command on files', () => {
           text.replace(/usecs:(\d+)/g, (_, time) => `usecs:${Number(time) + 1}`),
         );
       }
-      const { output } = await runOnDisk(['audit', '--format=md', path.join(scratch.path, 's3')]);
-      assert.match(output, /missing events cannot be counted/);
+      const { stdout } = await runOnDisk(['audit', '--format=md', path.join(scratch.path, 's3')]);
+      assert.match(stdout, /missing events cannot be counted/);
     });
 
     it('accepts more objects than the limit of 1,000 HSMs @slow', async () => {
       const { all } = sampleEvents();
       for (let at = 0; at < 1001; at++) write(`s3/${1000 + at}`, all[at % all.length]!);
-      const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
-      assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
+      const { stdout } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
+      assert.equal((JSON.parse(stdout) as { hsms: unknown[] }).hsms.length, 3);
     });
 
     it('checks objects of one event each as one log @slow', async () => {
       for (const [at, event] of sampleEvents().own[0]!.events.slice(0, 40).entries())
         if (at !== 35) write(`s3/${100 + at}`, event);
-      const { output } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
-      assert.deepEqual(output.match(/(?<=warning: .*\[)[\w-]+/g), ['sequence-gap']);
+      const { stdout } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
+      assert.deepEqual(stdout.match(/(?<=warning: .*\[)[\w-]+/g), ['sequence-gap']);
     });
 
     it('is refused if one object holds two clusters', async () => {
       const file = write('s3/1', own() + own('/aws/cloudhsm/cluster-bbbbbbbbbbb'));
-      const { complaints, code } = await runOnDisk(['audit', file]);
-      assert.match(complaints, /several clusters/);
+      const { stderr, code } = await runOnDisk(['audit', file]);
+      assert.match(stderr, /several clusters/);
       assert.equal(code, 2);
     });
   });
@@ -339,22 +333,22 @@ describe('the result of a command on files', () => {
     for (const [what, change] of Object.entries(changes)) {
       for (const words of [['audit'], ['audit', '--format', 'html'], ['decode', '--who']]) {
         it(`is exit code 2 from ${words.join(' ')} if a log is ${what}`, async () => {
-          const { output, complaints, code } = await runWith(change, ...words);
-          assert.match(complaints, /while it was read/);
+          const { stdout, stderr, code } = await runWith(change, ...words);
+          assert.match(stderr, /while it was read/);
           assert.equal(code, 2);
-          if (words[0] === 'audit') assert.equal(output, '');
+          if (words[0] === 'audit') assert.equal(stdout, '');
         });
       }
     }
 
     it('gives the checksum of what was read if a log only grows', async () => {
-      const { output, code } = await runWith(
+      const { stdout, code } = await runWith(
         (file) => appendFileSync(file, `\n${text}`),
         'audit',
         '--format',
         'md',
       );
-      assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
+      assert.ok(stdout.includes(createHash('sha256').update(text).digest('hex')));
       assert.equal(code, 0);
     });
   });

@@ -39,15 +39,15 @@ const audit = (files: Files, ...words: string[]) =>
 const headlinesOf = (output: string): readonly string[] =>
   output.match(/(?<=^high: ).*(?= \[not-audited\])/gm) ?? [];
 const invocationOf = async (files: Files, ...words: string[]) => {
-  const { code, output } = await audit(files, '--format', 'sarif', ...words);
-  const [run] = (JSON.parse(output) as Sarif).runs;
+  const { code, stdout } = await audit(files, '--format', 'sarif', ...words);
+  const [run] = (JSON.parse(stdout) as Sarif).runs;
   const { exitCode, properties } = run!.invocations[0] as Record<string, unknown>;
   assert.equal(exitCode, code);
   return [code, properties];
 };
 const faultIn = async (files: Files, io?: Partial<Io>): Promise<string | undefined> => {
-  const { output } = await runCommand(['audit', 'logs', '--format', 'sarif'], files, io);
-  return /"fault": "(.*)"/.exec(output)?.[1];
+  const { stdout } = await runCommand(['audit', 'logs', '--format', 'sarif'], files, io);
+  return /"fault": "(.*)"/.exec(stdout)?.[1];
 };
 
 describe('input that could hide a command', () => {
@@ -111,13 +111,13 @@ describe('input that could hide a command', () => {
 
   for (const [kind, files, headline] of kinds)
     it(`is a high finding, which an exception for ${kind} suppresses`, async () => {
-      const { code, output } = await audit(files);
-      assert.deepEqual([code, headlinesOf(output)], [1, [headline]]);
+      const { code, stdout } = await audit(files);
+      assert.deepEqual([code, headlinesOf(stdout)], [1, [headline]]);
       const exception = { rule: 'not-audited', where: { kind }, reason: 'Known', until };
       const rules = JSON.stringify({ exceptions: [exception] });
       const excused = await audit({ ...files, 'rules.json': rules }, '--rules', 'rules.json');
-      assert.deepEqual(headlinesOf(excused.output), []);
-      assert.match(excused.output, /known exceptions: 1\./);
+      assert.deepEqual(headlinesOf(excused.stdout), []);
+      assert.match(excused.stdout, /known exceptions: 1\./);
     });
 
   it('includes a clock event that has lost its opcode, which a baseline then closes', async () => {
@@ -127,7 +127,7 @@ describe('input that could hide a command', () => {
       login(3),
     );
     assert.deepEqual(await invocationOf(files), [2, { onlyDataFaults: true }]);
-    const { output: baseline } = await audit(files, '--format', 'sarif');
+    const { stdout: baseline } = await audit(files, '--format', 'sarif');
     assert.equal((await audit({ ...files, baseline }, '--baseline', 'baseline')).code, 0);
   });
 
@@ -170,19 +170,19 @@ describe('input that could hide a command', () => {
       .sort()
       .join('\n\n')
       .replace(/(?<=^Reboot counter\s*: ).*/gm, '0x1');
-    const { code, output } = await audit({ 'logs/all.log': text });
-    assert.deepEqual([code, headlinesOf(output)], [1, []]);
+    const { code, stdout } = await audit({ 'logs/all.log': text });
+    assert.deepEqual([code, headlinesOf(stdout)], [1, []]);
     assert.equal(await faultIn({ 'logs/all.log': text }), 'renumbered');
   });
 
   it('prevents the all-clear if it is among the latest events', async () => {
-    assert.doesNotMatch((await audit(noCommand(login(7, true)))).output, /Nothing is failing/);
-    assert.match((await audit(noCommand(login(3)))).output, /Nothing is failing/);
+    assert.doesNotMatch((await audit(noCommand(login(7, true)))).stdout, /Nothing is failing/);
+    assert.match((await audit(noCommand(login(3)))).stdout, /Nothing is failing/);
   });
 
   it('includes a key list above the size limit', async () => {
     const listing = oversizedListing('{"error_code":0,"data":{"matched_keys":[');
-    const { code, output } = await runCommand(
+    const { code, stdout } = await runCommand(
       ['audit', 'logs', '--fail-on', 'high'],
       { ...logs(), 'logs/keys.json': '' },
       {
@@ -195,14 +195,14 @@ describe('input that could hide a command', () => {
       },
     );
     const headline = whole('part of the list cannot be read', 'keys.json');
-    assert.deepEqual([code, headlinesOf(output)], [1, [headline]]);
+    assert.deepEqual([code, headlinesOf(stdout)], [1, [headline]]);
   });
 
   it('does not disturb sender inference or gap detection after sequence numbers restart', async () => {
     const text = String(renumbered[`logs/${hsmA}.log`]).split('\n\n').toSpliced(-4, 1).join('\n\n');
-    const { output } = await audit({ ...renumbered, [`logs/${hsmA}.log`]: text });
-    assert.match(output, new RegExp(`1 event is missing from the log of ${hsmA}`));
-    assert.doesNotMatch(output, /does not show who sent|hsm-restarted/);
+    const { stdout } = await audit({ ...renumbered, [`logs/${hsmA}.log`]: text });
+    assert.match(stdout, new RegExp(`1 event is missing from the log of ${hsmA}`));
+    assert.doesNotMatch(stdout, /does not show who sent|hsm-restarted/);
   });
 
   it('is not hidden by a search, which cannot match it', async () => {
@@ -225,7 +225,7 @@ describe('a data fault that was reported before', () => {
   const other = cluster.hsms[1]!.events.findLast(({ opcode }) => opcode === 'CN_LOGIN')!;
   const before = noCommand(login(3));
   const closers: Record<string, () => Promise<readonly [string, string]>> = {
-    baseline: async () => ['--baseline', (await audit(before, '--format', 'sarif')).output],
+    baseline: async () => ['--baseline', (await audit(before, '--format', 'sarif')).stdout],
     review: async () => ['--rules', await firstReview(['logs'], before)],
   };
 
@@ -260,8 +260,8 @@ describe('a data fault that was reported before', () => {
         if (firstDay > 0 && event.usecs < login(firstDay).usecs) return '';
         return event === login(day) ? `${text}\n\nop=CN_WRAP_KEY seq=0x99` : text;
       });
-    const { output } = await audit(stray(1, 0), '--format', 'sarif');
-    const [, incident] = /"incident": "(not-audited.*)"/.exec(output) ?? assert.fail();
+    const { stdout } = await audit(stray(1, 0), '--format', 'sarif');
+    const [, incident] = /"incident": "(not-audited.*)"/.exec(stdout) ?? assert.fail();
     const [through, covers] = [`${dateOf(login(2)).slice(0, 19)}Z`, { hsms: 1, missing: 1 }];
     const rules = JSON.stringify({ reviews: [{ incident, through, covers, reason: 'Read' }] });
     const codeOf = async (files: Files): Promise<number> =>
@@ -299,7 +299,7 @@ describe('the exit code of an audit', () => {
 
   it('has its reason on standard error in every format @slow', async () => {
     for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
-      const { code, complaints } = await audit(
+      const { code, stderr } = await audit(
         { ...logs(), typo },
         '--rules',
         'typo',
@@ -307,7 +307,7 @@ describe('the exit code of an audit', () => {
         format,
       );
       assert.equal(code, 2);
-      assert.match(complaints, /the rule own was not tested\. .*CN_WRAP_KYE/);
+      assert.match(stderr, /the rule own was not tested\. .*CN_WRAP_KYE/);
     }
   });
 });

@@ -13,7 +13,7 @@ function filesOf(...lines: (readonly string[])[]): Files {
 
 const run = (files: Files, ...words: string[]) =>
   runCommand([...words, ...Object.keys(files)], files);
-const shown = async (files: Files, ...words: string[]) => (await run(files, ...words)).output;
+const shown = async (files: Files, ...words: string[]) => (await run(files, ...words)).stdout;
 const on = (hsms: string, second: number, event: string) =>
   Array.from(hsms, (hsm, at) => `${second + at / 100} ${hsm} ${event}`);
 const visit = (second: number, user: string, hsms = 'ab') => [
@@ -145,12 +145,12 @@ describe('a log of logins only', () => {
   it('is called filtered by audit exactly when check calls it so, and fails --fail-on either way @slow', async () => {
     for (const count of [5, 6, 40])
       for (const files of [logins(count), unnamed(logins(count))]) {
-        const { output, code } = await run(files, 'audit', '--fail-on', 'high');
+        const { stdout, code } = await run(files, 'audit', '--fail-on', 'high');
         const report = await shown(files, 'audit', '--format', 'md');
-        for (const text of [await shown(files, 'check'), output, report])
+        for (const text of [await shown(files, 'check'), stdout, report])
           assert.equal(text.includes('The log looks filtered'), count > 5);
         if (count > 5)
-          assert.doesNotMatch(output, /someone|firmware|told apart|Nothing is failing/i);
+          assert.doesNotMatch(stdout, /someone|firmware|told apart|Nothing is failing/i);
         assert.equal(code, 1);
       }
   });
@@ -161,9 +161,9 @@ describe('a log of logins only', () => {
       .replaceAll('Handle : 0xa', 'Handle : 0xb')
       .replaceAll('counter : 0x10', 'counter : 0x20');
     const files = { 'grep.log': own + other };
-    const { output, code } = await run(files, 'audit', '--fail-on', 'high');
-    assert.match(output, /The log looks filtered/);
-    assert.doesNotMatch(output, /restarted/);
+    const { stdout, code } = await run(files, 'audit', '--fail-on', 'high');
+    assert.match(stdout, /The log looks filtered/);
+    assert.doesNotMatch(stdout, /restarted/);
     assert.equal(code, 1);
     assert.match(await shown(files, 'audit', '--format', 'md'), /\| signer \|.*\| 12 \| 0 \|/);
   });

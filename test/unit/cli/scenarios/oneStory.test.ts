@@ -13,7 +13,7 @@ async function printed(script: Script, ...words: string[]): Promise<string> {
     scriptedTexts(script),
     ([hsm, text]) => [`logs/${hsm}.log`, text] as const,
   );
-  return (await runCommand([...words, 'logs'], Object.fromEntries(logs))).output;
+  return (await runCommand([...words, 'logs'], Object.fromEntries(logs))).stdout;
 }
 
 function rows(script: Script, search = ''): readonly string[] {
@@ -65,8 +65,8 @@ describe('repeated sessions folded into one row', () => {
 
 describe('the number of events in a report @slow', () => {
   it('adds up to the summary’s total once the certificate events are included', async () => {
-    const { output } = await runOnDisk(['audit', '--sample', '--format', 'md']);
-    assert.match(output, /889 events from 3 HSMs[^]*Not counted: 11 certificate events\./);
+    const { stdout } = await runOnDisk(['audit', '--sample', '--format', 'md']);
+    assert.match(stdout, /889 events from 3 HSMs[^]*Not counted: 11 certificate events\./);
   });
 
   it('says that it leaves out duplicates and events without a time', async () => {
@@ -76,8 +76,8 @@ describe('the number of events in a report @slow', () => {
       'logs/a.log': one + one,
       'logs/b.log': other.replace(/(?<=\n)Time.*/, 'Time: unknown'),
     };
-    const { output } = await runCommand(['audit', '--format', 'md', 'logs'], files);
-    assert.match(output, /Not counted: 1 duplicate and 1 event without a time\./);
+    const { stdout } = await runCommand(['audit', '--format', 'md', 'logs'], files);
+    assert.match(stdout, /Not counted: 1 duplicate and 1 event without a time\./);
   });
 });
 

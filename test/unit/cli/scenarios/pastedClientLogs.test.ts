@@ -236,8 +236,8 @@ describe('pasted client output', () => {
         const expected = failures.map(([line]) => line);
 
         const summary = await run(['summary', '--format', 'json'], text);
-        assert.deepEqual([summary.code, summary.complaints], [0, '']);
-        const { client } = JSON.parse(summary.output) as {
+        assert.deepEqual([summary.code, summary.stderr], [0, '']);
+        const { client } = JSON.parse(summary.stdout) as {
           client: { what: string; remedy: string | null; line: number; count: number }[];
         };
         assert.deepEqual(
@@ -248,11 +248,11 @@ describe('pasted client output', () => {
           assert.match(`${what} ${remedy}`, failures[at]![1]),
         );
 
-        const { output } = await run(
+        const { stdout } = await run(
           ['decode', '--format', 'ndjson', '--where', 'is:failed'],
           text,
         );
-        assert.deepEqual(output.match(/(?<="line":)\d+/g)?.map(Number), failed);
+        assert.deepEqual(stdout.match(/(?<="line":)\d+/g)?.map(Number), failed);
 
         // Problems lists what the reader finds in the editor's lines.
         assert.deepEqual(
@@ -287,9 +287,9 @@ describe('pasted client output', () => {
       await run(['decode', '--where', 'Tr0ub'], text),
       await run(['summary'], failing.map((message) => clientRecord({ message })).join('\n')),
     ];
-    for (const { output, complaints } of printed.toSpliced(3, 1))
-      assert.doesNotMatch(output + complaints, /Tr0ub/);
-    assert.doesNotMatch(printed[3]!.output, /\*{4}/);
+    for (const { stdout, stderr } of printed.toSpliced(3, 1))
+      assert.doesNotMatch(stdout + stderr, /Tr0ub/);
+    assert.doesNotMatch(printed[3]!.stdout, /\*{4}/);
     for (const one of typedPasswords) {
       const explained = await explainArguments([clientRecord({ message: one })]);
       assert.doesNotMatch(JSON.stringify(explained), /Tr0ub/);
@@ -300,16 +300,16 @@ describe('pasted client output', () => {
 
   it('has its passwords masked in the note on text before an audit event @slow', async () => {
     for (const one of typedPasswords) {
-      const { output, complaints } = await run(['decode'], `${one}\n\n${auditText({})}`);
-      assert.doesNotMatch(output + complaints, /Tr0ub/, one);
+      const { stdout, stderr } = await run(['decode'], `${one}\n\n${auditText({})}`);
+      assert.doesNotMatch(stdout + stderr, /Tr0ub/, one);
     }
   });
 
   it('has its passwords masked directly after an audit event @slow', async () => {
     for (const one of typedPasswords) {
       const text = `${auditText({})}\n${one}\n`;
-      const { output, complaints } = await run(['decode', '--format', 'ndjson'], text);
-      assert.doesNotMatch(output + complaints, /Tr0ub/, one);
+      const { stdout, stderr } = await run(['decode', '--format', 'ndjson'], text);
+      assert.doesNotMatch(stdout + stderr, /Tr0ub/, one);
     }
   });
 

@@ -54,7 +54,7 @@ describe('the CloudWatch commands behind a proxy', () => {
       complaints: '',
     });
     const fetched = await run('fetch', group, ...far);
-    assert.equal(fetched.output.split('\n').length, 10);
+    assert.equal(fetched.stdout.split('\n').length, 10);
     assert.equal(proxy.asked.length, endpoint.requests.length);
     assert.deepEqual([...new Set(proxy.asked)], ['POST http://logs.test/']);
   });
@@ -67,11 +67,11 @@ describe('the CloudWatch commands behind a proxy', () => {
 
   it('open a tunnel to AWS through it, and report if it refuses the tunnel', async () => {
     files.setEnvironment({ HTTPS_PROXY: proxy.url });
-    const { code, complaints } = await run('clusters', ...region);
+    const { code, stderr } = await run('clusters', ...region);
     assert.equal(code, 1);
     assert.deepEqual(proxy.asked, ['CONNECT logs.eu-central-1.amazonaws.com:443']);
     assert.match(
-      complaints,
+      stderr,
       /The server answering for CloudWatch Logs .* \(HTTP status 403\)\. Check the proxy/,
     );
   });
@@ -102,12 +102,12 @@ describe('the CloudWatch commands behind a proxy', () => {
         }),
       );
       files.setEnvironment({ HTTPS_PROXY: proxy.url, HOME: home.path, USERPROFILE: home.path });
-      const { complaints } = await run('clusters', ...region, '--profile', 'person');
+      const { stderr } = await run('clusters', ...region, '--profile', 'person');
       assert.deepEqual(
         [...new Set(proxy.asked)],
         ['CONNECT portal.sso.eu-west-1.amazonaws.com:443'],
       );
-      assert.notEqual(complaints, '');
+      assert.notEqual(stderr, '');
     } finally {
       await home.remove();
     }
@@ -115,9 +115,9 @@ describe('the CloudWatch commands behind a proxy', () => {
 
   it('reject an unsupported proxy URL', async () => {
     files.setEnvironment({ HTTP_PROXY: 'socks5://127.0.0.1:1080' });
-    const { code, complaints } = await run('clusters', ...far);
+    const { code, stderr } = await run('clusters', ...far);
     assert.equal(code, 1);
-    assert.match(complaints, /The proxy address must begin with .* Correct HTTPS_PROXY/);
+    assert.match(stderr, /The proxy address must begin with .* Correct HTTPS_PROXY/);
   });
 
   it('exit when interrupted, even if it never answers @slow', async function () {
@@ -147,8 +147,8 @@ describe('the CloudWatch commands behind a proxy', () => {
 
   it('report that it refuses the connection', async () => {
     files.setEnvironment({ HTTP_PROXY: 'http://127.0.0.1:1' });
-    const { code, complaints } = await run('clusters', ...far);
+    const { code, stderr } = await run('clusters', ...far);
     assert.equal(code, 1);
-    assert.match(complaints, /127\.0\.0\.1:1 refuses the connection\. Check the proxy/);
+    assert.match(stderr, /127\.0\.0\.1:1 refuses the connection\. Check the proxy/);
   });
 });

@@ -19,7 +19,7 @@ describe('the JSON reports', () => {
     for (const command of ['summary', 'check']) {
       it(`match the schema of ${command} for ${what}`, async () => {
         const words = [command, '--format', 'json', ...Object.keys(input)];
-        assert.deepEqual(schemaFaults(command, (await runCommand(words, input)).output), []);
+        assert.deepEqual(schemaFaults(command, (await runCommand(words, input)).stdout), []);
       });
     }
   }

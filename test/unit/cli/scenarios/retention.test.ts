@@ -75,9 +75,9 @@ describe('a log group whose events expire @slow', () => {
     const verify = (saved: string) => run(['verify', '--against', 'saved'], saved);
     async function first(events: readonly SeedEvent[], retention?: number): Promise<string> {
       holds(events, retention);
-      const { output } = await run(['checkpoint']);
-      assert.deepEqual(schemaFaults('checkpoint', output), []);
-      return output;
+      const { stdout } = await run(['checkpoint']);
+      assert.deepEqual(schemaFaults('checkpoint', stdout), []);
+      return stdout;
     }
 
     /** As if it had been made some days ago, under a retention of 30 days. */
@@ -92,13 +92,13 @@ describe('a log group whose events expire @slow', () => {
         let saved = aged(await first(days(40, 10), 30), 10);
         holds(days(30), raised);
         for (const _night of [1, 2]) {
-          const { code, output } = await verify(saved);
-          assert.equal(code, 0, output);
-          assert.match(output, /expired under an earlier retention period/);
+          const { code, stdout } = await verify(saved);
+          assert.equal(code, 0, stdout);
+          assert.match(stdout, /expired under an earlier retention period/);
           const made = await next(saved);
-          assert.deepEqual([made.code, made.complaints], [0, '']);
-          assert.deepEqual(schemaFaults('checkpoint', made.output), []);
-          saved = made.output;
+          assert.deepEqual([made.code, made.stderr], [0, '']);
+          assert.deepEqual(schemaFaults('checkpoint', made.stdout), []);
+          saved = made.stdout;
         }
         holds(days(25), raised);
         assert.deepEqual([(await verify(saved)).code, (await next(saved)).code], [1, 1]);
@@ -115,14 +115,14 @@ describe('a log group whose events expire @slow', () => {
       const saved = await first(days(100));
       holds(days(30), 30);
       const shortened = /shortened from never expire to 30 days\. Events that expire early: 70\./;
-      assert.match((await verify(saved)).output, shortened);
+      assert.match((await verify(saved)).stdout, shortened);
       const audit = await run(['audit', '--checkpoint', 'saved', '--fail-on', 'medium'], saved);
       assert.equal(audit.code, 1);
-      assert.match(audit.output, shortened);
-      const { code, complaints, output } = await next(saved);
+      assert.match(audit.stdout, shortened);
+      const { code, stderr, stdout } = await next(saved);
       assert.equal(code, 1);
-      assert.match(complaints, shortened);
-      assert.equal((await next(output)).code, 0);
+      assert.match(stderr, shortened);
+      assert.equal((await next(stdout)).code, 0);
     });
 
     it('passes a retention shortened to a year or more if no event is lost', async () => {
@@ -134,14 +134,14 @@ describe('a log group whose events expire @slow', () => {
     it('suggests expiry if a checkpoint does not have the retention, and then adds it', async () => {
       const { retention, ...old } = JSON.parse(await first(days(40), 30)) as { retention: object };
       holds(days(30), 365);
-      const { code, output } = await verify(JSON.stringify(old));
+      const { code, stdout } = await verify(JSON.stringify(old));
       assert.equal(code, 1);
-      assert.match(output, /If the retention period used to be shorter/);
+      assert.match(stdout, /If the retention period used to be shorter/);
       holds(days(30), 30);
       const made = await next(JSON.stringify(old));
       assert.equal(made.code, 0);
       assert.deepEqual(
-        Object.keys((JSON.parse(made.output) as { retention: object }).retention),
+        Object.keys((JSON.parse(made.stdout) as { retention: object }).retention),
         Object.keys(retention),
       );
     });
@@ -150,8 +150,8 @@ describe('a log group whose events expire @slow', () => {
   describe('with --cache', () => {
     const cached = (...words: readonly string[]) => run([...words, '--cache', folder.path]);
     async function count(): Promise<number> {
-      const { output, complaints } = await cached('count', '--by', 'hsm', '--format', 'csv');
-      return Number(/,(\d+)/.exec(output)?.[1] ?? assert.fail(output + complaints));
+      const { stdout, stderr } = await cached('count', '--by', 'hsm', '--format', 'csv');
+      return Number(/,(\d+)/.exec(stdout)?.[1] ?? assert.fail(stdout + stderr));
     }
     const reads = (): number =>
       endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
@@ -190,20 +190,20 @@ describe('a log group whose events expire @slow', () => {
       holds(days(80, 50), 30);
       await count();
       holds(days(30), 30);
-      assert.match((await cached('audit')).output, /^high: 20 events are missing/m);
+      assert.match((await cached('audit')).stdout, /^high: 20 events are missing/m);
     });
 
     it('says that a cached stream was deleted or recreated, until its cache folder is removed', async () => {
       holds(days(20, 10));
       await count();
       holds(days(10), undefined, now - 10 * day);
-      const { complaints } = await cached('state');
+      const { stderr } = await cached('state');
       const [, old = ''] =
-        /hsm-a+ was deleted after it was cached.* read from (.*)\./.exec(complaints) ??
-        assert.fail(complaints);
+        /hsm-a+ was deleted after it was cached.* read from (.*)\./.exec(stderr) ??
+        assert.fail(stderr);
       assert.equal(await count(), 20);
       fs.rmSync(old, { recursive: true });
-      assert.doesNotMatch((await cached('state')).complaints, /was deleted/);
+      assert.doesNotMatch((await cached('state')).stderr, /was deleted/);
     });
 
     it('keeps the expired events in a cache of version 0.1.0', async () => {
@@ -216,7 +216,7 @@ describe('a log group whose events expire @slow', () => {
       fs.cpSync(path.join(projectRoot, 'test/fixtures/released/cache'), own, { recursive: true });
       holds([event(8, now)], 30);
       assert.equal(await count(), 4);
-      assert.doesNotMatch((await cached('state')).complaints, /damaged|expired before/);
+      assert.doesNotMatch((await cached('state')).stderr, /damaged|expired before/);
       assert.ok(fs.existsSync(path.join(own, 'stream.json')));
     });
   });

@@ -48,8 +48,8 @@ describe('a data fault that is reviewed in the editor', () => {
       incidents.reduce((all, one) => withReview(all, one, 'Read'), '{}'),
     ]) {
       await writeFile(file, rules);
-      const { output } = await runOnDisk(['audit', ...words, '--rules', file, '--format', 'sarif']);
-      open.push(output.includes('"fault":'));
+      const { stdout } = await runOnDisk(['audit', ...words, '--rules', file, '--format', 'sarif']);
+      open.push(stdout.includes('"fault":'));
     }
     return open;
   }

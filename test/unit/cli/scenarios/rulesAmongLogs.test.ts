@@ -32,15 +32,15 @@ describe('a rules file among logs', () => {
     write('log.json', log);
     const alone = await decode();
     for (const [index, text] of rulesFiles.entries()) write(`team-${index}.json`, text);
-    const { code, output, complaints } = await decode();
-    assert.deepEqual([code, output, complaints], [0, alone.output, '']);
+    const { code, stdout, stderr } = await decode();
+    assert.deepEqual([code, stdout, stderr], [0, alone.stdout, '']);
   });
 
   it('is not confused with a log that mentions rules', async () => {
     write('a.json', `{"rules": [], "events": [${log}]}`);
     write('b.json', `{"rules": []}\n${log}`);
-    const { output } = await decode();
-    assert.match(output, /a\.json/);
-    assert.match(output, /b\.json/);
+    const { stdout } = await decode();
+    assert.match(stdout, /a\.json/);
+    assert.match(stdout, /b\.json/);
   });
 });

@@ -10,7 +10,7 @@ async function audit(format: string, rules?: object, ...operands: string[]): Pro
   const option = rules === undefined ? [] : ['--rules', 'rules.json'];
   const files = { ...logs, 'rules.json': JSON.stringify(rules ?? {}) };
   const words = ['audit', '--format', format, ...option, 'short.log', ...operands];
-  return (await runCommand(words, files)).output;
+  return (await runCommand(words, files)).stdout;
 }
 
 async function hashOf(rules?: object, ...operands: string[]): Promise<string> {

@@ -25,12 +25,12 @@ describe('the text output of the commands @slow', () => {
 
   for (const words of [...commands, ['decode']]) {
     it(`fits a narrow terminal for ${words.join(' ')}`, async () => {
-      const { output } = await runOnDisk([...words, '--sample'], undefined, {
+      const { stdout } = await runOnDisk([...words, '--sample'], undefined, {
         isTerminal: true,
         width: 60,
         hasColours: true,
       });
-      const lines = stripVTControlCharacters(output).split('\n');
+      const lines = stripVTControlCharacters(stdout).split('\n');
       assert.ok(lines.length > 5);
       assert.deepEqual(
         lines.filter((line) => textWidth(line) > 60),
@@ -40,29 +40,29 @@ describe('the text output of the commands @slow', () => {
   }
 
   it('truncates other cells before the name of a row', async () => {
-    const { output } = await runOnDisk(['state', '--sample'], undefined, {
+    const { stdout } = await runOnDisk(['state', '--sample'], undefined, {
       isTerminal: true,
       width: 80,
     });
-    assert.match(output, /^ {2}security_officer {2}admin /m);
+    assert.match(stdout, /^ {2}security_officer {2}admin /m);
   });
 
   it('fits a narrow terminal for explain and verify', async () => {
     const checkpoint = path.join(scratch.path, 'checkpoint.json');
-    writeFileSync(checkpoint, (await runOnDisk(['checkpoint', '--sample'])).output);
+    writeFileSync(checkpoint, (await runOnDisk(['checkpoint', '--sample'])).stdout);
     const verify = ['verify', '--sample', '--against', checkpoint];
     for (const words of [['explain', '163', 'key-exported'], verify]) {
-      const { output } = await runOnDisk(words, undefined, { isTerminal: true, width: 74 });
-      const wide = output.split('\n').filter((line) => line.length > 74 && /\S /.test(line));
+      const { stdout } = await runOnDisk(words, undefined, { isTerminal: true, width: 74 });
+      const wide = stdout.split('\n').filter((line) => line.length > 74 && /\S /.test(line));
       assert.deepEqual(wide, []);
-      assert.equal(output.includes('Not shown: Boot.'), words === verify);
+      assert.equal(stdout.includes('Not shown: Boot.'), words === verify);
     }
-    assert.match((await runOnDisk(verify)).output, /^Verdict +HSM +Boot /);
+    assert.match((await runOnDisk(verify)).stdout, /^Verdict +HSM +Boot /);
   });
 
   it('begins with an overview in state and summary, with whole seconds and no empty sections', async () => {
-    const state = (await runOnDisk(['state', '--sample'])).output;
-    const summary = (await runOnDisk(['summary', '--sample'])).output;
+    const state = (await runOnDisk(['state', '--sample'])).stdout;
+    const summary = (await runOnDisk(['summary', '--sample'])).stdout;
     assert.match(
       state,
       /^At \S+: 6 users, 6 keys, 2 HSMs, no open logins\. Locked: payments_app\.\n/,
@@ -77,10 +77,10 @@ describe('the text output of the commands @slow', () => {
     for (const [at, words] of commands.entries())
       writeFileSync(
         path.join(folder, `${at}.txt`),
-        (await runOnDisk([...words, '--sample'])).output,
+        (await runOnDisk([...words, '--sample'])).stdout,
       );
-    const { code, complaints } = await runOnDisk(['state', folder]);
+    const { code, stderr } = await runOnDisk(['state', folder]);
     assert.equal(code, 0);
-    assert.match(complaints, new RegExp(`saved: skipped ${commands.length} files that are not`));
+    assert.match(stderr, new RegExp(`saved: skipped ${commands.length} files that are not`));
   });
 });

@@ -13,7 +13,7 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
   const mailed: string[] = [];
   const run = async (...mode: string[]): Promise<Outcome> => {
     const outcome = await job.night(mode);
-    mailed.push(...(outcome.complaints.match(/^(?:medium|high|critical)\b.*/gm) ?? []));
+    mailed.push(...(outcome.stderr.match(/^(?:medium|high|critical)\b.*/gm) ?? []));
     return outcome;
   };
   const frequent = (): Promise<Outcome> => run('--frequent');
@@ -28,10 +28,10 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
 
   it('fails the first night for a truncated event from weeks before, and writes all its files', async () => {
     deliver(cut);
-    const { code, complaints, output } = await run('--first');
+    const { code, stderr, stdout } = await run('--first');
     assert.equal(code, 1);
-    assert.match(complaints, /^high: 1 event of hsm-\w+ could not be audited: the command/m);
-    assert.match(output, /The report on the time[^]*The new checkpoint/);
+    assert.match(stderr, /^high: 1 event of hsm-\w+ could not be audited: the command/m);
+    assert.match(stdout, /The report on the time[^]*The new checkpoint/);
     assertQuiet(await frequent());
     assertQuiet(await nextNight());
   });
@@ -39,9 +39,9 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
   it('mails an export within minutes, without asking CloudTrail, and not again at night', async () => {
     steal(7);
     deliver();
-    const { code, complaints } = await frequent();
+    const { code, stderr } = await frequent();
     assert.equal(code, 1);
-    assert.match(complaints, /exported key 7/);
+    assert.match(stderr, /exported key 7/);
     assert.ok(commands.every((words) => words.includes('--no-cloudtrail')));
     assertQuiet(await frequent());
     assertQuiet(await nextNight());
@@ -63,9 +63,9 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
     deliver(({ text, opcode }) => (opcode === 'CN_LOGOUT' ? text.replace(/^Time.*\n/, '') : text));
     const unknown = stored({ usecs: cluster.now, text: '{"opcode":"wrap","key":7}' });
     job.endpoint().store.seed(logGroup, cluster.hsms[1]!.name, [unknown]);
-    const { code, output } = await nextNight();
+    const { code, stdout } = await nextNight();
     assert.equal(code, 1);
-    assert.match(output, /The new checkpoint/);
+    assert.match(stdout, /The new checkpoint/);
     assertQuiet(await nextNight());
   });
 
@@ -81,8 +81,8 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
     const first = await frequent();
     const [skipped, night] = await Promise.all(others);
     assert.deepEqual([first.code, skipped?.code, night?.code], [1, 0, 0]);
-    assert.match(skipped!.output, /is skipped/);
-    assert.match(night!.output, /The new checkpoint/);
+    assert.match(skipped!.stdout, /is skipped/);
+    assert.match(night!.stdout, /The new checkpoint/);
   });
 
   it('reports the incident of a killed run in the next run, and leaves no lock', async () => {
@@ -97,7 +97,7 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
       assert.deepEqual([(await run(...mode)).code, commands.at(-1)?.[0]], [NaN, last]);
     }
     hooks.afterCommand = undefined;
-    assert.match((await frequent()).complaints, /exported key 9/);
+    assert.match((await frequent()).stderr, /exported key 9/);
     assertQuiet(await nextNight());
   });
 
@@ -105,21 +105,21 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
     const where = { opcode: 'CN_WRAP_KYE' };
     const rules = [{ id: 'own', level: 'high', title: 'Own', table: 'actions', where }];
     await writeFile((hooks.rules = state('rules.json')), JSON.stringify({ rules }));
-    const { code, complaints } = await frequent();
+    const { code, stderr } = await frequent();
     assert.equal(code, 2);
-    assert.match(complaints, /the rule own was not tested.*CN_WRAP_KYE/);
+    assert.match(stderr, /the rule own was not tested.*CN_WRAP_KYE/);
     await writeFile(hooks.rules, '{}');
     assertQuiet(await frequent());
   });
 
   it('mails a deleted stream once, while every night says that the log has changed', async () => {
     job.endpoint().store.deleteStream(logGroup, cluster.hsms[2]!.name);
-    assert.match((await frequent()).complaints, /the log stream was deleted/);
+    assert.match((await frequent()).stderr, /the log stream was deleted/);
     assertQuiet(await frequent());
-    const { code, complaints } = await run();
+    const { code, stderr } = await run();
     assert.equal(code, 1);
-    assert.match(complaints, /has changed since the last checkpoint/);
-    assert.doesNotMatch(complaints, /new incident/);
+    assert.match(stderr, /has changed since the last checkpoint/);
+    assert.doesNotMatch(stderr, /new incident/);
   });
 
   it('has mailed each incident exactly once', () => {

@@ -23,7 +23,7 @@ describe('the response codes of events', () => {
 
   it('give the same audit in hexadecimal', async () => {
     const expected = await run(gate, (text) => text);
-    assert.match(expected.output, /exported 12 keys/);
+    assert.match(expected.stdout, /exported 12 keys/);
     for (const form of [(hex: string) => `0x${hex}`, (hex: string) => `0X00${hex.toUpperCase()}`]) {
       const inHex = (text: string): string =>
         text.replace(/(?<=^Response\s*: )\d+/m, (code) => form(Number(code).toString(16)));
@@ -34,10 +34,10 @@ describe('the response codes of events', () => {
 
   it('are read in hexadecimal from a table', async () => {
     const table = 'sequence,opcode,responseCode\n0x1,CN_LOGIN,0x0\n0x2,CN_LOGIN,0xA3\n';
-    const { output } = await runCommand(['decode', '--format', 'ndjson', 'a.csv'], {
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a.csv'], {
       'a.csv': table,
     });
-    assert.deepEqual(output.match(/(?<="response":\{"code":)\w+/g), ['0', '163']);
+    assert.deepEqual(stdout.match(/(?<="response":\{"code":)\w+/g), ['0', '163']);
   });
 
   for (const [how, edit, cause] of [
@@ -45,16 +45,16 @@ describe('the response codes of events', () => {
     ['in an unknown wording', reworded, /Response: <text: the result cannot be read>/],
   ] as const)
     it(`fail --fail-on at any level if they are ${how}`, async () => {
-      const { code, output, complaints } = await run(gate, edit);
+      const { code, stdout, stderr } = await run(gate, edit);
       assert.equal(code, 2);
-      assert.match(output, /^high: \d+ events of hsm.log could not be audited: the result/m);
-      assert.doesNotMatch(output, /No open incidents|Nothing is failing/);
-      assert.match(complaints, /the result cannot be read in at least a tenth/);
-      assert.match((await run(['check', '--shapes'], edit)).output, cause);
+      assert.match(stdout, /^high: \d+ events of hsm.log could not be audited: the result/m);
+      assert.doesNotMatch(stdout, /No open incidents|Nothing is failing/);
+      assert.match(stderr, /the result cannot be read in at least a tenth/);
+      assert.match((await run(['check', '--shapes'], edit)).stdout, cause);
       const report = await run(['audit', '--format', 'md'], edit);
       assert.equal(report.code, 0);
-      assert.match(report.output, /The log was audited only in part/);
-      assert.doesNotMatch(report.output, /No open incidents/);
+      assert.match(report.stdout, /The log was audited only in part/);
+      assert.doesNotMatch(report.stdout, /No open incidents/);
     });
 
   it('fail --fail-on at any level once a tenth is missing, and are a finding below that', async () => {
@@ -62,14 +62,14 @@ describe('the response codes of events', () => {
       run(gate, (text, at) => (at < count ? leftOut(text) : text), events.slice(-40));
     const [few, tenth] = [await lacking(3), await lacking(4)];
     assert.deepEqual([few.code, tenth.code], [0, 2]);
-    assert.match(few.output, /3 events of hsm.log could not be audited/);
+    assert.match(few.stdout, /3 events of hsm.log could not be audited/);
   });
 
   it('are noted on page 1 of the report if even one is missing, beside other faults', async () => {
     const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
-    const { output } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
-    assert.match(output, /audited only in part:\*\* in 1 event, the result cannot be read\./);
-    assert.match(output, /The log may be incomplete:\*\* it is that of one HSM/);
+    const { stdout } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
+    assert.match(stdout, /audited only in part:\*\* in 1 event, the result cannot be read\./);
+    assert.match(stdout, /The log may be incomplete:\*\* it is that of one HSM/);
   });
 
   it('are counted as missing relative to the audited period', async () => {

@@ -31,9 +31,9 @@ const truth = new Map(
 );
 
 async function decoded(given: Files, ...options: readonly string[]): Promise<string> {
-  const { output, code } = await runCommand(['decode', ...options, ...Object.keys(given)], given);
+  const { stdout, code } = await runCommand(['decode', ...options, ...Object.keys(given)], given);
   assert.equal(code, 0);
-  return output;
+  return stdout;
 }
 
 async function lines(given: Files): Promise<readonly Line[]> {
@@ -124,12 +124,12 @@ describe('decode --who', () => {
   });
 
   it('marks inferred names with ? on a narrow terminal @slow', async () => {
-    const { output } = await runCommand(['decode', ...Object.keys(files)], files, {
+    const { stdout } = await runCommand(['decode', ...Object.keys(files)], files, {
       isTerminal: true,
       width: 100,
     });
-    assert.match(output, /^Time \(UTC\) +Outcome +Meaning +User or key +By \(\? inferred\)/);
-    assert.match(output, / Delete user +user "\w+" +security_officer\?\n/);
+    assert.match(stdout, /^Time \(UTC\) +Outcome +Meaning +User or key +By \(\? inferred\)/);
+    assert.match(stdout, / Delete user +user "\w+" +security_officer\?\n/);
   });
 
   it('gives the same names for a pipe as for a file @slow', async () => {

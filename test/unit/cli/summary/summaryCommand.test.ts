@@ -54,8 +54,8 @@ const words = (files: Files, ...options: readonly string[]): readonly string[] =
 ];
 
 async function summaryOf(files: Files, ...options: readonly string[]): Promise<Summary> {
-  const { output } = await runCommand(words(files, '--format', 'json', ...options), files);
-  return JSON.parse(output) as Summary;
+  const { stdout } = await runCommand(words(files, '--format', 'json', ...options), files);
+  return JSON.parse(stdout) as Summary;
 }
 
 const login = (second: number, user: string, failed = false) =>
@@ -65,15 +65,15 @@ describe('the summary of logs', () => {
   it('reports the line of stray text or an unusual label within an event', async () => {
     const logins = [1, 2, 3, 4, 5, 6].map((second) => login(second, 'bob'));
     const text = logins.with(1, `${logins[1]}hello\n`).with(4, `${logins[4]}Note : x\n`).join('');
-    const { complaints } = await runCommand(['summary', 'a.log'], { 'a.log': text });
-    assert.match(complaints, /: text in 1 event \(from line 6 on\) is not part of any field/);
-    assert.match(complaints, /: a line in 1 event \(from line 22 on\) has a label/);
+    const { stderr } = await runCommand(['summary', 'a.log'], { 'a.log': text });
+    assert.match(stderr, /: text in 1 event \(from line 6 on\) is not part of any field/);
+    assert.match(stderr, /: a line in 1 event \(from line 22 on\) has a label/);
   });
 
   it('lists each file that names no HSM as a stream of its own', async () => {
     const files = { 'hsm-a.log': login(1, 'bob'), 'hsm-b.log': login(2, 'alice', true) };
-    const { output } = await runCommand(words(files), files);
-    assert.match(output, /1 +0 +\(not named\) hsm-a\.log\n +1 +1 +\(not named\) hsm-b\.log\n/);
+    const { stdout } = await runCommand(words(files), files);
+    assert.match(stdout, /1 +0 +\(not named\) hsm-a\.log\n +1 +1 +\(not named\) hsm-b\.log\n/);
   });
 
   it('counts events, failures, streams, opcodes, users and responses, the most frequent first', async () => {
@@ -132,10 +132,10 @@ describe('the summary of logs', () => {
     const records = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     for (const both of [text + records, records + text, text + login(1, 'alice') + records]) {
       const words = ['summary', '--format', 'json', 'a.log'];
-      const { code, output, complaints } = await runCommand(words, { 'a.log': both });
+      const { code, stdout, stderr } = await runCommand(words, { 'a.log': both });
       assert.equal(code, 2);
-      assert.match(output, /"complete":false/);
-      assert.match(complaints, /from line \d+ on there are events in another form than before/);
+      assert.match(stdout, /"complete":false/);
+      assert.match(stderr, /from line \d+ on there are events in another form than before/);
     }
   });
 
@@ -156,14 +156,14 @@ describe('the summary of logs', () => {
     const lines = ['Response : 163:HSM Error: Login failure\n', 'Opcode : CN_LOGOUT (0xe)\n'];
     const { opcodes } = await summaryOf({ 'a.log': lines.join('') });
     assert.equal(opcodes.find(({ name }) => name === 'CN_LOGOUT')?.failures, 0);
-    const { complaints } = await runCommand(['summary', '-'], { '-': lines.toReversed().join('') });
-    assert.match(complaints, /a response may belong to another command/);
+    const { stderr } = await runCommand(['summary', '-'], { '-': lines.toReversed().join('') });
+    assert.match(stderr, /a response may belong to another command/);
   });
 
   it('warns that failures are not counted if the Response label was changed', async () => {
     const text = login(1, 'alice', true).replace('Response', 'Antwort');
-    const { complaints } = await runCommand(['summary', '-'], { '-': text });
-    assert.match(complaints, /none is a response\. Failures among them are not counted/);
+    const { stderr } = await runCommand(['summary', '-'], { '-': text });
+    assert.match(stderr, /none is a response\. Failures among them are not counted/);
   });
 
   it('lists more users than a function call can take as arguments @slow', () => {
@@ -183,9 +183,9 @@ describe('the summary of logs', () => {
   });
 
   it('recognises its own decoded table as input', async () => {
-    const { output } = await runCommand(['decode', '-'], { '-': login(1, 'alice') });
-    const { complaints } = await runCommand(['summary', '-'], { '-': output });
-    assert.match(complaints, /this is a table of decoded events/);
+    const { stdout } = await runCommand(['decode', '-'], { '-': login(1, 'alice') });
+    const { stderr } = await runCommand(['summary', '-'], { '-': stdout });
+    assert.match(stderr, /this is a table of decoded events/);
   });
 
   it('reads a line that someone has marked with a prefix', async () => {
@@ -198,7 +198,7 @@ describe('the summary of logs', () => {
     );
     const failures = (output = ''): string | undefined => /^Failures.*/m.exec(output)?.[0];
     assert.notEqual(text, marked);
-    assert.equal(failures((await other)?.output), failures((await one)?.output));
+    assert.equal(failures((await other)?.stdout), failures((await one)?.stdout));
   });
 
   it('does not call events without a response successful', async () => {
@@ -206,8 +206,8 @@ describe('the summary of logs', () => {
       .map(({ message }) => `${message}\n\n`)
       .join('')
       .replace(/Response.*\n/g, '');
-    const { output } = await runCommand(['summary', 'a.log'], { 'a.log': text });
-    const [, count = ''] = /(\d+) without a logged result/.exec(output) ?? [];
+    const { stdout } = await runCommand(['summary', 'a.log'], { 'a.log': text });
+    const [, count = ''] = /(\d+) without a logged result/.exec(stdout) ?? [];
     assert.equal(Number(count), text.match(/^Opcode/gm)?.length);
   });
 
@@ -224,10 +224,10 @@ describe('the summary of logs', () => {
         const bytes = Buffer.from(`# \u00e9\u4e16\n${text}end`);
         const log = AuditLog.of(bytes.toString());
         const files = { '-': bytes };
-        const { output } = await runCommand(words(files, '--format', 'json'), files, {
+        const { stdout } = await runCommand(words(files, '--format', 'json'), files, {
           chunkBytes: chunk,
         });
-        const summary = JSON.parse(output) as Summary;
+        const summary = JSON.parse(stdout) as Summary;
         const events = [...log.events()];
         assert.equal(summary.events, events.length);
         const failed = events.filter((event) => outcomeOf(event) === 'failure');
@@ -259,28 +259,25 @@ describe('the summary of logs', () => {
   });
 
   it('says for each file how much of it is not events, or could not be read', async () => {
-    const { output, complaints, code } = await runCommand(
-      ['summary', 'a.log', 'gone.log', 'b.log'],
-      {
-        'a.log': `junk\n${login(1, 'x')}\nmore\n\n${login(2, 'x')}`,
-        'gone.log': systemError('ENOENT'),
-        'b.log': `junk\n${login(3, 'x')}`,
-      },
-    );
-    assert.match(output, / {2}a\.log \(text in 2 places is not an event\)\n/);
-    assert.match(output, / {2}b\.log \(text in 1 place is not an event\)\n/);
-    assert.match(output, /gone\.log \(not all of it could be read\)\n/);
-    assert.match(complaints, /^cloudhsm-logs: gone\.log: there is no such file\./);
+    const { stdout, stderr, code } = await runCommand(['summary', 'a.log', 'gone.log', 'b.log'], {
+      'a.log': `junk\n${login(1, 'x')}\nmore\n\n${login(2, 'x')}`,
+      'gone.log': systemError('ENOENT'),
+      'b.log': `junk\n${login(3, 'x')}`,
+    });
+    assert.match(stdout, / {2}a\.log \(text in 2 places is not an event\)\n/);
+    assert.match(stdout, / {2}b\.log \(text in 1 place is not an event\)\n/);
+    assert.match(stdout, /gone\.log \(not all of it could be read\)\n/);
+    assert.match(stderr, /^cloudhsm-logs: gone\.log: there is no such file\./);
     assert.equal(code, 2);
   });
 
   it('escapes control characters in file and user names', async () => {
     const files = { 'a\u001b[2J.log': login(1, '\u001b]0;x\u0007\u202e') };
     for (const format of ['text', 'json']) {
-      const { output } = await runCommand(words(files, '--format', format), files);
+      const { stdout } = await runCommand(words(files, '--format', format), files);
       // oxlint-disable-next-line no-control-regex -- they are what it looks for
-      assert.doesNotMatch(output, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
-      assert.match(output, /\\u001b\]0;x\\u0007/);
+      assert.doesNotMatch(stdout, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
+      assert.match(stdout, /\\u001b\]0;x\\u0007/);
     }
   });
 });
@@ -293,8 +290,8 @@ describe('the summary of logs in a container format', () => {
   async function summaryOnDisk(name: string, content: string | Uint8Array) {
     const file = path.join(folder.path, name);
     await writeFile(file, content);
-    const { output, complaints, code } = await runOnDisk(['summary', '--format', 'json', file]);
-    return { summary: JSON.parse(output) as Summary, complaints, code };
+    const { stdout, stderr, code } = await runOnDisk(['summary', '--format', 'json', file]);
+    return { summary: JSON.parse(stdout) as Summary, complaints: stderr, code };
   }
 
   const events = sampleEvents(1, 12);
@@ -353,11 +350,8 @@ describe('the summary of logs in a container format', () => {
     const { summary, code } = await summaryOnDisk('a.json', answer([login(1, 'x'), ...junk]));
     const { placesInNoEvent, bytesInNoEvent } = summary.files[0]!;
     assert.deepEqual([placesInNoEvent, bytesInNoEvent, code], [250, junk.join('').length, 0]);
-    const { complaints } = await runOnDisk(['decode', path.join(folder.path, 'a.json')]);
-    assert.match(
-      complaints,
-      /a\.json: text in 250 places is not an audit event; only the first 100 /,
-    );
+    const { stderr } = await runOnDisk(['decode', path.join(folder.path, 'a.json')]);
+    assert.match(stderr, /a\.json: text in 250 places is not an audit event; only the first 100 /);
   });
 
   it('counts and reports control records', async () => {
@@ -417,9 +411,9 @@ describe('the summary of logs in a container format', () => {
       ],
       [long(9) + events + long(5), /: line 1, byte 0: .* Also: line \d+, byte \d+\.$/],
     ] as const) {
-      const { complaints } = await runCommand(['summary', '-'], { '-': text });
-      assert.match(complaints.split('\n')[0] ?? '', expected);
-      assert.equal(complaints.split(said).length, 2);
+      const { stderr } = await runCommand(['summary', '-'], { '-': text });
+      assert.match(stderr.split('\n')[0] ?? '', expected);
+      assert.equal(stderr.split(said).length, 2);
     }
   });
 });

@@ -30,8 +30,8 @@ describe('checkpoint', () => {
   for (const { title, log, canonical, sha256: expected } of vectors) {
     it(`matches the test vector for ${title}`, async () => {
       assert.equal(sha256(canonical), expected);
-      const { output } = await runCommand(['checkpoint', 'log'], { log });
-      assert.deepEqual(hashesIn(output), [expected]);
+      const { stdout } = await runCommand(['checkpoint', 'log'], { log });
+      assert.deepEqual(hashesIn(stdout), [expected]);
     });
   }
 
@@ -59,42 +59,42 @@ describe('checkpoint', () => {
     };
 
     it('hashes only earlier events, even within a day, and the whole log still verifies', async () => {
-      const { code, output, complaints } = await made(own, ['--until', `${before(13)}`]);
-      assert.deepEqual(bootsIn(output), bootsIn(await checkpointOf(rawFiles(upTo(before(13))))));
-      assert.match(complaints, /Events from 2026-03-02T\S+ on were not added/);
-      const [verified, ...ranges] = await verdicts(rawFiles(own), output);
+      const { code, stdout, stderr } = await made(own, ['--until', `${before(13)}`]);
+      assert.deepEqual(bootsIn(stdout), bootsIn(await checkpointOf(rawFiles(upTo(before(13))))));
+      assert.match(stderr, /Events from 2026-03-02T\S+ on were not added/);
+      const [verified, ...ranges] = await verdicts(rawFiles(own), stdout);
       assert.deepEqual([code, verified], [0, 0]);
       assert.ok(ranges.length > 0 && ranges.every((range) => `${range}`.startsWith('added')));
-      assert.equal((await verdicts(rawFiles(without(1)), output))[0], 1);
+      assert.equal((await verdicts(rawFiles(without(1)), stdout))[0], 1);
     });
 
     it('continues a day of the previous checkpoint only up to that time', async () => {
       const previous = await checkpointOf(rawFiles(own.slice(0, 2)));
       const words = ['--previous', 'previous', '--until', `${before(13)}`];
-      const { output } = await made(own, words, previous);
-      const counts = bootsIn(output).flatMap(({ blocks }) => blocks.map((block) => block.events));
+      const { stdout } = await made(own, words, previous);
+      const counts = bootsIn(stdout).flatMap(({ blocks }) => blocks.map((block) => block.events));
       assert.deepEqual(counts, [2, upTo(before(13)).length - 2]);
-      assert.equal((await verdicts(rawFiles(own), output))[0], 0);
+      assert.equal((await verdicts(rawFiles(own), stdout))[0], 0);
     });
 
     it('keeps and compares the later blocks of the previous checkpoint', async () => {
       const previous = await checkpointOf(rawFiles(own));
       const words = ['--previous', 'previous', '--until', '2026-03-03'];
-      const { code, output } = await made(own.slice(0, -1), words, previous);
-      assert.deepEqual([code, bootsIn(output)], [1, bootsIn(previous)]);
+      const { code, stdout } = await made(own.slice(0, -1), words, previous);
+      assert.deepEqual([code, bootsIn(stdout)], [1, bootsIn(previous)]);
     });
 
     it('says which days are left out if there is no previous checkpoint', async () => {
-      const { output, complaints } = await made(own, ['--since', '2026-03-03']);
-      const days = bootsIn(output).flatMap(({ blocks }) => blocks.map(({ day }) => day));
+      const { stdout, stderr } = await made(own, ['--since', '2026-03-03']);
+      const days = bootsIn(stdout).flatMap(({ blocks }) => blocks.map(({ day }) => day));
       assert.equal(days[0], '2026-03-03');
-      assert.match(complaints, /Days before 2026-03-03 are left out/);
+      assert.match(stderr, /Days before 2026-03-03 are left out/);
     });
 
     it('writes nothing if no event is that early', async () => {
-      const { code, output, complaints } = await made(own, ['--until', '2026-03-02']);
-      assert.deepEqual([code, output], [2, '']);
-      assert.match(complaints, /there are no events in this period/);
+      const { code, stdout, stderr } = await made(own, ['--until', '2026-03-02']);
+      assert.deepEqual([code, stdout], [2, '']);
+      assert.match(stderr, /there are no events in this period/);
     });
   });
 
@@ -116,9 +116,9 @@ describe('checkpoint', () => {
     const refused: string[] = [];
     const different: string[] = [];
     for (const { title, write } of [...textForms, ...recordForms]) {
-      const { output, complaints } = await runCommand(['checkpoint', 'log'], { log: write(some) });
-      if (complaints.includes('split into fields')) refused.push(title);
-      else if (output === '' || hashesIn(output).join() !== expected.join()) different.push(title);
+      const { stdout, stderr } = await runCommand(['checkpoint', 'log'], { log: write(some) });
+      if (stderr.includes('split into fields')) refused.push(title);
+      else if (stdout === '' || hashesIn(stdout).join() !== expected.join()) different.push(title);
     }
     assert.deepEqual({ different, refused }, { different: [], refused: [] });
   });
@@ -129,13 +129,13 @@ describe('checkpoint', () => {
 
   it('refuses events that were split into fields @slow', async () => {
     for (const format of ['ndjson', 'csv']) {
-      const { output: log } = await runCommand(
+      const { stdout: log } = await runCommand(
         ['decode', 'logs', '--format', format],
         rawFiles(events),
       );
-      const { code, output, complaints } = await runCommand(['checkpoint', 'log'], { log });
-      assert.deepEqual([code, output], [2, '']);
-      assert.match(complaints, /split into fields/);
+      const { code, stdout, stderr } = await runCommand(['checkpoint', 'log'], { log });
+      assert.deepEqual([code, stdout], [2, '']);
+      assert.match(stderr, /split into fields/);
     }
   });
 
@@ -144,9 +144,9 @@ describe('checkpoint', () => {
       { ...rawFiles(events), 'logs/x': systemError('EACCES') },
       { logs: 'text' },
     ]) {
-      const { code, output, complaints } = await runCommand(['checkpoint', 'logs'], files);
-      assert.deepEqual([code, output], [2, '']);
-      assert.match(complaints, /No checkpoint was written/);
+      const { code, stdout, stderr } = await runCommand(['checkpoint', 'logs'], files);
+      assert.deepEqual([code, stdout], [2, '']);
+      assert.match(stderr, /No checkpoint was written/);
     }
   });
 
@@ -157,9 +157,9 @@ describe('checkpoint', () => {
       [twice, /sequence number of a different event: 1\./],
       [untimed, /without a time/],
     ] as const) {
-      const { code, complaints } = await runCommand(['checkpoint', 'logs'], files);
+      const { code, stderr } = await runCommand(['checkpoint', 'logs'], files);
       assert.equal(code, 1);
-      assert.match(complaints, message);
+      assert.match(stderr, message);
     }
   });
 
@@ -167,9 +167,9 @@ describe('checkpoint', () => {
     const logs = rawFiles(events);
     const files = { ...logs, 'saved.json': await checkpointOf(logs) };
     for (const command of ['check', 'summary', 'decode', 'audit', 'checkpoint']) {
-      const { code, complaints } = await runCommand([command, ...Object.keys(files)], files);
+      const { code, stderr } = await runCommand([command, ...Object.keys(files)], files);
       assert.equal(code, (await runCommand([command, 'logs'], logs)).code, command);
-      assert.match(complaints, /saved\.json: skipped: it is a checkpoint, not a log\./);
+      assert.match(stderr, /saved\.json: skipped: it is a checkpoint, not a log\./);
     }
     assert.equal((await runCommand(['check', 'saved.json'], files)).code, 1);
   });
@@ -178,9 +178,9 @@ describe('checkpoint', () => {
     const files = rawFiles(events);
     const beside = { ...files, 'logs/checkpoint.json': await checkpointOf(files) };
     for (const command of ['summary', 'check', 'state', 'decode']) {
-      const { code, output } = await runCommand([command, 'logs'], files);
+      const { code, stdout } = await runCommand([command, 'logs'], files);
       const other = await runCommand([command, 'logs'], beside);
-      assert.deepEqual([other.code, other.output], [code, output], command);
+      assert.deepEqual([other.code, other.stdout], [code, stdout], command);
     }
   });
 
@@ -192,10 +192,10 @@ describe('checkpoint', () => {
     };
 
     it('continues an unfinished day, and names the previous file by its hash', async () => {
-      const { previous, code, output, complaints } = await next(without(0x18, 0x2c), events);
-      assert.deepEqual([code, complaints], [0, '']);
-      assert.deepEqual(bootsIn(output), bootsIn(await checkpointOf(rawFiles(events))));
-      assert.equal((JSON.parse(output) as { previous: string }).previous, sha256(previous));
+      const { previous, code, stdout, stderr } = await next(without(0x18, 0x2c), events);
+      assert.deepEqual([code, stderr], [0, '']);
+      assert.deepEqual(bootsIn(stdout), bootsIn(await checkpointOf(rawFiles(events))));
+      assert.equal((JSON.parse(stdout) as { previous: string }).previous, sha256(previous));
     });
 
     for (const [day, sequence, range] of [
@@ -204,32 +204,32 @@ describe('checkpoint', () => {
     ] as const) {
       it(`reports a rewrite of ${day} day, and keeps the original hash`, async () => {
         const rewritten = edited(hsmA, sequence, 'Handle : 0x', 'Handle : 0x1');
-        const { code, output, complaints } = await next(without(0x18, 0x2c), rewritten);
+        const { code, stdout, stderr } = await next(without(0x18, 0x2c), rewritten);
         assert.equal(code, 1);
-        assert.match(complaints, /has changed since the previous checkpoint/);
-        assert.deepEqual(await verdicts(rawFiles(rewritten), output), [
+        assert.match(stderr, /has changed since the previous checkpoint/);
+        assert.deepEqual(await verdicts(rawFiles(rewritten), stdout), [
           1,
           `changed hsm-a ${range}`,
         ]);
-        assert.deepEqual(await verdicts(rawFiles(events), output), [0]);
+        assert.deepEqual(await verdicts(rawFiles(events), stdout), [0]);
       });
     }
 
     it('covers the old logs too if it is given only the new ones @slow', async () => {
       for (let cut = 1; cut < events.length; cut += 29) {
-        const { code, output, complaints } = await next(events.slice(0, cut), events.slice(cut));
+        const { code, stdout, stderr } = await next(events.slice(0, cut), events.slice(cut));
         assert.equal(code, 0);
-        assert.match(complaints, /Their hashes are kept/);
-        assert.deepEqual(await verdicts(rawFiles(events), output), [0]);
+        assert.match(stderr, /Their hashes are kept/);
+        assert.deepEqual(await verdicts(rawFiles(events), stdout), [0]);
       }
     });
 
     it('fails if events are missing from the start, the middle or the end, or a whole HSM is', async () => {
       const alone = events.filter(({ stream }) => stream === hsmA);
       for (const now of [without(0), without(5), without(0x18, 0x2c), alone]) {
-        const { code, complaints } = await next(events, now);
+        const { code, stderr } = await next(events, now);
         assert.equal(code, 1);
-        assert.match(complaints, /has changed since the previous checkpoint/);
+        assert.match(stderr, /has changed since the previous checkpoint/);
       }
     });
 
@@ -246,17 +246,17 @@ describe('checkpoint', () => {
         };
       };
       const restarted = [...own, reused(0, 1), reused(1, 1)];
-      const { code, output } = await next(own, restarted);
-      const [later, ...ranges] = await verdicts(rawFiles([...restarted, reused(2, 2)]), output);
+      const { code, stdout } = await next(own, restarted);
+      const [later, ...ranges] = await verdicts(rawFiles([...restarted, reused(2, 2)]), stdout);
       assert.deepEqual([code, later, ranges.length], [1, 0, 1]);
-      assert.equal((await verdicts(rawFiles(restarted.slice(0, -1)), output))[0], 1);
+      assert.equal((await verdicts(rawFiles(restarted.slice(0, -1)), stdout))[0], 1);
     });
 
     it('gives a late event a block of its own', async () => {
-      const { previous, output } = await next(without(5), events);
-      const [first, late] = bootsIn(output)[0]!.blocks;
+      const { previous, stdout } = await next(without(5), events);
+      const [first, late] = bootsIn(stdout)[0]!.blocks;
       assert.deepEqual([first, late?.events], [bootsIn(previous)[0]!.blocks[0], 1]);
-      assert.deepEqual(await verdicts(rawFiles(without(5)), output), [
+      assert.deepEqual(await verdicts(rawFiles(without(5)), stdout), [
         1,
         'missing hsm-a 03-02 0x5 0x5',
       ]);

@@ -37,13 +37,10 @@ export function without(first: number, last = first): readonly StoredEvent[] {
 }
 
 export async function checkpointOf(files: Files): Promise<string> {
-  const { code, output, complaints } = await runCommand(
-    ['checkpoint', ...Object.keys(files)],
-    files,
-  );
-  assert.equal(code, 0, complaints);
-  assert.deepEqual(schemaFaults('checkpoint', output), []);
-  return output;
+  const { code, stdout, stderr } = await runCommand(['checkpoint', ...Object.keys(files)], files);
+  assert.equal(code, 0, stderr);
+  assert.deepEqual(schemaFaults('checkpoint', stdout), []);
+  return stdout;
 }
 
 export interface SavedBoot {
@@ -56,10 +53,10 @@ export function bootsIn(checkpoint: string): readonly SavedBoot[] {
 }
 
 /** The exit code, then each range of a JSON report that is not `same`. */
-export function verdictsIn({ code, output, complaints }: Outcome): readonly (number | string)[] {
-  assert.notEqual(output, '', complaints);
-  assert.deepEqual(schemaFaults('verify', output), []);
-  const { ranges } = JSON.parse(output) as { ranges: Record<string, string | undefined>[] };
+export function verdictsIn({ code, stdout, stderr }: Outcome): readonly (number | string)[] {
+  assert.notEqual(stdout, '', stderr);
+  assert.deepEqual(schemaFaults('verify', stdout), []);
+  const { ranges } = JSON.parse(stdout) as { ranges: Record<string, string | undefined>[] };
   const lines = ranges
     .filter(({ verdict }) => verdict !== 'same')
     .map(({ verdict, reason, kind, hsm = kind, day, first, last }) =>

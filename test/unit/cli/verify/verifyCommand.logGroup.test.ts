@@ -57,9 +57,9 @@ describe('checkpoint and verify of a log group', () => {
 
   it('give the same hashes as for its files, and accept it as log or as reference', async () => {
     store(events);
-    const { output } = await run('checkpoint', logGroup);
-    assert.deepEqual(bootsIn(output), bootsIn(files.saved as string));
-    assert.match(output, /"cluster": "cluster-sampledemo2"/);
+    const { stdout } = await run('checkpoint', logGroup);
+    assert.deepEqual(bootsIn(stdout), bootsIn(files.saved as string));
+    assert.match(stdout, /"cluster": "cluster-sampledemo2"/);
     assert.deepEqual(await verdicts('saved'), [0]);
     assert.equal((await run('verify', 'logs', '--against', logGroup)).code, 0);
   });
@@ -69,11 +69,11 @@ describe('checkpoint and verify of a log group', () => {
     const whole = [0, 'expired 0x0 0x1', 'expired 0x2 0x3'];
     assert.deepEqual(await verdicts('saved'), [...whole, 'expired 0x4 0x5']);
     assert.deepEqual(await verdicts('logs'), [...whole, 'expired 0x4 0x4']);
-    const { output } = await run('verify', logGroup, '--against', 'saved');
-    assert.match(output, /4 same, 6 expired\.\nThe log group has a retention period of 7 days/);
+    const { stdout } = await run('verify', logGroup, '--against', 'saved');
+    assert.match(stdout, /4 same, 6 expired\.\nThe log group has a retention period of 7 days/);
     const next = await run('checkpoint', logGroup, '--previous', 'saved');
-    assert.deepEqual([next.code, next.complaints], [0, '']);
-    assert.deepEqual(bootsIn(next.output), bootsIn(files.saved as string));
+    assert.deepEqual([next.code, next.stderr], [0, '']);
+    assert.deepEqual(bootsIn(next.stdout), bootsIn(files.saved as string));
   });
 
   it('fail if more is missing than has expired', async () => {
@@ -97,27 +97,27 @@ describe('checkpoint and verify of a log group', () => {
   });
 
   it('exit with 2 if everything has expired, or the log group cannot be read', async () => {
-    const { code, output } = await run('verify', logGroup, '--against', 'saved');
-    assert.deepEqual([code, output], [2, '']);
+    const { code, stdout } = await run('verify', logGroup, '--against', 'saved');
+    assert.deepEqual([code, stdout], [2, '']);
     store([], 1);
     assert.deepEqual((await verdicts('saved')).slice(0, 2), [2, 'expired 0x0 0x1']);
   });
 
   it('continue a checkpoint from recent days alone, with the same hashes', async () => {
     store(events.slice(0, 7));
-    files = { ...files, earlier: (await run('checkpoint', logGroup)).output };
+    files = { ...files, earlier: (await run('checkpoint', logGroup)).stdout };
     endpoint.store.deleteStream(logGroup, hsmA);
     store(events.slice(4));
     const since = ['--since', String(events[6]!.timestamp)];
-    const { code, output, complaints } = await run(
+    const { code, stdout, stderr } = await run(
       'checkpoint',
       logGroup,
       '--previous',
       'earlier',
       ...since,
     );
-    assert.deepEqual([code, complaints], [0, '']);
-    assert.deepEqual(bootsIn(output), bootsIn(files.saved as string));
+    assert.deepEqual([code, stderr], [0, '']);
+    assert.deepEqual(bootsIn(stdout), bootsIn(files.saved as string));
   });
 
   it('fetch only recent days with --since', async () => {

@@ -91,10 +91,10 @@ describe('verify', () => {
   it('fails if a whole HSM is missing', async () => {
     for (const against of [saved, events]) {
       const files = rawFiles(events.filter(({ stream }) => stream !== hsmB));
-      const { code, output } = await runVerify(files, against);
+      const { code, stdout } = await runVerify(files, against);
       assert.equal(code, 1);
       assert.match(
-        output,
+        stdout,
         /^missing +hsm-b6jx3rfdhyu +0x107 +2026-03-02 to \S+ +0x0 to 0x2c +45$/m,
       );
     }
@@ -110,20 +110,20 @@ describe('verify', () => {
 
   it('shows the lines that differ from a copy, as text', async () => {
     const files = rawFiles(edited(hsmA, 0xd, 'security_officer', 'x\u001b[2J'));
-    const { output } = await runVerify(files, events);
+    const { stdout } = await runVerify(files, events);
     assert.match(
-      output,
+      stdout,
       /0xd 2026-03-02T\S+ CN_CREATE_CO\n +- User Name : security_officer\n +\+ User Name : x/,
     );
-    assert.ok(!output.includes('\u001b'));
+    assert.ok(!stdout.includes('\u001b'));
   });
 
   it('says first, and in red, that a log has changed', async () => {
     const files = rawFiles(renamed);
     const words = ['verify', '--color', 'always', '--against', 'saved', ...Object.keys(files)];
-    const { output } = await runCommand(words, { ...files, saved });
-    assert.ok(output.startsWith('\x1b[31mChanged: the log differs'), output);
-    assert.ok(output.includes('\n\x1b[31mchanged ') && output.includes('\nsame '), output);
+    const { stdout } = await runCommand(words, { ...files, saved });
+    assert.ok(stdout.startsWith('\x1b[31mChanged: the log differs'), stdout);
+    assert.ok(stdout.includes('\n\x1b[31mchanged ') && stdout.includes('\nsame '), stdout);
   });
 
   it('compares the days that begin before --until, and says that it left out the others', async () => {
@@ -135,11 +135,11 @@ describe('verify', () => {
       const [code, ...ranges] = await verdicts(files, against, '--until', day);
       assert.equal(code, 0);
       assert.ok(ranges.some((one) => `${one}`.startsWith(`not-compared hsm-a ${day.slice(5)}`)));
-      const { output } = await runVerify(files, against, '--until', day);
-      assert.match(output, /^not compared +hsm-a.* after the chosen period$/m);
-      assert.match(output, new RegExp(`\nVerified only before ${day}, against .*\n$`));
+      const { stdout } = await runVerify(files, against, '--until', day);
+      assert.match(stdout, /^not compared +hsm-a.* after the chosen period$/m);
+      assert.match(stdout, new RegExp(`\nVerified only before ${day}, against .*\n$`));
       const json = await runVerify(files, against, '--until', day, '--format', 'json');
-      assert.match(json.output, new RegExp(`"Days from ${day} on were not compared`));
+      assert.match(json.stdout, new RegExp(`"Days from ${day} on were not compared`));
       assert.equal((await verdicts(files, against, '--until', '2026-03-02'))[0], 2);
     }
   });
@@ -207,9 +207,9 @@ describe('verify', () => {
       [JSON.stringify({ ...(JSON.parse(saved) as object), boots: [] }), /reference has no events/],
       ['', /reference has no events/],
     ] as const) {
-      const { code, output, complaints } = await runVerify(rawFiles(events), against);
-      assert.deepEqual([code, output], [2, '']);
-      assert.match(complaints, message);
+      const { code, stdout, stderr } = await runVerify(rawFiles(events), against);
+      assert.deepEqual([code, stdout], [2, '']);
+      assert.match(stderr, message);
     }
   });
 
@@ -221,9 +221,9 @@ describe('verify', () => {
 
     it('verifies against an evidence folder and a checkpoint', async () => {
       for (const against of [evidence, 'test/fixtures/checkpoints/checkpoint-1.json']) {
-        const { code, output, complaints } = await runOnDisk(['verify', log, '--against', against]);
-        assert.deepEqual([code, complaints], [0, '']);
-        assert.match(output, /^Events: 4 same\.\nVerified against /m);
+        const { code, stdout, stderr } = await runOnDisk(['verify', log, '--against', against]);
+        assert.deepEqual([code, stderr], [0, '']);
+        assert.match(stdout, /^Events: 4 same\.\nVerified against /m);
       }
     });
 
@@ -235,8 +235,8 @@ describe('verify', () => {
         'test/fixtures/released/export.json',
         ...against,
       ]);
-      assert.deepEqual([both.code, both.complaints], [0, '']);
-      assert.match((await runOnDisk(['verify', log, ...against])).output, /4 same, 2 missing/);
+      assert.deepEqual([both.code, both.stderr], [0, '']);
+      assert.match((await runOnDisk(['verify', log, ...against])).stdout, /4 same, 2 missing/);
     });
 
     it('refuses to compare logs with themselves, under whatever name', async () => {
@@ -252,9 +252,9 @@ describe('verify', () => {
           [file, logs],
           [file, file],
         ] as const) {
-          const { code, complaints } = await runOnDisk(['verify', one, '--against', other]);
+          const { code, stderr } = await runOnDisk(['verify', one, '--against', other]);
           assert.equal(code, 2);
-          assert.match(complaints, /compared with itself/);
+          assert.match(stderr, /compared with itself/);
         }
       } finally {
         await folder.remove();
@@ -276,7 +276,7 @@ describe('verify', () => {
       const later = { now: () => Date.now() + 86_400_000 };
       const report = async (saved: string): Promise<string> =>
         (await runCommand(['audit', 'logs', '--checkpoint', saved, '--format', 'md'], files, later))
-          .output;
+          .stdout;
       assert.match(
         await report('hsm'),
         /verified only in part:.* lacks \d+ earlier events of hsm-b6jx/,
@@ -286,14 +286,14 @@ describe('verify', () => {
         /only in part:.* lacks 1 earlier event of hsm-a4tz\w+ \(2 March/,
       );
       assert.match(await report('end'), /no gaps:.*\n\n.*is verified up to the checkpoint/);
-      const { output } = await runCommand(['verify', 'logs', '--against', 'event'], files);
-      assert.match(output, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
+      const { stdout } = await runCommand(['verify', 'logs', '--against', 'event'], files);
+      assert.match(stdout, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
     });
 
     it('accepts a lone checkpoint file inside the folder of the logs', async () => {
       const logs = { [`logs/${hsmA}.log`]: readFileSync(log, 'utf8') };
-      const { output } = await runCommand(['checkpoint', 'logs'], logs);
-      const files = { ...logs, 'logs/monday.json': output };
+      const { stdout } = await runCommand(['checkpoint', 'logs'], logs);
+      const files = { ...logs, 'logs/monday.json': stdout };
       const { code } = await runCommand(['verify', 'logs', '--against', 'logs/monday.json'], files);
       assert.equal(code, 0);
     });
@@ -309,18 +309,13 @@ describe('verify', () => {
         writeFileSync(path.join(folder.path, `${hsmA}.log`), first);
         const respelled = process.platform === 'win32' ? [checkpoint.toUpperCase()] : [];
         for (const against of [inside, checkpoint, ...respelled]) {
-          const { code, complaints } = await runOnDisk([
-            'verify',
-            folder.path,
-            '--against',
-            against,
-          ]);
+          const { code, stderr } = await runOnDisk(['verify', folder.path, '--against', against]);
           assert.equal(code, 2);
-          assert.match(complaints, /The reference is inside the folder to verify/);
+          assert.match(stderr, /The reference is inside the folder to verify/);
         }
         const audit = await runOnDisk(['audit', folder.path, '--checkpoint', checkpoint]);
         assert.equal(audit.code, 2);
-        assert.match(audit.complaints, /The reference is inside the folder to verify/);
+        assert.match(audit.stderr, /The reference is inside the folder to verify/);
         rmSync(path.join(folder.path, `${hsmA}.log`));
         assert.equal((await runOnDisk(['verify', folder.path, '--against', inside])).code, 2);
         assert.equal((await runOnDisk(['verify', inside, '--against', checkpoint])).code, 0);
@@ -337,7 +332,7 @@ describe('verify', () => {
         writeFileSync(source, readFileSync(log, 'utf8').split('\n\n')[0]!);
         const cut = await runOnDisk(['verify', source, '--against', folder.path]);
         assert.equal(cut.code, 2);
-        assert.match(cut.complaints, /has changed since it was exported/);
+        assert.match(cut.stderr, /has changed since it was exported/);
         rmSync(source);
         assert.equal((await runOnDisk(['verify', log, '--against', folder.path])).code, 2);
       } finally {

@@ -146,8 +146,8 @@ describe('an error that is not in the reference tables', () => {
       '   pkcs11 is loaded',
     ];
     const log = [healthy, ...others].join('\n');
-    const { output } = await runCommand(['summary', 'a.log'], { 'a.log': log });
-    assert.match(output, /No failure was found in 8 lines of the client\.\n +Other errors.*: 3\./);
+    const { stdout } = await runCommand(['summary', 'a.log'], { 'a.log': log });
+    assert.match(stdout, /No failure was found in 8 lines of the client\.\n +Other errors.*: 3\./);
   });
 
   it('does not turn prose, audit events or another application’s log into a client log', () => {
@@ -537,8 +537,8 @@ describe('the output of a tool that names PKCS #11 only above its last error', (
   const lines = ['Loading the PKCS#11 engine', 'Found 2 slots', 'Error: cannot sign a.xml', ''];
 
   it('is recognised as a client log with that failure', async () => {
-    const { output } = await runCommand(['summary', 'a.log'], { 'a.log': lines.join('\n') });
-    assert.match(output, /\(1\)\s+Error: cannot sign a\.xml/);
+    const { stdout } = await runCommand(['summary', 'a.log'], { 'a.log': lines.join('\n') });
+    assert.match(stdout, /\(1\)\s+Error: cannot sign a\.xml/);
   });
 
   it('is not a client log without that name, or if more output follows', () => {

@@ -49,10 +49,10 @@ describe('a transcript directly after an audit event', () => {
   });
 
   it('is quoted by check without its password', async () => {
-    const { output } = await runCommand(['check', 'a.log'], {
+    const { stdout } = await runCommand(['check', 'a.log'], {
       'a.log': auditLog(pasted(0), auditText({ sequence: 1 })),
     });
-    assert.match(output, /loginHSM CO admin \*{4}/);
+    assert.match(stdout, /loginHSM CO admin \*{4}/);
   });
 
   it('has the rest of a YAML block masked after the blank line that ends the event', async () => {
@@ -62,8 +62,8 @@ describe('a transcript directly after an audit event', () => {
       /: \*{4}\\n {2}\*{4}\\nuser: bob$/,
     );
     for (const command of ['decode', 'check', 'state', 'audit']) {
-      const { output, complaints } = await runCommand([command, 'a.log'], { 'a.log': text });
-      assert.doesNotMatch(output + complaints, /Sekret/, command);
+      const { stdout, stderr } = await runCommand([command, 'a.log'], { 'a.log': text });
+      assert.doesNotMatch(stdout + stderr, /Sekret/, command);
     }
   });
 
@@ -89,11 +89,11 @@ describe('a transcript directly after an audit event', () => {
     'audit --format json',
   ]) {
     it(`shows no password in ${command} @slow`, async () => {
-      const { output, complaints } = await runCommand([...command.split(' '), 'a.log'], {
+      const { stdout, stderr } = await runCommand([...command.split(' '), 'a.log'], {
         'a.log': log,
       });
-      assert.doesNotMatch(output + complaints, /Sekret/);
-      assert.match(output, /admin \*{4}/);
+      assert.doesNotMatch(stdout + stderr, /Sekret/);
+      assert.match(stdout, /admin \*{4}/);
     });
   }
 });

@@ -54,13 +54,13 @@ describe('the diagnosis of a search in the sample @slow', () => {
     ['user:root user:admin failed', 'user:root failed', /all of .* without “user:admin”/],
   ] as const) {
     it(`suggests ${meant} for ${typed}, with its count`, async () => {
-      const { code, complaints } = await decode(typed);
+      const { code, stderr } = await decode(typed);
       assert.equal(code, 0);
-      assert.match(complaints, /^[^\n]*\n$/);
-      assert.match(complaints, said);
-      const [, offered = '', count] = /--where[ =](.*) \((\d+) found\)/.exec(complaints) ?? [];
+      assert.match(stderr, /^[^\n]*\n$/);
+      assert.match(stderr, said);
+      const [, offered = '', count] = /--where[ =](.*) \((\d+) found\)/.exec(stderr) ?? [];
       assert.equal(offered.replace(/^'(.*)'$/, '$1'), meant);
-      assert.equal((await decode(meant)).output.trimEnd().split('\n').length, Number(count));
+      assert.equal((await decode(meant)).stdout.trimEnd().split('\n').length, Number(count));
     });
   }
 
@@ -73,7 +73,7 @@ describe('the diagnosis of a search in the sample @slow', () => {
       'user:admin,nobody',
       'opcode:login,CN_SHUTDOWN',
     ])
-      assert.equal((await decode(search)).complaints, '', search);
+      assert.equal((await decode(search)).stderr, '', search);
   });
 
   it('is the same for every command with --where', async () => {
@@ -85,9 +85,9 @@ describe('the diagnosis of a search in the sample @slow', () => {
       ['audit'],
     ]) {
       const run = (search: string) => runOnDisk([...command, '--sample', `--where=${search}`]);
-      const { code, complaints } = await run('failed -user:payment_app');
+      const { code, stderr } = await run('failed -user:payment_app');
       assert.match(
-        complaints,
+        stderr,
         /excludes nothing\. Did you mean --where 'failed -user:payments_app' \(13 found\)\?/,
         command[0],
       );
@@ -103,19 +103,19 @@ describe('the diagnosis of a search', () => {
   const atTerminal = { status: () => undefined };
 
   it('says at a terminal that an excluded user matches nothing', async () => {
-    const { complaints } = await runCommand(
+    const { stderr } = await runCommand(
       ['decode', 'a.log', '--where=-user:nobody'],
       { 'a.log': text },
       atTerminal,
     );
-    assert.match(complaints, /Nothing matches “user:nobody”, so that excludes nothing\.\n/);
+    assert.match(stderr, /Nothing matches “user:nobody”, so that excludes nothing\.\n/);
   });
 
   it('gives the count for its suggestion when reading standard input too', async () => {
-    const { complaints } = await runCommand(['decode', '-', '--where=opcode:CN_LOGN'], {
+    const { stderr } = await runCommand(['decode', '-', '--where=opcode:CN_LOGN'], {
       '-': text,
     });
-    assert.match(complaints, /Did you mean --where opcode:CN_LOGIN \([1-9]\d* found\)/);
+    assert.match(stderr, /Did you mean --where opcode:CN_LOGIN \([1-9]\d* found\)/);
   });
 
   it('does not report a term as unmatched if a client log contains it', async () => {
@@ -126,9 +126,9 @@ describe('the diagnosis of a search', () => {
     for (const command of ['decode', 'state']) {
       const run = (search: string) =>
         runCommand([command, 'a.log', 'client.log', `--where=${search}`], files, atTerminal);
-      assert.doesNotMatch((await run('rv != 0 - session: ReadOnly')).complaints, /matches|lone/);
+      assert.doesNotMatch((await run('rv != 0 - session: ReadOnly')).stderr, /matches|lone/);
       assert.match(
-        (await run('rv ReadWrite')).complaints,
+        (await run('rv ReadWrite')).stderr,
         /No event or client line matches “ReadWrite”/,
       );
     }

@@ -143,7 +143,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     filesEnding('.text').forEach(overwrite);
     append(30, 5);
     const audit = await run(['audit', '--fail-on', 'high', '--cache', folder.path]);
-    assert.match(audit.output, /high: .*part of the cache is damaged/);
+    assert.match(audit.stdout, /high: .*part of the cache is damaged/);
     const decode = await run(['decode', '--limit', '1', '--cache', folder.path]);
     assert.deepEqual([audit.code, decode.code], [2, 2]);
   });
@@ -181,9 +181,9 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     const index = filesEnding('.index').find((one) => !one.startsWith(path.dirname(earlier[0]!)))!;
     fs.rmSync(index);
     fs.symlinkSync(index, index, 'junction'); // a loop, which not even root can open
-    const { code, complaints } = await run(['summary', '--cache', folder.path]);
+    const { code, stderr } = await run(['summary', '--cache', folder.path]);
     assert.equal(code, 2);
-    assert.match(complaints, /cannot be used[^]*hsm-a was deleted after it was cached/);
+    assert.match(stderr, /cannot be used[^]*hsm-a was deleted after it was cached/);
   });
 
   it('rewrites a damaged stream.json if the stream is still listed', async () => {

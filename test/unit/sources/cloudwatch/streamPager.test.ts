@@ -56,8 +56,8 @@ describe('paging through a stream @slow', () => {
     it('decodes the last hour in a few requests although one HSM has been silent for a year', async () => {
       endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
       endpoint.store.seed(group, 'hsm-new', numberedEvents(2, Date.now(), 1000));
-      const { code, output } = await run(['decode', '--since', '1h', '--format', 'ndjson']);
-      assert.deepEqual([code, output.trim().split('\n').length], [0, 2]);
+      const { code, stdout } = await run(['decode', '--since', '1h', '--format', 'ndjson']);
+      assert.deepEqual([code, stdout.trim().split('\n').length], [0, 2]);
       assert.ok(endpoint.requests.length <= 15, String(endpoint.requests.length));
     });
 
@@ -110,17 +110,17 @@ describe('paging through a stream @slow', () => {
 
       it('ends once a search has found nothing', async () => {
         assert.deepEqual([await readAll('newer'), await readAll('older')], [[], []]);
-        const { code, complaints } = await run(['fetch']);
-        assert.deepEqual([code, complaints], [0, '']);
+        const { code, stderr } = await run(['fetch']);
+        assert.deepEqual([code, stderr], [0, '']);
       });
 
       it('ends even if FilterLogEvents is denied, and reports a stream that it could not confirm as read', async () => {
         denySearch();
-        const { code, output, complaints } = await run(['fetch']);
-        assert.equal(output.match(/Time: /g)?.length, 2);
+        const { code, stdout, stderr } = await run(['fetch']);
+        assert.equal(stdout.match(/Time: /g)?.length, 2);
         assert.equal(code, endless.length - 1);
         if (code > 0)
-          assert.match(complaints, /hsm-old was not fully read.*Allow logs:FilterLogEvents/);
+          assert.match(stderr, /hsm-old was not fully read.*Allow logs:FilterLogEvents/);
       });
     });
   }

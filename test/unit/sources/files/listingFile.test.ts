@@ -65,8 +65,8 @@ describe('CloudTrail in base64', () => {
   });
 
   it('is read from a pipe', async () => {
-    const { complaints } = await runCommand(['summary', '-'], { '-': packed.join('\n') });
-    assert.match(complaints, /It has CloudTrail events/);
+    const { stderr } = await runCommand(['summary', '-'], { '-': packed.join('\n') });
+    assert.match(stderr, /It has CloudTrail events/);
   });
 
   it('applies the size limit to all its records together', () => {

@@ -32,7 +32,7 @@ describe('the Users and Keys views of the sample @slow', () => {
   for (const at of [undefined, '2026-03-20T12:00:00Z']) {
     it(`show the same facts as the state command, as of ${at ?? 'the end'}`, async () => {
       const words = ['state', sampleLogFolder, '--format', 'json', ...(at ? ['--at', at] : [])];
-      const state = JSON.parse((await runOnDisk(words)).output) as Record<string, Row[]>;
+      const state = JSON.parse((await runOnDisk(words)).stdout) as Record<string, Row[]>;
       const search = at === undefined ? '' : `until:${at}`;
       const date = (time: unknown): string =>
         model.facts.format.shortDate(Date.parse(time as string) * 1000);

@@ -27,9 +27,9 @@ describe('a command that reads a log group @slow', () => {
     [['decode', '--since', '1h', '--format', 'csv'], 2],
   ] as const) {
     it(`reports a failed stream once, although ${words.join(' ')} has reached its limit`, async () => {
-      const { code, complaints } = await run([...words, '--limit', '10', ...withUnreadable]);
+      const { code, stderr } = await run([...words, '--limit', '10', ...withUnreadable]);
       assert.equal(code, exitCode);
-      assert.equal(complaints.match(/hsm-gone does not exist/g)?.length, 1, complaints);
+      assert.equal(stderr.match(/hsm-gone does not exist/g)?.length, 1, stderr);
     });
 
     it(`reports a failed stream, even if the pipe from ${words.join(' ')} is closed early`, async () => {
@@ -50,9 +50,9 @@ describe('a command that reads a log group @slow', () => {
 
   it('retries a throttled list of streams, and says so', async () => {
     endpoint.faults.add({ kind: 'throttling' }, { operation: 'DescribeLogStreams', next: 20 });
-    const { code, complaints } = await run(['fetch', '--limit', '1']);
+    const { code, stderr } = await run(['fetch', '--limit', '1']);
     assert.equal(code, 0);
-    assert.match(complaints, /Still trying/);
+    assert.match(stderr, /Still trying/);
   });
 
   const oneMillisecond = [
@@ -67,10 +67,10 @@ describe('a command that reads a log group @slow', () => {
   ] as const) {
     it(`exits with 1 if ${operation} returns empty pages forever`, async () => {
       endpoint.faults.add({ kind: 'emptyPage' }, { operation });
-      const { code, complaints } = await run(words);
+      const { code, stderr } = await run(words);
       assert.equal(code, 1);
       assert.match(
-        complaints,
+        stderr,
         new RegExp(`${operation} returned \\d+ pages in a row with nothing new`),
       );
     });
@@ -78,8 +78,8 @@ describe('a command that reads a log group @slow', () => {
 
   it('fetches only single events from an HSM whose log began after the period', async () => {
     endpoint.store.seed(group, 'hsm-old', numberedEvents(5, Date.now() - 20 * dayMs, 1000));
-    const { code, output } = await run(['decode', '--until', '10d', '--format', 'ndjson']);
-    assert.deepEqual([code, output.trim().split('\n').length], [0, 5]);
+    const { code, stdout } = await run(['decode', '--until', '10d', '--format', 'ndjson']);
+    assert.deepEqual([code, stdout.trim().split('\n').length], [0, 5]);
     const inputs = endpoint.requests.map(({ input }) => input as Partial<Record<string, unknown>>);
     const openEnded = inputs.filter(
       (one) => one.logStreamName === 'hsm-a' && one.endTime === undefined,

@@ -57,9 +57,9 @@ describe('a damaged archive among the logs', () => {
   it('makes verify exit with 2 only if it is named as an argument, or events are missing', async () => {
     const verify = (...logs: string[]) =>
       runOnDisk(['verify', ...logs.map(at), '--against', at('checkpoint-0.4.0.json')]);
-    const { code, complaints } = await verify('logs');
+    const { code, stderr } = await verify('logs');
     assert.equal(code, 0);
-    assert.match(complaints, /download\.zip: the archive is damaged/);
+    assert.match(stderr, /download\.zip: the archive is damaged/);
     const files = fs
       .readdirSync(at('logs'))
       .sort()

@@ -54,13 +54,13 @@ describe('the chart of an incident', () => {
         events.map((one) => `${one.text}\n\n`).join(''),
       ]),
     );
-    const { output } = await runCommand(
+    const { stdout } = await runCommand(
       ['audit', '--format', 'html', ...Object.keys(files)],
       files,
     );
-    assert.ok(output.includes(`aria-label="${text}"`));
-    assert.match(output, /<path class="marked"/);
-    assert.match(output, /exported 40 keys.*<span class="why">/);
+    assert.ok(stdout.includes(`aria-label="${text}"`));
+    assert.match(stdout, /<path class="marked"/);
+    assert.match(stdout, /exported 40 keys.*<span class="why">/);
   });
 
   it('shows in hourly bars that the successful logins of a refused user have stopped', () => {

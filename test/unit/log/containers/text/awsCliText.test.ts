@@ -117,7 +117,7 @@ describe('output of the AWS command line', () => {
   it('is reported as incomplete if it has a bare next-page token, but not if it has a heading', async () => {
     const filtered = row.replace(message, `${timestamp}\thsm-abcdefghij2\t${message}`);
     const complain = async (line: string) =>
-      (await runCommand(['audit', 'page'], { page: `${line}\n${filtered}` })).complaints;
+      (await runCommand(['audit', 'page'], { page: `${line}\n${filtered}` })).stderr;
     assert.match(
       await complain('Bxkq6kVGFtq2y_Moig-eqscPOdhXVbhi'),
       /^.*token for the next page.*\n$/,

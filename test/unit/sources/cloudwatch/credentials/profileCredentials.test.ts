@@ -148,22 +148,22 @@ describe('a profile', () => {
     ]) {
       it(`falls back to those keys with a single note if it needs ${need}`, async () => {
         await write(config);
-        assert.match((await clusters()).complaints, /^.*Using the temporary keys .*\n$/);
+        assert.match((await clusters()).stderr, /^.*Using the temporary keys .*\n$/);
         assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ENVIRONMENT');
       });
     }
 
     it('is preferred to those keys if it works', async () => {
       await write(`[profile p]\n${keys('OWN')}`);
-      assert.match((await clusters()).complaints, /^.*CLI would use the keys .*\n$/);
+      assert.match((await clusters()).stderr, /^.*CLI would use the keys .*\n$/);
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'OWN');
     });
 
     it('does not fall back if --profile names it, or if the keys have no session token', async () => {
       await write(sso('out'));
-      assert.match((await clusters('--profile', 'p')).complaints, /aws sso login/);
+      assert.match((await clusters('--profile', 'p')).stderr, /aws sso login/);
       files.setEnvironment({ AWS_SESSION_TOKEN: '' });
-      assert.match((await clusters()).complaints, /aws sso login/);
+      assert.match((await clusters()).stderr, /aws sso login/);
       assert.deepEqual(endpoint.requests, []);
     });
 

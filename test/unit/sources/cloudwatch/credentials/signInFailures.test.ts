@@ -224,12 +224,12 @@ describe('a sign-in', () => {
           if (service !== undefined) assert.doesNotMatch(message, /CloudWatch/);
         }
         await files.writeConfig(`[profile p]\n${await settings()}`);
-        const { code, complaints } = await runCommand(
+        const { code, stderr } = await runCommand(
           ['clusters', '--profile', 'p', '--region', 'eu-west-1'],
           {},
         );
         assert.equal(code, 1);
-        assert.match(complaints, words);
+        assert.match(stderr, words);
       });
     }
 

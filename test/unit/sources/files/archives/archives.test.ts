@@ -76,8 +76,8 @@ describe('An archive', () => {
       const [folder, archive] = [folderOf(all), saved(await packed(form, all), 'download')];
       for (const command of ['audit', 'check', 'state', 'count --by who', 'decode --format csv']) {
         const answer = async (operand: string) => {
-          const { code, output, complaints } = await runOnDisk([...command.split(' '), operand]);
-          return [code, (output + complaints).replaceAll(operand, '').replace(/ +/g, ' ')];
+          const { code, stdout, stderr } = await runOnDisk([...command.split(' '), operand]);
+          return [code, (stdout + stderr).replaceAll(operand, '').replace(/ +/g, ' ')];
         };
         assert.deepEqual(await answer(archive), await answer(folder), command);
       }
@@ -97,9 +97,9 @@ describe('An archive', () => {
       const [step, end] = form === 'tar' ? [256, whole.length - 512] : [97, whole.length];
       for (let length = 0; length < end; length += step) {
         const folder = folderOf({ ...logs, [`more.${form}`]: whole.subarray(0, length) });
-        const { code, complaints } = await runOnDisk(['summary', folder]);
+        const { code, stderr } = await runOnDisk(['summary', folder]);
         assert.equal(code, 2, `at ${length}`);
-        assert.ok(complaints.includes(`more.${form}: `));
+        assert.ok(stderr.includes(`more.${form}: `));
       }
     });
 
@@ -146,8 +146,8 @@ describe('An archive', () => {
 
   for (const name of ['gnutar-gnu-sparse.tgz', 'gnutar-pax-sparse.tgz']) {
     it(`rejects only the sparse log in ${name}, and continues after a sparse lastlog`, async () => {
-      const { complaints } = await runOnDisk(['summary', ofTool(name)]);
-      assert.match(complaints, /cannot read \S+holes\.log: it is a sparse file/);
+      const { stderr } = await runOnDisk(['summary', ofTool(name)]);
+      assert.match(stderr, /cannot read \S+holes\.log: it is a sparse file/);
       const after = createNodeDisk();
       await after.filesOf(ofTool(name));
       const member = after.read(path.join(ofTool(name), 'Prüfung/a.log'));
@@ -168,18 +168,18 @@ describe('An archive', () => {
 
   it('is reported as damaged if a tar header was overwritten with zeros', async () => {
     const tar = await packed('tar', { a: 'a', b: noiseOf(3000) });
-    const { complaints } = await runOnDisk(['summary', saved(tar.fill(0, 1024, 2048))]);
-    assert.match(complaints, /damaged or incomplete/);
+    const { stderr } = await runOnDisk(['summary', saved(tar.fill(0, 1024, 2048))]);
+    assert.match(stderr, /damaged or incomplete/);
   });
 
   for (const form of ['zip', 'tgz'] as const) {
     it(`applies the compression ratio limit to a ${form}, except to a member of zeros @slow`, async () => {
       const summaryWith = async (lastlog: Buffer) =>
         runOnDisk(['summary', saved(await packed(form, { lastlog, ...logs }))]);
-      const { code, output } = await summaryWith(Buffer.alloc(20e6));
+      const { code, stdout } = await summaryWith(Buffer.alloc(20e6));
       assert.equal(code, 0);
-      assert.match(output, /^Events +32/);
-      assert.match((await summaryWith(Buffer.alloc(20e6, 'a'))).complaints, /500 times/);
+      assert.match(stdout, /^Events +32/);
+      assert.match((await summaryWith(Buffer.alloc(20e6, 'a'))).stderr, /500 times/);
     });
   }
 
@@ -187,7 +187,7 @@ describe('An archive', () => {
     const last = zipOf(logs);
     last.writeUInt16LE(1, last.length - 18);
     for (const part of [saved(last), saved(Buffer.from(firstLog), 'logs.z01')])
-      assert.match((await runOnDisk(['summary', part])).complaints, /part of a split zip/);
+      assert.match((await runOnDisk(['summary', part])).stderr, /part of a split zip/);
   });
 
   it('ignores the files that Finder adds, also when given together with its unpacked copy', async () => {
@@ -201,10 +201,10 @@ describe('An archive', () => {
         '__MACOSX/._older.zip': header.padEnd(70, '\0'),
       }),
     );
-    const { output } = await runOnDisk(['audit', folderOf(logs)]);
+    const { stdout } = await runOnDisk(['audit', folderOf(logs)]);
     for (const operands of [[archive], [archive, folderOf(logs)]]) {
       const outcome = await runOnDisk(['audit', ...operands]);
-      assert.deepEqual([outcome.code, outcome.output], [0, output]);
+      assert.deepEqual([outcome.code, outcome.stdout], [0, stdout]);
     }
   });
 
@@ -230,7 +230,7 @@ describe('An archive', () => {
     };
     for (const copy of [pages, { 'logs (1).zip': zipOf(pages) }]) {
       const folder = folderOf({ ...copy, 'logs.zip': zipOf(pages) });
-      assert.match((await runOnDisk(['audit', folder])).complaints, /^.*2 files are dupl.*\n$/);
+      assert.match((await runOnDisk(['audit', folder])).stderr, /^.*2 files are dupl.*\n$/);
     }
   });
 
@@ -239,7 +239,7 @@ describe('An archive', () => {
     const [early, late] = [events.slice(0, 4), events.slice(4)];
     async function notesOn(days: readonly Files[]): Promise<string> {
       const archives = days.map((files, day) => [`day${day}.zip`, zipOf(files)] as const);
-      return (await runOnDisk(['audit', folderOf(Object.fromEntries(archives))])).complaints;
+      return (await runOnDisk(['audit', folderOf(Object.fromEntries(archives))])).stderr;
     }
 
     for (const [what, failed] of Object.entries({
@@ -269,8 +269,8 @@ describe('An archive', () => {
             [`${place}/keys.json`]: day['keys.json'],
           };
           const folder = folderOf({ ...logs, ...onDisk, 'day2.zip': zipOf(day) });
-          const { complaints } = await runOnDisk(['audit', folder]);
-          assert.equal(/day2\.zip.events\.json: .*failed download/.test(complaints), !isCopy);
+          const { stderr } = await runOnDisk(['audit', folder]);
+          assert.equal(/day2\.zip.events\.json: .*failed download/.test(stderr), !isCopy);
         }
       });
     }
@@ -323,10 +323,10 @@ describe('An archive', () => {
   for (const [what, [bytes, message]] of Object.entries(faults)) {
     it(`is reported with exit code 2 if it has ${what}`, async () => {
       const folder = folderOf({ ...logs, 'more.zip': bytes() });
-      const { code, output, complaints } = await runOnDisk(['audit', folder]);
+      const { code, stdout, stderr } = await runOnDisk(['audit', folder]);
       assert.equal(code, 2);
-      assert.match(complaints, message);
-      assert.match(output, /more\.zip|in\.zip/);
+      assert.match(stderr, message);
+      assert.match(stdout, /more\.zip|in\.zip/);
     });
   }
 
@@ -356,8 +356,8 @@ describe('An archive', () => {
   it('returns a single member by its path, and reports a missing one', async () => {
     const archive = saved(zipOf(logs));
     assert.equal(await text(createNodeDisk().read(path.join(archive, firstName))), firstLog);
-    const { complaints } = await runOnDisk(['summary', path.join(archive, 'none')]);
-    assert.match(complaints, /there is no such file/);
+    const { stderr } = await runOnDisk(['summary', path.join(archive, 'none')]);
+    assert.match(stderr, /there is no such file/);
   });
 
   it('has large members indexed in threads @slow', async () => {
@@ -399,8 +399,8 @@ describe('An archive', () => {
   });
 
   it('exits with 2 and names the cause if the temporary folder is missing', async () => {
-    const { code, complaints } = await readWithTemporaryFolder(path.join(folderOf({}), 'none'));
+    const { code, stderr } = await readWithTemporaryFolder(path.join(folderOf({}), 'none'));
     assert.equal(code, 2);
-    assert.match(complaints, /full or not writable/);
+    assert.match(stderr, /full or not writable/);
   });
 });
