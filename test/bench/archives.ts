@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { archiveForms, packed } from '../fixtures/archives';
+import { archiveForms, packArchive } from '../fixtures/archives';
 import { writeBusyCluster } from './fixtures/busyYear';
 import { amount, isTrial, mediansInTurn } from './measure';
 import { countWords, printTable, runBench, timeWords } from './report';
@@ -37,7 +37,7 @@ async function writeForms(folder: string, bytes: number, memberBytes: number): P
   for (const [name, content] of members)
     writeFileSync(path.join(folder, 'logs.gz', `${name}.gz`), gzipSync(content));
   for (const form of archiveForms)
-    writeFileSync(path.join(folder, `logs.${form}`), await packed(form, members));
+    writeFileSync(path.join(folder, `logs.${form}`), await packArchive(form, members));
   return members.length;
 }
 
@@ -48,9 +48,9 @@ runBench(async () => {
     try {
       const members = await writeForms(folder, bytes, memberBytes);
       for (const command of commands) {
-        const timed = (form: string) => () =>
+        const timerFor = (form: string) => () =>
           runProcess(process.execPath, [cliFile, command, `${folder}/logs.${form}`], 'ignore')!.ms;
-        const runs = Object.fromEntries(forms.map((form) => [form, timed(form)]));
+        const runs = Object.fromEntries(forms.map((form) => [form, timerFor(form)]));
         const [gz = NaN, ...others] = Object.values(mediansInTurn(runs, rounds));
         rows.push([
           `${command}, ${countWords(bytes / 1e6)} MB in ${countWords(members)} files`,

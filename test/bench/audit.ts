@@ -32,8 +32,8 @@ const growth = 4;
 const listedKeys = amount(16_666, 50);
 const maxListingMs = 500;
 
-function run(...words: readonly string[]): () => number {
-  return () => runProcess(process.execPath, [cliFile, ...words])?.ms ?? NaN;
+function run(...args: readonly string[]): () => number {
+  return () => runProcess(process.execPath, [cliFile, ...args])?.ms ?? NaN;
 }
 
 /** Writes the logs of a user who is refused `count` times, logs in, and exports as often. */
@@ -57,7 +57,7 @@ function writeLogs(folder: string, cluster: ReturnType<typeof smallCluster>): st
 }
 
 /** Writes the logs of a cluster that creates `listedKeys` keys, and a verbose list of them. */
-function writeListed(folder: string): { readonly logs: string; readonly listing: string } {
+function writeLogsAndKeyList(folder: string): { readonly logs: string; readonly listing: string } {
   const cluster = smallCluster(1, false);
   const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
   const keys = Array.from({ length: listedKeys }, (_, at) =>
@@ -77,7 +77,7 @@ function auditBench(): void {
       path.join(folder, 'envelope'),
     );
     const audit = (format: string): (() => number) => run('audit', '--format', format, ...files);
-    const { logs, listing } = writeListed(path.join(folder, 'listed'));
+    const { logs, listing } = writeLogsAndKeyList(path.join(folder, 'listed'));
     const ms = mediansInTurn(
       {
         unlisted: run('audit', logs),

@@ -19,10 +19,10 @@ const maxBytes = 60_000;
 /** The baseline cost of loading any file. */
 const emptyExtension = "'use strict';\nexports.activate = () => {};\n";
 
-function activation(file: string): Activation {
+function measureActivation(file: string): Activation {
   const script = path.join(__dirname, 'activateOnce.js');
-  const ran = runProcess(process.execPath, [script, file])!;
-  return JSON.parse(ran.output) as Activation;
+  const result = runProcess(process.execPath, [script, file])!;
+  return JSON.parse(result.output) as Activation;
 }
 
 function sizeFigures(folder: string): readonly Figure[] {
@@ -49,8 +49,8 @@ function startFigures(folder: string, empty: string): readonly Figure[] {
   const ours: Activation[] = [];
   const theirs: Activation[] = [];
   for (let round = 0; round < processes; round++) {
-    ours.push(activation(bundle));
-    theirs.push(activation(empty));
+    ours.push(measureActivation(bundle));
+    theirs.push(measureActivation(empty));
   }
   const figure = (what: string, of: (activation: Activation) => number): Figure => {
     const [own, reference] = [median(ours.map(of)), median(theirs.map(of))];
@@ -64,17 +64,17 @@ function startFigures(folder: string, empty: string): readonly Figure[] {
       },
     };
   };
-  const whole = ({ loadMs, activateMs }: Activation): number => loadMs + activateMs;
+  const totalMs = ({ loadMs, activateMs }: Activation): number => loadMs + activateMs;
   const files = [...new Set(ours.flatMap((start) => start.files))];
   const bytes = files.reduce((sum, file) => sum + statSync(path.join(folder, file)).size, 0);
   return [
     figure('Load `extension.js`', ({ loadMs }) => loadMs),
     figure('`activate()`', ({ activateMs }) => activateMs),
     {
-      ...figure('Load and activate', whole),
+      ...figure('Load and activate', totalMs),
       goal: {
         words: `under ${maxActivationMs} ms`,
-        met: median(ours.map(whole)) < maxActivationMs,
+        met: median(ours.map(totalMs)) < maxActivationMs,
       },
     },
     {

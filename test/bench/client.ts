@@ -49,11 +49,14 @@ function jsonLogs(name: string, lines: readonly string[]): Comparison[] {
     eventId: String(7919 * at).padStart(56, '3'),
   }));
   const page = `${JSON.stringify({ events }, undefined, 4)}\n`;
-  const repeated = (file: string, text: string, times: number): Comparison => {
+  const writeRepeated = (file: string, text: string, times: number): Comparison => {
     for (let copy = 0; copy < times; copy++) appendFileSync(file, text);
     return { ours: `summary ${file}`, rate: { of: file } };
   };
-  return [repeated(`${name}-docker.log`, docker, 5), repeated(`${name}-cloudwatch.json`, page, 3)];
+  return [
+    writeRepeated(`${name}-docker.log`, docker, 5),
+    writeRepeated(`${name}-cloudwatch.json`, page, 3),
+  ];
 }
 
 function smallerLogs(folder: string, lines: readonly string[]): Comparison[] {

@@ -13,7 +13,7 @@ export interface Comparison {
 
 /** Runs a shell script in which `cloudhsm-logs` is the build under test. @returns its time in ms */
 export function timeScript(script: string, nodeOptions: readonly string[] = []): number {
-  const cli = [process.execPath, ...nodeOptions, cliFile].map((word) => `'${word}'`).join(' ');
+  const cli = [process.execPath, ...nodeOptions, cliFile].map((arg) => `'${arg}'`).join(' ');
   // `check` exits with 1 if it has findings.
   const whole = `{ ${script.replace('cloudhsm-logs', cli)}; } > /dev/null || [ $? = 1 ]`;
   const run = runProcess('sh', ['-c', whole]);
@@ -35,21 +35,25 @@ export function printComparisons(
     Object.fromEntries(scripts.flat().map((script) => [script, () => timeScript(script)])),
     rounds,
   );
-  const shown = (script: string): string =>
+  const formatScript = (script: string): string =>
     `\`${script.replaceAll(`${folder}/`, '').replace(/(?<=^awk ')[^']+/, '…')}\``;
   printReport(
     title,
     [`${inputs}; whole processes, output to /dev/null, medians of ${rounds} runs in turn.`],
     compared.map(({ ours, theirs, rate }): Figure => {
-      const its = ms[`cloudhsm-logs ${ours}`]!;
+      const oursMs = ms[`cloudhsm-logs ${ours}`]!;
       const beside = theirs === undefined ? undefined : ms[theirs]!;
-      const pace = rate && statSync(rate.of).size / 1000 / its;
+      const pace = rate && statSync(rate.of).size / 1000 / oursMs;
       return {
-        what: shown(ours),
-        measured: timeWords(its) + (pace === undefined ? '' : ` (${countWords(pace)} MB/s)`),
+        what: formatScript(ours),
+        measured: timeWords(oursMs) + (pace === undefined ? '' : ` (${countWords(pace)} MB/s)`),
         ...(theirs !== undefined &&
           beside !== undefined && {
-            beside: { what: shown(theirs), measured: timeWords(beside), ratio: its / beside },
+            beside: {
+              what: formatScript(theirs),
+              measured: timeWords(beside),
+              ratio: oursMs / beside,
+            },
           }),
       };
     }),

@@ -5,7 +5,7 @@ import * as path from 'node:path';
 import { AuditLog } from '../../src/log/table/auditLog';
 import { auditLogOfSize } from './fixtures/auditLog';
 import { scanLines } from './lineScan';
-import { amount, mediansInTurn, timed } from './measure';
+import { amount, mediansInTurn, timerFor } from './measure';
 import { countWords, printReport, ratio, runBench, timeWords, type Figure } from './report';
 import { runProcess } from './wholeProcess';
 
@@ -33,9 +33,9 @@ function inProcessFigures(text: string, events: number): readonly Figure[] {
   if (log.length !== events) throw new Error(`The index has ${log.length} events, not ${events}.`);
   const ms = mediansInTurn(
     {
-      index: timed(() => AuditLog.of(text)),
-      decode: timed(() => decodeAll(log)),
-      scan: timed(() => scanLines(text)),
+      index: timerFor(() => AuditLog.of(text)),
+      decode: timerFor(() => decodeAll(log)),
+      scan: timerFor(() => scanLines(text)),
     },
     rounds,
   );

@@ -7,10 +7,10 @@ import { defaultColumns } from '../../src/log/export/decodedColumns';
 import { buildDecodedView } from '../../src/answers/decoded/viewBuilder';
 import type { DecodedView } from '../../src/answers/decoded/decodedView';
 import type { NamedLog } from '../../src/answers/input/namedLog';
-import { searchedBy, type StoredFilter } from '../fixtures/filters';
+import { filterToSearch, type StoredFilter } from '../fixtures/filters';
 import { auditLogText } from './fixtures/auditLog';
 import { scanLines, scannedText } from './lineScan';
-import { amount, mediansInTurn, milliseconds, timed } from './measure';
+import { amount, mediansInTurn, milliseconds, timerFor } from './measure';
 import { countWords, printReport, runBench, sizeWords, timeWords, type Figure } from './report';
 
 const events = amount(155_000, 300);
@@ -21,32 +21,32 @@ const maxStepMs = 50;
 
 function steps(logs: readonly NamedLog[], filter: StoredFilter = {}, previous?: DecodedView) {
   return buildDecodedView(
-    { logs, search: searchedBy(filter), columns: defaultColumns, maxCharacters: Infinity },
+    { logs, search: filterToSearch(filter), columns: defaultColumns, maxCharacters: Infinity },
     previous,
   );
 }
 
 function view(logs: readonly NamedLog[], filter: StoredFilter = {}, previous?: DecodedView) {
-  const made = steps(logs, filter, previous);
+  const building = steps(logs, filter, previous);
   for (;;) {
-    const step = made.next();
+    const step = building.next();
     if (step.done === true) return step.value;
   }
 }
 
 /** Times one step and reports whether it was the last. */
-function timedStep(made: Iterator<unknown>): { readonly ms: number; readonly done: boolean } {
+function timedStep(building: Iterator<unknown>): { readonly ms: number; readonly done: boolean } {
   const result: IteratorResult<unknown>[] = [];
-  const ms = milliseconds(() => result.push(made.next()));
+  const ms = milliseconds(() => result.push(building.next()));
   return { ms, done: result[0]?.done === true };
 }
 
 /** The longest step in building a view. A hover waits at most this plus one time slice. */
 function longestStep(logs: readonly NamedLog[], previous?: DecodedView): number {
-  const made = steps(logs, {}, previous);
+  const building = steps(logs, {}, previous);
   let longest = 0;
   for (;;) {
-    const { ms, done } = timedStep(made);
+    const { ms, done } = timedStep(building);
     longest = Math.max(longest, ms);
     if (done) return longest;
   }
@@ -54,25 +54,25 @@ function longestStep(logs: readonly NamedLog[], previous?: DecodedView): number 
 
 function decodedViewBench(): void {
   const text = auditLogText(events, seed);
-  const named = (of: string, name = 'hsm-abcdefghijk'): NamedLog => ({
+  const namedLog = (of: string, name = 'hsm-abcdefghijk'): NamedLog => ({
     log: AuditLog.of(of),
     name,
   });
-  const log = named(text);
+  const log = namedLog(text);
   const whole = view([log]);
   if (whole.eventCount !== events) throw new Error(`${whole.eventCount} events, not ${events}.`);
-  const grown = named(text + auditLogText(1, seed + 1));
+  const grown = namedLog(text + auditLogText(1, seed + 1));
   const half = text.indexOf('\nTime', text.length / 2) + 1;
-  const halves = [named(text.slice(0, half), 'hsm-a'), named(text.slice(half), 'hsm-b')];
+  const halves = [namedLog(text.slice(0, half), 'hsm-a'), namedLog(text.slice(half), 'hsm-b')];
   const failed: StoredFilter = { outcomes: ['failure'] };
 
   const ms = mediansInTurn(
     {
-      whole: timed(() => view([log])),
-      script: timed(() => scannedText(scanLines(text))),
-      grown: timed(() => view([grown], {}, whole)),
-      filtered: timed(() => view([log], failed)),
-      merged: timed(() => view(halves)),
+      whole: timerFor(() => view([log])),
+      script: timerFor(() => scannedText(scanLines(text))),
+      grown: timerFor(() => view([grown], {}, whole)),
+      filtered: timerFor(() => view([log], failed)),
+      merged: timerFor(() => view(halves)),
       step: () => longestStep([log]),
       grownStep: () => longestStep([grown], whole),
     },

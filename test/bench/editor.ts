@@ -18,7 +18,15 @@ import { amount, median } from './measure';
 import { reportedActivation } from './reportedActivation';
 import type { Opening } from './inEditor/opening';
 import { inEditorEnvironment, type EditorTimes } from './inEditor/times';
-import { countWords, printReport, ratio, runBench, shown, under, type Figure } from './report';
+import {
+  countWords,
+  printReport,
+  ratio,
+  runBench,
+  timeFigure,
+  figureWithGoal,
+  type Figure,
+} from './report';
 
 const smallBytes = amount(5_000_000, 100_000);
 const largeBytes = amount(50_000_000, 200_000);
@@ -133,18 +141,18 @@ async function timesIn(scratch: string): Promise<Times> {
   return { ...(JSON.parse(text) as EditorTimes), activation };
 }
 
-function figure(what: string, ms: number, most: number | undefined): Figure {
-  return most === undefined ? shown(what, ms) : under(what, ms, most);
+function figure(what: string, ms: number, maxMs: number | undefined): Figure {
+  return maxMs === undefined ? timeFigure(what, ms) : figureWithGoal(what, ms, maxMs);
 }
 
 /** How long the event loop was blocked, compared with plain text, and the extension's share. */
-function blocks(what: string, log: Opening, plain: Opening, most?: number): readonly Figure[] {
+function blocks(what: string, log: Opening, plain: Opening, maxMs?: number): readonly Figure[] {
   return [
     {
-      ...figure(`${what}: longest block`, log.blockMs, most),
+      ...figure(`${what}: longest block`, log.blockMs, maxMs),
       beside: ratio(log.blockMs, 'the same as plain text', plain.blockMs),
     },
-    figure(`${what}: what the extension computes at once`, log.ownMs, most),
+    figure(`${what}: what the extension computes at once`, log.ownMs, maxMs),
   ];
 }
 
@@ -152,29 +160,33 @@ function blocks(what: string, log: Opening, plain: Opening, most?: number): read
  * The time to the first problems, against an extension that gets the text and reports one without
  * parsing it.
  */
-function problems(what: string, log: Opening, plain: Opening, most?: number): readonly Figure[] {
+function problems(what: string, log: Opening, plain: Opening, maxMs?: number): readonly Figure[] {
   const other = 'another extension: one problem';
   return [
     {
-      ...figure(`${what}: problems after`, log.problemsMs, most),
+      ...figure(`${what}: problems after`, log.problemsMs, maxMs),
       beside: ratio(log.problemsMs, other, plain.problemsMs),
     },
     {
-      ...shown(`${what}: computed until then`, log.problemsComputedMs),
+      ...timeFigure(`${what}: computed until then`, log.problemsComputedMs),
       beside: ratio(log.problemsComputedMs, other, plain.problemsComputedMs),
     },
   ];
 }
 
 function embeddedHovers([raw, ...others]: EditorTimes['embedded']): readonly Figure[] {
-  const compared = (what: string, ms: number, rawMs = NaN): Figure => ({
-    ...shown(what, ms),
+  const comparisonFigure = (what: string, ms: number, rawMs = NaN): Figure => ({
+    ...timeFigure(what, ms),
     beside: ratio(ms, 'in a raw log', rawMs),
     goal: { words: 'at most twice that', met: ms <= 2 * rawMs },
   });
-  return others.flatMap(({ file, ownMs, askedMs }) => [
-    compared(`Hover in ${file}, 30 MB, through VS Code`, askedMs, raw?.askedMs),
-    compared(`Hover in ${file}: the provider alone`, ownMs, raw?.ownMs),
+  return others.flatMap(({ file, ownMs, throughVscodeMs }) => [
+    comparisonFigure(
+      `Hover in ${file}, 30 MB, through VS Code`,
+      throughVscodeMs,
+      raw?.throughVscodeMs,
+    ),
+    comparisonFigure(`Hover in ${file}: the provider alone`, ownMs, raw?.ownMs),
   ]);
 }
 
@@ -195,45 +207,45 @@ async function editorBench(): Promise<void> {
       ],
       [
         {
-          ...under('Activation, as VS Code reports it', times.activation.own, 10),
+          ...figureWithGoal('Activation, as VS Code reports it', times.activation.own, 10),
           beside: ratio(
             times.activation.own,
             'an extension that does nothing',
             times.activation.control,
           ),
         },
-        under('Activation: what the extension computes', times.activationMs, 10),
+        figureWithGoal('Activation: what the extension computes', times.activationMs, 10),
         ...blocks('Open 5 MB, the first log', times.small, times.smallPlain, 50),
         ...blocks('Open 5 MB, another log', times.again, times.smallPlain, 50),
         ...blocks('Open 50 MB', times.large, times.largePlain),
         ...problems('Open 5 MB', times.again, times.smallPlain),
         ...problems('Open 50 MB', times.large, times.largePlain, 200),
-        { ...shown('Index', times.indexMs), beside: ratio(times.indexMs, text, times.textMs) },
-        shown('Check', times.checkMs),
-        under('Hover, first at its place', times.hoverMs, 2),
-        under('Hover, the slowest place', times.worstHoverMs, 2),
-        shown('Hover, the slowest of all, with pauses of the collector', times.slowestHoverMs),
+        { ...timeFigure('Index', times.indexMs), beside: ratio(times.indexMs, text, times.textMs) },
+        timeFigure('Check', times.checkMs),
+        figureWithGoal('Hover, first at its place', times.hoverMs, 2),
+        figureWithGoal('Hover, the slowest place', times.worstHoverMs, 2),
+        timeFigure('Hover, the slowest of all, with pauses of the collector', times.slowestHoverMs),
         ...embeddedHovers(times.embedded),
         {
-          ...under('Outline', times.outlineMs, 150),
+          ...figureWithGoal('Outline', times.outlineMs, 150),
           beside: ratio(times.outlineMs, text, times.textMs),
         },
-        under('Outline with every event in it', times.wholeOutlineMs, 150),
+        figureWithGoal('Outline with every event in it', times.wholeOutlineMs, 150),
         {
-          ...under('Folding', times.foldingMs, 150),
+          ...figureWithGoal('Folding', times.foldingMs, 150),
           beside: ratio(times.foldingMs, text, times.textMs),
         },
-        shown('References, the first time', times.firstReferencesMs),
-        under(
+        timeFigure('References, the first time', times.firstReferencesMs),
+        figureWithGoal(
           `References of the busiest key (${countWords(times.busyKeyEvents)})`,
           times.referencesMs,
           20,
         ),
-        shown('Marks of the busiest key', times.highlightsMs),
-        shown('Hints for a screen', times.hintsMs),
-        shown('Colours for a screen', times.coloursMs),
+        timeFigure('Marks of the busiest key', times.highlightsMs),
+        timeFigure('Hints for a screen', times.hintsMs),
+        timeFigure('Colours for a screen', times.coloursMs),
         ...Object.entries(times.firehose).map(([move, { blockMs, wholeMs }]) => ({
-          ...under(
+          ...figureWithGoal(
             `Colours for 50 lines of Firehose's JSON after a ${move}: longest block`,
             blockMs,
             16,

@@ -7,7 +7,7 @@ import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { PostedToPage, ToPage } from '../../src/webview/explorer/messages';
 import { projectRoot } from '../host/projectPaths';
-import { servedInstall } from '../host/servedInstall';
+import { installServer } from '../host/servedInstall';
 import { temporaryFolder } from '../host/temporaryFolder';
 import { waitMs } from '../host/timeouts';
 import { until } from '../host/until';
@@ -18,9 +18,17 @@ import type { VSCodeWindow } from '../window/vscodeWindow';
 import { controlExtension, extensionFolder } from './benchExtensions';
 import { busyHsm, writeBusyYear } from './fixtures/busyYear';
 import { lnavArguments } from './lnav';
-import { amount, median, share } from './measure';
+import { amount, median, quantile } from './measure';
 import { type BrowserScope, markedAt, wheelFrames } from './pageTimes';
-import { countWords, printReport, ratio, runBench, shown, under, type Figure } from './report';
+import {
+  countWords,
+  printReport,
+  ratio,
+  runBench,
+  timeFigure,
+  figureWithGoal,
+  type Figure,
+} from './report';
 import { runProcess } from './wholeProcess';
 
 const bytes = amount(1_000_000_000, 500_000);
@@ -199,7 +207,7 @@ async function measure(
     await close(window);
     runs.push(await openBoth(window));
   }
-  const middle = (of: (run: typeof first) => number): number => median(runs.map(of));
+  const medianOf = (of: (run: typeof first) => number): number => median(runs.map(of));
   const { timeOf } = runs.at(-1) ?? first;
   const [explained, judged] = [await timeOf('explained'), await timeOf('judged')];
   const turns = Array.from({ length: frames }, () => ({ deltaY: 66 }));
@@ -219,55 +227,55 @@ async function measure(
   ];
   const slowestLength = await watchTableLengths(window);
   const letters = await letterTimes(window, searches.slice(0, amount(searches.length, 1)));
-  const rows = middle((run) => run.rows - run.ready);
-  const clicked = middle((run) => run.rows);
-  const counts = middle((run) => run.counts);
+  const rows = medianOf((run) => run.rows - run.ready);
+  const clicked = medianOf((run) => run.rows);
+  const counts = medianOf((run) => run.counts);
   const rate = (1000 * between.length) / between.reduce((sum, ms) => sum + ms);
   const empty = 'an empty custom editor';
   return [
     {
-      ...under('First rows after the page is ready', rows, 100),
+      ...figureWithGoal('First rows after the page is ready', rows, 100),
       beside: ratio(
         rows,
         empty,
-        middle((run) => run.emptyRows - run.emptyReady),
+        medianOf((run) => run.emptyRows - run.emptyReady),
       ),
     },
     {
-      ...shown('First rows after the click', clicked),
+      ...timeFigure('First rows after the click', clicked),
       beside: ratio(
         clicked,
         empty,
-        middle((run) => run.emptyRows),
+        medianOf((run) => run.emptyRows),
       ),
     },
-    shown('First rows after the first click in a window', first.rows),
-    under(
+    timeFigure('First rows after the first click in a window', first.rows),
+    figureWithGoal(
       'All counts after the page is ready',
-      middle((run) => run.counts - run.ready),
+      medianOf((run) => run.counts - run.ready),
       1000,
     ),
     {
-      ...shown('All counts after the click', counts),
+      ...timeFigure('All counts after the click', counts),
       ...(lnavMs !== undefined && {
         beside: ratio(counts, '`lnav -n` counting the events, once', lnavMs),
       }),
     },
-    shown('Inferred users and gaps after the click, once', explained),
-    shown('Findings of the rules after the click, once', judged),
-    under('A typed letter', median(letters), 100),
-    under(`A typed letter, slowest of ${letters.length}`, Math.max(...letters), 100),
+    timeFigure('Inferred users and gaps after the click, once', explained),
+    timeFigure('Findings of the rules after the click, once', judged),
+    figureWithGoal('A typed letter', median(letters), 100),
+    figureWithGoal(`A typed letter, slowest of ${letters.length}`, Math.max(...letters), 100),
     {
       what: 'Letters that take over 100 ms',
       measured: `${letters.filter((ms) => ms > 100).length} of ${letters.length}`,
     },
-    shown('The scroll bar after a letter, slowest', await slowestLength()),
+    timeFigure('The scroll bar after a letter, slowest', await slowestLength()),
     {
       what: 'Frames a second, scrolling three rows in each',
       measured: rate.toFixed(1),
       goal: { words: '60', met: Math.round(rate) >= 60 },
     },
-    shown('A frame while scrolling, slowest of 20', share(between, 0.95)),
+    timeFigure('A frame while scrolling, slowest of 20', quantile(between, 0.95)),
   ];
 }
 
@@ -286,8 +294,8 @@ async function benchIn(scratch: string): Promise<void> {
     folder,
     size: { width: 1280, height: 800 },
     settings: { 'workbench.editorAssociations': { '*.log': 'cloudhsm.explorer.file' } },
-    under: {
-      install: await servedInstall(vscodeVersionNamed(version)),
+    underTest: {
+      install: await installServer(vscodeVersionNamed(version)),
       developmentPath: extension,
       extensionsDir: undefined,
     },

@@ -22,9 +22,9 @@ const minTimes = 2.4;
 /** The allowed memory growth for three times the events. */
 const maxGrowth = 1.3;
 /** The time allowed to show the first decoded page, on top of its request, in ms. */
-const maxBehind = 50;
+const maxBehindMs = 50;
 
-interface Served {
+interface BenchEndpoint {
   readonly child: ChildProcess;
   readonly url: string;
   readonly events: number;
@@ -44,13 +44,13 @@ const environment: NodeJS.ProcessEnv = {
   NODE_NO_WARNINGS: '1',
 };
 
-async function serve(count: number): Promise<Served> {
+async function serve(count: number): Promise<BenchEndpoint> {
   const child = fork(path.join(__dirname, 'fetchEndpoint.js'), [String(count)]);
   const [{ url, bytes }] = (await once(child, 'message')) as [{ url: string; bytes: number }];
   return { child, url, bytes, events: count };
 }
 
-async function requestsOf({ child }: Served): Promise<number> {
+async function requestsOf({ child }: BenchEndpoint): Promise<number> {
   child.send('count');
   const [{ requests }] = (await once(child, 'message')) as [{ requests: number }];
   return requests;
@@ -67,7 +67,7 @@ type Reader =
   | 'sdkLab';
 
 /** @param expected the event count; omit for single-page readers */
-function readOnce(kind: Reader, { url }: Served, expected?: number): FetchRun {
+function readOnce(kind: Reader, { url }: BenchEndpoint, expected?: number): FetchRun {
   const script = path.join(__dirname, 'fetchOnce.js');
   const { stdout, stderr, status } = spawnSync(process.execPath, [script, kind, url], {
     encoding: 'utf8',
@@ -81,14 +81,14 @@ function readOnce(kind: Reader, { url }: Served, expected?: number): FetchRun {
 }
 
 /** Runs `state --cache` twice. */
-async function cacheFigure(served: Served): Promise<Figure> {
+async function cacheFigure(served: BenchEndpoint): Promise<Figure> {
   const folder = await temporaryFolder('cloudhsm-bench-cache');
   const run = async () => {
     const [before, start] = [await requestsOf(served), performance.now()];
-    const words = ['state', streamOfBench.cluster.name, '--endpoint', served.url];
+    const args = ['state', streamOfBench.cluster.name, '--endpoint', served.url];
     const { stdout, stderr, status } = spawnSync(
       process.execPath,
-      [path.join(__dirname, '../../src/cli/main.js'), ...words, '--cache', folder.path],
+      [path.join(__dirname, '../../src/cli/main.js'), ...args, '--cache', folder.path],
       { env: environment, maxBuffer: Infinity },
     );
     if (status !== 0) throw new Error(String(stderr));
@@ -111,7 +111,7 @@ async function cacheFigure(served: Served): Promise<Figure> {
   }
 }
 
-function firstRowsFigure(served: Served): Figure {
+function firstRowsFigure(served: BenchEndpoint): Figure {
   const runs = Array.from({ length: pageRounds }, () => ({
     ours: readOnce('firstRows', served).ms,
     page: readOnce('sdkPage', served).ms,
@@ -126,7 +126,7 @@ function firstRowsFigure(served: Served): Figure {
   };
 }
 
-async function labFigure(served: Served): Promise<Figure> {
+async function labFigure(served: BenchEndpoint): Promise<Figure> {
   const run = async (kind: Reader) => {
     const before = await requestsOf(served);
     const { ms } = readOnce(kind, served, 6 * labStreams);
@@ -142,14 +142,14 @@ async function labFigure(served: Served): Promise<Figure> {
   };
 }
 
-const place = ['--log-group-name', streamOfBench.cluster.logGroup];
-const one = [...place, '--log-stream-name', streamOfBench.name];
+const groupArgs = ['--log-group-name', streamOfBench.cluster.logGroup];
+const streamArgs = [...groupArgs, '--log-stream-name', streamOfBench.name];
 
 /** The usual shell loop, since `get-log-events` does not paginate. */
 const getLogEvents = `
 token=
 while :; do
-  answer=$(aws logs get-log-events ${one.join(' ')} --start-from-head \${token:+--next-token "$token"} \\
+  answer=$(aws logs get-log-events ${streamArgs.join(' ')} --start-from-head \${token:+--next-token "$token"} \\
     --endpoint-url "$ENDPOINT" --output json) || exit 1
   next=$(printf '%s' "$answer" | sed -n 's/.*"nextForwardToken": "\\([^"]*\\)".*/\\1/p')
   printf '%s' "$answer"
@@ -169,7 +169,7 @@ const awsReaders = [
   {
     what: '`aws logs filter-log-events`',
     command: (url: string) => [
-      ...['aws', 'logs', 'filter-log-events', ...place],
+      ...['aws', 'logs', 'filter-log-events', ...groupArgs],
       ...['--endpoint-url', url, '--output', 'json'],
     ],
   },
@@ -181,7 +181,7 @@ function hasAws(): boolean {
 }
 
 /** In ms. */
-function awsOnce(command: readonly string[], { url }: Served): number {
+function awsOnce(command: readonly string[], { url }: BenchEndpoint): number {
   const start = process.hrtime.bigint();
   const { status, stderr } = spawnSync(command[0] ?? '', command.slice(1), {
     env: { ...environment, ENDPOINT: url },
@@ -282,7 +282,10 @@ async function fetchBench(): Promise<void> {
             measured: timeWords(requestMs),
             ratio: firstMs / requestMs,
           },
-          goal: { words: `at most ${maxBehind} ms more`, met: firstMs - requestMs <= maxBehind },
+          goal: {
+            words: `at most ${maxBehindMs} ms more`,
+            met: firstMs - requestMs <= maxBehindMs,
+          },
         },
         {
           what: 'Most memory while fetching',

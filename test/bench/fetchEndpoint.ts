@@ -6,7 +6,7 @@ import { labEntries, labHsm } from '../fixtures/labStreams';
 import { auditEvents } from './fixtures/auditLog';
 import { busyCluster, labCluster, labStreams, streamOfBench } from './fetchStream';
 
-const usecs = /usecs:\s*(\d+)/;
+const usecsPattern = /usecs:\s*(\d+)/;
 
 async function serve(count: number): Promise<void> {
   const endpoint = await startEndpoint({
@@ -21,12 +21,12 @@ async function serve(count: number): Promise<void> {
   const events = [];
   for (const message of auditEvents(20_210_304)) {
     if (events.length === count) break;
-    events.push({ timestamp: Math.floor(Number(usecs.exec(message)?.[1]) / 1000), message });
+    events.push({ timestamp: Math.floor(Number(usecsPattern.exec(message)?.[1]) / 1000), message });
   }
   endpoint.store.seed(streamOfBench.cluster.logGroup, streamOfBench.name, events);
   for (const hsm of [0, 1, 2]) {
-    const own = events.filter((_, at) => at % 3 === hsm);
-    endpoint.store.seed(busyCluster.logGroup, labHsm(hsm), own);
+    const hsmEvents = events.filter((_, at) => at % 3 === hsm);
+    endpoint.store.seed(busyCluster.logGroup, labHsm(hsm), hsmEvents);
   }
   for (let hsm = 0; hsm < labStreams; hsm++) {
     const begin = Date.now() - (hsm + 1) * 86_400_000;

@@ -18,34 +18,37 @@ import { labHsm } from '../fixtures/labStreams';
 import { temporaryFolder } from '../host/temporaryFolder';
 import { busyCluster, type FetchRun, labCluster } from './fetchStream';
 
-type Timed = Omit<FetchRun, 'peak'>;
-type GroupReader = (source: LogSource, endpoint: string) => Promise<Timed>;
+type Timing = Omit<FetchRun, 'peak'>;
+type GroupReader = (source: LogSource, endpoint: string) => Promise<Timing>;
 
-const chosen = labHsm(0);
+const chosenStream = labHsm(0);
 
 export const groupReaders: Readonly<Record<string, GroupReader>> = {
   firstRows: (source) => inTab(source, busyCluster, true),
   lab: (source) => inTab(source, labCluster, false),
   sdkPage: (_source, endpoint) =>
     withSdk(endpoint, async (client) => {
-      const request = { logGroupName: busyCluster.logGroup, logStreamName: chosen };
+      const request = { logGroupName: busyCluster.logGroup, logStreamName: chosenStream };
       return (await client.send(new GetLogEventsCommand(request))).events?.length ?? 0;
     }),
   sdkLab: (_source, endpoint) => withSdk(endpoint, eachStream),
 };
 
 /** Times a stream's tab until its model has rows: the first ones, or those of the whole cluster. */
-async function inTab(source: LogSource, cluster: Cluster, isFirst: boolean): Promise<Timed> {
+async function inTab(source: LogSource, cluster: Cluster, isFirst: boolean): Promise<Timing> {
   const folder = await temporaryFolder('cloudhsm-bench-cache');
   const cache = openEventCache(folder.path, () => 1e10);
   const start = performance.now();
-  const tab = new ClusterTab({ source, cluster, cache, clock: systemClock }, `hsm:"${chosen}"`);
-  const shown = new Promise<void>((resolve) => (tab.onChange = resolve));
+  const tab = new ClusterTab(
+    { source, cluster, cache, clock: systemClock },
+    `hsm:"${chosenStream}"`,
+  );
+  const firstRows = new Promise<void>((resolve) => (tab.onChange = resolve));
   const reading = tab.read();
   const model = new ExplorerModel({ now: Date.now, locale: 'en', zone: undefined });
   try {
-    await (isFirst ? shown : reading);
-    atOnce(model.setLogs(tab.shown.logs.map(toExploredLog), true, tab.shown));
+    await (isFirst ? firstRows : reading);
+    atOnce(model.setLogs(tab.loaded.logs.map(toExploredLog), true, tab.loaded));
     atOnce(model.search(tab.search));
     if (model.overview.lines === 0) throw new Error('The tab has no rows.');
     return { ms: performance.now() - start, events: tab.count() };
@@ -58,7 +61,7 @@ async function inTab(source: LogSource, cluster: Cluster, isFirst: boolean): Pro
 async function withSdk(
   endpoint: string,
   read: (client: CloudWatchLogsClient) => Promise<number>,
-): Promise<Timed> {
+): Promise<Timing> {
   const client = new CloudWatchLogsClient({ region: 'us-east-1', endpoint });
   // Our source has made a first request too.
   await client.send(new DescribeLogGroupsCommand());

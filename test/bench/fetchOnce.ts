@@ -36,7 +36,7 @@ async function first(source: CloudWatchSource): Promise<number> {
     const stream = new FetchedStream(address, () => source, store, Date.now);
     await stream.load();
     const { lineCount } = decodedText(AuditLog.of(stream.text), name);
-    took = since(start);
+    tookMs = msSince(start);
     await Promise.all(kept);
     return lineCount - 1;
   } finally {
@@ -97,7 +97,7 @@ async function serial(source: CloudWatchSource): Promise<number> {
 
 let peak = 0;
 /** In ms, if the reader times itself. */
-let took: number | undefined;
+let tookMs: number | undefined;
 
 const readers: Readonly<Record<string, (source: CloudWatchSource) => Promise<number>>> = {
   first,
@@ -106,7 +106,7 @@ const readers: Readonly<Record<string, (source: CloudWatchSource) => Promise<num
   serial,
 };
 
-function since(start: bigint): number {
+function msSince(start: bigint): number {
   return Number(process.hrtime.bigint() - start) / 1e6;
 }
 
@@ -125,7 +125,7 @@ async function run(kind: string, endpoint: string): Promise<FetchRun> {
   if (ofGroup !== undefined) return { ...ofGroup, peak };
   const start = process.hrtime.bigint();
   const events = (await readers[kind]?.(source)) ?? 0;
-  return { ms: took ?? since(start), events, peak };
+  return { ms: tookMs ?? msSince(start), events, peak };
 }
 
 run(process.argv[2] ?? '', process.argv[3] ?? '').then(

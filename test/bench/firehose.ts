@@ -11,7 +11,7 @@ import { subscriptionRecord } from '../fixtures/containers/recordForms';
 import { busyRecords } from './fixtures/firehoseArchive';
 import { amount, mediansInTurn } from './measure';
 import { countsInLines, countsInSummary } from './opcodeCounts';
-import { countWords, type Figure, printReport, ratio, runBench, shown } from './report';
+import { countWords, type Figure, printReport, ratio, runBench, timeFigure } from './report';
 import { cliFile, runProcess } from './wholeProcess';
 
 const recordCount = amount(50_000, 20);
@@ -59,14 +59,14 @@ function measure(folder: string, { what, unpack, hasGoal }: Delivery, hasJq: boo
   const run = (script: string) => runProcess('sh', ['-c', `cd '${folder}' && ${script}`])!;
   const summary = `'${process.execPath}' '${cliFile}' summary --format json input`;
   const pipeline = `${unpack} | ${countOpcodes}`;
-  if (!hasJq) return shown(what, run(summary).ms);
+  if (!hasJq) return timeFigure(what, run(summary).ms);
   assert.deepEqual(countsInSummary(run(summary).output), countsInLines(run(pipeline).output));
   const { ours, theirs } = mediansInTurn(
     { ours: () => run(summary).ms, theirs: () => run(pipeline).ms },
     rounds,
   );
   return {
-    ...shown(what, ours),
+    ...timeFigure(what, ours),
     beside: ratio(ours, 'the pipeline', theirs),
     ...(hasGoal && { goal: { words: 'ahead of it', met: ours < theirs } }),
   };

@@ -47,18 +47,19 @@ const commands = [
 ];
 
 const sources = path.join(__dirname, '../../src');
-const asked = process.argv.slice(3);
+const requestedRows = process.argv.slice(3);
 /** A trial leaves out most commands, because each starts five processes. */
-const chosen = isTrial && asked.length === 0 ? ['verify', 'Open', 'Export as CSV'] : asked;
+const chosenRows =
+  isTrial && requestedRows.length === 0 ? ['verify', 'Open', 'Export as CSV'] : requestedRows;
 
 /** Works on a folder of logs and returns the processor time, in ms. */
 type TimedTask = (folder: string) => number;
 
-function command(words: readonly string[]): TimedTask {
+function command(args: readonly string[]): TimedTask {
   // `check` and `audit` exit with 1 if they have findings.
   const script = '{ "$@" > /dev/null || [ $? = 1 ]; } && times';
   return (folder) => {
-    const line = [process.execPath, cliFile, ...words, folder];
+    const line = [process.execPath, cliFile, ...args, folder];
     const ofChildren = runProcess('sh', ['-c', script, 'sh', ...line])!.output.split('\n')[1]!;
     return [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
       (ms, [, minutes, seconds]) => ms + 60_000 * Number(minutes) + 1000 * Number(seconds),
@@ -89,7 +90,7 @@ function inEditor(work: (logs: readonly NamedLog[]) => unknown): TimedTask {
   };
 }
 
-function exported(format: Exports.ExportFormat): TimedTask {
+function exportTask(format: Exports.ExportFormat): TimedTask {
   const file = path.join(sources, 'vscode/export/exportedEvents.js');
   const { exportSteps } = loadWithFakeVscode(file) as typeof Exports;
   return inEditor((logs) => {
@@ -112,7 +113,7 @@ function rowsOf(
   all: Readonly<Record<string, TimedTask>>,
 ): readonly (readonly string[])[] {
   const tasks = Object.entries(all).filter(
-    ([what]) => chosen.length === 0 || chosen.some((start) => what.startsWith(start)),
+    ([what]) => chosenRows.length === 0 || chosenRows.some((start) => what.startsWith(start)),
   );
   if (tasks.length === 0) return [];
   const folders = Object.values(forms).map((form) => {
@@ -121,7 +122,9 @@ function rowsOf(
     return folder;
   });
   return tasks.map(([what, task]) => {
-    const runs = Object.fromEntries(folders.map((own) => [own, () => task(own)]));
+    const runs = Object.fromEntries(
+      folders.map((formFolder) => [formFolder, () => task(formFolder)]),
+    );
     const [spaces = NaN, ...others] = Object.values(mediansInTurn(runs, rounds));
     const isMet = others.every((ms) => ms <= maxRatio * spaces);
     return [
@@ -138,13 +141,15 @@ runBench(() => {
   try {
     const rows = [
       ...rowsOf(folder, bytes, {
-        ...Object.fromEntries(commands.map((words) => [words, command(words.split(' '))])),
+        ...Object.fromEntries(
+          commands.map((commandLine) => [commandLine, command(commandLine.split(' '))]),
+        ),
         verify,
       }),
       ...rowsOf(folder, editorBytes, {
         'Show as Text': asText,
-        'Export as JSON lines': exported('ndjson'),
-        'Export as CSV': exported('csv'),
+        'Export as JSON lines': exportTask('ndjson'),
+        'Export as CSV': exportTask('csv'),
       }),
     ];
     console.log('## Tabs, line ends and layouts\n');

@@ -14,7 +14,7 @@ import type { FromPage, HealthTimeline, ToPage } from '../../src/webview/health/
 import { launchBrowser } from '../host/browser';
 import { openBarePage, type BarePage } from '../host/barePage';
 import { projectRoot } from '../host/projectPaths';
-import { amount, median, share } from './measure';
+import { amount, median, quantile } from './measure';
 import { type BrowserScope, type FrameTimes, wheelFrames } from './pageTimes';
 import { countWords, printReport, runBench, sizeWords, timeWords } from './report';
 
@@ -22,7 +22,7 @@ const hsmCount = 28;
 const events = amount(100_000, 100);
 const rounds = amount(7, 1);
 const frames = amount(120, 5);
-const hour = 60 * 60 * 1000;
+const hourMs = 60 * 60 * 1000;
 const range = { from: Date.UTC(2026, 2, 1), to: Date.UTC(2026, 2, 31) };
 const maxDrawMs = 300;
 const frameMs = 1000 / 60;
@@ -31,7 +31,7 @@ const maxBytes = 150_000;
 /** Every metric for every HSM at two-hour resolution, as a one-month request returns. */
 function monthOfMetrics(): readonly MetricSeries[] {
   const random = seededRandom(7);
-  const times = Array.from({ length: 360 }, (_, index) => range.from + index * 2 * hour);
+  const times = Array.from({ length: 360 }, (_, index) => range.from + index * 2 * hourMs);
   return metricNames.flatMap((metric) =>
     Array.from({ length: hsmCount }, (_, index): MetricSeries => {
       let value = random.integer(100, 900);
@@ -66,7 +66,7 @@ async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
     summary: { level: 'tick', sentence: '1 HSM is healthy.', caveat: '' },
     span: 'month',
     range,
-    metrics: { range, periodMs: 2 * hour, series: monthOfMetrics(), unread: [], notes: [] },
+    metrics: { range, periodMs: 2 * hourMs, series: monthOfMetrics(), unread: [], notes: [] },
     alarms: [],
     alarmTimes: [],
     hsmType: 'hsm1.medium',
@@ -114,7 +114,11 @@ async function main(): Promise<void> {
     await frameTimes(view, 20);
     const none = await frameTimes(view, frames);
     const bytes = statSync(script).size;
-    const [drawn, typical, rare] = [median(draws), median(many.between), share(many.between, 0.95)];
+    const [drawn, typical, rare] = [
+      median(draws),
+      median(many.between),
+      quantile(many.between, 0.95),
+    ];
     printReport(
       'Health view',
       [
@@ -142,8 +146,8 @@ async function main(): Promise<void> {
           measured: timeWords(rare),
           beside: {
             what: 'an empty timeline',
-            measured: timeWords(share(none.between, 0.95)),
-            ratio: rare / share(none.between, 0.95),
+            measured: timeWords(quantile(none.between, 0.95)),
+            ratio: rare / quantile(none.between, 0.95),
           },
         },
         {

@@ -9,7 +9,7 @@ import { loadWithFakeVscode } from './fakeVscode';
 import { auditLogText, certificateEvent } from './fixtures/auditLog';
 import { openDocument } from './fixtures/openDocument';
 import { scanLines } from './lineScan';
-import { amount, median, mediansInTurn, milliseconds, timed } from './measure';
+import { amount, median, mediansInTurn, milliseconds, timerFor } from './measure';
 import { countWords, printReport, runBench, timeWords, type Figure } from './report';
 
 const events = amount(10_000, 300);
@@ -21,7 +21,7 @@ const places = amount(200, 5);
 /** Samples per position. Taking the median filters out GC pauses. */
 const hoversAtPlace = 9;
 const maxMs = 1;
-const now = Date.UTC(2026, 0, 1);
+const nowMs = Date.UTC(2026, 0, 1);
 
 const sources = path.resolve(__dirname, '../../src');
 
@@ -83,22 +83,22 @@ function hoverBench(): void {
   const modules = editorModules();
   const text =
     auditLogText(events - certificates, seed) +
-    Array.from({ length: certificates }, (_, index) => `${certificateEvent(now + index)}\n`).join(
+    Array.from({ length: certificates }, (_, index) => `${certificateEvent(nowMs + index)}\n`).join(
       '',
     );
-  const firstLook = (): AuditLog => new modules.documents().readSync(openDocument(text));
-  const log = firstLook();
+  const indexDocument = (): AuditLog => new modules.documents().readSync(openDocument(text));
+  const log = indexDocument();
   if (log.length !== events) throw new Error(`The index has ${log.length} events, not ${events}.`);
   const first = mediansInTurn(
-    { index: timed(firstLook), scan: timed(() => scanLines(text)) },
+    { index: timerFor(indexDocument), scan: timerFor(() => scanLines(text)) },
     firstLookRounds,
   );
 
   const document = openDocument(text);
   const documents = new modules.documents();
   documents.readSync(document);
-  const reader = new Locale(() => now, 'en', 'America/New_York');
-  const hover = new modules.hover(documents, reader);
+  const locale = new Locale(() => nowMs, 'en', 'America/New_York');
+  const hover = new modules.hover(documents, locale);
   const hoverAt = (position: vscode.Position): unknown =>
     hover.hoverIn(documents.readSync(document), document, position);
   const kinds = [...fieldPlaces(log)].map(([name, offsets]) => ({

@@ -24,7 +24,7 @@ const maxFirstMs = 20;
 const maxRowBytes = 40;
 
 /** What test/bench/indexFileOnce.ts prints. */
-interface Indexed {
+interface IndexRun {
   readonly events: number;
   readonly firstMs: number;
   readonly firstEvents: number;
@@ -33,13 +33,13 @@ interface Indexed {
   readonly decodeMs: number;
 }
 
-function indexFile(file: string, ...args: readonly string[]): Indexed & { readonly ms: number } {
+function indexFile(file: string, ...args: readonly string[]): IndexRun & { readonly ms: number } {
   const { ms, output } = runProcess(process.execPath, [
     path.join(bundles, 'bench/indexFileOnce.js'),
     file,
     ...args,
   ])!;
-  return { ...(JSON.parse(output) as Indexed), ms };
+  return { ...(JSON.parse(output) as IndexRun), ms };
 }
 
 function indexBench(): void {
@@ -59,12 +59,13 @@ function indexBench(): void {
 
 function measure(folder: string, file: string, part: string, certificates: string): void {
   const lnav = lnavArguments(folder, part);
-  const has = (command: string): boolean => runProcess(command, ['--version']) !== undefined;
+  const isInstalled = (command: string): boolean =>
+    runProcess(command, ['--version']) !== undefined;
   const command =
     (name: string, ...args: readonly string[]) =>
     (): number =>
       runProcess(name, args)!.ms;
-  const runs: Indexed[] = [];
+  const runs: IndexRun[] = [];
   const subjects: Record<string, () => number> = {
     index: () => {
       const run = indexFile(file);
@@ -75,12 +76,12 @@ function measure(folder: string, file: string, part: string, certificates: strin
     alone: () => indexFile(file, '0').ms,
     decode: () => indexFile(file, 'decode').decodeMs,
     certificates: () => indexFile(certificates, '0').totalMs,
-    ...(has('lnav') ? { lnav: command('lnav', ...lnav) } : {}),
+    ...(isInstalled('lnav') ? { lnav: command('lnav', ...lnav) } : {}),
   };
   const ms: Readonly<Record<string, number>> = mediansInTurn<string>(subjects, rounds);
   const missing = ['lnav'].filter((name) => ms[name] === undefined);
   const last = runs[runs.length - 1]!;
-  const middle = (of: (run: Indexed) => number): number =>
+  const medianOf = (of: (run: IndexRun) => number): number =>
     runs.map(of).sort((a, b) => a - b)[Math.floor(runs.length / 2)]!;
   const rate = (size: number, time: number): string =>
     `${timeWords(time)} (${countWords(size / 1000 / time)} MB/s)`;
@@ -90,7 +91,7 @@ function measure(folder: string, file: string, part: string, certificates: strin
     measured: rate(bytes, index),
     beside: { what, measured: rate(bytes, time), ratio: index / time },
   });
-  const firstMs = middle(({ firstMs: first }) => first);
+  const firstMs = medianOf(({ firstMs: first }) => first);
   const decodeMs = ms.decode!;
   const lnavRatio = ms.lnav === undefined ? 0 : (ms.lnav / lnavBytes / index) * bytes;
   printReport(

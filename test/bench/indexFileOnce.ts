@@ -4,20 +4,20 @@
  */
 import { RawFile } from '../../src/sources/files/indexedFile';
 
-const wanted = 1000;
-const decoded = 500;
+const firstEventCount = 1000;
+const decodeCount = 500;
 /** Untimed rounds to warm up the JIT. */
 const warmRounds = 8;
 
 async function main(): Promise<void> {
-  const [, , file = '', word = ''] = process.argv;
-  const decodes = word === 'decode';
+  const [, , file = '', arg = ''] = process.argv;
+  const decodes = arg === 'decode';
   const start = performance.now();
   let firstMs = 0;
   let firstEvents = 0;
-  const raw = new RawFile(file, word === '' || decodes ? {} : { workers: Number(word) });
+  const raw = new RawFile(file, arg === '' || decodes ? {} : { workers: Number(arg) });
   const log = await raw.whole(({ table }) => {
-    if (firstEvents >= wanted) return;
+    if (firstEvents >= firstEventCount) return;
     firstEvents = table.length;
     firstMs = performance.now() - start;
   });
@@ -26,14 +26,14 @@ async function main(): Promise<void> {
   raw.bytes.reopen(); // as the command line has it
   let fields = 0;
   const decode = (): void => {
-    for (let step = 0; step < decoded; step++) {
-      fields += log.eventAlone(Math.floor((table.length * step) / decoded)).fields.length;
+    for (let step = 0; step < decodeCount; step++) {
+      fields += log.eventAlone(Math.floor((table.length * step) / decodeCount)).fields.length;
     }
   };
   for (let round = 0; decodes && round < warmRounds; round++) decode();
   const decodeStart = performance.now();
   if (decodes) decode();
-  const decodeMs = (performance.now() - decodeStart) / decoded;
+  const decodeMs = (performance.now() - decodeStart) / decodeCount;
   const bytesAnEvent = table.byteLength / table.length;
   console.log(
     JSON.stringify({

@@ -3,9 +3,9 @@ import { InventoryModel } from '../../src/answers/explorerModel/inventory/invent
 import { atOnce } from '../../src/log/collections/slices';
 import { recordLogs, smallCluster } from '../fixtures/cluster/clusterStory';
 import { keyList, verboseKey } from '../fixtures/listings';
-import { listedExplorer } from '../fixtures/shownInventory';
+import { explorerWithListings } from '../fixtures/shownInventory';
 import { amount, median, milliseconds } from './measure';
-import { countWords, printReport, ratio, runBench, shown } from './report';
+import { countWords, printReport, ratio, runBench, timeFigure } from './report';
 
 const keys = amount(16_666, 20);
 const screen = 60;
@@ -17,7 +17,7 @@ function inventoryBench(): void {
   const listed = Array.from({ length: keys }, (_, at) =>
     verboseKey(client.makeTokenKey(), `card-dek-${at}`, 'payments_app'),
   );
-  const model = listedExplorer(recordLogs(cluster.events), { 'keys.json': keyList(listed) });
+  const model = explorerWithListings(recordLogs(cluster.events), { 'keys.json': keyList(listed) });
   const view = new InventoryModel('keys', model);
   const show = (column?: string): void => {
     view.buildView(column === undefined ? undefined : { column, isDown: false });
@@ -40,13 +40,13 @@ function inventoryBench(): void {
       `${countWords(keys)} listed keys on three HSMs, in the extension host. The page is not timed.`,
     ],
     [
-      shown('First rows', built),
+      timeFigure('First rows', built),
       {
-        ...shown('A typed letter', letter),
+        ...timeFigure('A typed letter', letter),
         beside: ratio(letter, 'the same in Events', median(letters.map((one) => one.events))),
       },
-      shown('Sorting by label', sorted),
-      shown('A screen of rows', scrolled),
+      timeFigure('Sorting by label', sorted),
+      timeFigure('A screen of rows', scrolled),
     ],
   );
 }

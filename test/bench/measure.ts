@@ -13,7 +13,7 @@ export function median(values: readonly number[]): number {
 }
 
 /** The quantile at `part`, such as 0.95. */
-export function share(values: readonly number[], part: number): number {
+export function quantile(values: readonly number[], part: number): number {
   return [...values].sort((one, other) => one - other)[Math.floor(values.length * part)] ?? 0;
 }
 
@@ -24,7 +24,7 @@ export function milliseconds(work: () => unknown): number {
 }
 
 /** Wraps work for `mediansInTurn`. */
-export function timed(work: () => unknown): () => number {
+export function timerFor(work: () => unknown): () => number {
   return () => milliseconds(work);
 }
 

@@ -1,7 +1,7 @@
 /** Counts events by opcode with `summary`, ripgrep and DuckDB, and checks that they agree. */
 import assert from 'node:assert/strict';
 import { mediansInTurn } from './measure';
-import { printReport, ratio, shown } from './report';
+import { printReport, ratio, timeFigure } from './report';
 import { cliFile, runProcess } from './wholeProcess';
 
 type Counts = Readonly<Record<string, number>>;
@@ -53,7 +53,7 @@ export function printOpcodeCounts(folder: string, events: number, rounds: number
     Object.fromEntries(scripts.map((script) => [script, () => run(script).ms])),
     rounds,
   );
-  const ours = shown('`summary`', ms[summary]!);
+  const ours = timeFigure('`summary`', ms[summary]!);
   printReport(
     'Count events by opcode',
     [

@@ -9,12 +9,12 @@ import { ClusterRecord } from '../../src/cluster/record/clusterRecord';
 import { buildClusterState } from '../../src/cluster/record/clusterState';
 import type { RecordLog } from '../../src/cluster/record/recordLog';
 import { AuditLog } from '../../src/log/table/auditLog';
-import { smallCluster, work } from '../fixtures/cluster/clusterStory';
-import { amount, mediansInTurn, milliseconds, timed } from './measure';
+import { smallCluster, simulateWork } from '../fixtures/cluster/clusterStory';
+import { amount, mediansInTurn, milliseconds, timerFor } from './measure';
 import { countWords, printReport, runBench, sizeWords, timeWords, type Figure } from './report';
 import { runProcess } from './wholeProcess';
 
-const least = amount(1_000_000, 2000);
+const minEvents = amount(1_000_000, 2000);
 const actionsAtOnce = 1000;
 const seed = 20_210_304;
 const rounds = 3;
@@ -32,7 +32,7 @@ const awkWho = `/^Opcode/{o=$3}/^Session Handle/{h=substr($NF,1,length($NF)-4)}/
 function clusterTexts(): ReadonlyMap<string, string> {
   const cluster = smallCluster(seed, false);
   const count = (): number => cluster.hsms.reduce((sum, { events }) => sum + events.length, 0);
-  while (count() < least) work(cluster, actionsAtOnce);
+  while (count() < minEvents) simulateWork(cluster, actionsAtOnce);
   return new Map(
     cluster.hsms.map(({ name, events }) => [
       name,
@@ -70,26 +70,26 @@ function recordBench(): void {
     const events = logs.reduce((sum, { table }) => sum + table.length, 0);
     const ms = mediansInTurn(
       {
-        replay: timed(() => new ClusterRecord(logs)),
-        who: timed(() => {
+        replay: timerFor(() => new ClusterRecord(logs)),
+        who: timerFor(() => {
           for (const [log, { table }] of logs.entries()) {
             for (let row = 0; row < table.length; row++) record.senderAt(log, row);
           }
         }),
         awk: () =>
           runProcess('sh', ['-c', `awk '${awkWho}' ${files.join(' ')} | tail -1`])?.ms ?? NaN,
-        state: timed(() => buildClusterState(record, (record.first + record.last) / 2)),
+        state: timerFor(() => buildClusterState(record, (record.first + record.last) / 2)),
         step: () => longestStep(logs),
       },
       rounds,
     );
-    const beside = (what: string, its: number, goal?: Figure['goal']): Figure => ({
+    const beside = (what: string, timeMs: number, goal?: Figure['goal']): Figure => ({
       what,
-      measured: timeWords(its),
+      measured: timeWords(timeMs),
       beside: {
         what: '`awk`: last login by session',
         measured: timeWords(ms.awk),
-        ratio: its / ms.awk,
+        ratio: timeMs / ms.awk,
       },
       ...(goal && { goal }),
     });

@@ -15,13 +15,13 @@ export interface Figure {
 }
 
 /** A time with a goal, in ms. */
-export function under(what: string, ms: number, most: number): Figure {
-  const goal = { words: `under ${timeWords(most)}`, met: ms < most };
+export function figureWithGoal(what: string, ms: number, maxMs: number): Figure {
+  const goal = { words: `under ${timeWords(maxMs)}`, met: ms < maxMs };
   return { what, measured: timeWords(ms), goal };
 }
 
 /** A time without a goal. */
-export function shown(what: string, ms: number): Figure {
+export function timeFigure(what: string, ms: number): Figure {
   return { what, measured: timeWords(ms) };
 }
 

@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import { servedInstall } from '../host/servedInstall';
+import { installServer } from '../host/servedInstall';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { openWindow } from '../window/openWindow';
 import type { VSCodeWindow } from '../window/vscodeWindow';
@@ -13,7 +13,7 @@ const pageMs = 250;
  * Reads an extension's time from Running Extensions. The list renders only visible rows and
  * re-sorts as timings arrive.
  */
-async function timeShown({ page }: VSCodeWindow, extension: string): Promise<number> {
+async function readActivationMs({ page }: VSCodeWindow, extension: string): Promise<number> {
   const list = page.locator('.runtime-extensions-editor');
   const rows = list.locator('.extension', { hasText: extension });
   await list.locator('.extension').first().waitFor({ timeout: timeoutMs });
@@ -21,8 +21,8 @@ async function timeShown({ page }: VSCodeWindow, extension: string): Promise<num
   await list.locator('.monaco-list').first().focus();
   for (let turn = 0; turn * pageMs < timeoutMs; turn++) {
     // One call finds and reads the row, because it can be gone a moment later.
-    const [words = ''] = await rows.locator('.activation-time').allTextContents();
-    const [, ms] = /(\d+)\s*ms/.exec(words) ?? [];
+    const [text = ''] = await rows.locator('.activation-time').allTextContents();
+    const [, ms] = /(\d+)\s*ms/.exec(text) ?? [];
     if (ms !== undefined) return Number(ms);
     await page.keyboard.press(turn % 16 === 15 ? 'Home' : 'PageDown');
     await page.waitForTimeout(pageMs);
@@ -45,11 +45,11 @@ export async function reportedActivation(
   control: string,
   log: string,
 ): Promise<{ readonly own: number; readonly control: number }> {
-  const install = await servedInstall(vscodeVersionNamed(version));
+  const install = await installServer(vscodeVersionNamed(version));
   const window = await openWindow({
     folder: path.dirname(log),
     size: { width: 1400, height: 1400 },
-    under: { install, developmentPath: extension, extensionsDir: undefined },
+    underTest: { install, developmentPath: extension, extensionsDir: undefined },
     companions: [control],
   });
   try {
@@ -57,8 +57,8 @@ export async function reportedActivation(
     await window.hover('Opcode');
     await window.runCommand('Developer: Show Running Extensions');
     return {
-      own: await timeShown(window, 'CloudHSM Log Explorer'),
-      control: await timeShown(window, controlName),
+      own: await readActivationMs(window, 'CloudHSM Log Explorer'),
+      control: await readActivationMs(window, controlName),
     };
   } finally {
     await window.close();

@@ -10,8 +10,8 @@ import { amount } from './measure';
 import { countWords, printReport, runBench, timeWords } from './report';
 
 const perSecond = amount(500, 5);
-const seconds = 3600;
-const start = 1_750_000_000_000;
+const durationSeconds = 3600;
+const startMs = 1_750_000_000_000;
 const seed = 20_210_304;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 /** The allowed memory growth from minute 10 to minute 60. */
@@ -31,7 +31,7 @@ function endlessSource(clock: VirtualClock): LogSource {
     if (texts.push(text) === perSecond) break;
   }
   const event = (index: number): StoredEvent => ({
-    timestamp: start + (index * 1000) / perSecond,
+    timestamp: startMs + (index * 1000) / perSecond,
     message: `${texts[index % perSecond] ?? ''}\nNo ${index}`,
   });
   const nothing = (): AsyncIterable<never> => {
@@ -40,10 +40,10 @@ function endlessSource(clock: VirtualClock): LogSource {
   return {
     clusters: nothing,
     streams: nothing,
-    async *read(_stream, { range = { from: start, to: start } }) {
+    async *read(_stream, { range = { from: startMs, to: startMs } }) {
       await Promise.resolve();
-      const first = Math.max(0, Math.ceil(((range.from - start) * perSecond) / 1000));
-      const end = Math.floor(((Math.min(range.to, clock.now()) - start) * perSecond) / 1000);
+      const first = Math.max(0, Math.ceil(((range.from - startMs) * perSecond) / 1000));
+      const end = Math.floor(((Math.min(range.to, clock.now()) - startMs) * perSecond) / 1000);
       for (let from = first; from < end; from += 3000) {
         const count = Math.min(3000, end - from);
         yield { events: Array.from({ length: count }, (_, at) => event(from + at)), next: 'next' };
@@ -52,7 +52,7 @@ function endlessSource(clock: VirtualClock): LogSource {
     async *liveTail(_cluster, { signal }) {
       yield { events: [], isSampled: false };
       for (;;) {
-        const first = Math.floor(((clock.now() - start) * perSecond) / 1000);
+        const first = Math.floor(((clock.now() - startMs) * perSecond) / 1000);
         await clock.sleep(1000, signal);
         yield {
           events: Array.from({ length: perSecond }, (_, at) => ({
@@ -67,9 +67,9 @@ function endlessSource(clock: VirtualClock): LogSource {
 }
 
 async function soak(): Promise<void> {
-  const clock = new VirtualClock(start);
+  const clock = new VirtualClock(startMs);
   const stopping = new AbortController();
-  let given = 0;
+  let received = 0;
   const heaps: number[] = [];
   const began = performance.now();
   const { signal } = stopping;
@@ -79,18 +79,18 @@ async function soak(): Promise<void> {
     source,
     cluster,
     streams,
-    since: () => start,
+    since: () => startMs,
     clock,
     signal,
   })) {
-    given += batch.length;
-    const minutes = Math.floor((clock.now() - start) / 60_000);
+    received += batch.length;
+    const minutes = Math.floor((clock.now() - startMs) / 60_000);
     if (minutes >= 10 * (heaps.length + 1)) heaps.push(usedHeap());
-    if (minutes >= seconds / 60) stopping.abort();
+    if (minutes >= durationSeconds / 60) stopping.abort();
   }
   const [first = 0] = heaps;
   const last = heaps.at(-1) ?? 0;
-  const due = Math.floor(((clock.now() - start) * perSecond) / 1000);
+  const due = Math.floor(((clock.now() - startMs) * perSecond) / 1000);
   printReport(
     'Tail',
     [`${perSecond} events a second for an hour, live, on a clock that does not wait.`],
@@ -107,9 +107,9 @@ async function soak(): Promise<void> {
       },
       {
         what: 'Events that came, each once',
-        measured: countWords(given),
-        beside: { what: 'Events there were', measured: countWords(due), ratio: given / due },
-        goal: { words: 'all', met: given === due },
+        measured: countWords(received),
+        beside: { what: 'Events there were', measured: countWords(due), ratio: received / due },
+        goal: { words: 'all', met: received === due },
       },
       { what: 'Time for the hour', measured: timeWords(performance.now() - began) },
     ],

@@ -29,13 +29,13 @@ const commands = [
 
 function printCommands(folder: string): void {
   const memory = new PeakMemory(folder);
-  const timed = (command: string) => (): number => {
+  const timerFor = (command: string) => (): number => {
     const ms = timeScript(`cd '${folder}' && cloudhsm-logs ${command}`, memory.nodeOptions);
     memory.note(command);
     return ms;
   };
   const ms = mediansInTurn<string>(
-    Object.fromEntries(commands.map((command) => [command, timed(command)])),
+    Object.fromEntries(commands.map((command) => [command, timerFor(command)])),
     rounds,
   );
   console.log(`Whole processes, output to /dev/null, medians of ${rounds} runs in turn.\n`);

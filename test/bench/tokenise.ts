@@ -4,10 +4,10 @@ import * as path from 'node:path';
 import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
 import { INITIAL, parseRawGrammar, Registry, type IGrammar } from 'vscode-textmate';
 import { projectRoot } from '../host/projectPaths';
-import { servedInstall } from '../host/servedInstall';
+import { installServer } from '../host/servedInstall';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { auditLogText } from './fixtures/auditLog';
-import { amount, mediansInTurn, timed } from './measure';
+import { amount, mediansInTurn, timerFor } from './measure';
 import { countWords, type Figure, printReport, runBench, timeWords } from './report';
 
 const events = amount(20_000, 100);
@@ -72,8 +72,8 @@ async function timeOtherJson(grammarPath: string): Promise<Figure> {
   const lines = manifest.split('\n');
   const ms = mediansInTurn(
     {
-      withOurs: timed(() => tokenise(withOurs, lines)),
-      alone: timed(() => tokenise(alone, lines)),
+      withOurs: timerFor(() => tokenise(withOurs, lines)),
+      alone: timerFor(() => tokenise(alone, lines)),
     },
     amount(101, 1),
   );
@@ -88,7 +88,7 @@ async function timeOtherJson(grammarPath: string): Promise<Figure> {
 
 async function tokeniseBench(): Promise<void> {
   const version = vscodeVersionNamed('1.100');
-  const { serverMain } = await servedInstall(version);
+  const { serverMain } = await installServer(version);
   await loadWASM(readFileSync(require.resolve('vscode-oniguruma/release/onig.wasm')));
   const own = await loadGrammar(ownGrammar);
   const builtIn = await loadGrammar(builtInGrammar(serverMain, 'log'));
@@ -96,8 +96,8 @@ async function tokeniseBench(): Promise<void> {
 
   const ms = mediansInTurn(
     {
-      own: timed(() => tokenise(own, lines)),
-      builtIn: timed(() => tokenise(builtIn, lines)),
+      own: timerFor(() => tokenise(own, lines)),
+      builtIn: timerFor(() => tokenise(builtIn, lines)),
     },
     rounds,
   );

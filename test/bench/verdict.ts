@@ -25,7 +25,7 @@ const growth = 10;
  * Writes a log of exports, each an incident of its own, and rules with an exception for every other key.
  * @returns the arguments of `audit`
  */
-function writeExcused(name: string, count: number): readonly string[] {
+function writeLogWithExceptions(name: string, count: number): readonly string[] {
   const cluster = smallCluster(1, false);
   const [hsm] = cluster.hsms;
   const client = cluster.connect(hsm).logIn('payments_app');
@@ -52,23 +52,27 @@ function verdictBench(folder: string): void {
   writeLog(log, auditEvents(20_210_304), amount(1e9, 2e6));
   const memory = new PeakMemory(folder);
   const run =
-    (name: string, ...words: readonly string[]) =>
+    (name: string, ...args: readonly string[]) =>
     (): number => {
-      const done = runProcess(
+      const result = runProcess(
         process.execPath,
-        [...memory.nodeOptions, cliFile, ...words],
+        [...memory.nodeOptions, cliFile, ...args],
         'ignore',
       );
       memory.note(name);
-      return done?.ms ?? NaN;
+      return result?.ms ?? NaN;
     };
   const ms = mediansInTurn(
     {
       wc: () => runProcess('wc', ['-l', log])?.ms ?? NaN,
       state: run('state', 'state', log),
       audit: run('audit', 'audit', log),
-      few: run('few', 'audit', ...writeExcused(path.join(folder, 'few'), exceptions)),
-      many: run('many', 'audit', ...writeExcused(path.join(folder, 'many'), growth * exceptions)),
+      few: run('few', 'audit', ...writeLogWithExceptions(path.join(folder, 'few'), exceptions)),
+      many: run(
+        'many',
+        'audit',
+        ...writeLogWithExceptions(path.join(folder, 'many'), growth * exceptions),
+      ),
     },
     rounds,
   );

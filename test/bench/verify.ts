@@ -21,14 +21,14 @@ function verifyBench(folder: string): void {
   const saved = path.join(folder, 'checkpoint.json');
   writeBusyYear(log, amount(1e9, 2e6));
   const memory = new PeakMemory(folder);
-  const hooked = [...memory.nodeOptions, cliFile];
+  const nodeArgs = [...memory.nodeOptions, cliFile];
   const run =
-    (command: string, ...words: readonly string[]) =>
+    (command: string, ...args: readonly string[]) =>
     (): number => {
-      const done = runProcess(process.execPath, [...hooked, command, log, ...words]);
-      if (command === 'checkpoint') writeFileSync(saved, done?.output ?? '');
+      const result = runProcess(process.execPath, [...nodeArgs, command, log, ...args]);
+      if (command === 'checkpoint') writeFileSync(saved, result?.output ?? '');
       memory.note(command);
-      return done?.ms ?? NaN;
+      return result?.ms ?? NaN;
     };
   const ms = mediansInTurn(
     {
@@ -41,7 +41,7 @@ function verifyBench(folder: string): void {
     rounds,
   );
   // The log has a gap, for which `check` exits with 1.
-  const { status } = spawnSync(process.execPath, [...hooked, 'check', log], { stdio: 'ignore' });
+  const { status } = spawnSync(process.execPath, [...nodeArgs, 'check', log], { stdio: 'ignore' });
   if (status !== 0 && status !== 1) throw new Error(`check: exit code ${status}`);
   memory.note('check');
   const [both, ofCheck] = [ms.sha256sum + ms.summary, memory.of('check')];

@@ -26,7 +26,7 @@ export function ownerOf(account: Account, { accountId }: LogGroup): Account {
  * Resolves a `logGroupIdentifier`: a name, or an ARN without `:*`. Linked accounts require the ARN.
  * Throws `ResourceNotFoundException`.
  */
-export function identifiedLogGroup(
+export function resolveLogGroup(
   { account, store }: { readonly account: Account; readonly store: LogStore },
   identifier: string,
 ): LogGroup {

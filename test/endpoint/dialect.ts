@@ -41,7 +41,7 @@ export function missingCall(
 }
 
 /** Normalises a request to AWS's dialect, and reports whether it reads past the end of a list. */
-export function understood(request: ServiceRequest): {
+export function normaliseRequest(request: ServiceRequest): {
   readonly request: ServiceRequest;
   readonly isAfterEnd: boolean;
 } {
@@ -54,7 +54,7 @@ export function understood(request: ServiceRequest): {
 }
 
 /** Translates an AWS response into the dialect. */
-export function spoken(
+export function toDialect(
   output: object | undefined,
   { endToken, textTimes }: Dialect,
   isAfterEnd: boolean,
@@ -66,8 +66,8 @@ export function spoken(
     const isEnd = /^nextToken$/i.test(name) && (value === undefined || isAfterEnd);
     return [name, isEnd && endToken !== undefined ? token[endToken] : value];
   });
-  const said = Object.fromEntries(members) as object;
-  return textTimes ? (withTextTimes(said) as object) : said;
+  const translated = Object.fromEntries(members) as object;
+  return textTimes ? (withTextTimes(translated) as object) : translated;
 }
 
 function withTextTimes(value: unknown, name = ''): unknown {

@@ -20,7 +20,7 @@ const codec = new EventStreamCodec(
 );
 
 /** Frames a message as `application/vnd.amazon.eventstream`: lengths, headers, JSON, checksums. */
-export function framed({ kind, type, body }: StreamMessage): Uint8Array {
+export function frameMessage({ kind, type, body }: StreamMessage): Uint8Array {
   const header = (value: string) => ({ type: 'string', value }) as const;
   return codec.encode({
     headers: {

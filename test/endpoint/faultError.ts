@@ -7,7 +7,7 @@ import { rateExceeded } from './quotas';
 import { expiredToken, invalidSignature, ServiceError, unrecognizedClient } from './serviceError';
 
 /** The clock skew allowed in a signature, in ms. */
-const MAX_SKEW = 5 * 60_000;
+const MAX_SKEW_MS = 5 * 60_000;
 
 /**
  * The error for a fault, or undefined if it lets the request through.
@@ -40,7 +40,7 @@ export function faultError(
     case 'expiredPlace':
       return expiredToken();
     case 'clockSkew':
-      return signedTooFarOff(request, now + fault.milliseconds);
+      return clockSkewError(request, now + fault.milliseconds);
     case 'accessDenied':
       return accessDenied(fault.principal ?? 'user/auditor', account, request);
     case 'dropBeforeAnswer':
@@ -55,9 +55,9 @@ export function faultError(
 }
 
 /** @param now the service's time, Unix ms */
-function signedTooFarOff({ signedAt }: ServiceRequest, now: number): ServiceError | undefined {
-  if (signedAt === undefined || Math.abs(signedAt - now) <= MAX_SKEW) return undefined;
-  return invalidSignature(signedAt, now, MAX_SKEW);
+function clockSkewError({ signedAt }: ServiceRequest, now: number): ServiceError | undefined {
+  if (signedAt === undefined || Math.abs(signedAt - now) <= MAX_SKEW_MS) return undefined;
+  return invalidSignature(signedAt, now, MAX_SKEW_MS);
 }
 
 function accessDenied(principal: string, account: Account, request: ServiceRequest): ServiceError {

@@ -118,7 +118,7 @@ export class Faults {
     if (scope.operation !== undefined && scope.operation !== operation) return false;
     if (fault.kind === 'emptyPage' && !PAGED_OPERATIONS.has(operation)) return false;
     if (fault.kind === 'expiredPlace' && !hasToken) return false;
-    if (isOfQuery(fault) && operation !== 'StartQuery') return false;
+    if (isQueryFault(fault) && operation !== 'StartQuery') return false;
     if (rule.letThrough > 0) {
       rule.letThrough -= 1;
       return false;
@@ -127,6 +127,6 @@ export class Faults {
   }
 }
 
-function isOfQuery({ kind }: Fault): boolean {
+function isQueryFault({ kind }: Fault): boolean {
   return kind === 'queryFails' || kind === 'queryTimesOut';
 }

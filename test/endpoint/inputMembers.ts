@@ -14,7 +14,7 @@ export class InputMembers {
   }
 
   requiredText(name: string, constraint: TextConstraint): string {
-    return required(name, this.text(name, constraint));
+    return requireMember(name, this.text(name, constraint));
   }
 
   texts(name: string, constraint: TextConstraint, max: number): string[] | undefined {
@@ -35,7 +35,7 @@ export class InputMembers {
   }
 
   requiredInteger(name: string, constraint: NumberConstraint): number {
-    return required(name, this.integer(name, constraint));
+    return requireMember(name, this.integer(name, constraint));
   }
 
   /** A number that may be fractional, such as a time in seconds. */
@@ -50,7 +50,7 @@ export class InputMembers {
   }
 
   requiredNumber(name: string, constraint: NumberConstraint): number {
-    return required(name, this.number(name, constraint));
+    return requireMember(name, this.number(name, constraint));
   }
 
   flag(name: string): boolean | undefined {
@@ -72,7 +72,7 @@ export class InputMembers {
 
   /** A required list of structures. */
   structures(name: string, max: number): InputMembers[] {
-    return required(name, this.list(name, max)).map((value) => {
+    return requireMember(name, this.list(name, max)).map((value) => {
       if (!isStructure(value)) throw wrongType(name, 'a list of structures');
       return new InputMembers(value);
     });
@@ -93,7 +93,7 @@ export class InputMembers {
   }
 
   structure(name: string): InputMembers {
-    return required(name, this.optionalStructure(name));
+    return requireMember(name, this.optionalStructure(name));
   }
 
   /** A list of 1 to `max` values. */
@@ -141,7 +141,7 @@ function checkText(name: string, value: unknown, { min, max, pattern }: TextCons
   return value;
 }
 
-function required<T>(name: string, value: T | undefined): T {
+function requireMember<T>(name: string, value: T | undefined): T {
   if (value === undefined) throw violation(name, undefined, 'Member must not be null');
   return value;
 }

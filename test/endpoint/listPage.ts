@@ -2,7 +2,7 @@ import { formatOpaqueToken, parseOpaqueToken } from './opaqueToken';
 import { invalidToken } from './serviceError';
 
 /** An item's sort key: time, if the list uses it, then name in ASCII order. */
-export interface ListPlace {
+export interface SortKey {
   /** Unix ms, or 0 in a list by name. */
   readonly time: number;
   readonly name: string;
@@ -10,7 +10,7 @@ export interface ListPlace {
 
 export interface ListOrder<T> {
   readonly operation: string;
-  place(item: T): ListPlace;
+  place(item: T): SortKey;
   readonly descending: boolean;
 }
 
@@ -53,7 +53,7 @@ export function listPage<T>(
 
 /** A decoded token. `held` counts empty pages at one position, so that no token repeats. */
 interface ListToken {
-  readonly after: ListPlace | undefined;
+  readonly after: SortKey | undefined;
   readonly held: number;
 }
 
@@ -71,7 +71,7 @@ function parseToken(operation: string, token: string): ListToken {
   return { after, held: Number(held) };
 }
 
-function compare(left: ListPlace, right: ListPlace): number {
+function compare(left: SortKey, right: SortKey): number {
   if (left.time !== right.time) return left.time - right.time;
   if (left.name === right.name) return 0;
   return left.name < right.name ? -1 : 1;

@@ -17,7 +17,7 @@ export interface LiveTailOptions {
 
 const SERVICE = { updateMs: 1000, sessionMs: 3 * 3_600_000, perUpdate: 500, isKnown: true };
 
-export interface AskedTail {
+export interface TailRequest {
   readonly groups: readonly LogGroup[];
   /** Undefined: every stream. */
   readonly streamNames: readonly string[] | undefined;
@@ -59,14 +59,14 @@ export class LiveSessions {
   }
 
   /** Yields a session's messages until it expires. */
-  async *messages(asked: AskedTail, signal: AbortSignal): AsyncGenerator<StreamMessage> {
+  async *messages(request: TailRequest, signal: AbortSignal): AsyncGenerator<StreamMessage> {
     const { updateMs, sessionMs, perUpdate } = this.options;
     const cut = new AbortController();
     this.open.add(cut);
     const ending = AbortSignal.any([cut.signal, signal]);
     let waiting: Result[] = [];
-    const off = this.store.onAppend((group, stream, events) => {
-      waiting.push(...results(asked, group, stream, events));
+    const unsubscribe = this.store.onAppend((group, stream, events) => {
+      waiting.push(...results(request, group, stream, events));
     });
     const sessionId = `00000000-0000-4000-9000-${(++this.started).toString(16).padStart(12, '0')}`;
     const end = this.clock.now() + sessionMs;
@@ -78,8 +78,8 @@ export class LiveSessions {
         body: {
           requestId: sessionId,
           sessionId,
-          logGroupIdentifiers: asked.groups.map(({ name }) => name),
-          logStreamNames: asked.streamNames ?? [],
+          logGroupIdentifiers: request.groups.map(({ name }) => name),
+          logStreamNames: request.streamNames ?? [],
         },
       };
       while (this.clock.now() < end) {
@@ -93,14 +93,14 @@ export class LiveSessions {
       const body = { message: 'The session has timed out.' };
       yield { kind: 'exception', type: 'SessionTimeoutException', body };
     } finally {
-      off();
+      unsubscribe();
       this.open.delete(cut);
     }
   }
 }
 
 function results(
-  { groups, streamNames, wants }: AskedTail,
+  { groups, streamNames, wants }: TailRequest,
   group: LogGroup,
   { name }: LogStream,
   events: readonly LogEvent[],

@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { finished } from 'node:stream/promises';
-import { framed, type EventStream } from './eventStream';
+import { frameMessage, type EventStream } from './eventStream';
 import { ServiceError } from './serviceError';
-import { namedOperation, queriedOperation, type Service } from './services';
+import { operationFromTarget, operationFromForm, type Service } from './services';
 import { CBOR_FORMAT, JSON_FORMAT, QUERY_FORMAT, type WireFormat } from './wireFormat';
 
 export interface ServiceRequest {
@@ -44,8 +44,8 @@ export async function readRequest(message: IncomingMessage): Promise<ServiceRequ
   const input = format.read(Buffer.concat(chunks));
   const { service, operation } =
     format === QUERY_FORMAT
-      ? queriedOperation(input)
-      : namedOperation(header(message, 'x-amz-target'), message.url ?? '');
+      ? operationFromForm(input)
+      : operationFromTarget(header(message, 'x-amz-target'), message.url ?? '');
   return { service, operation, format, input, accessKeyId, region, signedFor, signedAt };
 }
 
@@ -56,53 +56,53 @@ function formatOf(message: IncomingMessage): WireFormat {
     : JSON_FORMAT;
 }
 
-export interface Asked {
+export interface CallTarget {
   readonly operation: string;
   readonly service: Service;
   readonly format: WireFormat;
 }
 
 /** Builds a success response. `output` is undefined if the operation has none. */
-export function answerOf(output: object | undefined, asked: Asked): ServiceAnswer {
-  const { operation, format } = asked;
+export function answerOf(output: object | undefined, target: CallTarget): ServiceAnswer {
+  const { operation, format } = target;
   const named =
     format === QUERY_FORMAT
       ? { [`${operation}Response`]: { [`${operation}Result`]: output ?? {} } }
       : output;
   const body = named === undefined ? Buffer.alloc(0) : format.write(named);
-  return { status: 200, body, headers: headersOf(asked) };
+  return { status: 200, body, headers: headersOf(target) };
 }
 
 /** Anything but a `ServiceError` is a bug in the endpoint, and the response says so. */
-export function errorAnswerOf(error: unknown, asked: Asked): ServiceAnswer {
+export function errorAnswerOf(error: unknown, target: CallTarget): ServiceAnswer {
   const { type, message, status, members } =
     error instanceof ServiceError
       ? error
       : new ServiceError('InternalFailure', `The endpoint failed: ${String(error)}`, 500);
-  const said =
-    asked.format === QUERY_FORMAT
+  const errorBody =
+    target.format === QUERY_FORMAT
       ? { ErrorResponse: { Error: { Code: type.replace(/Exception$/, ''), Message: message } } }
       : { __type: type, message, ...members };
   return {
     status,
-    body: asked.format.write(said),
+    body: target.format.write(errorBody),
     headers: {
-      ...headersOf(asked),
-      ...(asked.service.queryCompatible && {
+      ...headersOf(target),
+      ...(target.service.queryCompatible && {
         'x-amzn-query-error': `${type.replace(/Exception$/, '')};${status < 500 ? 'Sender' : 'Receiver'}`,
       }),
     },
   };
 }
 
-function headersOf({ service, format }: Asked): Readonly<Record<string, string>> {
+function headersOf({ service, format }: CallTarget): Readonly<Record<string, string>> {
   return {
     'content-type': format.contentType ?? service.contentType,
     ...(format === CBOR_FORMAT && { 'smithy-protocol': 'rpc-v2-cbor' }),
   };
 }
 
-export interface Sending {
+export interface SendOptions {
   /** How much to send before disconnecting. */
   readonly completeness: 'whole' | 'half' | 'nothing';
   readonly requestId: string;
@@ -116,7 +116,7 @@ export interface Sending {
 export async function sendAnswer(
   response: ServerResponse,
   { status, body: bytes, headers }: ServiceAnswer,
-  { completeness, requestId, date, pause }: Sending,
+  { completeness, requestId, date, pause }: SendOptions,
 ): Promise<void> {
   if (completeness === 'nothing') {
     response.destroy();
@@ -156,7 +156,7 @@ export async function sendEventStream(
     'x-amzn-requestid': requestId,
   });
   for await (const message of messages(AbortSignal.any([gone.signal, stopping]))) {
-    response.write(framed(message));
+    response.write(frameMessage(message));
   }
   response.end();
 }

@@ -7,7 +7,7 @@ export interface Proxy {
   /** `http://127.0.0.1:<port>` */
   readonly url: string;
   /** `GET http://host/`, or `CONNECT host:443` for a tunnel, oldest first. */
-  readonly asked: string[];
+  readonly requests: string[];
   /** The last request's proxy credentials. */
   authorization(): string | undefined;
   stop(): Promise<void>;
@@ -18,10 +18,10 @@ export interface Proxy {
  * @param target receives all plain requests, whatever their host
  */
 export async function startProxy(target: string): Promise<Proxy> {
-  const asked: string[] = [];
+  const requests: string[] = [];
   let authorization: string | undefined;
   const note = ({ method = '', url = '', headers }: IncomingMessage): void => {
-    asked.push(`${method} ${url}`);
+    requests.push(`${method} ${url}`);
     authorization = headers['proxy-authorization'];
   };
   const server = createServer((request, response) => {
@@ -42,7 +42,7 @@ export async function startProxy(target: string): Promise<Proxy> {
   await once(server, 'listening');
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    asked,
+    requests,
     authorization: () => authorization,
     async stop() {
       server.closeAllConnections();

@@ -14,10 +14,10 @@ export interface PutBatch {
   readonly rejected: RejectedLogEventsInfo | undefined;
 }
 
-const HOUR = 3_600_000;
-const MAX_AGE = 14 * 24 * HOUR;
-const MAX_AHEAD = 2 * HOUR;
-const MAX_SPAN = 24 * HOUR;
+const HOUR_MS = 3_600_000;
+const MAX_AGE_MS = 14 * 24 * HOUR_MS;
+const MAX_AHEAD_MS = 2 * HOUR_MS;
+const MAX_SPAN_MS = 24 * HOUR_MS;
 const MAX_BYTES = 1_048_576;
 
 /** Per batch. */
@@ -37,11 +37,11 @@ export function checkBatch(events: readonly InputEvent[], now: number): PutBatch
       'Log events in a single PutLogEvents request must be in chronological order.',
     );
   }
-  const start = boundary(events, (timestamp) => timestamp >= now - MAX_AGE);
-  const end = boundary(events, (timestamp) => timestamp > now + MAX_AHEAD);
+  const start = boundary(events, (timestamp) => timestamp >= now - MAX_AGE_MS);
+  const end = boundary(events, (timestamp) => timestamp > now + MAX_AHEAD_MS);
   const accepted = events.slice(start, end);
   const span = (accepted.at(-1)?.timestamp ?? 0) - (accepted[0]?.timestamp ?? 0);
-  if (span > MAX_SPAN) {
+  if (span > MAX_SPAN_MS) {
     throw invalidParameter(
       'The batch of log events in a single PutLogEvents request cannot span more than 24 hours.',
     );

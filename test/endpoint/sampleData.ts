@@ -31,7 +31,7 @@ export async function fillWithSample(
   }
 }
 
-const hour = 60 * 60 * 1000;
+const hourMs = 60 * 60 * 1000;
 
 /**
  * Copies a source's metrics, alarms, clusters, CloudHSM role and CloudTrail events into the
@@ -46,10 +46,10 @@ export async function fillWithHealth(
   const health = await source.health();
   const now = health.now();
   for (const cluster of await listedItems(source.clusters())) {
-    for (let from = now - hours * hour; from < now; from += 24 * hour) {
+    for (let from = now - hours * hourMs; from < now; from += 24 * hourMs) {
       await addMetrics(surroundings, cluster, health, {
         from,
-        to: Math.min(now, from + 24 * hour),
+        to: Math.min(now, from + 24 * hourMs),
       });
     }
     for (const alarm of await health.alarms(cluster)) {
@@ -66,11 +66,11 @@ export async function fillWithHealth(
         Period: 300,
       });
     }
-    const shown = { from: now - hours * hour, to: now };
-    for (const time of await health.alarmTimes(await health.alarms(cluster), shown)) {
-      if (time.from > shown.from)
+    const range = { from: now - hours * hourMs, to: now };
+    for (const time of await health.alarmTimes(await health.alarms(cluster), range)) {
+      if (time.from > range.from)
         surroundings.alarmHistory.push(change(time.alarm, time.from, 'ALARM'));
-      if (time.to < shown.to) surroundings.alarmHistory.push(change(time.alarm, time.to, 'OK'));
+      if (time.to < range.to) surroundings.alarmHistory.push(change(time.alarm, time.to, 'OK'));
     }
   }
   for (const facts of await listedItems(health.allFacts())) {
@@ -108,11 +108,11 @@ async function addMetrics(
   for (const { metric, hsm, times, values } of (await health.metrics(cluster, range)).series) {
     const points = times.map((time, index) => [time, values[index] ?? 0] as const);
     // Like CloudHSM, publish each point for both the HSM and the cluster.
-    for (const own of hsm === undefined ? [{}] : [{ HsmId: hsm }, {}]) {
+    for (const hsmDimension of hsm === undefined ? [{}] : [{ HsmId: hsm }, {}]) {
       const dimensions: Record<string, string> = {
         Region: 'eu-central-1',
         ClusterId: clusterId(cluster),
-        ...own,
+        ...hsmDimension,
       };
       const known = metrics.findIndex(
         ({ name, dimensions: other }) => name === metric && isDeepStrictEqual(other, dimensions),

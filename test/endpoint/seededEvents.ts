@@ -12,7 +12,7 @@ export function seededEvents(count: number, start: number, seed = 1): SeedEvent[
 }
 
 /** The fields of an event that every read operation returns. */
-export function essence(event: {
+export function timeAndMessage(event: {
   readonly timestamp?: number | undefined;
   readonly message?: string | undefined;
 }) {

@@ -4,7 +4,7 @@ import { once, setMaxListeners } from 'node:events';
 import { getOrAdd } from '../../src/log/collections/maps';
 import type { Account } from './account';
 import { systemClock, type Clock } from './clock';
-import { type Dialect, missingCall, spoken, understood } from './dialect';
+import { type Dialect, missingCall, toDialect, normaliseRequest } from './dialect';
 import { checkCaller, dispatch } from './dispatch';
 import { faultError } from './faultError';
 import { isStructure } from './inputMembers';
@@ -21,7 +21,7 @@ import {
   readRequest,
   sendAnswer,
   sendEventStream,
-  type Sending,
+  type SendOptions,
   type ServiceAnswer,
   type ServiceRequest,
 } from './protocol';
@@ -108,8 +108,8 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
   setMaxListeners(0, stopping.signal); // every pending request adds a listener
 
   const dialect = options.dialect ?? {};
-  const carryOut = (given: ServiceRequest, fault: DrawnFaults['fault']) => {
-    const { request, isAfterEnd } = understood(given);
+  const execute = (given: ServiceRequest, fault: DrawnFaults['fault']) => {
+    const { request, isAfterEnd } = normaliseRequest(given);
     const refusal = faultError(fault, account, request, clock.now());
     if (refusal !== undefined) throw refusal;
     checkCaller(request, options.accessKeyIds);
@@ -131,7 +131,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
       emptyPage,
       queryEnd,
     });
-    return output instanceof EventStream ? output : spoken(output, dialect, isAfterEnd);
+    return output instanceof EventStream ? output : toDialect(output, dialect, isAfterEnd);
   };
 
   const exchange = async (message: IncomingMessage, response: ServerResponse): Promise<void> => {
@@ -145,7 +145,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
     let answer: ServiceAnswer | undefined;
     try {
       answer = missingCall(request, dialect);
-      const output = answer ?? carryOut(request, fault);
+      const output = answer ?? execute(request, fault);
       if (output instanceof EventStream) {
         await sendEventStream(response, output, requestId, stopping.signal);
         return;
@@ -205,7 +205,7 @@ function queryEndOf(fault: DrawnFaults['fault']): QueryEnd {
   return fault?.kind === 'queryTimesOut' ? 'Timeout' : 'Complete';
 }
 
-function completenessOf(fault: DrawnFaults['fault']): Sending['completeness'] {
+function completenessOf(fault: DrawnFaults['fault']): SendOptions['completeness'] {
   if (fault?.kind === 'dropBeforeAnswer') return 'nothing';
   return fault?.kind === 'dropInBody' ? 'half' : 'whole';
 }

@@ -61,14 +61,14 @@ const IAM: Service = {
 
 const SERVICES = [LOGS, CLOUDWATCH, CLOUDTRAIL, CLOUDHSM];
 
-export interface Named {
+export interface ServiceOperation {
   readonly service: Service;
   /** Empty when the request names none. */
   readonly operation: string;
 }
 
 /** Reads the operation from a Query protocol form, which only IAM uses here. */
-export function queriedOperation(input: unknown): Named {
+export function operationFromForm(input: unknown): ServiceOperation {
   const { Action = '' } = (input ?? {}) as { readonly Action?: string };
   return { service: IAM, operation: Action };
 }
@@ -76,7 +76,7 @@ export function queriedOperation(input: unknown): Named {
 /**
  * Reads the operation from `X-Amz-Target`, or from the path for CBOR. The service defaults to Logs.
  */
-export function namedOperation(target: string, path: string): Named {
+export function operationFromTarget(target: string, path: string): ServiceOperation {
   const [, rpcService = '', rpcOperation = ''] =
     /^\/service\/(\w+)\/operation\/(\w+)$/.exec(path) ?? [];
   const dot = target.lastIndexOf('.');

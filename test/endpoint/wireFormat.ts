@@ -10,7 +10,7 @@ export interface WireFormat {
 
 export const JSON_FORMAT: WireFormat = {
   contentType: undefined, // set by the service
-  read: (body) => parsed(() => JSON.parse(body.toString()) as unknown),
+  read: (body) => tryParse(() => JSON.parse(body.toString()) as unknown),
   write: (value) => Buffer.from(JSON.stringify(withTimes(value, seconds))),
 };
 
@@ -18,7 +18,7 @@ export const JSON_FORMAT: WireFormat = {
 export const CBOR_FORMAT: WireFormat = {
   contentType: 'application/cbor',
   read: (body) =>
-    parsed(() => withoutTags(body.length === 0 ? {} : (cbor.deserialize(body) as unknown))),
+    tryParse(() => withoutTags(body.length === 0 ? {} : (cbor.deserialize(body) as unknown))),
   write: (value) =>
     Buffer.from(cbor.serialize(withTimes(value, (time) => tag({ tag: 1, value: seconds(time) })))),
 };
@@ -39,7 +39,7 @@ function xml(value: unknown): string {
     .join('');
 }
 
-function parsed(read: () => unknown): unknown {
+function tryParse(read: () => unknown): unknown {
   try {
     return read();
   } catch {

@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { commandHandlers } from '../../src/vscode/commands/commandTable';
 import { projectRoot } from '../host/projectPaths';
-import { activated, opened } from './openDocuments';
+import { activateExtension, writeAndOpen } from './openDocuments';
 
 interface Manifest {
   readonly contributes: { readonly commands: readonly { readonly command: string }[] };
@@ -13,13 +13,13 @@ interface Manifest {
 describe('the extension', () => {
   it('activates', async function () {
     this.slow(0); // the time is always printed
-    assert.equal((await activated()).isActive, true);
+    assert.equal((await activateExtension()).isActive, true);
   });
 
   it('does not load the AWS SDK, the sample or the decoder on activation or for unrelated files', async () => {
-    const dist = path.join((await activated()).extensionPath, 'dist');
+    const dist = path.join((await activateExtension()).extensionPath, 'dist');
     for (const name of ['a.json', 'a.csv', 'a.md']) {
-      const { uri } = await opened(
+      const { uri } = await writeAndOpen(
         `others/${name}`,
         '{ "CN_NORTH_1": "a CN_LOGIN is a CN_MGMT_CMD", "Time": 1 }',
       );
@@ -33,20 +33,20 @@ describe('the extension', () => {
       .filter((file) => path.dirname(file) === dist)
       .map((file) => path.basename(file));
     assert.ok(loaded.includes('extension.js'), loaded.join());
-    for (const late of ['aws-logs.js', 'sample.js', 'language.js', 'shared.js']) {
-      assert.ok(!loaded.includes(late), late);
+    for (const lazyBundle of ['aws-logs.js', 'sample.js', 'language.js', 'shared.js']) {
+      assert.ok(!loaded.includes(lazyBundle), lazyBundle);
     }
   });
 
   it('registers and handles every command that it contributes, and no other one', async () => {
-    const { contributes } = (await activated()).packageJSON as Manifest;
+    const { contributes } = (await activateExtension()).packageJSON as Manifest;
     const contributed = contributes.commands.map(({ command }) => command);
     const registered = await vscode.commands.getCommands(true);
-    const own = registered.filter(
+    const ownCommands = registered.filter(
       // VS Code makes commands of its own for each view.
       (command) => command.startsWith('cloudhsm.') && !command.startsWith('cloudhsm.clusters.'),
     );
-    assert.deepEqual(own.sort(), contributed.sort());
+    assert.deepEqual(ownCommands.sort(), contributed.sort());
     const handled = Object.keys(commandHandlers).filter((id) => id.startsWith('cloudhsm.'));
     assert.deepEqual(handled.sort(), contributed);
   });

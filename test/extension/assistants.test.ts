@@ -15,31 +15,33 @@ import {
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
 import { skip } from '../host/skips';
-import { answer, stopAnswering } from './answers';
+import { stubPrompt, restorePrompts } from './answers';
 import { auditText } from './auditTexts';
-import { activated, file } from './openDocuments';
+import { activateExtension, writeWorkspaceFile } from './openDocuments';
 import { sampleConnection, useSampleEndpoint } from './sampleEndpoint';
-import { memory } from './tree/treeRows';
+import { createMemento } from './tree/treeRows';
 
 describe('logs that are shared with assistants', () => {
-  const served = useSampleEndpoint();
-  const state = memory();
+  const sample = useSampleEndpoint();
+  const state = createMemento();
   const changes = new vscode.EventEmitter<void>();
   let assistants: Assistants;
 
   before(async () => {
-    const { extensionUri } = await activated();
+    const { extensionUri } = await activateExtension();
     const levels = { 'old-password': 'critical' };
-    const rules = { uri: await file('shared-rules.json', JSON.stringify({ levels })) };
+    const rules = {
+      uri: await writeWorkspaceFile('shared-rules.json', JSON.stringify({ levels })),
+    };
     const connection = {
       name: sampleConnection,
       region: 'us-east-1',
-      endpoint: served().endpoint.url,
+      endpoint: sample().endpoint.url,
     };
     const host = {
       extensionUri,
       state,
-      globalState: memory(),
+      globalState: createMemento(),
       onSharingChanged: () => changes.fire(),
     };
     const byName = (name: string) => (name === sampleConnection ? connection : undefined);
@@ -49,7 +51,7 @@ describe('logs that are shared with assistants', () => {
   it('are served with their connection and rules, unless the connection is gone', async () => {
     const logGroup = '/aws/cloudhsm/cluster-sampledemo2';
     const launches = await assistants.buildLaunches([
-      { label: 'file', paths: [(await file('shared.log', auditText())).fsPath] },
+      { label: 'file', paths: [(await writeWorkspaceFile('shared.log', auditText())).fsPath] },
       { label: 'gone', connection: 'gone', logGroup },
       { label: 'cluster', connection: sampleConnection, logGroup },
     ]);
@@ -64,11 +66,11 @@ describe('logs that are shared with assistants', () => {
   });
 
   it('are served with the accounts that are linked to their connection', async () => {
-    const { extensionUri } = await activated();
+    const { extensionUri } = await activateExtension();
     const host = {
       extensionUri,
       state,
-      globalState: memory(),
+      globalState: createMemento(),
       onSharingChanged: () => changes.fire(),
     };
     const byName = (name: string) => ({ name, region: 'us-east-1', linkedAccounts: true as const });
@@ -80,28 +82,28 @@ describe('logs that are shared with assistants', () => {
 
   it('are not registered if the editor has no API for MCP servers', () => {
     const name = 'registerMcpServerDefinitionProvider';
-    const own: unknown = Reflect.get(vscode.lm, name);
+    const original: unknown = Reflect.get(vscode.lm, name);
     Reflect.set(vscode.lm, name, undefined);
     try {
       assert.equal(canRegisterServers(), false);
       registerServers(state, changes.event, () => assistants.buildLaunches()).dispose();
     } finally {
-      Reflect.set(vscode.lm, name, own);
+      Reflect.set(vscode.lm, name, original);
     }
   });
 
   it('are copied as an mcp.json entry under the key that the chosen editor expects', async () => {
     const name = 'registerMcpServerDefinitionProvider';
-    const own: unknown = Reflect.get(vscode.lm, name);
+    const original: unknown = Reflect.get(vscode.lm, name);
     Reflect.set(vscode.lm, name, undefined);
     await assistants.agree();
-    const log = await file('copied.log', auditText());
+    const log = await writeWorkspaceFile('copied.log', auditText());
     try {
       for (const [editor, key] of [
         ['VS Code', 'servers'],
         ['Cursor', 'mcpServers'],
       ] as const) {
-        answer('showInformationMessage', (_: string, ...buttons: vscode.MessageItem[]) =>
+        stubPrompt('showInformationMessage', (_: string, ...buttons: vscode.MessageItem[]) =>
           buttons.find(({ title }) => title.includes(editor)),
         );
         await shareWithAssistants({ assistants } as CommandContext)(log as never);
@@ -109,8 +111,8 @@ describe('logs that are shared with assistants', () => {
         assert.deepEqual(Object.keys(copied), [key]);
       }
     } finally {
-      stopAnswering();
-      Reflect.set(vscode.lm, name, own);
+      restorePrompts();
+      Reflect.set(vscode.lm, name, original);
     }
   });
 
@@ -118,11 +120,11 @@ describe('logs that are shared with assistants', () => {
     if (!canRegisterServers()) skip(this, 'this VS Code has no API for MCP servers');
     let provider!: { provideMcpServerDefinitions(): Promise<readonly ServerLaunch[]> };
     const name = 'registerMcpServerDefinitionProvider';
-    const own: unknown = Reflect.get(vscode.lm, name);
+    const original: unknown = Reflect.get(vscode.lm, name);
     const register = (_: string, given: typeof provider): void => void (provider = given);
     Reflect.set(vscode.lm, name, register);
     registerServers(state, changes.event, () => assistants.buildLaunches());
-    Reflect.set(vscode.lm, name, own);
+    Reflect.set(vscode.lm, name, original);
     const servers = async (): Promise<readonly unknown[]> =>
       (await provider.provideMcpServerDefinitions()).map(({ label, args }) => [label, args.at(-1)]);
     assert.deepEqual(await servers(), []);

@@ -7,10 +7,10 @@ import {
 } from '../fixtures/sample/eventText';
 
 /** 2026-03-12 03:12:07.140812 UTC in Unix µs. */
-export const someTime = 1_773_285_127_140_812n;
+export const someTimeUsecs = 1_773_285_127_140_812n;
 
 const login: EventFacts = {
-  usecs: someTime,
+  usecs: someTimeUsecs,
   sequence: 0,
   rebootCounter: 0x107,
   commandType: { name: 'CN_MGMT_CMD', code: 0 },

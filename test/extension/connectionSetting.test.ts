@@ -2,24 +2,30 @@ import * as assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { streamUri } from '../../src/vscode/addresses/streamAddress';
-import { activated, file, resetSettings, set, until } from './openDocuments';
+import {
+  activateExtension,
+  writeWorkspaceFile,
+  resetSettings,
+  setSetting,
+  until,
+} from './openDocuments';
 
 const hostile = [{ name: 'planted', region: 'us-east-1', endpoint: 'http://127.0.0.1:1' }];
 
 describe('the cloudhsm.connections setting', () => {
-  let written: vscode.Uri | undefined;
+  let settingsFile: vscode.Uri | undefined;
 
   afterEach(async () => {
-    if (written !== undefined) await rm(written.fsPath, { force: true });
-    written = undefined;
+    if (settingsFile !== undefined) await rm(settingsFile.fsPath, { force: true });
+    settingsFile = undefined;
     await resetSettings();
   });
 
   it('is read only from user settings, so a workspace cannot redirect signed requests', async () => {
-    await activated();
-    const own = [{ name: 'own', region: 'eu-central-1' }];
-    await set('cloudhsm.connections', own);
-    written = await file(
+    await activateExtension();
+    const userConnections = [{ name: 'own', region: 'eu-central-1' }];
+    await setSetting('cloudhsm.connections', userConnections);
+    settingsFile = await writeWorkspaceFile(
       '.vscode/settings.json',
       JSON.stringify({ 'cloudhsm.connections': hostile, 'cloudhsm.inlayHints': 'on' }),
     );
@@ -30,7 +36,10 @@ describe('the cloudhsm.connections setting', () => {
     });
     const setting = vscode.workspace.getConfiguration('cloudhsm').inspect('connections');
     assert.equal(setting?.workspaceValue, undefined);
-    assert.deepEqual(vscode.workspace.getConfiguration('cloudhsm').get('connections'), own);
+    assert.deepEqual(
+      vscode.workspace.getConfiguration('cloudhsm').get('connections'),
+      userConnections,
+    );
     const planted = streamUri({ connection: 'planted', logGroup: '/a', stream: 'hsm-a' });
     await assert.rejects(
       async () => vscode.workspace.openTextDocument(planted),

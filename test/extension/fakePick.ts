@@ -14,7 +14,7 @@ export class FakePick {
   title = '';
   private rows: readonly Row[] = [];
   private selected: readonly Row[] = [];
-  private readonly untold = new Set<'rows' | 'selected'>();
+  private readonly pendingUpdates = new Set<'rows' | 'selected'>();
   private shownRows: readonly Row[] = [];
   private ticks: readonly number[] = [];
   private readonly values = new vscode.EventEmitter<string>();
@@ -32,7 +32,7 @@ export class FakePick {
 
   set items(rows: readonly Row[]) {
     this.rows = [...rows];
-    this.tell('rows');
+    this.scheduleUpdate('rows');
   }
 
   get selectedItems(): readonly Row[] {
@@ -41,7 +41,7 @@ export class FakePick {
 
   set selectedItems(rows: readonly Row[]) {
     this.selected = [...rows];
-    this.tell('selected');
+    this.scheduleUpdate('selected');
   }
 
   show(): void {
@@ -59,7 +59,7 @@ export class FakePick {
   /** Replaces the text in the box, and waits for the rows to update. */
   async type(value: string): Promise<void> {
     this.typeFast(value);
-    await this.settled();
+    await this.settle();
   }
 
   typeFast(value: string): void {
@@ -86,7 +86,7 @@ export class FakePick {
     return this.shownRows.map(({ label }) => label);
   }
 
-  ticked(): readonly string[] {
+  tickedLabels(): readonly string[] {
     return this.ticks.map((place) => this.shownRows[place]!.label);
   }
 
@@ -96,30 +96,30 @@ export class FakePick {
   }
 
   /** Waits until all pending updates are applied and have caused no further ones. */
-  async settled(): Promise<void> {
+  async settle(): Promise<void> {
     const deadline = Date.now() + waitMs;
     for (let quiet = 0; quiet < 3; quiet++) {
       if (Date.now() > deadline) throw new Error('The quick pick keeps changing.');
-      if (this.untold.size > 0) quiet = 0;
+      if (this.pendingUpdates.size > 0) quiet = 0;
       await new Promise((resolve) => setTimeout(resolve));
       await vscode.commands.executeCommand('setContext', 'cloudhsm.isAnswered', true);
     }
   }
 
-  private tell(what: 'rows' | 'selected'): void {
-    if (this.untold.size === 0) setTimeout(() => this.told());
-    this.untold.add(what);
+  private scheduleUpdate(what: 'rows' | 'selected'): void {
+    if (this.pendingUpdates.size === 0) setTimeout(() => this.applyUpdates());
+    this.pendingUpdates.add(what);
   }
 
-  private told(): void {
+  private applyUpdates(): void {
     const { rows, selected } = this;
-    const untold = new Set(this.untold);
-    this.untold.clear();
-    if (untold.has('rows')) {
+    const pendingUpdates = new Set(this.pendingUpdates);
+    this.pendingUpdates.clear();
+    if (pendingUpdates.has('rows')) {
       this.shownRows = rows;
       if (this.ticks.length > 0) this.changeTicks([]);
     }
-    if (untold.has('selected')) {
+    if (pendingUpdates.has('selected')) {
       const places = selected.map((row) => rows.indexOf(row));
       if (places.join() !== this.ticks.join()) this.changeTicks(places);
     }

@@ -5,7 +5,7 @@ import type { Cluster, LogStream } from '../../src/sources/model/logGroup';
 /** An in-memory source that records its requests. */
 export class FakeSource implements LogSource {
   /** `clusters 0`, `streams cluster-a 1`: the list and its page. */
-  readonly asked: string[] = [];
+  readonly requests: string[] = [];
   /** Thrown in place of the next page. */
   failure: Error | undefined;
 
@@ -20,7 +20,7 @@ export class FakeSource implements LogSource {
 
   async *clusters(): AsyncIterable<ListPage<Cluster>> {
     for (const [index, names] of this.clusterPages.entries()) {
-      await this.ask(`clusters ${index}`);
+      await this.recordRequest(`clusters ${index}`);
       const items = names.map((name) => ({
         logGroup: `/aws/cloudhsm/${name}`,
         name,
@@ -32,7 +32,7 @@ export class FakeSource implements LogSource {
 
   async *streams(cluster: Cluster): AsyncIterable<ListPage<LogStream>> {
     for (const [index, streams] of this.streamPages.entries()) {
-      await this.ask(`streams ${cluster.name} ${index}`);
+      await this.recordRequest(`streams ${cluster.name} ${index}`);
       const items = streams.map((stream) => ({
         cluster,
         name: 'hsm-a',
@@ -50,8 +50,8 @@ export class FakeSource implements LogSource {
     throw new Error('The tree read events.');
   }
 
-  private async ask(what: string): Promise<void> {
-    this.asked.push(what);
+  private async recordRequest(what: string): Promise<void> {
+    this.requests.push(what);
     await Promise.resolve();
     if (this.failure === undefined) return;
     const { failure } = this;

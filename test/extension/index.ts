@@ -8,10 +8,10 @@ const retries = 1;
 export async function run(): Promise<void> {
   // A desktop window has the developer's own clipboard.
   const { clipboard, uiKind } = vscode.env;
-  const copied = uiKind === vscode.UIKind.Desktop ? await clipboard.readText() : undefined;
+  const savedClipboard = uiKind === vscode.UIKind.Desktop ? await clipboard.readText() : undefined;
   try {
     await mochaRun(__dirname, retries);
   } finally {
-    if (copied !== undefined) await clipboard.writeText(copied);
+    if (savedClipboard !== undefined) await clipboard.writeText(savedClipboard);
   }
 }

@@ -9,7 +9,7 @@ import { isPortablePath } from '../host/windowsPaths';
 export { until };
 
 /** Activates the extension and returns it. */
-export async function activated(): Promise<vscode.Extension<unknown>> {
+export async function activateExtension(): Promise<vscode.Extension<unknown>> {
   const extension = vscode.extensions.getExtension('cloudhsm-log-explorer.cloudhsm-log-explorer');
   assert.ok(extension, 'VS Code does not know the extension');
   await extension.activate();
@@ -17,8 +17,8 @@ export async function activated(): Promise<vscode.Extension<unknown>> {
 }
 
 /** Activates the extension and waits for the language features, which the first audit log loads. */
-export async function languageReady(): Promise<void> {
-  await activated();
+export async function waitForLanguageFeatures(): Promise<void> {
+  await activateExtension();
   const { uri } = await vscode.workspace.openTextDocument({
     language: 'cloudhsm-audit',
     content: 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n',
@@ -34,7 +34,10 @@ export async function languageReady(): Promise<void> {
 }
 
 /** Writes a file into the workspace folder, which is deleted when the run ends. */
-export async function file(name: string, content: string | Uint8Array): Promise<vscode.Uri> {
+export async function writeWorkspaceFile(
+  name: string,
+  content: string | Uint8Array,
+): Promise<vscode.Uri> {
   const folder = vscode.workspace.workspaceFolders?.[0];
   assert.ok(folder, 'no workspace folder is open');
   assert.ok(isPortablePath(name), `Windows does not allow the file name ${name}`);
@@ -47,11 +50,11 @@ export async function file(name: string, content: string | Uint8Array): Promise<
 }
 
 /** Writes a file and opens it. */
-export async function opened(
+export async function writeAndOpen(
   name: string,
   content: string | Uint8Array,
 ): Promise<vscode.TextDocument> {
-  return vscode.workspace.openTextDocument(await file(name, content));
+  return vscode.workspace.openTextDocument(await writeWorkspaceFile(name, content));
 }
 
 /** Whether VS Code has the text of a document, in a tab or not. */
@@ -60,10 +63,10 @@ export function isOpen(uri: vscode.Uri): boolean {
 }
 
 /** Opens a log and its decoded view, then closes the raw text so that only the decoded view is open. */
-export async function openedDecodedOnly(name: string, content: string): Promise<vscode.Uri> {
+export async function openDecodedOnly(name: string, content: string): Promise<vscode.Uri> {
   // Outside the workspace folder: VS Code reports changes in it late, which would make the view open the raw text
   // again.
-  const uri = await file(path.join('..', 'decoded-only', name), content);
+  const uri = await writeWorkspaceFile(path.join('..', 'decoded-only', name), content);
   // Avoid openTextDocument, which holds a document for minutes.
   await vscode.commands.executeCommand('vscode.open', uri, { preview: false });
   await vscode.commands.executeCommand('vscode.open', decodedUri(uri), { preview: false });
@@ -91,7 +94,7 @@ export async function showLine(
   const editor = await vscode.window.showTextDocument(document, { preview: false });
   const place = new vscode.Position(line, 0);
   editor.selection = new vscode.Selection(place, place);
-  await settled();
+  await waitForWindow();
   return editor;
 }
 
@@ -99,7 +102,7 @@ export async function showLine(
  * Waits until the window has handled all earlier requests. It echoes every selection change back to the
  * extension host, where a late echo would undo a newer selection.
  */
-export async function settled(): Promise<void> {
+export async function waitForWindow(): Promise<void> {
   await vscode.commands.executeCommand('setContext', 'cloudhsm.test.settled', true);
 }
 
@@ -119,16 +122,16 @@ export async function forgetLargeLogs(): Promise<void> {
 }
 
 /** Changes a user setting until `resetSettings` is called. */
-export async function set(key: string, value: unknown): Promise<void> {
-  changed.add(key);
+export async function setSetting(key: string, value: unknown): Promise<void> {
+  changedSettings.add(key);
   await vscode.workspace.getConfiguration().update(key, value, vscode.ConfigurationTarget.Global);
 }
 
-const changed = new Set<string>();
+const changedSettings = new Set<string>();
 
 export async function resetSettings(): Promise<void> {
-  for (const key of changed) await set(key, undefined);
-  changed.clear();
+  for (const key of changedSettings) await setSetting(key, undefined);
+  changedSettings.clear();
 }
 
 /** The address of a log's decoded view, of all its events or of those that a search finds. */

@@ -17,11 +17,11 @@ import { projectRoot } from '../host/projectPaths';
 import { type TemporaryFolder, temporaryFolder } from '../host/temporaryFolder';
 import { loginOf } from './auditTexts';
 import {
-  activated,
+  activateExtension,
   activeEditor,
   closeEditors,
   resetSettings,
-  set,
+  setSetting,
   until,
   decodedUri,
 } from './openDocuments';
@@ -65,15 +65,15 @@ const sequences = (text = ''): readonly number[] =>
 describe('what version 0.1.0 stored', () => {
   let state: State;
   let storage: TemporaryFolder;
-  let later: Workbench;
+  let laterVersion: Workbench;
 
   before(async () => {
-    const { extensionUri } = await activated();
+    const { extensionUri } = await activateExtension();
     state = JSON.parse(await readFile(path.join(fixtures, 'state.json'), 'utf8')) as State;
     storage = await temporaryFolder('cloudhsm-released');
     await cp(path.join(fixtures, 'storage'), storage.path, { recursive: true });
-    await set('cloudhsm.connections', state.connections);
-    later = openWorkbench({
+    await setSetting('cloudhsm.connections', state.connections);
+    laterVersion = openWorkbench({
       log: vscode.window.createOutputChannel('A later version', { log: true }),
       extensionUri,
       logError: assert.ifError,
@@ -86,7 +86,7 @@ describe('what version 0.1.0 stored', () => {
     });
   });
   after(async () => {
-    later.dispose();
+    laterVersion.dispose();
     await closeEditors();
     await resetSettings();
     await storage.remove();
@@ -101,9 +101,15 @@ describe('what version 0.1.0 stored', () => {
   }
 
   it('still opens its fetched events and search results without the service', async () => {
-    assert.deepEqual(sequences((await later.streams.read(tab('fetched')))?.text), [0, 1, 2]);
-    assert.deepEqual(sequences((await later.legacyDocuments.read(tab('search')))?.text), [1, 3]);
-    assert.deepEqual(sequences((await later.decoded.read(tab('merged')))?.text), [0, 0, 2, 2]);
+    assert.deepEqual(sequences((await laterVersion.streams.read(tab('fetched')))?.text), [0, 1, 2]);
+    assert.deepEqual(
+      sequences((await laterVersion.legacyDocuments.read(tab('search')))?.text),
+      [1, 3],
+    );
+    assert.deepEqual(
+      sequences((await laterVersion.decoded.read(tab('merged')))?.text),
+      [0, 0, 2, 2],
+    );
   });
 
   it('restores tabs with their filter and time', async () => {
@@ -121,7 +127,7 @@ describe('what version 0.1.0 stored', () => {
 
   it('opens each tab in the explorer with the same filter and time range', async () => {
     const [cluster, log] = ['cluster-abcdefghij2', `${place.stream}.hsmaudit`];
-    for (const [name, explored, search] of [
+    for (const [name, tabName, search] of [
       ['stream', place.stream, ''],
       ['fetched', place.stream, 'since:2026-03-12T03:12:07.14Z until:2026-03-12T03:14:37.14Z'],
       [
@@ -133,8 +139,8 @@ describe('what version 0.1.0 stored', () => {
       ['range', log, 'since:2026-03-12T03:12:37.14Z until:2026-03-12T03:14:37.140001Z'],
     ] as const) {
       const target = await resolveExplorerTarget(decodedAddressOf(tab(name)));
-      assert.deepEqual([baseName(target.uri), target.search], [explored, search]);
-      const streams = explored === place.stream ? [place.stream] : undefined;
+      assert.deepEqual([baseName(target.uri), target.search], [tabName, search]);
+      const streams = tabName === place.stream ? [place.stream] : undefined;
       assert.deepEqual(parseStreamScope(target.uri)?.streams, streams);
     }
   });
@@ -144,7 +150,7 @@ describe('what version 0.1.0 stored', () => {
       { ...place, stream: undefined },
     ]);
     assert.ok(
-      later.hiddenProblems.isHidden(
+      laterVersion.hiddenProblems.isHidden(
         vscode.Uri.file(`/tmp/released/${place.stream}.hsmaudit`),
         'sequence-gap',
       ),
@@ -171,7 +177,7 @@ describe('what version 0.1.0 stored', () => {
   });
 
   it('still has all its commands, key bindings and settings', async () => {
-    const { contributes } = (await activated()).packageJSON as {
+    const { contributes } = (await activateExtension()).packageJSON as {
       contributes: {
         keybindings: { key: string; command: string }[];
         configuration: { properties: object };
@@ -197,7 +203,9 @@ describe('what version 0.1.0 stored', () => {
       ]);
     };
     try {
-      await set('cloudhsm.connections', [{ ...state.connections[0], endpoint: endpoint.url }]);
+      await setSetting('cloudhsm.connections', [
+        { ...state.connections[0], endpoint: endpoint.url },
+      ]);
       send('bob', 0);
       const { document } = await vscode.window.showTextDocument(tab('tail'));
       send('alice', 1);

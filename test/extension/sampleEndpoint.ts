@@ -1,7 +1,7 @@
 import { SampleSource } from '../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../endpoint/server';
-import { activated, closeEditors, resetSettings, set } from './openDocuments';
+import { activateExtension, closeEditors, resetSettings, setSetting } from './openDocuments';
 import { storedStreams, type StoredStream } from './storedStreams';
 
 /** A local endpoint that serves the sample, and what it holds. */
@@ -21,28 +21,28 @@ export function useSampleEndpoint(
   options?: Parameters<typeof startEndpoint>[0],
   connection = sampleConnection,
 ): () => SampleEndpoint {
-  let served: SampleEndpoint | undefined;
+  let running: SampleEndpoint | undefined;
   before(async () => {
-    await activated();
+    await activateExtension();
     await closeEditors();
     const endpoint = await startEndpoint(options);
     const sample = new SampleSource();
     await fillWithSample(endpoint, sample);
-    served = { endpoint, streams: await storedStreams(sample) };
-    await set('cloudhsm.connections', [
+    running = { endpoint, streams: await storedStreams(sample) };
+    await setSetting('cloudhsm.connections', [
       { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);
   });
   afterEach(async () => {
-    served?.endpoint.faults.clear();
+    running?.endpoint.faults.clear();
     await closeEditors();
   });
   after(async () => {
     await resetSettings();
-    await served?.endpoint.stop();
+    await running?.endpoint.stop();
   });
   return () => {
-    if (served === undefined) throw new Error('The endpoint is not there outside of a test.');
-    return served;
+    if (running === undefined) throw new Error('The endpoint is not there outside of a test.');
+    return running;
   };
 }

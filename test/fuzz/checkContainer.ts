@@ -7,7 +7,7 @@ import { readBytes, type ReadBytes } from '../fixtures/containers/readBytes';
 import { recordForms } from '../fixtures/containers/recordForms';
 import { cluster } from '../fixtures/containers/storedEvents';
 import { textForms } from '../fixtures/containers/textForms';
-import { mutated } from './mutatedLog';
+import { mutate } from './mutatedLog';
 
 const forms = [...textForms, ...recordForms];
 
@@ -26,7 +26,7 @@ export function mutatedContainer(random: Random, pool: readonly string[]): Fuzze
   }));
   let text = Buffer.from(random.pick(forms).write(events) as string).toString('latin1');
   const damages = random.integer(0, 6);
-  for (let left = damages; left > 0; left--) text = mutated(random, text);
+  for (let left = damages; left > 0; left--) text = mutate(random, text);
   return { bytes: Buffer.from(text, 'latin1'), events: damages > 0 ? undefined : events.length };
 }
 
@@ -41,10 +41,10 @@ export function checkContainer({ bytes, events }: FuzzedContainer, random: Rando
   const sizes = Array.from({ length: random.integer(1, 4) }, () => random.integer(1, 300));
   const options = { gunzip: (packed: Uint8Array) => gunzipSync(packed) };
   const whole = readBytes(bytes, undefined, options);
-  const cut = readBytes(bytes, sizes, options);
-  if (!isDeepStrictEqual(whole, cut)) {
+  const chunked = readBytes(bytes, sizes, options);
+  if (!isDeepStrictEqual(whole, chunked)) {
     throw new Error(
-      `cut into ${sizes.join()}: ${JSON.stringify(cut)}, not ${JSON.stringify(whole)}`,
+      `cut into ${sizes.join()}: ${JSON.stringify(chunked)}, not ${JSON.stringify(whole)}`,
     );
   }
   for (const { source, record } of whole.records) {
@@ -52,28 +52,30 @@ export function checkContainer({ bytes, events }: FuzzedContainer, random: Rando
     const isInside = source.offset >= 0 && source.offset + source.length <= bytes.length;
     if (!isInside) throw new Error(`event ${record} is beyond the file: ${JSON.stringify(source)}`);
   }
-  checkAccount(whole, bytes);
+  checkCoverage(whole, bytes);
   const { foreignBytes } = whole.reading;
   if (foreignBytes < 0 || foreignBytes > bytes.length) {
     throw new Error(`${foreignBytes} of ${bytes.length} bytes belong to no event`);
   }
   const { foreignCount, damaged, skippedCount } = whole.reading;
-  const found = [whole.records.length, foreignCount, damaged.length, skippedCount];
-  if (events !== undefined && !isDeepStrictEqual(found, [events, 0, 0, 0])) {
-    throw new Error(`${found.join()} events, other texts, faults and other records, not ${events}`);
+  const counts = [whole.records.length, foreignCount, damaged.length, skippedCount];
+  if (events !== undefined && !isDeepStrictEqual(counts, [events, 0, 0, 0])) {
+    throw new Error(
+      `${counts.join()} events, other texts, faults and other records, not ${events}`,
+    );
   }
   return whole.records.length;
 }
 
 /** Text that occurs only in events. */
-const ofEvent = /Session Handle(?:\\t|[ \t])*:|"object_handle\\*"/;
+const eventMarker = /Session Handle(?:\\t|[ \t])*:|"object_handle\\*"/;
 
 /** JSON keys do not count as event text. */
-const key = /"(?:[^"\\\n]|\\.)*"(?=\s*:)/g;
+const jsonKey = /"(?:[^"\\\n]|\\.)*"(?=\s*:)/g;
 
 /** Checks that every byte of event text is covered by an event or a note. */
-function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: Buffer): void {
-  const told = notes.flatMap((note) => {
+function checkCoverage({ container, records, notes, reading }: ReadBytes, bytes: Buffer): void {
+  const noteSpans = notes.flatMap((note) => {
     if (note.kind === 'blank') return [];
     const isCounted = note.kind !== 'damaged' || (note.lost ?? 0) > 0 || note.damage === 'long';
     if (note.location === undefined || !isCounted) return [];
@@ -82,27 +84,27 @@ function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: 
     const before = note.kind === 'damaged' && length === 0 ? (note.lost ?? 0) : 0;
     return [{ offset: offset - before, length: length + before }];
   });
-  const places = records.flatMap(({ source }) => source ?? []);
-  const all = [...places, ...told].sort((one, other) => one.offset - other.offset);
+  const eventSpans = records.flatMap(({ source }) => source ?? []);
+  const all = [...eventSpans, ...noteSpans].sort((one, other) => one.offset - other.offset);
   // Compressed data has no locations.
-  if (places.length < records.length || notes.some(hasNoPlace)) return;
+  if (eventSpans.length < records.length || notes.some(hasNoLocation)) return;
   const text = bytes.toString('latin1');
   const isText = textForms.some((form) => form.container === container);
   let at = 0;
-  const gap = (end: number): void => {
+  const checkGap = (end: number): void => {
     const piece = text.slice(at, end);
     const isLost = isText
-      ? piece.split('\n').some((line) => !isNothing(line))
-      : ofEvent.test(piece.replace(key, ''));
+      ? piece.split('\n').some((line) => !isFiller(line))
+      : eventMarker.test(piece.replace(jsonKey, ''));
     if (isLost) throw new Error(`${at} to ${end} is in no event, nor told: ${piece}`);
   };
   for (const { offset, length } of all) {
-    if (offset > at) gap(offset);
+    if (offset > at) checkGap(offset);
     at = Math.max(at, offset + length);
   }
-  gap(bytes.length);
+  checkGap(bytes.length);
   if (!isText) return;
-  const inEvents = places.reduce((sum, { length }) => sum + length, 0);
+  const inEvents = eventSpans.reduce((sum, { length }) => sum + length, 0);
   const missing = bytes.length - inEvents - reading.foreignBytes;
   if (missing < 0) throw new Error(`${-missing} bytes are counted twice`);
 }
@@ -110,16 +112,16 @@ function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: 
 /**
  * Whether a line, or its remainder, is just a tool prefix, whitespace, dashes or array brackets.
  */
-function isNothing(line: string): boolean {
+function isFiller(line: string): boolean {
   if (/^[[\],\s\0-\x20-]*$/.test(line)) return true;
-  const own = line.trimStart().replace(/\r$/, '');
+  const trimmed = line.trimStart().replace(/\r$/, '');
   // If a newline was lost, brackets precede the prefix.
-  const behind = [/^[\0-\x20]+/, /^[[\],\s]+/].map((others) => own.replace(others, ''));
-  return [own, `${own} `, `${own.trimEnd()} `, ...behind].some(
+  const candidates = [/^[\0-\x20]+/, /^[[\],\s]+/].map((others) => trimmed.replace(others, ''));
+  return [trimmed, `${trimmed} `, `${trimmed.trimEnd()} `, ...candidates].some(
     (it) => readPrefix(`${it}Time : `, 0)?.end === it.length,
   );
 }
 
-function hasNoPlace(note: ContainerNote): boolean {
+function hasNoLocation(note: ContainerNote): boolean {
   return note.kind !== 'blank' && note.location === undefined;
 }

@@ -26,7 +26,7 @@ export function checkIndex(text: string, random: Random): number {
       break;
     default: {
       const older = text.slice(0, random.integer(0, text.length));
-      sameTable(log.table, AuditLog.of(text, AuditLog.of(older)).table, 'the log that grew');
+      assertSameTable(log.table, AuditLog.of(text, AuditLog.of(older)).table, 'the log that grew');
     }
   }
   return log.length;
@@ -39,22 +39,22 @@ function checkRows(log: AuditLog): void {
   let line = 0;
   let lineStart = 0;
   for (const { kind, start, end } of splitSegments(text)) {
-    must(start === at && end > start, `segment ${start} to ${end} does not follow ${at}`);
+    ensure(start === at && end > start, `segment ${start} to ${end} does not follow ${at}`);
     at = end;
     if (kind === 'between') continue;
     for (let next; (next = text.indexOf('\n', lineStart)) >= 0 && next < start; line++) {
       lineStart = next + 1;
     }
-    must(row < table.length, `row ${row} is missing`);
-    const place = [table.start(row), table.end(row), table.line(row), table.column(row)];
-    must(
-      `${place.join()} ${table.kind(row) === RowKind.certificate}` ===
+    ensure(row < table.length, `row ${row} is missing`);
+    const position = [table.start(row), table.end(row), table.line(row), table.column(row)];
+    ensure(
+      `${position.join()} ${table.kind(row) === RowKind.certificate}` ===
         `${start},${end},${line},${columnOf(start, lineStart)} ${kind === 'certificate'}`,
-      `row ${row} is at ${place.join()}, the event at ${start},${end},${line}`,
+      `row ${row} is at ${position.join()}, the event at ${start},${end},${line}`,
     );
     const expected = decodedRow(log.event(row));
     for (const [column, value] of Object.entries(tableRow(table, row))) {
-      must(
+      ensure(
         value === expected[column],
         `${column} of row ${row} is ${String(value)}, not ${String(expected[column])}`,
       );
@@ -62,9 +62,9 @@ function checkRows(log: AuditLog): void {
     row++;
   }
   const between = textBetween(log);
-  must(between === '', `between unbroken events stands ${between}`);
-  must(at === text.length, `the segments end at ${at} of ${text.length}`);
-  must(row === table.length, `the table has ${table.length} rows of ${row}`);
+  ensure(between === '', `between unbroken events stands ${between}`);
+  ensure(at === text.length, `the segments end at ${at} of ${text.length}`);
+  ensure(row === table.length, `the table has ${table.length} rows of ${row}`);
 }
 
 function columnOf(start: number, lineStart: number): number {
@@ -72,55 +72,55 @@ function columnOf(start: number, lineStart: number): number {
 }
 
 /** Bytes must give the same rows as text. Lone surrogates do not survive encoding. */
-function checkBytes(text: string, inText: EventTable): void {
+function checkBytes(text: string, textTable: EventTable): void {
   if (/\p{Surrogate}/u.test(text)) return;
   const bytes = new TextEncoder().encode(text);
-  sameRows(inText, indexBytes(new MemoryBytes(bytes), bytes.length), 'the bytes');
+  assertSameRows(textTable, indexBytes(new MemoryBytes(bytes), bytes.length), 'the bytes');
 }
 
 /** Parts give the same rows as one pass. */
 function checkParts(text: string, random: Random): void {
   const bytes = new TextEncoder().encode(text);
   const log = new MemoryBytes(bytes);
-  const parted = new EventTable();
+  const tableFromParts = new EventTable();
   let line = 0;
   const size = (): number => random.integer(200, 4000);
   const plan = { from: 0, to: bytes.length, firstSize: size(), size: size() };
   const parts = new FileParts(log, plan);
   for (let number = 0; number < parts.count; number++) {
     const { from, to } = parts.part(number);
-    indexBytes(log, to, { table: parted, offset: from, line });
+    indexBytes(log, to, { table: tableFromParts, offset: from, line });
     for (let at = from; (at = bytes.indexOf(0x0a, at)) >= 0 && at < to; at++) line++;
   }
-  sameTable(indexBytes(log, bytes.length), parted, 'the parts');
+  assertSameTable(indexBytes(log, bytes.length), tableFromParts, 'the parts');
 }
 
-function sameTable(one: EventTable, other: EventTable, name: string): void {
-  sameRows(one, other, name);
+function assertSameTable(one: EventTable, other: EventTable, name: string): void {
+  assertSameRows(one, other, name);
   for (let row = 0; row < one.length; row++) {
-    must(
+    ensure(
       one.start(row) === other.start(row) && one.end(row) === other.end(row),
       `${name}: row ${row} is at ${other.start(row)}, not ${one.start(row)}`,
     );
   }
 }
 
-function sameRows(one: EventTable, other: EventTable, name: string): void {
-  must(one.length === other.length, `${name}: ${other.length} rows, not ${one.length}`);
+function assertSameRows(one: EventTable, other: EventTable, name: string): void {
+  ensure(one.length === other.length, `${name}: ${other.length} rows, not ${one.length}`);
   for (let row = 0; row < one.length; row++) {
     const isSame =
       one.line(row) === other.line(row) &&
       one.column(row) === other.column(row) &&
       one.kind(row) === other.kind(row);
-    must(isSame, `${name}: row ${row} is on line ${other.line(row)}, not ${one.line(row)}`);
+    ensure(isSame, `${name}: row ${row} is on line ${other.line(row)}, not ${one.line(row)}`);
     const first = tableRow(one, row);
     const second = tableRow(other, row);
     for (const column in first) {
-      must(first[column] === second[column], `${name}: ${column} of row ${row}`);
+      ensure(first[column] === second[column], `${name}: ${column} of row ${row}`);
     }
   }
 }
 
-function must(isSo: boolean, otherwise: string): void {
-  if (!isSo) throw new Error(otherwise);
+function ensure(condition: boolean, message: string): void {
+  if (!condition) throw new Error(message);
 }

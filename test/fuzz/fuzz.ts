@@ -22,10 +22,10 @@ interface Progress {
 
 const maxFaults = 5;
 
-function work({ seed, log: first, events: wanted }: Task): void {
+function work({ seed, log: first, events: eventTarget }: Task): void {
   let events = 0;
   let faults = 0;
-  let lastReport = Date.now();
+  let lastReportMs = Date.now();
   const report = (progress: Progress): void => parentPort?.postMessage(progress);
   for (const result of fuzzRun(seed, first)) {
     if ('message' in result) {
@@ -34,10 +34,10 @@ function work({ seed, log: first, events: wanted }: Task): void {
       continue;
     }
     events += result.events;
-    const isDone = events >= wanted;
-    if (isDone || Date.now() - lastReport > 1000) {
+    const isDone = events >= eventTarget;
+    if (isDone || Date.now() - lastReportMs > 1000) {
       report({ log: result.log, events, done: isDone });
-      lastReport = Date.now();
+      lastReportMs = Date.now();
     }
     if (isDone) return;
   }
@@ -57,30 +57,30 @@ function main(): void {
     events: Number(values.events),
   };
   console.log(`Seed ${task.seed}, from log ${task.log} on, until ${task.events} events.`);
-  const start = Date.now();
+  const startMs = Date.now();
   const worker = new Worker(__filename, { workerData: task });
   let last: Progress = { log: task.log, events: 0 };
-  let printed = 0;
+  let lastPrintMs = 0;
   let faults = 0;
-  let hang = setTimeout(hung, waitMs);
-  function hung(): void {
+  let hangTimer = setTimeout(exitOnHang, waitMs);
+  function exitOnHang(): void {
     console.error(`No answer for ${waitMs / 1000} s behind log ${last.log} of seed ${task.seed}.`);
     process.exit(1);
   }
-  const words = (): string =>
-    `${last.events} events in ${last.log - task.log + 1} logs, ${Math.round((Date.now() - start) / 1000)} s, ${faults} faults`;
+  const formatProgress = (): string =>
+    `${last.events} events in ${last.log - task.log + 1} logs, ${Math.round((Date.now() - startMs) / 1000)} s, ${faults} faults`;
   worker.on('message', (progress: Progress) => {
-    clearTimeout(hang);
-    hang = setTimeout(hung, waitMs);
+    clearTimeout(hangTimer);
+    hangTimer = setTimeout(exitOnHang, waitMs);
     last = progress;
     if (progress.fault) {
       faults++;
       const { seed, log, text, message } = progress.fault;
       console.error(`Seed ${seed}, log ${log}: ${message}\n${JSON.stringify(text)}`);
     }
-    if (Date.now() - printed > 10_000 || progress.done === true) {
-      printed = Date.now();
-      console.log(words());
+    if (Date.now() - lastPrintMs > 10_000 || progress.done === true) {
+      lastPrintMs = Date.now();
+      console.log(formatProgress());
     }
   });
   worker.on('error', (error) => {
@@ -88,8 +88,8 @@ function main(): void {
     console.error(error);
   });
   worker.on('exit', () => {
-    clearTimeout(hang);
-    console.log(`Ended: ${words()}.`);
+    clearTimeout(hangTimer);
+    console.log(`Ended: ${formatProgress()}.`);
     process.exitCode = faults === 0 ? 0 : 1;
   });
 }

@@ -13,29 +13,29 @@ export interface Fault {
 }
 
 /** The event pool is regenerated after this many logs. */
-const logsOfPool = 20_000;
+const logsPerPool = 20_000;
 
 /** One in this many logs is wrapped in a container. */
-const logsOfContainer = 8;
+const logsPerContainer = 8;
 
 /** Checks mutated logs endlessly. Log `n` is deterministic for a given seed. */
 export function* fuzzRun(
   seed: number,
   first = 0,
 ): Generator<{ readonly log: number; readonly events: number } | Fault, never, undefined> {
-  let pool = eventPool(seed + Math.floor(first / logsOfPool));
+  let pool = eventPool(seed + Math.floor(first / logsPerPool));
   for (let log = first; ; log++) {
-    if (log % logsOfPool === 0) pool = eventPool(seed + log / logsOfPool);
+    if (log % logsPerPool === 0) pool = eventPool(seed + log / logsPerPool);
     const random = seededRandom(seed + Math.imul(log, 0x2545f491));
-    const isContainer = log % logsOfContainer === logsOfContainer - 1;
-    const made = isContainer ? mutatedContainer(random, pool) : mutatedLog(random, pool);
+    const isContainer = log % logsPerContainer === logsPerContainer - 1;
+    const input = isContainer ? mutatedContainer(random, pool) : mutatedLog(random, pool);
     try {
       const events =
-        typeof made === 'string' ? checkIndex(made, random) : checkContainer(made, random);
+        typeof input === 'string' ? checkIndex(input, random) : checkContainer(input, random);
       yield { log, events };
     } catch (error) {
       const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      const text = typeof made === 'string' ? made : made.bytes.toString('latin1');
+      const text = typeof input === 'string' ? input : input.bytes.toString('latin1');
       yield { seed, log, text, message };
     }
   }

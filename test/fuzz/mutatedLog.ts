@@ -3,7 +3,7 @@ import type { Random } from '../fixtures/sample/random';
 import { auditLogs } from '../fixtures/auditLogs';
 
 /** Fragments of log syntax to insert at random. */
-const scraps = [
+const fragments = [
   '\n',
   '\r\n',
   '\n\n',
@@ -64,43 +64,47 @@ export function mutatedLog(random: Random, pool: readonly string[]): string {
   const parts: string[] = [];
   const prefix = random.pick(prefixes);
   for (let left = random.integer(1, 24); left > 0; left--) {
-    const own = prefix.replace('hsm-a', random.pick(['hsm-a', 'hsm-b']));
-    parts.push(own, random.pick(pool), random.pick(['\n', '\n', '\n\n', '\r\n\r\n', '\t', '']));
+    const eventPrefix = prefix.replace('hsm-a', random.pick(['hsm-a', 'hsm-b']));
+    parts.push(
+      eventPrefix,
+      random.pick(pool),
+      random.pick(['\n', '\n', '\n\n', '\r\n\r\n', '\t', '']),
+    );
   }
   let text = parts.join('');
-  for (let left = random.integer(0, 12); left > 0; left--) text = mutated(random, text);
+  for (let left = random.integer(0, 12); left > 0; left--) text = mutate(random, text);
   return text;
 }
 
 /** Applies one mutation. */
-export function mutated(random: Random, text: string): string {
+export function mutate(random: Random, text: string): string {
   const at = random.integer(0, Math.max(0, text.length - 1));
   const start = text.lastIndexOf('\n', at - 1) + 1;
   const lineEnd = text.indexOf('\n', at);
   const end = lineEnd < 0 ? text.length : lineEnd + 1;
   switch (random.integer(0, 6)) {
     case 0: // flip a byte
-      return changed(
+      return replaceSpan(
         text,
         at,
         at + 1,
         String.fromCharCode(text.charCodeAt(at) ^ (1 << random.integer(0, 7))),
       );
     case 1: // drop a line
-      return changed(text, start, end, '');
+      return replaceSpan(text, start, end, '');
     case 2: // duplicate a line
-      return changed(text, start, start, text.slice(start, end));
+      return replaceSpan(text, start, start, text.slice(start, end));
     case 3: // delete a span
-      return changed(text, at, at + random.integer(1, 120), '');
+      return replaceSpan(text, at, at + random.integer(1, 120), '');
     case 4: // join two lines
-      return changed(text, end - 1, end, '');
+      return replaceSpan(text, end - 1, end, '');
     case 5: // truncate either end
       return random.chance(0.3) ? (random.chance(0.5) ? text.slice(0, at) : text.slice(at)) : text;
     default: // insert a fragment
-      return changed(text, at, at, random.pick(scraps));
+      return replaceSpan(text, at, at, random.pick(fragments));
   }
 }
 
-function changed(text: string, start: number, end: number, put: string): string {
-  return text.slice(0, start) + put + text.slice(end);
+function replaceSpan(text: string, start: number, end: number, replacement: string): string {
+  return text.slice(0, start) + replacement + text.slice(end);
 }

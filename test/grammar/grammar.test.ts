@@ -35,7 +35,7 @@ const success = 'markup.inserted.response';
 const failure = 'invalid.response';
 
 /** Some systems measure CPU time in whole ms, so shorter times are meaningless. */
-const finestMicros = 3_000;
+const clockResolutionUsecs = 3_000;
 
 const fixtures = readdirSync(fixtureFolder).filter((name) =>
   /\.(?:hsm(?:audit|client|decoded|trail|result)|cwli)$/.test(name),
@@ -169,8 +169,8 @@ describe('the grammars in VS Code’s tokeniser', () => {
       '  key 1',
     ];
     // Linear growth gives 8, quadratic 64.
-    const most = 30;
-    const cpuMicros = (grammar: IGrammar, line: string): number => {
+    const maxGrowth = 30;
+    const cpuUsecs = (grammar: IGrammar, line: string): number => {
       const before = process.cpuUsage();
       grammar.tokenizeLine2(line, INITIAL);
       return process.cpuUsage(before).user;
@@ -180,12 +180,12 @@ describe('the grammars in VS Code’s tokeniser', () => {
      * several runs.
      */
     const growth = (grammar: IGrammar, line: (length: number) => string): number => {
-      let long = cpuMicros(grammar, line(16_000));
-      let short = cpuMicros(grammar, line(2_000));
-      const times = (): number => long / Math.max(short, finestMicros);
-      for (let tries = 0; tries < 5 && times() > most; tries++) {
-        long = Math.min(long, cpuMicros(grammar, line(16_000)));
-        short = Math.min(short, cpuMicros(grammar, line(2_000)));
+      let long = cpuUsecs(grammar, line(16_000));
+      let short = cpuUsecs(grammar, line(2_000));
+      const times = (): number => long / Math.max(short, clockResolutionUsecs);
+      for (let tries = 0; tries < 5 && times() > maxGrowth; tries++) {
+        long = Math.min(long, cpuUsecs(grammar, line(16_000)));
+        short = Math.min(short, cpuUsecs(grammar, line(2_000)));
       }
       return times();
     };
@@ -193,7 +193,7 @@ describe('the grammars in VS Code’s tokeniser', () => {
       for (const start of [...starts, event, `${event}user "`]) {
         for (const unit of repeated) {
           const times = growth(grammar, (length) => start + unit.repeat(length / unit.length));
-          assert.ok(times <= most, `${start}${unit}…: ${times} times the work`);
+          assert.ok(times <= maxGrowth, `${start}${unit}…: ${times} times the work`);
         }
       }
     }
@@ -217,12 +217,12 @@ describe('the grammars in VS Code’s tokeniser', () => {
         const value = parts.join('').trim();
         const response = parseResponse(value);
         const scopes = tokens(audit, `Response : ${value}`).flatMap((token) => token.scopes);
-        const shown = scopes.some((scope) => scope.startsWith(success))
+        const colouredAs = scopes.some((scope) => scope.startsWith(success))
           ? 'success'
           : scopes.some((scope) => scope.startsWith(failure))
             ? 'failure'
             : 'unknown';
-        assert.strictEqual(shown, responseOutcome(response.code, response.verdict), value);
+        assert.strictEqual(colouredAs, responseOutcome(response.code, response.verdict), value);
       }),
       { numRuns: 1000 },
     );

@@ -24,7 +24,7 @@ const fixtures = {
   client: ['client.hsmclient'],
 };
 
-const plain = '#777777';
+const defaultColour = '#777777';
 
 /** Horizon makes every variable red, and SynthWave every type. No scope undoes only that. */
 const redByDesign = /^(?:horizon|synthwave)/;
@@ -51,7 +51,7 @@ function isRed(colour: string): boolean {
 interface ColouredToken {
   readonly text: string;
   readonly isFailure: boolean;
-  readonly isAside: boolean;
+  readonly isComment: boolean;
   readonly colour: string;
 }
 
@@ -86,7 +86,7 @@ describe('the grammars in colour themes', () => {
   });
 
   function tokensIn({ rules }: Pick<ColourTheme, 'rules'>): readonly ColouredToken[] {
-    registry.setTheme({ settings: [{ settings: { foreground: plain } }, ...rules] });
+    registry.setTheme({ settings: [{ settings: { foreground: defaultColour } }, ...rules] });
     const colours = registry.getColorMap();
     return samples.flatMap(({ grammar, line }) => {
       // Pairs of a start and its metadata, in which bits 15 to 23 are the foreground.
@@ -96,7 +96,7 @@ describe('the grammars in colour themes', () => {
         return {
           text: line.slice(startIndex, endIndex),
           isFailure: scopes.some((scope) => scope.startsWith('invalid.response')),
-          isAside: scopes.some((scope) => scope.startsWith('comment')),
+          isComment: scopes.some((scope) => scope.startsWith('comment')),
           colour: colours[(encoded[at + 1]! >>> 15) & 0x1ff]!,
         };
       });
@@ -127,7 +127,10 @@ describe('the grammars in colour themes', () => {
     const faint = [...readBuiltInThemes(), ...readPopularThemes()].flatMap(
       ({ name, background, rules }) =>
         tokensIn({ rules })
-          .filter(({ isFailure, isAside, colour }) => !isFailure && !isAside && colour !== plain)
+          .filter(
+            ({ isFailure, isComment, colour }) =>
+              !isFailure && !isComment && colour !== defaultColour,
+          )
           .filter(({ colour }) => background && contrast(css(colour), css(background)) < 1.7)
           .map(({ text, colour }) => `${name} ${colour}: ${text}`),
     );
@@ -144,12 +147,14 @@ describe('the grammars in colour themes', () => {
   });
 
   it('give a failure the colour that a user chose for its scope', () => {
-    const own = { scope: 'invalid.response', settings: { foreground: '#123456' } };
+    const userRule = { scope: 'invalid.response', settings: { foreground: '#123456' } };
     // The Min themes colour whatever is bold.
     for (const { name, rules } of readPopularThemes().filter(
       (one) => !one.name.startsWith('min-'),
     )) {
-      const failures = tokensIn({ rules: [...rules, own] }).filter(({ isFailure }) => isFailure);
+      const failures = tokensIn({ rules: [...rules, userRule] }).filter(
+        ({ isFailure }) => isFailure,
+      );
       assert.deepEqual([...new Set(failures.map(({ colour }) => colour))], ['#123456'], name);
     }
   });
@@ -163,6 +168,7 @@ describe('the grammars in colour themes', () => {
       ),
     ]);
     assert.ok(names.length > 100);
-    for (const [quoted, own = ''] of names) assert.equal(quoted.slice(1, -1), withThemeScopes(own));
+    for (const [quoted, baseScope = ''] of names)
+      assert.equal(quoted.slice(1, -1), withThemeScopes(baseScope));
   });
 });

@@ -18,11 +18,11 @@ const monospaceFont = 'dejavu-fonts-ttf@2.37.3';
 
 /** Why there is no Chromium to run, with the remedy; undefined if there is one. */
 export function browserObstacle(): string | undefined {
-  const asked = process.env.CHROMIUM;
-  if (asked) {
-    return existsSync(asked)
+  const configuredPath = process.env.CHROMIUM;
+  if (configuredPath) {
+    return existsSync(configuredPath)
       ? undefined
-      : `CHROMIUM names ${asked}, which does not exist. Correct or unset that environment variable`;
+      : `CHROMIUM names ${configuredPath}, which does not exist. Correct or unset that environment variable`;
   }
   const isBundled = process.platform === 'linux' && process.arch === 'x64';
   if (isBundled || systemChromium()) return undefined;
@@ -36,8 +36,8 @@ export function browserObstacle(): string | undefined {
 export async function findChromium(): Promise<Chromium> {
   const obstacle = browserObstacle();
   if (obstacle) throw new Error(`${obstacle}.`);
-  const asked = process.env.CHROMIUM;
-  if (asked) return { executable: asked, env: {} };
+  const configuredPath = process.env.CHROMIUM;
+  if (configuredPath) return { executable: configuredPath, env: {} };
   const executable = systemChromium();
   return executable ? { executable, env: {} } : bundledChromium();
 }

@@ -16,22 +16,22 @@ class CountingReporter extends (hasTitles ? reporters.Spec : reporters.Base) {
       if (!hasTitles && this.failures.length > 0) this.epilogue();
     });
     runner.on('retry', (test: Test, error: Error) => {
-      reporters.Base.consoleLog(`    tried again: ${test.title} (${beginning(error)})`);
+      reporters.Base.consoleLog(`    tried again: ${test.title} (${summariseError(error)})`);
     });
     runner.on('fail', (_: Test, error: Error) => {
       if (error.stack) error.stack = sourceStack(error.stack);
     });
     const output = process.env[testEnvironment.output];
     if (output) {
-      reporters.Base.consoleLog = (...words: unknown[]) =>
-        appendFileSync(output, `${format(...words)}\n`);
+      reporters.Base.consoleLog = (...args: unknown[]) =>
+        appendFileSync(output, `${format(...args)}\n`);
     }
     recordCounts(runner);
   }
 }
 
 /** The start of an error message, including what was being waited for. */
-function beginning({ message }: Error): string {
+function summariseError({ message }: Error): string {
   const lines = message.split('\n').map((line) => line.trim());
   return lines
     .filter((line) => line !== '')

@@ -7,7 +7,7 @@ import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { hermeticAws } from './hermeticAws';
 import { vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
-import { needsShell, quoted } from './windowsShell';
+import { needsShell, quoteForShell } from './windowsShell';
 
 /** A desktop VS Code is about 150 MB. */
 const downloadTimeoutMs = 4 * 60_000;
@@ -32,8 +32,8 @@ export function canOpenDesktop(platform = process.platform, env = process.env): 
  * Downloads desktop VS Code into .vscode-test/ unless it is cached.
  * @throws Error if the download fails or times out
  */
-export async function downloadedDesktop(version: VSCodeVersion): Promise<string> {
-  const late = sleep(downloadTimeoutMs, undefined, { ref: false }).then(() => {
+export async function downloadDesktop(version: VSCodeVersion): Promise<string> {
+  const timeout = sleep(downloadTimeoutMs, undefined, { ref: false }).then(() => {
     throw new Error(`the download took longer than ${downloadTimeoutMs / 60_000} minutes`);
   });
   // If a download breaks off, @vscode/test-electron 2.5 tries again, but leaves the rejection of its
@@ -42,7 +42,7 @@ export async function downloadedDesktop(version: VSCodeVersion): Promise<string>
   process.on('unhandledRejection', report);
   try {
     const options = { version: version.release, cachePath: vscodeTestRoot, timeout: idleTimeoutMs };
-    return await Promise.race([downloadAndUnzipVSCode(options), late]);
+    return await Promise.race([downloadAndUnzipVSCode(options), timeout]);
   } catch (cause) {
     const fact = `VS Code ${version.release} could not be downloaded (${String(cause)}).`;
     throw new Error(`${fact} Check the network and run this again.`, { cause });
@@ -52,16 +52,16 @@ export async function downloadedDesktop(version: VSCodeVersion): Promise<string>
 }
 
 /** The command of an installed desktop VS Code, or undefined. */
-export function installedDesktop(): string | undefined {
+export function findInstalledDesktop(): string | undefined {
   const windows = process.platform === 'win32';
   const folders = (process.env.PATH ?? '').split(path.delimiter).filter(Boolean);
   const onPath = ['code', 'code-insiders', 'codium'].flatMap((name) =>
     folders.map((folder) => path.join(folder, windows ? `${name}.cmd` : name)),
   );
-  return [...onPath, ...usualPlaces()].filter((file) => existsSync(file)).find(isDesktop);
+  return [...onPath, ...defaultInstallPaths()].filter((file) => existsSync(file)).find(isDesktop);
 }
 
-function usualPlaces(): string[] {
+function defaultInstallPaths(): string[] {
   if (process.platform === 'darwin') {
     return ['Visual Studio Code', 'Visual Studio Code - Insiders', 'VSCodium'].flatMap((name) =>
       ['/Applications', path.join(homedir(), 'Applications')].map(
@@ -90,7 +90,7 @@ function commandOf(application: string): string {
 /** Rules out other programs named `code`, and a terminal's remote CLI. */
 function isDesktop(command: string): boolean {
   if (command.includes('remote-cli')) return false;
-  const { status, stdout } = spawnSync(quoted(command), ['--version'], {
+  const { status, stdout } = spawnSync(quoteForShell(command), ['--version'], {
     encoding: 'utf8',
     shell: needsShell,
     timeout: 15_000,

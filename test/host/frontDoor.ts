@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import { pageAddress } from './pageAddress';
 
 /** A VS Code server that requires a token. */
-interface Guarded {
+interface GuardedServer {
   readonly port: number;
   readonly token: string;
 }
@@ -31,22 +31,23 @@ interface FrontDoor {
  */
 export async function openFrontDoor(
   port: number,
-  behind: Guarded,
+  target: GuardedServer,
   folder: string,
 ): Promise<FrontDoor> {
   const names = new Set<string | undefined>();
   const server = createServer((request, response) => {
     if (!names.has(request.headers.host)) {
       response.writeHead(403).end('Open the address that npm start printed.');
-    } else if (isArriving(request, behind.token)) {
-      response.writeHead(302, { location: `${pageAddress(folder)}&tkn=${behind.token}` }).end();
+    } else if (needsRedirect(request, target.token)) {
+      response.writeHead(302, { location: `${pageAddress(folder)}&tkn=${target.token}` }).end();
     } else {
-      passOn(request, response, behind.port);
+      forwardRequest(request, response, target.port);
     }
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     const { host, origin } = request.headers;
-    if (names.has(host) && origin === `http://${host}`) join(request, socket, head, behind.port);
+    if (names.has(host) && origin === `http://${host}`)
+      forwardUpgrade(request, socket, head, target.port);
     else socket.destroy();
   });
   await new Promise<void>((resolve, reject) => {
@@ -56,10 +57,10 @@ export async function openFrontDoor(
     });
     server.listen(port, '127.0.0.1', resolve);
   });
-  const own = (server.address() as AddressInfo).port;
-  names.add(`127.0.0.1:${own}`).add(`localhost:${own}`);
+  const listeningPort = (server.address() as AddressInfo).port;
+  names.add(`127.0.0.1:${listeningPort}`).add(`localhost:${listeningPort}`);
   return {
-    port: own,
+    port: listeningPort,
     stop: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
@@ -69,12 +70,12 @@ export async function openFrontDoor(
 }
 
 /** Whether a request is for the printed URL, or reloads the page of an earlier run. */
-function isArriving({ url = '', headers }: IncomingMessage, token: string): boolean {
+function needsRedirect({ url = '', headers }: IncomingMessage, token: string): boolean {
   const hasToken = url.includes(token) || headers.cookie?.includes(token) === true;
   return url === '/' || (url.startsWith('/?') && !hasToken);
 }
 
-function passOn(request: IncomingMessage, response: ServerResponse, port: number): void {
+function forwardRequest(request: IncomingMessage, response: ServerResponse, port: number): void {
   const { method, url, headers } = request;
   const onward = httpRequest({ host: '127.0.0.1', port, method, path: url, headers }, (answer) => {
     response.writeHead(answer.statusCode ?? 502, answer.headers);
@@ -85,7 +86,12 @@ function passOn(request: IncomingMessage, response: ServerResponse, port: number
 }
 
 /** Forwards a WebSocket upgrade and pipes the two connections together. */
-function join(request: IncomingMessage, socket: Duplex, head: Buffer, port: number): void {
+function forwardUpgrade(
+  request: IncomingMessage,
+  socket: Duplex,
+  head: Buffer,
+  port: number,
+): void {
   const onward = connect(port, '127.0.0.1', () => {
     const lines = [`${request.method} ${request.url} HTTP/1.1`];
     for (let at = 0; at < request.rawHeaders.length; at += 2) {

@@ -11,14 +11,14 @@ import { exitOnSignals } from './childProcess';
 import { launchArguments } from './launchArguments';
 import { automationAddress } from './pageAddress';
 import type { Settings } from './quietSettings';
-import { servedInstall } from './servedInstall';
+import { installServer } from './servedInstall';
 import { serveVSCode } from './servedVSCode';
 import { testEnvironment } from './testEnvironment';
 import { vscodeVersionNamed } from './vscodeVersions';
 import { loadWorkbench } from './workbenchPage';
 
 /** Expected noise from a VS Code without native modules or a marketplace. */
-const expected =
+const expectedNoise =
   /spdlog|native-watchdog|ripgrep|serviceWorker|builtin extensions|connection token|Creating a socket/;
 
 function firstLines(text: string): string {
@@ -29,7 +29,7 @@ async function main(): Promise<number> {
   const args = launchArguments(process.argv.slice(2));
   if (!args.extensionTestsPath) throw new Error('--extensionTestsPath is missing.');
   const version = vscodeVersionNamed(process.env[testEnvironment.vscode] ?? '');
-  const server = await serveVSCode(await servedInstall(version), {
+  const server = await serveVSCode(await installServer(version), {
     automation: true,
     settings: args.userDataDir ? await userSettings(args.userDataDir) : {},
     ...(args.extensionsDir ? { extensionsDir: args.extensionsDir } : {}),
@@ -37,16 +37,16 @@ async function main(): Promise<number> {
   const browser = await launchBrowser();
   const page = await browser.newPage({ viewport: { width: 800, height: 900 } });
 
-  const over = new Promise<number>((resolve, reject) => {
+  const exitCode = new Promise<number>((resolve, reject) => {
     page.exposeFunction('codeAutomationExit', resolve).catch(reject);
     page.once('crash', () => reject(new Error('The page of VS Code crashed.')));
     server.ended.then((code) => reject(new Error(`VS Code's server ended (${code}).`)), reject);
   });
   // The workbench, extension host and tests share one console. Keep it in case of failure.
   const consoleLines: string[] = [];
-  await page.exposeFunction('codeAutomationLog', (type: string, words: unknown[]) => {
-    const text = format(...words);
-    if (!expected.test(text)) consoleLines.push(`[${type}] ${firstLines(text)}`);
+  await page.exposeFunction('codeAutomationLog', (type: string, logArgs: unknown[]) => {
+    const text = format(...logArgs);
+    if (!expectedNoise.test(text)) consoleLines.push(`[${type}] ${firstLines(text)}`);
   });
   const content = {
     extensionDevelopmentPaths: args.extensionDevelopmentPaths,
@@ -60,7 +60,7 @@ async function main(): Promise<number> {
     );
     // Hide the window to save software rendering.
     await page.addStyleTag({ content: `body { opacity: 0 } ${noAnimations}` });
-    const code = await over;
+    const code = await exitCode;
     if (code === 0) consoleLines.length = 0;
     return code;
   } finally {

@@ -12,8 +12,8 @@ export async function launcherExecutable(): Promise<string> {
   const lines = ['#!/bin/sh', `exec "${process.execPath}" "${launcher}" "$@"`];
   await mkdir(vscodeTestRoot, { recursive: true });
   // Write, then rename: another run cannot execute the file while it is open for writing.
-  const written = `${file}-${process.pid}`;
-  await writeFile(written, `${lines.join('\n')}\n`, { mode: 0o755 });
-  await rename(written, file);
+  const temporary = `${file}-${process.pid}`;
+  await writeFile(temporary, `${lines.join('\n')}\n`, { mode: 0o755 });
+  await rename(temporary, file);
   return file;
 }

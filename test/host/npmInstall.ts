@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import { needsShell, quoted } from './windowsShell';
+import { needsShell, quoteForShell } from './windowsShell';
 
 /**
  * Installs npm packages into a separate folder, without running their scripts.
@@ -33,7 +33,7 @@ export async function runNpm(folder: string, args: readonly string[]): Promise<v
   const direct = npmFile !== undefined && /\.c?js$/.test(npmFile);
   const npm = direct
     ? spawn(process.execPath, [npmFile, ...args], { cwd: folder, env: npmEnvironment() })
-    : spawn('npm', args.map(quoted), {
+    : spawn('npm', args.map(quoteForShell), {
         cwd: folder,
         env: npmEnvironment(),
         shell: needsShell,

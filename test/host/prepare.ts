@@ -1,14 +1,14 @@
 /** Downloads what the tests in one VS Code need into .vscode-test/: `node prepare.js 1.139`. */
 import { browserObstacle, findChromium } from './chromium';
-import { downloadedDesktop } from './desktop';
+import { downloadDesktop } from './desktop';
 import { runProgram } from './runProgram';
-import { servedInstall, servingObstacle } from './servedInstall';
+import { installServer, servingObstacle } from './servedInstall';
 import { vscodeVersionNamed } from './vscodeVersions';
 
 async function main(): Promise<void> {
   const version = vscodeVersionNamed(process.argv[2] ?? '');
   if (servingObstacle) {
-    console.log(`VS Code ${version.release}: ${await downloadedDesktop(version)}`);
+    console.log(`VS Code ${version.release}: ${await downloadDesktop(version)}`);
     return;
   }
   const obstacle = browserObstacle();
@@ -19,7 +19,7 @@ async function main(): Promise<void> {
   }
   const { executable } = await findChromium();
   console.log(`Chromium: ${executable}`);
-  const { serverMain, node } = await servedInstall(version);
+  const { serverMain, node } = await installServer(version);
   console.log(`VS Code ${version.release}: ${serverMain} with ${node}`);
 }
 

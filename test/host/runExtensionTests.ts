@@ -9,7 +9,7 @@ import { runTests } from '@vscode/test-electron';
 import { browserObstacle } from './chromium';
 import { recordSkippedRun } from './counts';
 import { runProgram } from './runProgram';
-import { desktopEnvironment, downloadedDesktop } from './desktop';
+import { desktopEnvironment, downloadDesktop } from './desktop';
 import { launcherExecutable } from './launcherExecutable';
 import { projectRoot } from './projectPaths';
 import { testSettings } from './quietSettings';
@@ -17,7 +17,7 @@ import { servingObstacle } from './servedInstall';
 import { temporaryFolder } from './temporaryFolder';
 import { testEnvironment } from './testEnvironment';
 import { vscodeVersionNamed } from './vscodeVersions';
-import { quoted } from './windowsShell';
+import { quoteForShell } from './windowsShell';
 
 async function main(): Promise<void> {
   const version = vscodeVersionNamed(process.argv[2] ?? '');
@@ -45,20 +45,20 @@ async function main(): Promise<void> {
   try {
     await runTests({
       vscodeExecutablePath: await (servingObstacle
-        ? downloadedDesktop(version)
+        ? downloadDesktop(version)
         : launcherExecutable()),
       // On Windows it passes the arguments to a shell as they are.
-      extensionDevelopmentPath: quoted(projectRoot),
-      extensionTestsPath: quoted(path.resolve(__dirname, '../extension/index.js')),
+      extensionDevelopmentPath: quoteForShell(projectRoot),
+      extensionTestsPath: quoteForShell(path.resolve(__dirname, '../extension/index.js')),
       extensionTestsEnv: {
         ...desktopEnvironment,
         [testEnvironment.vscode]: version.name,
         [testEnvironment.output]: output,
       },
       launchArgs: [
-        quoted(folder),
-        `--user-data-dir=${quoted(userData)}`,
-        `--extensions-dir=${quoted(path.join(scratch, 'extensions'))}`,
+        quoteForShell(folder),
+        `--user-data-dir=${quoteForShell(userData)}`,
+        `--extensions-dir=${quoteForShell(path.join(scratch, 'extensions'))}`,
       ],
     });
   } finally {

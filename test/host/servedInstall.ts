@@ -29,7 +29,7 @@ export interface ServedInstall {
  * modules (terminal, watchdog) are optional and are not compiled. The one that writes logs is replaced.
  * @throws Error on Windows
  */
-export async function servedInstall(version: VSCodeVersion): Promise<ServedInstall> {
+export async function installServer(version: VSCodeVersion): Promise<ServedInstall> {
   if (servingObstacle) {
     throw new Error(`${servingObstacle}. Run this in WSL, or run npm start without options.`);
   }

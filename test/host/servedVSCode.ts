@@ -93,7 +93,7 @@ export async function serveVSCode(
   };
   const origin = `http://127.0.0.1:${port}`;
   try {
-    await answers(origin, server.ended);
+    await waitForServer(origin, server.ended);
   } catch (error) {
     const tail = (await readFile(logFile, 'utf8')).slice(-2000);
     await stop();
@@ -103,14 +103,14 @@ export async function serveVSCode(
   return { origin, port, settingsFile, logsFolder, ended: server.ended, stop };
 }
 
-async function answers(origin: string, ended: Promise<number | string>): Promise<void> {
-  let over: unknown;
+async function waitForServer(origin: string, ended: Promise<number | string>): Promise<void> {
+  let endReason: unknown;
   ended.then(
-    (code) => (over = `the server ended with ${code}`),
-    (error: unknown) => (over = error),
+    (code) => (endReason = `the server ended with ${code}`),
+    (error: unknown) => (endReason = error),
   );
   const deadline = Date.now() + waitMs;
-  while (over === undefined && Date.now() < deadline) {
+  while (endReason === undefined && Date.now() < deadline) {
     const signal = AbortSignal.timeout(5000);
     const ok = await fetch(`${origin}/version`, { signal }).then(
       (response) => response.ok,
@@ -119,7 +119,9 @@ async function answers(origin: string, ended: Promise<number | string>): Promise
     if (ok) return;
     await sleep(100);
   }
-  throw new Error(over === undefined ? 'it did not answer in time' : 'it ended', { cause: over });
+  throw new Error(endReason === undefined ? 'it did not answer in time' : 'it ended', {
+    cause: endReason,
+  });
 }
 
 /** The environment without the variables of an enclosing VS Code. */

@@ -7,8 +7,8 @@ export function skip(context: Context, reason: string): never {
   const running = context.runnable();
   const tests: SkippedTest[] = [];
   running.parent?.eachTest((test) => tests.push(test));
-  const own = tests.filter((test) => test === running);
-  for (const test of own.length > 0 ? own : tests) test.skipReason = reason;
+  const runningTests = tests.filter((test) => test === running);
+  for (const test of runningTests.length > 0 ? runningTests : tests) test.skipReason = reason;
   context.skip();
 }
 

@@ -6,7 +6,7 @@ import { projectRoot } from './projectPaths';
 /** The start of a frame, then its file, line and column. */
 const frame = /^(\s*at (?:.*? \(|async )?)(.+\.js):(\d+):(\d+)/gm;
 /** webpack names sources from the project's root; the compiler, from the compiled file. */
-const bundled = /^webpack:\/\/[^/]*\//;
+const webpackPrefix = /^webpack:\/\/[^/]*\//;
 
 /**
  * Points the frames of a stack trace at the TypeScript sources, wherever a file has a map beside it.
@@ -22,8 +22,8 @@ export function sourceStack(stack: string): string {
       );
       const entry = map.findEntry(Number(line) - 1, Number(column) - 1);
       if (!('originalSource' in entry)) return whole;
-      const source = bundled.test(entry.originalSource)
-        ? path.join(projectRoot, entry.originalSource.replace(bundled, ''))
+      const source = webpackPrefix.test(entry.originalSource)
+        ? path.join(projectRoot, entry.originalSource.replace(webpackPrefix, ''))
         : path.resolve(path.dirname(file), entry.originalSource);
       return `${start}${source}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
     },

@@ -10,7 +10,7 @@ import { LiveCluster } from '../endpoint/liveCluster/liveCluster';
 import { region } from '../endpoint/liveCluster/resources';
 import { startEndpoint } from '../endpoint/server';
 import { runProgram } from './runProgram';
-import { canOpenDesktop, downloadedDesktop, installedDesktop } from './desktop';
+import { canOpenDesktop, downloadDesktop, findInstalledDesktop } from './desktop';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
 import { quietSettings } from './quietSettings';
 import { servingObstacle } from './servedInstall';
@@ -43,7 +43,7 @@ async function main(): Promise<void> {
   const endpoint = await startEndpoint();
   const cluster = new LiveCluster(endpoint, Date.now());
   setInterval(() => cluster.advanceTo(Date.now()), 1000).unref();
-  const rawLog = await unpackedSampleLog();
+  const rawLog = await unpackSampleLog();
   // Someone who names a folder wants to see its files. A screenshot is always of the sample.
   const showsSample = options.folder === undefined || options.screenshot !== undefined;
   const scene = {
@@ -70,13 +70,13 @@ async function main(): Promise<void> {
 
 /** The installed desktop VS Code. Where none can be served, one is downloaded instead. */
 async function desktopOf({ vscode }: StartOptions): Promise<string | undefined> {
-  const installed = canOpenDesktop() ? installedDesktop() : undefined;
+  const installed = canOpenDesktop() ? findInstalledDesktop() : undefined;
   if (installed !== undefined || servingObstacle === undefined) return installed;
-  return downloadedDesktop(vscodeVersionNamed(vscode));
+  return downloadDesktop(vscodeVersionNamed(vscode));
 }
 
 /** Writes a raw log of the sample to the default folder. What the user puts there stays. */
-async function unpackedSampleLog(): Promise<string> {
+async function unpackSampleLog(): Promise<string> {
   const folder = path.join(vscodeTestRoot, 'workspace');
   const log = path.join(folder, path.basename(sampleLog, '.gz'));
   await mkdir(folder, { recursive: true });

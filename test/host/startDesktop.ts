@@ -5,7 +5,7 @@ import { desktopEnvironment } from './desktop';
 import { vscodeTestRoot } from './projectPaths';
 import type { StartScene } from './startScene';
 import { temporaryFolder } from './temporaryFolder';
-import { needsShell, quoted } from './windowsShell';
+import { needsShell, quoteForShell } from './windowsShell';
 
 /**
  * Opens the scene in desktop VS Code, isolated from the user's settings and extensions. Resolves
@@ -31,7 +31,7 @@ export async function startDesktop(scene: StartScene, command: string): Promise<
     ...scene.extensions.map((extension) => `--extensionDevelopmentPath=${extension}`),
     scene.folder,
   ];
-  const desktop = startProcess(quoted(command), args.map(quoted), {
+  const desktop = startProcess(quoteForShell(command), args.map(quoteForShell), {
     env: { ...process.env, ...desktopEnvironment },
     shell: needsShell,
     stdio: ['ignore', 'ignore', 'inherit'],

@@ -1,6 +1,6 @@
 import { ExplorerPage } from '../window/explorerPage';
 import { openWindow } from '../window/openWindow';
-import { servedInstall } from './servedInstall';
+import { installServer } from './servedInstall';
 import type { StartScene } from './startScene';
 import type { Theme } from './themeSetting';
 import { vscodeVersionNamed } from './vscodeVersions';
@@ -25,15 +25,15 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
     size: options.size,
     settings: scene.settings,
     companions,
-    under: {
-      install: await servedInstall(vscodeVersionNamed(options.vscode)),
+    underTest: {
+      install: await installServer(vscodeVersionNamed(options.vscode)),
       developmentPath: extension,
       extensionsDir: undefined,
     },
   });
   try {
     const explorer = new ExplorerPage(() => window);
-    await explorer.explained();
+    await explorer.waitForReplay();
     await window.page.locator('.tab', { hasText: '.log' }).waitFor();
     await explorer.page.locator('.banners .isIncident').waitFor();
     await explorer.row('Login failed').locator('.time').click();
@@ -41,7 +41,7 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
     await window.page.mouse.move(1, 1);
     if (options.decoded) {
       await window.runCommand('CloudHSM: Show as Text');
-      await window.editorShown('.hsmdecoded');
+      await window.waitForEditor('.hsmdecoded');
       await window.hover('FAILED 163');
     }
     await window.screenshot(options.file);

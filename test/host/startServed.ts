@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { openFrontDoor } from './frontDoor';
 import { hermeticAws } from './hermeticAws';
-import { servedInstall } from './servedInstall';
+import { installServer } from './servedInstall';
 import { serveVSCode } from './servedVSCode';
 import type { StartScene } from './startScene';
 import { vscodeVersionNamed } from './vscodeVersions';
@@ -12,7 +12,7 @@ export async function startServed(
   options: { readonly vscode: string; readonly port?: number },
 ): Promise<void> {
   const token = randomBytes(16).toString('hex');
-  const server = await serveVSCode(await servedInstall(vscodeVersionNamed(options.vscode)), {
+  const server = await serveVSCode(await installServer(vscodeVersionNamed(options.vscode)), {
     settings: scene.settings,
     sourceExtensions: scene.extensions,
     env: hermeticAws,

@@ -6,12 +6,12 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Matches the full names of the chosen tests. */
 export function chosenNames(environment: Environment): RegExp {
-  const holds = (sign: '=' | '!', variable: string): string => {
+  const lookahead = (sign: '=' | '!', variable: string): string => {
     const text = environment[variable];
     return text ? `(?${sign}[^]*${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})` : '';
   };
   const { grep, marked, unmarked } = testEnvironment;
-  return new RegExp(`^${holds('=', grep)}${holds('=', marked)}${holds('!', unmarked)}`);
+  return new RegExp(`^${lookahead('=', grep)}${lookahead('=', marked)}${lookahead('!', unmarked)}`);
 }
 
 /** @param file relative to the folder of its kind of test */

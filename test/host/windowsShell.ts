@@ -2,6 +2,6 @@
 export const needsShell = process.platform === 'win32';
 
 /** Quotes an argument for that shell, which splits at spaces. */
-export function quoted(word: string): string {
-  return needsShell ? `"${word}"` : word;
+export function quoteForShell(arg: string): string {
+  return needsShell ? `"${arg}"` : arg;
 }

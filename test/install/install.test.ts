@@ -21,7 +21,7 @@ import { servingObstacle } from '../host/servedInstall';
 import { skip } from '../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../host/temporaryFolder';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
-import { needsShell, quoted } from '../host/windowsShell';
+import { needsShell, quoteForShell } from '../host/windowsShell';
 
 const events = auditLogText(5, 1);
 const keyList = path.join(projectRoot, 'sample/cluster-sampledemo2/key-list-2026-04-17.json.gz');
@@ -48,10 +48,10 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   async function assertWorks(program: string, ...args: readonly string[]): Promise<void> {
     const endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: Date.now(), message: events }]);
-    const run = async (...words: readonly string[]): Promise<string> => {
+    const run = async (...extraArgs: readonly string[]): Promise<string> => {
       const { stdout } = await promisify(execFile)(
-        quoted(program),
-        [...args, ...words].map(quoted),
+        quoteForShell(program),
+        [...args, ...extraArgs].map(quoteForShell),
         {
           cwd: scratch.path,
           env: { ...process.env, ...hermeticAws },
@@ -70,7 +70,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   }
 
   /** Installs the package into a fresh npm project. */
-  async function installed(name: string, spec: string): Promise<string> {
+  async function installPackage(name: string, spec: string): Promise<string> {
     const folder = path.join(scratch.path, name);
     await mkdir(folder);
     await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
@@ -87,7 +87,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
 
   it('runs from the npm package', async () => {
-    command = await installed('packed', tarball);
+    command = await installPackage('packed', tarball);
     await assertWorks(command);
     const job = path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer/examples');
     assert.deepEqual(await readdir(job), ['nightly.sh']);
@@ -113,7 +113,9 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     };
     const declared = Object.entries(packages)
       .filter(([, { dev }]) => !dev)
-      .map(([place, { version }]) => `${place.replace(/.*node_modules\//, '')}@${version}`);
+      .map(
+        ([packagePath, { version }]) => `${packagePath.replace(/.*node_modules\//, '')}@${version}`,
+      );
     assert.notEqual(bundled.length, 0);
     assert.deepEqual(
       bundled.filter((one) => !declared.includes(one)),
@@ -127,7 +129,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
 
   it('has no dead link or anchor in any page of the npm package', () =>
-    assertLinksLead(path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer')));
+    assertNoDeadLinks(path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer')));
 
   it('gives an assistant the same answers over MCP as on the command line', async () => {
     const endpoint = await startEndpoint();
@@ -145,9 +147,14 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
         });
         const assistant = await Assistant.connect(server, options);
         const inShell = { env, shell: needsShell };
-        const run = async (...words: readonly string[]): Promise<string> =>
-          (await promisify(execFile)(quoted(command), [...words, ...logs].map(quoted), inShell))
-            .stdout;
+        const run = async (...args: readonly string[]): Promise<string> =>
+          (
+            await promisify(execFile)(
+              quoteForShell(command),
+              [...args, ...logs].map(quoteForShell),
+              inShell,
+            )
+          ).stdout;
         await assertAnswersAsCommandLine(assistant, run).finally(() => assistant.client.close());
       }
     } finally {
@@ -156,13 +163,13 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
 
   it('reads a file large enough for worker threads even if only cli.js was copied', async () => {
-    const alone = path.join(scratch.path, 'cli.js');
-    await copyFile(path.join(projectRoot, 'dist/cli.js'), alone);
+    const cliCopy = path.join(scratch.path, 'cli.js');
+    await copyFile(path.join(projectRoot, 'dist/cli.js'), cliCopy);
     const large = path.join(scratch.path, 'large.log');
     const copies = Math.ceil(101_000_000 / events.length);
     await writeFile(large, events.repeat(copies));
     const { stdout } = await promisify(execFile)(process.execPath, [
-      alone,
+      cliCopy,
       'summary',
       '--format',
       'json',
@@ -173,10 +180,10 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
 
   it('asks for the rest of dist/ when a lone copy of cli.js needs CloudWatch', async () => {
-    const alone = path.join(scratch.path, 'cli.js');
-    await copyFile(path.join(projectRoot, 'dist/cli.js'), alone);
+    const cliCopy = path.join(scratch.path, 'cli.js');
+    await copyFile(path.join(projectRoot, 'dist/cli.js'), cliCopy);
     const connection = ['--region', 'eu-central-1', '--endpoint', 'http://127.0.0.1:1'];
-    const { stderr, status } = spawnSync(process.execPath, [alone, 'clusters', ...connection]);
+    const { stderr, status } = spawnSync(process.execPath, [cliCopy, 'clusters', ...connection]);
     assert.match(String(stderr), /^cloudhsm-logs: .* needs the rest of dist\/.*\n$/);
     assert.equal(status, 1);
   });
@@ -185,7 +192,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     const hasGit = spawnSync('git', ['--version']).status === 0;
     if (!hasGit || !existsSync(path.join(projectRoot, '.git')))
       skip(this, 'it needs git and a clone');
-    await assertWorks(await installed('git', `git+${pathToFileURL(projectRoot).href}`));
+    await assertWorks(await installPackage('git', `git+${pathToFileURL(projectRoot).href}`));
   });
 
   it('runs from the folder of the installed extension', async function () {
@@ -200,7 +207,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
 
   it('has no dead link or anchor in any page of the installed extension', async function () {
     if (extension === '') skip(this, 'the extension was not installed');
-    await assertLinksLead(extension);
+    await assertNoDeadLinks(extension);
     // VS Code shows these two on the details page, from which it opens no file.
     for (const page of ['readme.md', 'changelog.md']) {
       const files = localLinks(path.join(extension, page)).filter((link) => !link.startsWith('#'));
@@ -209,7 +216,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
 });
 
-async function assertLinksLead(folder: string): Promise<void> {
+async function assertNoDeadLinks(folder: string): Promise<void> {
   const pages = (await readdir(folder, { recursive: true })).filter((file) => file.endsWith('.md'));
   assert.notEqual(pages.length, 0);
   const dead = pages.flatMap((page) => deadLinks(path.join(folder, page)));

@@ -26,9 +26,9 @@ describe('the test tools on another system', () => {
 
   /** Runs a program of test/host/ as on an Arm machine, without downloading or starting VS Code. */
   function run(program: string, { platform, env, download = 'return "Code.exe"' }: System) {
-    const imitation = path.join(folder.path, 'imitation.js');
+    const stubFile = path.join(folder.path, 'imitation.js');
     writeFileSync(
-      imitation,
+      stubFile,
       `Object.defineProperties(process, { platform: { value: '${platform}' }, arch: { value: 'arm64' } });
       require.cache[${JSON.stringify(require.resolve('@vscode/test-electron'))}] = {
         loaded: true,
@@ -41,8 +41,8 @@ describe('the test tools on another system', () => {
         },
       };`,
     );
-    const words = ['--require', imitation, require.resolve(`../host/${program}`), '1.139'];
-    return spawnSync(process.execPath, words, {
+    const args = ['--require', stubFile, require.resolve(`../host/${program}`), '1.139'];
+    return spawnSync(process.execPath, args, {
       encoding: 'utf8',
       env: { PATH: folder.path, TEMP: folder.path, [testEnvironment.results]: results(), ...env },
     });

@@ -4,7 +4,7 @@ import { AuditLog } from '../../src/log/table/auditLog';
 import { heldBackClusters } from '../fixtures/workloads/heldBackClusters';
 import { knownClusters } from '../fixtures/workloads/knownClusters';
 import { figures, score, type PlainFinding } from '../fixtures/workloads/score';
-import { day, type GeneratedCluster, type Occurrence } from '../fixtures/workloads/truth';
+import { dayUsecs, type GeneratedCluster, type Occurrence } from '../fixtures/workloads/truth';
 
 const small = { scale: 0.1 };
 
@@ -35,8 +35,8 @@ describe('the simulated workloads', () => {
 
   describe('when findings are scored', () => {
     let cluster: GeneratedCluster;
-    const unnamed = () => undefined;
-    const about = ({ from, users, keys, hsms }: Occurrence, level = 'high'): PlainFinding => ({
+    const noName = () => undefined;
+    const findingFor = ({ from, users, keys, hsms }: Occurrence, level = 'high'): PlainFinding => ({
       level,
       time: from,
       users,
@@ -50,12 +50,12 @@ describe('the simulated workloads', () => {
     it('counts incidents only among the first 20 findings of level medium or higher', () => {
       const [first, next, low, late] = cluster.incidents;
       const ranked = [
-        about(low!, 'low'),
-        ...Array.from({ length: 19 }, () => about(first!)),
-        about(next!, 'medium'),
-        about(late!),
+        findingFor(low!, 'low'),
+        ...Array.from({ length: 19 }, () => findingFor(first!)),
+        findingFor(next!, 'medium'),
+        findingFor(late!),
       ];
-      assert.deepEqual(figures([score(cluster, ranked, unnamed)]), {
+      assert.deepEqual(figures([score(cluster, ranked, noName)]), {
         found: 2,
         planted: 4,
         falseAlarms: 0,
@@ -65,14 +65,14 @@ describe('the simulated workloads', () => {
     });
 
     it('allows one finding for a real change, and counts a repeat or a wrong time or user as false', () => {
-      const change = about(cluster.changes.at(-1)!);
-      const incident = about(cluster.incidents[0]!);
+      const change = findingFor(cluster.changes.at(-1)!);
+      const incident = findingFor(cluster.incidents[0]!);
       const wrong = [
         { ...change },
-        { ...incident, time: incident.time + day },
+        { ...incident, time: incident.time + dayUsecs },
         { ...incident, users: ['kmsuser'] },
       ];
-      const { found, falseAlarms } = score(cluster, [change, ...wrong], unnamed);
+      const { found, falseAlarms } = score(cluster, [change, ...wrong], noName);
       assert.deepEqual({ found, falseAlarms }, { found: [], falseAlarms: wrong });
     });
 

@@ -8,6 +8,6 @@ export async function openDecodedText(window: VSCodeWindow): Promise<void> {
   const asText = { 'workbench.editorAssociations': { 'cloudhsm:/**': 'default' } };
   await changeSettings(window, { ...settings, ...asText });
   await editorAction(window, 'Open Log Decoded');
-  await window.editorShown('.hsmdecoded');
+  await window.waitForEditor('.hsmdecoded');
   await changeSettings(window, settings);
 }

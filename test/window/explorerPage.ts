@@ -38,11 +38,11 @@ export class ExplorerPage {
   }
 
   /** Waits until the coverage line contains the text. */
-  async covered(text: string | RegExp): Promise<void> {
+  async waitForCoverage(text: string | RegExp): Promise<void> {
     await this.page.locator('.coverage', { hasText: text }).waitFor();
   }
 
-  async selected(text: string | RegExp): Promise<void> {
+  async waitForSelection(text: string | RegExp): Promise<void> {
     await this.page.locator('.row.selected', { hasText: text }).waitFor();
   }
 
@@ -64,16 +64,16 @@ export class ExplorerPage {
   async find(search: string): Promise<void> {
     await this.search.fill(search);
     await this.search.press('Enter');
-    await this.covered(/^[\d,]+ of [\d,]+ /);
+    await this.waitForCoverage(/^[\d,]+ of [\d,]+ /);
   }
 
   /** Waits until the rules have found something. */
-  async judged(): Promise<void> {
+  async waitForFindings(): Promise<void> {
     await this.page.getByRole('tab', { name: /^Findings, \d/ }).waitFor();
   }
 
   /** Waits until the clipboard holds a link to an event. */
-  async copiedLink(): Promise<string> {
+  async waitForCopiedLink(): Promise<string> {
     const { page } = this.window();
     for (let left = waitMs; left > 0; left -= pollMs) {
       const text = await page.evaluate<string>('navigator.clipboard.readText()');
@@ -92,7 +92,7 @@ export class ExplorerPage {
   }
 
   /** Waits until senders and gaps are known. */
-  async explained(): Promise<void> {
-    await this.covered(/(?:None|\d) missing/);
+  async waitForReplay(): Promise<void> {
+    await this.waitForCoverage(/(?:None|\d) missing/);
   }
 }

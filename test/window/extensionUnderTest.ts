@@ -1,6 +1,6 @@
 import { projectRoot } from '../host/projectPaths';
 import type { ServedInstall } from '../host/servedInstall';
-import { servedInstall } from '../host/servedInstall';
+import { installServer } from '../host/servedInstall';
 import { testEnvironment } from '../host/testEnvironment';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 
@@ -15,7 +15,7 @@ export interface ExtensionUnderTest {
 
 /** Reads the environment set by runWindowTests. Default: the source folder in 1.100. */
 export async function extensionUnderTest(): Promise<ExtensionUnderTest> {
-  const install = await servedInstall(
+  const install = await installServer(
     vscodeVersionNamed(process.env[testEnvironment.vscode] ?? '1.100'),
   );
   const extensionsDir = process.env[testEnvironment.extensions];

@@ -29,7 +29,7 @@ export interface WindowOptions {
   /** More extensions to load from source. */
   readonly companions?: readonly string[];
   /** Default: taken from the environment. */
-  readonly under?: ExtensionUnderTest;
+  readonly underTest?: ExtensionUnderTest;
 }
 
 /**
@@ -37,23 +37,23 @@ export interface WindowOptions {
  * The caller must close it.
  */
 export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> {
-  const under = options.under ?? (await extensionUnderTest());
-  const server = await serveVSCode(under.install, {
+  const underTest = options.underTest ?? (await extensionUnderTest());
+  const server = await serveVSCode(underTest.install, {
     settings: {
       ...testSettings,
       'workbench.colorTheme': themeSetting(options.theme ?? 'Dark Modern'),
       ...options.settings,
     },
     env: { ...hermeticAws, ...options.env },
-    sourceExtensions: [under.developmentPath, ...(options.companions ?? [])].filter(
+    sourceExtensions: [underTest.developmentPath, ...(options.companions ?? [])].filter(
       (folder) => folder !== undefined,
     ),
-    ...(under.extensionsDir ? { extensionsDir: under.extensionsDir } : {}),
+    ...(underTest.extensionsDir ? { extensionsDir: underTest.extensionsDir } : {}),
   });
   return showServed({ ...server, address: server.origin + pageAddress(options.folder) }, options);
 }
 
-interface Served {
+interface ServedWindow {
   readonly address: string;
   readonly settingsFile: string;
   readonly logsFolder: string;
@@ -61,7 +61,10 @@ interface Served {
 }
 
 /** Opens a served VS Code in a new browser. Closing the window stops the server. */
-export async function showServed(server: Served, options: WindowOptions): Promise<VSCodeWindow> {
+export async function showServed(
+  server: ServedWindow,
+  options: WindowOptions,
+): Promise<VSCodeWindow> {
   const browser = await launchBrowser().catch(async (error: unknown) => {
     await server.stop();
     throw error;
@@ -90,7 +93,7 @@ export async function showServed(server: Served, options: WindowOptions): Promis
       new ExtensionLog(server.logsFolder),
       close,
     );
-    await window.extensionHostReady();
+    await window.waitForExtensionHost();
     return window;
   } catch (error) {
     await close();

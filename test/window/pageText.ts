@@ -118,20 +118,20 @@ export async function boxOfText(
     let whole = '';
     const collect = (node: PageElement): void => {
       const children = Array.from(node.childNodes);
-      const own = node.textContent ?? '';
-      if (children.length === 0 && own) {
-        texts.push({ node, start: whole.length, length: own.length });
-        whole += own.replaceAll('\u00a0', ' ');
+      const nodeText = node.textContent ?? '';
+      if (children.length === 0 && nodeText) {
+        texts.push({ node, start: whole.length, length: nodeText.length });
+        whole += nodeText.replaceAll('\u00a0', ' ');
       }
       children.forEach(collect);
     };
     collect(root);
     const from = whole.indexOf(wanted);
     if (from < 0) return undefined;
-    const holding = (offset: number): (typeof texts)[number] | undefined =>
+    const findTextNode = (offset: number): (typeof texts)[number] | undefined =>
       texts.find((part) => offset >= part.start && offset < part.start + part.length);
-    const first = holding(from);
-    const last = holding(from + wanted.length - 1);
+    const first = findTextNode(from);
+    const last = findTextNode(from + wanted.length - 1);
     if (!first || !last) return undefined;
     const range = root.ownerDocument.createRange();
     range.setStart(first.node, from - first.start);

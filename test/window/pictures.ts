@@ -4,7 +4,7 @@ import { testEnvironment } from '../host/testEnvironment';
 import type { VSCodeWindow } from './vscodeWindow';
 
 /** If pictures are wanted, saves a screenshot for review as .vscode-test/pictures/NAME-VERSION.png. */
-export async function picture(window: VSCodeWindow, name: string): Promise<void> {
+export async function takePicture(window: VSCodeWindow, name: string): Promise<void> {
   if (!process.env[testEnvironment.pictures]) return;
   const version = process.env[testEnvironment.vscode] ?? '1.100';
   const kind = process.env[testEnvironment.extensions] ? '-vsix' : '';

@@ -25,7 +25,7 @@ export class SharedWindow {
   private open: { readonly window: VSCodeWindow; readonly folder: TemporaryFolder } | undefined;
 
   /** Resets the previous window, or opens a new one. */
-  async ready(needs: WindowNeeds): Promise<VSCodeWindow> {
+  async prepare(needs: WindowNeeds): Promise<VSCodeWindow> {
     const { files = {}, settings = {}, size = usualSize } = needs;
     if (!this.open) {
       const folder = await temporaryFolder('cloudhsm-workspace');

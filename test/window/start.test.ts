@@ -16,7 +16,7 @@ import { rowMenu } from './treeActions';
 import type { VSCodeWindow } from './vscodeWindow';
 
 /** Runs what `npm start` runs once it has built the extension, and opens the URL that it prints. */
-async function started(scratch: string, folder?: string) {
+async function runStart(scratch: string, folder?: string) {
   const options: StartOptions = {
     ...(folder !== undefined && { folder }),
     browser: true,
@@ -41,12 +41,12 @@ async function started(scratch: string, folder?: string) {
   return { window, program };
 }
 
-async function opensTutorial({ page }: VSCodeWindow): Promise<void> {
+async function openTutorial({ page }: VSCodeWindow): Promise<void> {
   await page.locator('.statusbar-item', { hasText: 'Open the CloudHSM Tutorial' }).click();
   await page.locator('.editor-group-container.locked .tab', { hasText: 'tutorial.md' }).waitFor();
 }
 
-async function hoversInLog(window: VSCodeWindow, opcode: string): Promise<void> {
+async function assertHovers(window: VSCodeWindow, opcode: string): Promise<void> {
   await window.page.locator('.statusbar-item', { hasText: 'CloudHSM Audit Log' }).waitFor();
   assert.match(await window.hover(opcode), new RegExp(` · ${opcode} `));
   assert.match(await window.hover('CN_MGMT_CMD'), /Management command · CN_MGMT_CMD \(0x0\)/);
@@ -63,7 +63,7 @@ async function innerAddress(scratch: string): Promise<string> {
   return `http://${/127\.0\.0\.1:\d+/.exec(log)?.[0]}/version`;
 }
 
-function answers(address: string): Promise<boolean> {
+function isListening(address: string): Promise<boolean> {
   return fetch(address).then(
     () => true,
     () => false,
@@ -73,12 +73,12 @@ function answers(address: string): Promise<boolean> {
 describe('npm start', () => {
   it('prints a URL that serves hovers, a decoded stream, a live cluster and the tutorial', async () => {
     const scratch = await temporaryFolder('start');
-    const { window } = await started(scratch.path);
+    const { window } = await runStart(scratch.path);
     try {
       const explorer = new ExplorerPage(() => window);
-      await explorer.explained();
+      await explorer.waitForReplay();
       await window.page.locator('.tab', { hasText: 'hsm-a4tzqk7wnme.log' }).click();
-      await hoversInLog(window, 'CN_INIT_TOKEN');
+      await assertHovers(window, 'CN_INIT_TOKEN');
       await rowMenu(window, 'hsm-a4tzqk7wnme', 'Open Stream Decoded');
       await window.page
         .locator('.tab.active', { hasText: /^\s*hsm-a4tzqk7wnme(?!\.log)/ })
@@ -90,7 +90,7 @@ describe('npm start', () => {
       await window.page.locator('.quick-input-list [data-index="1"]').getByText(clusterId).click();
       await window.page.locator('.tab.active', { hasText: clusterId }).waitFor();
       await explorer.row('orders_app').waitFor();
-      await opensTutorial(window);
+      await openTutorial(window);
       await window.log.assertNoErrors();
     } finally {
       await window.close();
@@ -101,18 +101,18 @@ describe('npm start', () => {
   it('opens the folder that it is given, and leaves nothing behind after Ctrl-C', async () => {
     const [scratch, folder] = [await temporaryFolder('start'), await temporaryFolder('my logs #1')];
     await writeFile(path.join(folder.path, 'events.log'), auditLog(auditText()));
-    const { window, program } = await started(scratch.path, folder.path);
+    const { window, program } = await runStart(scratch.path, folder.path);
     try {
       await window.showSideBar('Explorer');
       await (await window.treeRow('events.log')).click();
-      await hoversInLog(window, 'CN_LOGIN');
-      await opensTutorial(window);
+      await assertHovers(window, 'CN_LOGIN');
+      await openTutorial(window);
       assert.deepEqual(await window.tabs(), ['events.log', 'tutorial.md']);
       const server = await innerAddress(scratch.path);
-      assert.ok(await answers(server));
+      assert.ok(await isListening(server));
       // The terminal, npm and the script each send the signal.
       while (program.child.kill('SIGINT')) await sleep(1);
-      await until('the server has ended', async () => !(await answers(server)));
+      await until('the server has ended', async () => !(await isListening(server)));
       assert.deepEqual(await dataFolders(scratch.path), []);
     } finally {
       await window.close();

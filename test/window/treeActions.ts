@@ -4,9 +4,9 @@ import { ignoreTimeout, type VSCodeWindow } from './vscodeWindow';
 /** Attempts for a row that moves from under the mouse. */
 const tries = 5;
 /** The timeout for a menu to open. */
-const opensMs = 3000;
+const menuOpenMs = 3000;
 /** After this, an open menu has been closed by something else. */
-const picksMs = 10_000;
+const menuPickMs = 10_000;
 
 /** Hovers over a tree row and clicks its inline button. */
 export async function rowAction(window: VSCodeWindow, label: string, title: string): Promise<void> {
@@ -29,21 +29,22 @@ export async function rowMenu(
   const entry = window.page.getByRole('menuitem', { name: item });
   const openSubmenu = async (): Promise<void> => {
     if (submenu !== undefined)
-      await window.page.getByRole('menuitem', { name: submenu }).hover({ timeout: opensMs });
+      await window.page.getByRole('menuitem', { name: submenu }).hover({ timeout: menuOpenMs });
   };
   for (let left = tries; ; left--) {
     const row = await window.treeRow(label);
     await row.click({ button: 'right' });
-    const isMeant = await window.page
+    const isRightMenu = await window.page
       .locator('.part.sidebar .monaco-list-row.focused')
       .filter({ has: window.page.getByText(label, { exact: true }) })
-      .waitFor({ timeout: opensMs })
+      .waitFor({ timeout: menuOpenMs })
       .then(openSubmenu)
-      .then(() => entry.waitFor({ timeout: opensMs }))
+      .then(() => entry.waitFor({ timeout: menuOpenMs }))
       .then(() => true, ignoreTimeout);
     if (left <= 1) return menuItem(window, item);
-    if (isMeant && (await menuItem(window, item, picksMs).then(() => true, ignoreTimeout))) return;
-    const problem = isMeant ? 'the item was disabled or gone' : 'it did not open';
+    if (isRightMenu && (await menuItem(window, item, menuPickMs).then(() => true, ignoreTimeout)))
+      return;
+    const problem = isRightMenu ? 'the item was disabled or gone' : 'it did not open';
     console.log(`    tried again: the menu of ${label} (${problem})`);
     await window.page.keyboard.press('Escape');
   }

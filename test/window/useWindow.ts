@@ -33,7 +33,7 @@ export function useWindow(
   { isAlone = false } = {},
 ): () => VSCodeWindow {
   let window: VSCodeWindow | undefined;
-  function opened(): VSCodeWindow {
+  function getWindow(): VSCodeWindow {
     if (!window) throw new Error('The window is not open: use it inside a test.');
     return window;
   }
@@ -46,17 +46,18 @@ export function useWindow(
   }
   before('check the log after each journey', function () {
     this.test?.parent?.eachTest((test) => {
-      if (test.fullTitle().includes('@journey')) endWith(test, () => opened().log.assertNoErrors());
+      if (test.fullTitle().includes('@journey'))
+        endWith(test, () => getWindow().log.assertNoErrors());
     });
   });
   beforeEach('make a window ready', async function () {
     const { sharedWindow } = this as WindowContext;
     const wanted = await needs();
     // Mocha would skip the rest of the suite after a failed hook.
-    window = await sharedWindow.ready(wanted).catch(async (error: unknown) => {
+    window = await sharedWindow.prepare(wanted).catch(async (error: unknown) => {
       console.log(`    tried again: making the window ready (${String(error)})`);
       await sharedWindow.close();
-      return sharedWindow.ready(wanted);
+      return sharedWindow.prepare(wanted);
     });
   });
   afterEach('picture of a failure', async function () {
@@ -73,7 +74,7 @@ export function useWindow(
     console.log(`      picture: ${outcome}`);
     await close.call(this);
   });
-  return opened;
+  return getWindow;
 }
 
 /** Makes a check part of a test. Failing in `afterEach` would skip the rest of the suite. */

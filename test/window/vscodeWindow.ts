@@ -49,7 +49,7 @@ export class VSCodeWindow {
   ) {}
 
   /** Waits until extensions are registered and the startup messages are gone. */
-  async extensionHostReady(): Promise<void> {
+  async waitForExtensionHost(): Promise<void> {
     await this.page.addStyleTag({ content: noAnimations });
     // The window renders seconds before extension views, commands and languages exist.
     await this.page.waitForFunction(
@@ -68,7 +68,7 @@ export class VSCodeWindow {
     const { page } = this;
     await Promise.all([page.waitForEvent('load'), this.runCommand('Developer: Reload Window')]);
     await page.locator('.monaco-workbench .part.statusbar').waitFor({ timeout: waitMs });
-    await this.extensionHostReady();
+    await this.waitForExtensionHost();
   }
 
   /**
@@ -105,7 +105,7 @@ export class VSCodeWindow {
         .then(() => list.locator('.highlight').first().waitFor({ timeout }))
         .then(() => list.locator('.label-name').allTextContents())
         .catch(ignoreTimeout);
-      await this.closeQuestions();
+      await this.closePrompts();
       offered = rows || [];
       return offered.length > 0;
     });
@@ -141,7 +141,7 @@ export class VSCodeWindow {
   }
 
   /** Dismisses quick picks, dialogs and menus. */
-  async closeQuestions(): Promise<void> {
+  async closePrompts(): Promise<void> {
     const question = this.page.locator(
       '.quick-input-widget:visible, .monaco-menu-container:visible',
     );
@@ -157,7 +157,7 @@ export class VSCodeWindow {
 
   /** Closes editors, prompts, notifications and the panel, and discards unsaved changes. */
   async closeAll(): Promise<void> {
-    await this.closeQuestions();
+    await this.closePrompts();
     await askCompanion(this.settingsFile, { closeAll: true });
     // A closed webview can leave the page without the focus, and so without keys and clipboard.
     await this.page.locator('.editor-group-container.empty').click({ position: { x: 20, y: 60 } });
@@ -180,11 +180,11 @@ export class VSCodeWindow {
     const name = path.basename(file);
     await this.page.keyboard.press(shortcuts.quickOpen);
     await this.pick(name, path.resolve(this.folder ?? '', file));
-    await this.editorShown(name);
+    await this.waitForEditor(name);
   }
 
   /** Waits until the document is active and rendered. */
-  async editorShown(name: string): Promise<void> {
+  async waitForEditor(name: string): Promise<void> {
     const tab = this.page.locator('.tab.active', { hasText: name });
     await tab.first().waitFor();
     await this.lines().first().waitFor();
@@ -214,7 +214,7 @@ export class VSCodeWindow {
   }
 
   /** Waits until the last non-blank rendered line matches. */
-  async lastLine(wanted: RegExp): Promise<void> {
+  async waitForLastLine(wanted: RegExp): Promise<void> {
     let last = '';
     for (let left = waitMs; left > 0; left -= pollMs) {
       last = (await this.lineTexts()).findLast((line) => line !== '') ?? '';

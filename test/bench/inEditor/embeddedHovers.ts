@@ -57,7 +57,7 @@ export async function embeddedHoverTimes(
       vscode.commands.executeCommand('vscode.executeHoverProvider', document.uri, position);
     times.push({
       file,
-      askedMs: await medianMs(positions, async (position) => (await ask(position))[0]),
+      throughVscodeMs: await medianMs(positions, async (position) => (await ask(position))[0]),
       ownMs: await medianMs(positions, (position) => provider.provideHover(document, position)),
     });
   }

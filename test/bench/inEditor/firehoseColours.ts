@@ -39,8 +39,8 @@ async function timeTurns(work: () => Promise<void>): Promise<PaintTime> {
 export async function firehoseColourTimes(
   file: vscode.Uri,
 ): Promise<{ readonly jump: PaintTime; readonly scroll: PaintTime }> {
-  const shown = await vscode.window.showTextDocument(file);
-  const { document } = shown;
+  const realEditor = await vscode.window.showTextDocument(file);
+  const { document } = realEditor;
   let painted = 0;
   // The window has fewer lines, so only the decorations go to the real editor.
   const editor = {
@@ -48,7 +48,7 @@ export async function firehoseColourTimes(
     visibleRanges: [] as vscode.Range[],
     setDecorations(type: vscode.TextEditorDecorationType, ranges: readonly vscode.Range[]) {
       painted += ranges.length;
-      shown.setDecorations(type, ranges);
+      realEditor.setDecorations(type, ranges);
     },
   };
   const colours = new EmbeddedColours();

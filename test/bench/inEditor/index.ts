@@ -19,7 +19,7 @@ import { ViewportColours } from '../../../src/vscode/editor/colours/viewportColo
 import { median, milliseconds } from '../measure';
 import { embeddedHoverTimes } from './embeddedHovers';
 import { firehoseColourTimes } from './firehoseColours';
-import { opening } from './opening';
+import { measureOpening } from './opening';
 import { inEditorEnvironment, type EditorTimes } from './times';
 
 const rounds = 7;
@@ -33,7 +33,7 @@ function folderFile(name: string): vscode.Uri {
 }
 
 /** The ms until the work resolves. */
-async function elapsed(work: () => unknown): Promise<number> {
+async function elapsedMs(work: () => unknown): Promise<number> {
   const start = performance.now();
   await work();
   return performance.now() - start;
@@ -42,7 +42,7 @@ async function elapsed(work: () => unknown): Promise<number> {
 /** The median of several runs, after one warm-up. */
 async function medianOf(work: () => unknown): Promise<number> {
   const times: number[] = [];
-  while (times.length <= rounds) times.push(await elapsed(work));
+  while (times.length <= rounds) times.push(await elapsedMs(work));
   return median(times.slice(1));
 }
 
@@ -59,7 +59,7 @@ async function hoverTimes(
   for (let round = 0; round <= hoverRounds; round++) {
     for (let place = 0; 1 + place * step < document.lineCount; place++) {
       const { end } = document.lineAt(1 + place * step).range;
-      const ms = await elapsed(() => hover.provideHover(document, end));
+      const ms = await elapsedMs(() => hover.provideHover(document, end));
       if (round > 0) (places[place] ??= []).push(ms);
     }
   }
@@ -92,14 +92,14 @@ function read(symbols: readonly vscode.DocumentSymbol[]): number {
   );
 }
 
-async function measured(): Promise<EditorTimes> {
+async function measureAll(): Promise<EditorTimes> {
   // The first document activates the extension and triggers VS Code's deferred work.
-  const { ownMs: activationMs } = await opening(folderFile('first.data'), 'nobody');
-  const smallPlain = await opening(folderFile('5mb.data'), 'control');
-  const small = await opening(folderFile('5mb.hsmaudit'), 'extension');
-  const again = await opening(folderFile('5mb-again.hsmaudit'), 'extension');
-  const largePlain = await opening(folderFile('50mb-again.data'), 'control');
-  const large = await opening(folderFile('50mb.hsmaudit'), 'extension');
+  const { ownMs: activationMs } = await measureOpening(folderFile('first.data'), 'nobody');
+  const smallPlain = await measureOpening(folderFile('5mb.data'), 'control');
+  const small = await measureOpening(folderFile('5mb.hsmaudit'), 'extension');
+  const again = await measureOpening(folderFile('5mb-again.hsmaudit'), 'extension');
+  const largePlain = await measureOpening(folderFile('50mb-again.data'), 'control');
+  const large = await measureOpening(folderFile('50mb.hsmaudit'), 'extension');
   const document = vscode.window.activeTextEditor!.document;
   const text = document.getText();
   // VS Code has already cached the log's own text.
@@ -118,7 +118,7 @@ async function measured(): Promise<EditorTimes> {
     sourcesOf: (tab) => [tab],
     onDidChangeLog: () => new vscode.Disposable(() => undefined),
   });
-  const firstReferencesMs = await elapsed(() => references.provideReferences(document, keyAt));
+  const firstReferencesMs = await elapsedMs(() => references.provideReferences(document, keyAt));
   const highlights = new Highlights(documents);
   const hints = new InlayHints(documents, {
     value: 'on',
@@ -166,6 +166,6 @@ async function measured(): Promise<EditorTimes> {
 }
 
 export async function run(): Promise<void> {
-  const times = await measured();
+  const times = await measureAll();
   await writeFile(folderFile(inEditorEnvironment.times).fsPath, JSON.stringify(times));
 }

@@ -10,9 +10,9 @@ import { amount } from '../measure';
 
 const settleMs = amount(3000, 100);
 /** The profiler's sampling interval. */
-const samplingUs = 500;
+const samplingUsecs = 500;
 /** Shorter event loop turns are ignored. */
-const shortTurnUs = 2000;
+const shortTurnUsecs = 2000;
 
 export interface Opening {
   /** The time from the open notification to the first problems; NaN if none are awaited. */
@@ -26,35 +26,35 @@ export interface Opening {
 }
 
 /** Who reports the awaited problems. */
-type Checking = 'extension' | 'control' | 'nobody';
+type ProblemReporter = 'extension' | 'control' | 'nobody';
 
 /** Opens a document and waits for all of VS Code's requests about it. */
-export async function opening(uri: vscode.Uri, checking: Checking): Promise<Opening> {
+export async function measureOpening(uri: vscode.Uri, reporter: ProblemReporter): Promise<Opening> {
   const control = vscode.languages.createDiagnosticCollection('control');
   const session = new Session();
   session.connect();
   await session.post('Profiler.enable');
-  await session.post('Profiler.setSamplingInterval', { interval: samplingUs });
+  await session.post('Profiler.setSamplingInterval', { interval: samplingUsecs });
   let openedAt = NaN;
   let problemsAt = NaN;
-  let computedBefore = NaN;
+  let cpuBeforeUsecs = NaN;
   let problemsComputedMs = NaN;
   const subscription = vscode.workspace.onDidOpenTextDocument((document) => {
     if (document.uri.toString() !== uri.toString()) return;
-    openedAt = nowUs();
-    computedBefore = computedUs();
-    if (checking === 'control') control.set(uri, [firstWord(document.getText())]);
+    openedAt = nowUsecs();
+    cpuBeforeUsecs = cpuUsecs();
+    if (reporter === 'control') control.set(uri, [firstWord(document.getText())]);
   });
   const turns = new Turns(() => {
     if (isNaN(openedAt) || !isNaN(problemsAt)) return;
     if (vscode.languages.getDiagnostics(uri).length === 0) return;
-    problemsAt = nowUs();
-    problemsComputedMs = (computedUs() - computedBefore) / 1000;
+    problemsAt = nowUsecs();
+    problemsComputedMs = (cpuUsecs() - cpuBeforeUsecs) / 1000;
   });
   await session.post('Profiler.start');
   turns.watch();
   await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri));
-  if (checking !== 'nobody') await until(`${uri.path} has problems`, () => !isNaN(problemsAt));
+  if (reporter !== 'nobody') await until(`${uri.path} has problems`, () => !isNaN(problemsAt));
   await sleep(settleMs); // VS Code also requests the outline, folding, lenses and hints
   turns.stop();
   const { profile } = await session.post('Profiler.stop');
@@ -66,7 +66,7 @@ export async function opening(uri: vscode.Uri, checking: Checking): Promise<Open
     problemsComputedMs,
     blockMs: Math.max(0, ...turns.long.map(({ from, to }) => to - from)) / 1000,
     // Activation coincides with the first major GC, which all extensions cause.
-    ownMs: longestOwnPart(profile, turns.long, checking !== 'nobody') / 1000,
+    ownMs: longestOwnPart(profile, turns.long, reporter !== 'nobody') / 1000,
   };
 }
 
@@ -75,7 +75,7 @@ function firstWord(text: string): vscode.Diagnostic {
 }
 
 /** The profiler's clock. */
-function nowUs(): number {
+function nowUsecs(): number {
   return Number(process.hrtime.bigint() / 1000n);
 }
 
@@ -85,7 +85,7 @@ interface ThreadUsage {
 }
 
 /** This thread's CPU time. */
-function computedUs(): number {
+function cpuUsecs(): number {
   const { user, system } = (process as unknown as ThreadUsage).threadCpuUsage();
   return user + system;
 }
@@ -101,16 +101,16 @@ class Turns {
   readonly long: Turn[] = [];
   private isOver = false;
 
-  /** @param look is called in each turn */
-  constructor(private readonly look: () => void) {}
+  /** @param onTurn is called in each turn */
+  constructor(private readonly onTurn: () => void) {}
 
   watch(): void {
-    const from = nowUs();
-    const before = computedUs();
+    const from = nowUsecs();
+    const before = cpuUsecs();
     setImmediate(() => {
-      const to = nowUs();
-      if (to - from >= shortTurnUs) this.long.push({ from, to, computed: computedUs() - before });
-      this.look();
+      const to = nowUsecs();
+      if (to - from >= shortTurnUsecs) this.long.push({ from, to, computed: cpuUsecs() - before });
+      this.onTurn();
       if (!this.isOver) this.watch();
     });
   }
@@ -128,12 +128,12 @@ function bundles(): string {
 
 /**
  * The largest CPU time in one turn with extension code on the stack, in µs.
- * @param paysCollector whether GC pauses are charged to the code they interrupt
+ * @param includesGc whether GC pauses are charged to the code they interrupt
  */
 function longestOwnPart(
   profile: Profiler.Profile,
   turns: readonly Turn[],
-  paysCollector: boolean,
+  includesGc: boolean,
 ): number {
   const folder = bundles();
   const own = new Set<number>();
@@ -155,7 +155,7 @@ function longestOwnPart(
     const took = profile.timeDeltas?.[index] ?? 0;
     at += took;
     if (!collector.has(id)) isOwn = own.has(id);
-    else isOwn &&= paysCollector;
+    else isOwn &&= includesGc;
     while ((turns[turn]?.to ?? Infinity) < at) turn++;
     if (isOwn && (turns[turn]?.from ?? Infinity) <= at) parts[turn] = (parts[turn] ?? 0) + took;
   }

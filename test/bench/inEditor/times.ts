@@ -13,7 +13,7 @@ export interface HoverTime {
   /** The provider alone. */
   readonly ownMs: number;
   /** As VS Code asks for it. */
-  readonly askedMs: number;
+  readonly throughVscodeMs: number;
 }
 
 export interface PaintTime {

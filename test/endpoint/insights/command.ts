@@ -21,7 +21,7 @@ export interface Command {
   readonly limit?: number;
 }
 
-interface Named {
+interface NamedExpression {
   readonly name: string;
   readonly expression: Expression;
 }
@@ -38,7 +38,7 @@ export const commandReaders: ReadonlyMap<string, CommandReader> = new Map<string
       return {
         run: (rows) => ({
           ...withValues(rows, named),
-          shown: united(
+          shown: union(
             rows.shown,
             named.map(({ name }) => name),
           ),
@@ -78,7 +78,7 @@ export const commandReaders: ReadonlyMap<string, CommandReader> = new Map<string
               if (name !== undefined && value !== undefined) row.set(name, value);
             });
           }
-          return { ...rows, shown: united(rows.shown, names) };
+          return { ...rows, shown: union(rows.shown, names) };
         },
       };
     },
@@ -88,7 +88,7 @@ export const commandReaders: ReadonlyMap<string, CommandReader> = new Map<string
     (scanner) => {
       const values = readNamed(scanner, true);
       const keys = scanner.keyword('by') ? readNamed(scanner, false) : [];
-      return { run: ({ rows }) => grouped(rows, keys, values) };
+      return { run: ({ rows }) => groupRows(rows, keys, values) };
     },
   ],
   [
@@ -126,7 +126,7 @@ export const commandReaders: ReadonlyMap<string, CommandReader> = new Map<string
       const names: string[] = [];
       do names.push(scanner.fieldName());
       while (scanner.mark(','));
-      return { run: (rows) => ({ ...rows, rows: withoutDoubles(inOrder(rows), names) }) };
+      return { run: (rows) => ({ ...rows, rows: withoutDuplicates(inOrder(rows), names) }) };
     },
   ],
   ['unmask', () => ({ run: (rows) => rows })],
@@ -138,13 +138,13 @@ export function inOrder({ rows, sorted, grouped: isGrouped }: Rows): readonly Ro
 }
 
 /** Parses `a, b + 1 as c`. Without an alias, the source text is the name. */
-function readNamed(scanner: Scanner, withAggregates: boolean): readonly Named[] {
-  const named: Named[] = [];
+function readNamed(scanner: Scanner, withAggregates: boolean): readonly NamedExpression[] {
+  const named: NamedExpression[] = [];
   do {
     const { at } = scanner;
     const expression = new ExpressionReader(scanner, withAggregates).read();
-    const written = scanner.text.slice(at, scanner.lastEnd).replace(/^`([^`]*)`$/, '$1');
-    const name = scanner.keyword('as') ? scanner.fieldName() : written;
+    const sourceText = scanner.text.slice(at, scanner.lastEnd).replace(/^`([^`]*)`$/, '$1');
+    const name = scanner.keyword('as') ? scanner.fieldName() : sourceText;
     if (named.some((other) => other.name === name)) {
       throw uncompilableQuery(`Duplicate field name ${name}`, at, scanner.lastEnd);
     }
@@ -153,7 +153,7 @@ function readNamed(scanner: Scanner, withAggregates: boolean): readonly Named[] 
   return named;
 }
 
-function withValues(rows: Rows, named: readonly Named[]): Rows {
+function withValues(rows: Rows, named: readonly NamedExpression[]): Rows {
   for (const row of rows.rows) {
     const values = named.map(({ name, expression }) => [name, expression(row, [])] as const);
     for (const [name, value] of values) row.set(name, value);
@@ -161,11 +161,15 @@ function withValues(rows: Rows, named: readonly Named[]): Rows {
   return rows;
 }
 
-function united(one: readonly string[], other: readonly string[]): readonly string[] {
+function union(one: readonly string[], other: readonly string[]): readonly string[] {
   return [...new Set([...one, ...other])];
 }
 
-function grouped(rows: readonly Row[], keys: readonly Named[], values: readonly Named[]): Rows {
+function groupRows(
+  rows: readonly Row[],
+  keys: readonly NamedExpression[],
+  values: readonly NamedExpression[],
+): Rows {
   const groups = new Map<string, Row[]>();
   for (const row of rows) {
     const key = JSON.stringify(keys.map(({ expression }) => textOf(expression(row, [])) ?? null));
@@ -175,7 +179,7 @@ function grouped(rows: readonly Row[], keys: readonly Named[], values: readonly 
   }
   // Without a key there is always one group, even if empty.
   if (keys.length === 0 && groups.size === 0) groups.set('', []);
-  const made = [...groups.values()].map((group) => {
+  const groupedRows = [...groups.values()].map((group) => {
     const first = group[0] ?? new Row([], 0, undefined);
     const cells = [
       ...keys.map(({ name, expression }) => [name, expression(first, [])] as const),
@@ -184,11 +188,11 @@ function grouped(rows: readonly Row[], keys: readonly Named[], values: readonly 
     return new Row(cells, Math.max(...group.map(({ time }) => time)), undefined);
   });
   const shown = [...keys, ...values].map(({ name }) => name);
-  return { rows: made, shown, grouped: true, sorted: false };
+  return { rows: groupedRows, shown, grouped: true, sorted: false };
 }
 
 /** Missing values never count as duplicates. */
-function withoutDoubles(rows: readonly Row[], names: readonly string[]): readonly Row[] {
+function withoutDuplicates(rows: readonly Row[], names: readonly string[]): readonly Row[] {
   const seen = new Set<string>();
   return rows.filter((row) => {
     const values = names.map((name) => textOf(row.get(name)));

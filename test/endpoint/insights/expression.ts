@@ -73,7 +73,7 @@ export class ExpressionReader {
 
   private readNot(): Expression {
     if (!this.scanner.keyword('not')) return this.readComparison();
-    return negated(this.readNot());
+    return negate(this.readNot());
   }
 
   private readComparison(): Expression {
@@ -88,8 +88,8 @@ export class ExpressionReader {
     if (scanner.keyword('like')) return this.readLike(left);
     if (scanner.keyword('in')) return this.readIn(left);
     if (!scanner.keyword('not')) return left;
-    if (scanner.keyword('like')) return negated(this.readLike(left));
-    if (scanner.keyword('in')) return negated(this.readIn(left));
+    if (scanner.keyword('like')) return negate(this.readLike(left));
+    if (scanner.keyword('in')) return negate(this.readIn(left));
     throw scanner.unexpected();
   }
 
@@ -216,6 +216,6 @@ function both(left: Expression, right: Expression): Expression {
   return (row, group) => isTrue(left(row, group)) && isTrue(right(row, group));
 }
 
-function negated(inner: Expression): Expression {
+function negate(inner: Expression): Expression {
   return (row, group) => !isTrue(inner(row, group));
 }

@@ -17,13 +17,13 @@ export function readParsePattern(scanner: Scanner): ParsePattern {
   if (expression === undefined) {
     throw uncompilableQuery(`Invalid regular expression ${source}`, at, scanner.lastEnd);
   }
-  const own = [...expression.source.matchAll(/\(\?<(\w+)>/g)].map(([, name = '']) => name);
-  const given: string[] = [];
+  const groupNames = [...expression.source.matchAll(/\(\?<(\w+)>/g)].map(([, name = '']) => name);
+  const aliases: string[] = [];
   if (scanner.keyword('as')) {
-    do given.push(scanner.fieldName());
+    do aliases.push(scanner.fieldName());
     while (scanner.mark(','));
   }
-  const names = own.length > 0 ? own : given;
+  const names = groupNames.length > 0 ? groupNames : aliases;
   const groups = new RegExp(`${expression.source}|`).exec('')?.length ?? 1;
   if (names.length === 0 || names.length !== groups - 1) {
     throw uncompilableQuery('The number of names differs from what is parsed', at, scanner.lastEnd);

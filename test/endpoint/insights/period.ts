@@ -1,16 +1,16 @@
-const second = 1000;
-const minute = 60 * second;
-const hour = 60 * minute;
-const day = 24 * hour;
+const secondMs = 1000;
+const minuteMs = 60 * secondMs;
+const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
 
 /** Each unit's length in ms and its maximum count. */
 const units: readonly (readonly [names: readonly string[], ms: number, most: number])[] = [
   [['ms', 'msec', 'millisecond'], 1, 1000],
-  [['s', 'sec', 'second'], second, 60],
-  [['m', 'min', 'minute'], minute, 60],
-  [['h', 'hr', 'hour'], hour, 24],
-  [['d', 'day'], day, Infinity],
-  [['w', 'week'], 7 * day, Infinity],
+  [['s', 'sec', 'second'], secondMs, 60],
+  [['m', 'min', 'minute'], minuteMs, 60],
+  [['h', 'hr', 'hour'], hourMs, 24],
+  [['d', 'day'], dayMs, Infinity],
+  [['w', 'week'], 7 * dayMs, Infinity],
 ];
 
 /**

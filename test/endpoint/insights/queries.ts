@@ -20,7 +20,7 @@ const SERVICE = { scheduledMs: 10, runningMs: 40, concurrent: 100, hasStatistics
 export type QueryEnd = 'Complete' | 'Failed' | 'Timeout';
 export type QueryStatus = 'Scheduled' | 'Running' | 'Cancelled' | QueryEnd;
 
-export interface AskedQuery {
+export interface QueryRequest {
   readonly text: string;
   readonly query: Query;
   readonly logGroups: readonly string[];
@@ -31,7 +31,7 @@ export interface AskedQuery {
   readonly end: QueryEnd;
 }
 
-export interface StartedQuery extends AskedQuery {
+export interface StartedQuery extends QueryRequest {
   readonly id: string;
   /** Unix ms. */
   readonly startedAt: number;
@@ -63,7 +63,7 @@ export class Queries {
   }
 
   /** @throws `LimitExceededException` if too many are running */
-  start(asked: AskedQuery, now: number): StartedQuery {
+  start(request: QueryRequest, now: number): StartedQuery {
     const underWay = this.all.filter((one) => isUnderWay(this.status(one, now)));
     if (underWay.length >= this.options.concurrent) {
       throw new ServiceError(
@@ -72,7 +72,7 @@ export class Queries {
       );
     }
     const count = (this.started.size + 1).toString(16).padStart(12, '0');
-    const query = { ...asked, id: `00000000-0000-4000-9000-${count}`, startedAt: now };
+    const query = { ...request, id: `00000000-0000-4000-9000-${count}`, startedAt: now };
     this.started.set(query.id, query);
     return query;
   }
@@ -105,7 +105,7 @@ export class Queries {
   outcome(query: StartedQuery, now: number): QueryOutcome {
     const status = this.status(query, now);
     if (status === 'Scheduled' || status === 'Failed') return nothing;
-    const whole = this.outcomes.get(query.id) ?? carriedOut(query);
+    const whole = this.outcomes.get(query.id) ?? executeQuery(query);
     this.outcomes.set(query.id, whole);
     return status === 'Complete' ? whole : half(whole);
   }
@@ -117,7 +117,7 @@ function isUnderWay(status: QueryStatus): boolean {
 
 const nothing: QueryOutcome = { rows: [], matched: 0, scanned: 0, bytes: 0 };
 
-function carriedOut({ query, events, row, limit }: StartedQuery): QueryOutcome {
+function executeQuery({ query, events, row, limit }: StartedQuery): QueryOutcome {
   let scanned = 0;
   let bytes = 0;
   const rows: Row[] = [];

@@ -25,12 +25,12 @@ const expression = /\/((?:[^/\\\n]|\\.)+)\//y;
  * explicitly.
  */
 export class Scanner {
-  private place = 0;
+  private offset = 0;
 
   constructor(readonly text: string) {}
 
   peek(): Token {
-    const at = this.skipped();
+    const at = this.nextTokenOffset();
     for (const [kind, pattern] of patterns) {
       const [found] = matchAt(pattern, this.text, at) ?? [];
       if (found === undefined) continue;
@@ -44,7 +44,7 @@ export class Scanner {
 
   next(): Token {
     const token = this.peek();
-    this.place = token.end;
+    this.offset = token.end;
     return token;
   }
 
@@ -52,7 +52,7 @@ export class Scanner {
   mark(value: string): boolean {
     const token = this.peek();
     const found = token.kind === 'mark' && token.value === value;
-    if (found) this.place = token.end;
+    if (found) this.offset = token.end;
     return found;
   }
 
@@ -60,15 +60,15 @@ export class Scanner {
   keyword(value: string): boolean {
     const token = this.peek();
     const found = token.kind === 'word' && token.value.toLowerCase() === value;
-    if (found) this.place = token.end;
+    if (found) this.offset = token.end;
     return found;
   }
 
   /** Consumes a regular expression, if any, and returns the text between its slashes. */
   expression(): string | undefined {
-    const found = matchAt(expression, this.text, this.skipped());
+    const found = matchAt(expression, this.text, this.nextTokenOffset());
     if (found === null) return undefined;
-    this.place = expression.lastIndex;
+    this.offset = expression.lastIndex;
     return found[1];
   }
 
@@ -79,7 +79,7 @@ export class Scanner {
   fieldName(): string {
     const token = this.peek();
     if (token.kind !== 'word' && token.kind !== 'name') throw this.unexpected();
-    this.place = token.end;
+    this.offset = token.end;
     return token.value;
   }
 
@@ -90,16 +90,16 @@ export class Scanner {
 
   /** Where the next token starts, and where the last one ended. */
   get at(): number {
-    return this.skipped();
+    return this.nextTokenOffset();
   }
 
   get lastEnd(): number {
-    return this.place;
+    return this.offset;
   }
 
-  private skipped(): number {
-    blank.lastIndex = this.place;
-    return this.place + (blank.exec(this.text)?.[0].length ?? 0);
+  private nextTokenOffset(): number {
+    blank.lastIndex = this.offset;
+    return this.offset + (blank.exec(this.text)?.[0].length ?? 0);
   }
 }
 

@@ -13,10 +13,10 @@ const sampleAgeMs = 14_000;
  */
 export class LiveCluster {
   private readonly workload: Workload;
-  private readonly created: number;
+  private readonly createdMs: number;
   private readonly series;
   /** The first minute that has not been played. */
-  private minute: number;
+  private nextMinuteMs: number;
 
   /** @param now Unix ms */
   constructor(
@@ -24,11 +24,11 @@ export class LiveCluster {
     now: number,
   ) {
     const { store, surroundings } = endpoint;
-    this.minute = now - (now % minuteMs) - 2 * dayMs;
-    this.created = this.minute - 60 * minuteMs;
-    this.workload = new Workload(this.created);
-    store.createGroup(logGroup, undefined, this.created).deletionProtectionEnabled = true;
-    addResources(surroundings, this.created);
+    this.nextMinuteMs = now - (now % minuteMs) - 2 * dayMs;
+    this.createdMs = this.nextMinuteMs - 60 * minuteMs;
+    this.workload = new Workload(this.createdMs);
+    store.createGroup(logGroup, undefined, this.createdMs).deletionProtectionEnabled = true;
+    addResources(surroundings, this.createdMs);
     const published = metricNames.filter((name) => metrics[name].onNewerType);
     this.series = this.workload.hsms.flatMap((hsm) =>
       published.map((name) => ({
@@ -44,21 +44,24 @@ export class LiveCluster {
 
   /** Delivers everything up to a time in Unix ms, however long ago the last call was. */
   advanceTo(now: number): void {
-    for (; this.minute <= now; this.minute += minuteMs) this.play(this.minute);
+    for (; this.nextMinuteMs <= now; this.nextMinuteMs += minuteMs) this.play(this.nextMinuteMs);
     for (const hsm of this.workload.hsms)
       this.endpoint.store.seed(logGroup, hsm.name, hsm.takeEvents(now));
   }
 
-  private play(minute: number): void {
-    const { workload, created } = this;
-    workload.work(minute);
-    if ((minute - created) % dayMs === 0) {
-      workload.backUp(minute);
-      this.endpoint.surroundings.trail.push(dailyCall(minute));
+  private play(minuteStartMs: number): void {
+    const { workload, createdMs } = this;
+    workload.work(minuteStartMs);
+    if ((minuteStartMs - createdMs) % dayMs === 0) {
+      workload.backUp(minuteStartMs);
+      this.endpoint.surroundings.trail.push(dailyCall(minuteStartMs));
     }
     for (const { name, dimensions, points } of this.series) {
-      const life = { id: dimensions.HsmId, from: created, to: Infinity, phase: 0 };
-      points.push([minute, metricValue(workload.history, name, life, minute - sampleAgeMs)]);
+      const life = { id: dimensions.HsmId, from: createdMs, to: Infinity, phase: 0 };
+      points.push([
+        minuteStartMs,
+        metricValue(workload.history, name, life, minuteStartMs - sampleAgeMs),
+      ]);
     }
   }
 }

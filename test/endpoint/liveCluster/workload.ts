@@ -4,7 +4,7 @@ import { logTypes, opcodes, userTypes } from '../../fixtures/sample/codes';
 import { newerForm } from '../../fixtures/sample/eventText';
 import { seededRandom } from '../../fixtures/sample/random';
 import { RecordedHsm } from '../../fixtures/sample/recordedHsm';
-import { ms, SampleCluster } from '../../fixtures/sample/sampleCluster';
+import { msToUsecs, SampleCluster } from '../../fixtures/sample/sampleCluster';
 import { hsms } from './resources';
 
 export const minuteMs = 60_000;
@@ -12,13 +12,13 @@ export const dayMs = 24 * 60 * minuteMs;
 
 const application = { id: 3, name: 'orders_app', type: userTypes.cryptoUser };
 const secondAdmin = { id: 4, name: 'oncall_admin', type: userTypes.cryptoOfficer };
-const make = { rebootCounter: 0x2a, form: newerForm, version: '2' };
+const hsmOptions = { rebootCounter: 0x2a, form: newerForm, version: '2' };
 
 /** What the users of the live cluster do. Times are Unix ms. */
 export class Workload {
   readonly hsms = [
-    new RecordedHsm(hsms[0].hsmId, { ...make, partition: 0x05 }),
-    new RecordedHsm(hsms[1].hsmId, { ...make, partition: 0x09 }),
+    new RecordedHsm(hsms[0].hsmId, { ...hsmOptions, partition: 0x05 }),
+    new RecordedHsm(hsms[1].hsmId, { ...hsmOptions, partition: 0x09 }),
   ] as const;
   /** The counts behind the metrics, from the end of the setup on. */
   readonly history: ClusterHistory = {
@@ -32,17 +32,18 @@ export class Workload {
 
   /** Sets the cluster up within an hour of its creation. */
   constructor(created: number) {
-    const after = (minutes: number) => this.cluster.after(ms(created + minutes * minuteMs), 5);
+    const after = (minutes: number) =>
+      this.cluster.after(msToUsecs(created + minutes * minuteMs), 5);
     this.activate(after(20));
     this.addSecondHsm(after(30));
     this.addUsersAndKey(after(45));
   }
 
   /** A job that starts within the minute, and logs something every 10 to 20 seconds. */
-  work(minute: number): void {
+  work(minuteStartMs: number): void {
     const { cluster } = this;
     const key = this.nextKey++;
-    const start = cluster.after(ms(minute), 16);
+    const start = cluster.after(msToUsecs(minuteStartMs), 16);
     const client = cluster.connect(start);
     client.login(application, start);
     const made = client.runOnKeys(cluster.after(start, 14), opcodes.generateKey, key);
@@ -53,19 +54,19 @@ export class Workload {
   }
 
   backUp(time: number): void {
-    this.cluster.backUp(this.cluster.after(ms(time), 5));
+    this.cluster.backUp(this.cluster.after(msToUsecs(time), 5));
   }
 
   private activate(start: bigint): void {
     const { cluster } = this;
     const [first] = this.hsms;
     cluster.members = [first];
-    cluster.internal(first, start, opcodes.initToken);
-    cluster.internal(first, start + ms(210), opcodes.createApplianceUser, {
+    cluster.runServiceCommand(first, start, opcodes.initToken);
+    cluster.runServiceCommand(first, start + msToUsecs(210), opcodes.createApplianceUser, {
       logType: logTypes.users,
       details: { kind: 'user', user: users.appliance },
     });
-    cluster.internal(first, start + ms(340), opcodes.initDone);
+    cluster.runServiceCommand(first, start + msToUsecs(340), opcodes.initDone);
     let now = cluster.after(start, 240);
     const client = cluster.connect(now);
     now = client.login(users.preOfficer, now);
@@ -79,8 +80,8 @@ export class Workload {
     const backup = { logType: logTypes.backup };
     cluster.backUp(start);
     const restored = cluster.after(start, 480);
-    cluster.internal(second, restored, opcodes.restoreBegin, backup);
-    cluster.internal(second, cluster.after(restored, 20), opcodes.restoreEnd, backup);
+    cluster.runServiceCommand(second, restored, opcodes.restoreBegin, backup);
+    cluster.runServiceCommand(second, cluster.after(restored, 20), opcodes.restoreEnd, backup);
     cluster.members = this.hsms;
   }
 

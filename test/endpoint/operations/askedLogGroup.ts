@@ -1,4 +1,4 @@
-import { identifiedLogGroup } from '../account';
+import { resolveLogGroup } from '../account';
 import { LOG_GROUP_IDENTIFIER, LOG_GROUP_NAME } from '../constraints';
 import type { InputMembers } from '../inputMembers';
 import { invalidParameter, ServiceError } from '../serviceError';
@@ -14,11 +14,11 @@ export function askedLogGroup(input: InputMembers, context: OperationContext): L
       'logGroupName and logGroupIdentifier are mutually exclusive parameters.',
     );
   }
-  const asked = name ?? identifier;
-  if (asked === undefined) {
+  const requested = name ?? identifier;
+  if (requested === undefined) {
     throw invalidParameter('Either logGroupName or logGroupIdentifier must be specified.');
   }
-  return identifiedLogGroup(context, asked);
+  return resolveLogGroup(context, requested);
 }
 
 /** Like `askedLogGroup`, but requires the Standard class, the only one with paged reads. */

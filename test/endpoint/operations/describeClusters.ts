@@ -5,8 +5,8 @@ import type { Operation } from './operation';
 export const describeClusters: Operation = (input, { surroundings, emptyPage }) => {
   const filters = input.optionalStructure('Filters');
   const matches = (name: string, value: string | undefined): boolean => {
-    const asked = filters?.texts(name, METRIC_TEXT, 100);
-    return asked === undefined || (value !== undefined && asked.includes(value));
+    const allowed = filters?.texts(name, METRIC_TEXT, 100);
+    return allowed === undefined || (value !== undefined && allowed.includes(value));
   };
   const page = listPage(
     surroundings.clusters.filter(

@@ -16,11 +16,11 @@ import type { Operation } from './operation';
 export const describeLogGroups: Operation = (input, context): DescribeLogGroupsResponse => {
   const { account, store } = context;
   const byPattern = input.text('logGroupNamePattern', LOG_GROUP_NAME_PATTERN) !== undefined;
-  const asked = askedNames(input, account);
+  const isRequested = groupFilter(input, account);
   const isLinked = input.flag('includeLinkedAccounts') ?? false;
   const page = listPage(
     [...store.groups].filter(
-      (group) => (group.accountId === undefined || isLinked) && asked(group),
+      (group) => (group.accountId === undefined || isLinked) && isRequested(group),
     ),
     {
       operation: 'DescribeLogGroups',
@@ -35,14 +35,16 @@ export const describeLogGroups: Operation = (input, context): DescribeLogGroupsR
   );
   return {
     logGroups: page.items.map((group) =>
-      byPattern ? briefly(ownerOf(account, group), group) : fully(ownerOf(account, group), group),
+      byPattern
+        ? briefDescription(ownerOf(account, group), group)
+        : fullDescription(ownerOf(account, group), group),
     ),
     nextToken: page.nextToken,
   };
 };
 
 /** Which log groups a request asks for: by prefix, by substring, by a list, or all. */
-function askedNames(input: InputMembers, account: Account): (group: StoredGroup) => boolean {
+function groupFilter(input: InputMembers, account: Account): (group: StoredGroup) => boolean {
   const prefix = input.text('logGroupNamePrefix', LOG_GROUP_NAME);
   const pattern = input.text('logGroupNamePattern', LOG_GROUP_NAME_PATTERN);
   const identifiers = input.texts('logGroupIdentifiers', LOG_GROUP_IDENTIFIER, 50);
@@ -63,13 +65,13 @@ function askedNames(input: InputMembers, account: Account): (group: StoredGroup)
 }
 
 /** The reduced description that a pattern search returns. */
-function briefly(account: Account, { name, creationTime }: StoredGroup): LogGroup {
+function briefDescription(account: Account, { name, creationTime }: StoredGroup): LogGroup {
   return { arn: `${logGroupArn(account, name)}:*`, creationTime, logGroupName: name };
 }
 
-function fully(account: Account, group: StoredGroup): LogGroup {
+function fullDescription(account: Account, group: StoredGroup): LogGroup {
   return {
-    ...briefly(account, group),
+    ...briefDescription(account, group),
     logGroupArn: logGroupArn(account, group.name),
     logGroupClass: group.logGroupClass as NonNullable<LogGroup['logGroupClass']>,
     metricFilterCount: 0,

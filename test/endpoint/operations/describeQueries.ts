@@ -18,7 +18,7 @@ const STATUSES: readonly QueryStatus[] = [
 export const describeQueries: Operation = (input, { queries, now }): DescribeQueriesResponse => {
   const logGroup = input.text('logGroupName', LOG_GROUP_NAME);
   const status = input.choice('status', STATUSES);
-  const most = input.integer('maxResults', QUERIES_LIMIT) ?? QUERIES_LIMIT.max;
+  const maxResults = input.integer('maxResults', QUERIES_LIMIT) ?? QUERIES_LIMIT.max;
   const token = input.text('nextToken', TOKEN);
   const start = token === undefined ? 0 : Number(parseOpaqueToken(OPERATION, token)[0]);
   const found = queries.all.filter(
@@ -26,7 +26,7 @@ export const describeQueries: Operation = (input, { queries, now }): DescribeQue
       (logGroup === undefined || query.logGroups.includes(logGroup)) &&
       (status === undefined || queries.status(query, now) === status),
   );
-  const end = start + most;
+  const end = start + maxResults;
   return {
     queries: found.slice(start, end).map((query) => ({
       queryId: query.id,

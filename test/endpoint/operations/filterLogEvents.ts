@@ -23,16 +23,16 @@ import type { Operation, OperationContext } from './operation';
 const OPERATION = 'FilterLogEvents';
 
 /** The earliest start time that supports newest-first order. */
-const EARLIEST_BACKWARD = Date.UTC(2024, 0, 1);
+const EARLIEST_BACKWARD_MS = Date.UTC(2024, 0, 1);
 
 const MAX_STREAM_NAMES = 100;
 
 export const filterLogEvents: Operation = (input, context): FilterLogEventsResponse => {
-  const streams = askedStreams(input, context);
-  const wanted = parseFilterPattern(input.text('filterPattern', FILTER_PATTERN) ?? '');
+  const streams = requestedStreams(input, context);
+  const matchesPattern = parseFilterPattern(input.text('filterPattern', FILTER_PATTERN) ?? '');
   const turns = context.searchesByStream
     ? streamTurns(streams, input)
-    : [askedTurn(streams, input)];
+    : [requestedTurn(streams, input)];
   const [turn] = turns;
   if (context.emptyPage && turn) return answer([], nudge(placeIn(turn.range)), turn.streams);
 
@@ -42,7 +42,7 @@ export const filterLogEvents: Operation = (input, context): FilterLogEventsRespo
   const found: StreamEvent[] = [];
   for (const { streams: read, range } of turns) {
     for (const candidate of mergedEvents(read, range)) {
-      const matches = wanted(candidate.event.message);
+      const matches = matchesPattern(candidate.event.message);
       // A full page does not look ahead, so the next may be empty.
       if (room.full || (matches && !room.take(candidate.event))) {
         return answer(found, placeAt(candidate, range.direction), read);
@@ -53,7 +53,7 @@ export const filterLogEvents: Operation = (input, context): FilterLogEventsRespo
   return answer(found);
 };
 
-function askedStreams(input: InputMembers, context: OperationContext): LogStream[] {
+function requestedStreams(input: InputMembers, context: OperationContext): LogStream[] {
   const names = input.texts('logStreamNames', LOG_STREAM_NAME, MAX_STREAM_NAMES);
   const prefix = input.text('logStreamNamePrefix', LOG_STREAM_NAME);
   if (names !== undefined && prefix !== undefined) {
@@ -72,26 +72,26 @@ interface Turn {
   readonly range: KeyRange;
 }
 
-function askedTurn(streams: readonly LogStream[], input: InputMembers): Turn {
-  return { streams, range: askedRange(input, input.text('nextToken', TOKEN)) };
+function requestedTurn(streams: readonly LogStream[], input: InputMembers): Turn {
+  return { streams, range: requestedRange(input, input.text('nextToken', TOKEN)) };
 }
 
 /** One stream after another, oldest event first, starting at the token's stream. */
 function streamTurns(streams: readonly LogStream[], input: InputMembers): readonly Turn[] {
   const token = input.text('nextToken', TOKEN);
-  const [, begun] = token === undefined ? [] : parseOpaqueToken(OPERATION, token);
+  const [, resumedStream] = token === undefined ? [] : parseOpaqueToken(OPERATION, token);
   const first = Math.max(
     0,
-    streams.findIndex(({ name }) => name === begun),
+    streams.findIndex(({ name }) => name === resumedStream),
   );
   return streams.slice(first).map((stream, index) => ({
     streams: [stream],
-    range: { ...askedRange(input, index === 0 ? token : undefined), direction: 'forward' },
+    range: { ...requestedRange(input, index === 0 ? token : undefined), direction: 'forward' },
   }));
 }
 
 /** Both times are inclusive. A token, if given, sets the direction. */
-function askedRange(input: InputMembers, token: string | undefined): KeyRange {
+function requestedRange(input: InputMembers, token: string | undefined): KeyRange {
   const startTime = input.integer('startTime', TIMESTAMP);
   const endTime = input.integer('endTime', TIMESTAMP);
   const low = startTime === undefined ? LOWEST_KEY : keyAtTime(startTime);
@@ -103,7 +103,7 @@ function askedRange(input: InputMembers, token: string | undefined): KeyRange {
       : { direction, low, high: boundary < high ? boundary : high };
   }
   if (input.flag('startFromHead') ?? true) return { direction: 'forward', low, high };
-  if (startTime === undefined || startTime < EARLIEST_BACKWARD) {
+  if (startTime === undefined || startTime < EARLIEST_BACKWARD_MS) {
     throw invalidParameter(
       'startFromHead can be false only with a startTime on or after Jan 1, 2024 00:00:00 UTC.',
     );

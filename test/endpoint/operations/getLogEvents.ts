@@ -19,10 +19,10 @@ import type { Operation, OperationContext } from './operation';
 export const getLogEvents: Operation = (input, context): GetLogEventsResponse => {
   const streamName = input.requiredText('logStreamName', LOG_STREAM_NAME);
   const { events: log } = context.store.stream(pagedLogGroup(input, context), streamName);
-  const range = askedRange(input, log);
+  const range = requestedRange(input, log);
   const { spanMs, endless = [] } = context.pageLimits;
   const keys = spanMs === undefined ? undefined : scannedKeys(input, log, context.now);
-  const place = askedPlace(input) ?? startPlace(input, keys ?? keysOf(log, range));
+  const place = requestedPlace(input) ?? startPlace(input, keys ?? keysOf(log, range));
   const hasExpired =
     range.high <= range.low && log.lastExpired >= (input.integer('startTime', TIMESTAMP) ?? 0);
   if (context.emptyPage || (hasExpired && endless.includes(place.direction)))
@@ -68,7 +68,7 @@ interface IndexRange {
   readonly high: number;
 }
 
-function askedRange(input: InputMembers, log: EventLog): IndexRange {
+function requestedRange(input: InputMembers, log: EventLog): IndexRange {
   const startTime = input.integer('startTime', TIMESTAMP);
   const endTime = input.integer('endTime', TIMESTAMP);
   const low = startTime === undefined ? 0 : log.indexOf(keyAtTime(startTime));
@@ -76,7 +76,7 @@ function askedRange(input: InputMembers, log: EventLog): IndexRange {
   return { low, high };
 }
 
-function askedPlace(input: InputMembers): StreamPlace | undefined {
+function requestedPlace(input: InputMembers): StreamPlace | undefined {
   const token = input.text('nextToken', TOKEN);
   if (token === undefined) return undefined;
   const place = parseStreamToken(token);

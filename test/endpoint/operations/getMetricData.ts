@@ -30,10 +30,10 @@ export const getMetricData: Operation = (input, { account, surroundings }): GetM
   const skip = token === undefined ? 0 : Number(parseOpaqueToken('GetMetricData', token)[0]);
   const results = input.structures('MetricDataQueries', MAX_QUERIES).map((query) => {
     const owner = query.text('AccountId', METRIC_TEXT) ?? account.accountId;
-    const own = surroundings.metrics.filter(
+    const ownedMetrics = surroundings.metrics.filter(
       ({ accountId = account.accountId }) => accountId === owner,
     );
-    const points = bucketPoints(query, own, start, end);
+    const points = bucketPoints(query, ownedMetrics, start, end);
     return {
       Id: query.requiredText('Id', METRIC_TEXT),
       points: ascending ? points : points.reverse(),
@@ -46,12 +46,12 @@ export const getMetricData: Operation = (input, { account, surroundings }): GetM
     const from = Math.min(points.length, Math.max(0, skip - place));
     const to = Math.min(points.length, Math.max(0, skip + limit - place));
     place += points.length;
-    const own = points.slice(from, to);
+    const pagePoints = points.slice(from, to);
     return {
       Id,
       Label: Id,
-      Timestamps: own.map(([time]) => new Date(time)),
-      Values: own.map(([, value]) => value),
+      Timestamps: pagePoints.map(([time]) => new Date(time)),
+      Values: pagePoints.map(([, value]) => value),
       StatusCode: to < points.length ? 'PartialData' : 'Complete',
     };
   });
@@ -73,7 +73,7 @@ function bucketPoints(
   const metric = stat.structure('Metric');
   const namespace = metric.requiredText('Namespace', METRIC_TEXT);
   const name = metric.requiredText('MetricName', METRIC_TEXT);
-  const asked = metric
+  const dimensions = metric
     .optionalStructures('Dimensions', 30)
     .map(
       (dimension) =>
@@ -91,8 +91,8 @@ function bucketPoints(
     (one) =>
       one.namespace === namespace &&
       one.name === name &&
-      Object.keys(one.dimensions).length === asked.length &&
-      asked.every(([key, value]) => one.dimensions[key] === value),
+      Object.keys(one.dimensions).length === dimensions.length &&
+      dimensions.every(([key, value]) => one.dimensions[key] === value),
   );
   const buckets = new Map<number, number[]>();
   const first = Math.floor(start / period) * period;

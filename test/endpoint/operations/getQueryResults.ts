@@ -7,11 +7,11 @@ const OPERATION = 'GetQueryResults';
 
 export const getQueryResults: Operation = (input, { queries, now }): GetQueryResultsResponse => {
   const query = queries.get(input.requiredText('queryId', QUERY_ID));
-  const most = input.integer('maxItems', QUERY_PAGE) ?? QUERY_PAGE.max;
+  const maxItems = input.integer('maxItems', QUERY_PAGE) ?? QUERY_PAGE.max;
   const token = input.text('nextToken', TOKEN);
   const start = token === undefined ? 0 : Number(parseOpaqueToken(OPERATION, token)[0]);
   const { rows, matched, scanned, bytes } = queries.outcome(query, now);
-  const end = start + most;
+  const end = start + maxItems;
   return {
     queryLanguage: 'CWLI',
     status: queries.status(query, now),

@@ -11,7 +11,7 @@ export const listMetrics: Operation = (
 ): ListMetricsOutput => {
   const namespace = input.text('Namespace', METRIC_TEXT);
   const name = input.text('MetricName', METRIC_TEXT);
-  const asked = input.optionalStructures('Dimensions', 10).map((dimension) => ({
+  const dimensionFilters = input.optionalStructures('Dimensions', 10).map((dimension) => ({
     name: dimension.requiredText('Name', METRIC_TEXT),
     value: dimension.text('Value', METRIC_TEXT),
   }));
@@ -23,9 +23,9 @@ export const listMetrics: Operation = (
       (owner === undefined || owner === (metric.accountId ?? account.accountId)) &&
       (namespace === undefined || metric.namespace === namespace) &&
       (name === undefined || metric.name === name) &&
-      asked.every(({ name: key, value }) => {
-        const own = metric.dimensions[key];
-        return own !== undefined && (value === undefined || own === value);
+      dimensionFilters.every(({ name: key, value }) => {
+        const actual = metric.dimensions[key];
+        return actual !== undefined && (value === undefined || actual === value);
       }),
   );
   const page = listPage(

@@ -6,7 +6,7 @@ import type { StoredTrailEvent } from '../surroundings';
 import type { Operation } from './operation';
 
 /** How far back the event history goes, in ms. */
-const HISTORY = 90 * 24 * 60 * 60 * 1000;
+const HISTORY_MS = 90 * 24 * 60 * 60 * 1000;
 
 /** The supported lookup attributes. */
 const ATTRIBUTES: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ export const lookupEvents: Operation = (
       'You can only specify one attribute.',
     );
   }
-  const start = Math.max((input.number('StartTime', SECONDS) ?? 0) * 1000, now - HISTORY);
+  const start = Math.max((input.number('StartTime', SECONDS) ?? 0) * 1000, now - HISTORY_MS);
   const end = (input.number('EndTime', SECONDS) ?? Infinity) * 1000;
   if (start > end) {
     throw new ServiceError('InvalidTimeRangeException', 'The start time is after the end time.');
@@ -55,10 +55,10 @@ export const lookupEvents: Operation = (
       empty: emptyPage,
     },
   );
-  return { Events: page.items.map(listed), NextToken: page.nextToken };
+  return { Events: page.items.map(toLookupEvent), NextToken: page.nextToken };
 };
 
-function listed(event: StoredTrailEvent): Event {
+function toLookupEvent(event: StoredTrailEvent): Event {
   const identity = event.userIdentity as { readonly userName?: string } | undefined;
   return {
     EventId: event.eventID,

@@ -1,4 +1,4 @@
-import { identifiedLogGroup } from '../account';
+import { resolveLogGroup } from '../account';
 import { FILTER_PATTERN, LOG_GROUP_IDENTIFIER, LOG_STREAM_NAME } from '../constraints';
 import { EventStream } from '../eventStream';
 import { parseFilterPattern } from '../filterPattern';
@@ -18,7 +18,7 @@ export const startLiveTail: Operation = (input, { account, live, store }) => {
   if (identifiers.some((identifier) => !identifier.startsWith('arn:'))) {
     throw invalidParameter('logGroupIdentifiers must be ARNs.');
   }
-  const groups = identifiers.map((one) => identifiedLogGroup({ account, store }, one));
+  const groups = identifiers.map((one) => resolveLogGroup({ account, store }, one));
   const streamNames = input.texts('logStreamNames', LOG_STREAM_NAME, MAX_STREAM_NAMES);
   if (streamNames !== undefined && groups.length > 1) {
     throw invalidParameter('logStreamNames needs a single log group.');

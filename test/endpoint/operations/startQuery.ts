@@ -1,5 +1,5 @@
 import type { StartQueryResponse } from '@aws-sdk/client-cloudwatch-logs';
-import { identifiedLogGroup } from '../account';
+import { resolveLogGroup } from '../account';
 import {
   LOG_GROUP_IDENTIFIER,
   LOG_GROUP_NAME,
@@ -17,7 +17,7 @@ import type { Operation, OperationContext } from './operation';
 /* Source: CloudWatch Logs API Reference, StartQuery. */
 const MAX_GROUPS = 50;
 const DEFAULT_LIMIT = 10_000;
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
 export const startQuery: Operation = (input, context): StartQueryResponse => {
   const { account, now, queries, queryEnd } = context;
@@ -31,7 +31,7 @@ export const startQuery: Operation = (input, context): StartQueryResponse => {
   const to = input.requiredInteger('endTime', TIMESTAMP) * 1000;
   if (to < from) throw invalidParameter('The end time must not be before the start time.');
   const limit = input.integer('limit', QUERY_LIMIT) ?? DEFAULT_LIMIT;
-  const groups = askedGroups(input, context);
+  const groups = requestedGroups(input, context);
   const query = Query.read(text);
   checkRange(groups, to, now);
   const started = queries.start(
@@ -49,24 +49,24 @@ export const startQuery: Operation = (input, context): StartQueryResponse => {
   return { queryId: started.id };
 };
 
-function askedGroups(input: InputMembers, { account, store }: OperationContext): LogGroup[] {
+function requestedGroups(input: InputMembers, { account, store }: OperationContext): LogGroup[] {
   const name = input.text('logGroupName', LOG_GROUP_NAME);
   const names = input.texts('logGroupNames', LOG_GROUP_NAME, MAX_GROUPS);
   const identifiers = input.texts('logGroupIdentifiers', LOG_GROUP_IDENTIFIER, MAX_GROUPS);
   const given = [name === undefined ? undefined : [name], names, identifiers];
-  const [asked, ...others] = given.filter((one) => one !== undefined);
-  if (asked === undefined || others.length > 0) {
+  const [requested, ...others] = given.filter((one) => one !== undefined);
+  if (requested === undefined || others.length > 0) {
     throw invalidParameter(
       'Exactly one of logGroupName, logGroupNames and logGroupIdentifiers must be given.',
     );
   }
-  return [...new Set(asked)].map((one) => identifiedLogGroup({ account, store }, one));
+  return [...new Set(requested)].map((one) => resolveLogGroup({ account, store }, one));
 }
 
 /** Rejects a range older than all retained data, with the service's message. */
 function checkRange(groups: readonly LogGroup[], to: number, now: number): void {
   const isKept = groups.some(({ creationTime, retentionInDays = Infinity }) => {
-    return to >= creationTime && to >= now - retentionInDays * DAY;
+    return to >= creationTime && to >= now - retentionInDays * DAY_MS;
   });
   if (isKept) return;
   throw new ServiceError(

@@ -10,7 +10,7 @@ import {
 describe('the names in the address of a tab', () => {
   const logGroup = '/aws/cloudhsm/cluster-a';
   const range = { from: Date.UTC(2026, 2, 12), to: Date.UTC(2026, 2, 13) };
-  const restored = (uri: vscode.Uri): vscode.Uri => vscode.Uri.parse(uri.toString());
+  const roundTrip = (uri: vscode.Uri): vscode.Uri => vscode.Uri.parse(uri.toString());
 
   it('stay readable, without percent-encoding', () => {
     for (const connection of ['local endpoint', 'default@eu-west-1', 'Zürich #2']) {
@@ -32,14 +32,14 @@ describe('the names in the address of a tab', () => {
       'é@?',
     ]) {
       const place = { connection: name, logGroup: `/my logs/${name.replace('/', '')}` };
-      const cluster = restored(clusterUri(place.connection, place.logGroup));
+      const cluster = roundTrip(clusterUri(place.connection, place.logGroup));
       assert.deepEqual(parseExplorerUri(cluster), { kind: 'cluster', ...place });
       assert.doesNotMatch(cluster.path, /[$\u3164\u202e]/);
       for (const address of [
         { ...place, stream: name },
         { ...place, stream: name, range },
       ]) {
-        const uri = restored(streamUri(address));
+        const uri = roundTrip(streamUri(address));
         assert.deepEqual(parseStreamUri(uri), address);
         const segments = [name, ...place.logGroup.split('/').slice(1), name].map(
           encodeURIComponent,

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithHealth } from '../../endpoint/sampleData';
-import { opened, until } from '../openDocuments';
+import { writeAndOpen, until } from '../openDocuments';
 import { useSampleEndpoint } from '../sampleEndpoint';
 import { hoverOn } from '../hovers/hovers';
 
@@ -28,36 +28,36 @@ describe('the configuration of a client', () => {
       clusters: [{ cluster: { servers } }],
       logging: { log_file: __dirname },
     });
-    const { uri } = await opened('client/cloudhsm-jce.cfg', text);
-    const found = () =>
+    const { uri } = await writeAndOpen('client/cloudhsm-jce.cfg', text);
+    const problemText = () =>
       vscode.languages
         .getDiagnostics(uri)
         .map(({ message }) => message)
         .join('\n');
-    await until('the log is checked', () => found().startsWith('You cannot write this log'));
+    await until('the log is checked', () => problemText().startsWith('You cannot write this log'));
     const [lens] = await vscode.commands.executeCommand<vscode.CodeLens[]>(
       'vscode.executeCodeLensProvider',
       uri,
     );
     await vscode.commands.executeCommand(lens?.command?.command ?? '', uri);
     assert.match(
-      found(),
+      problemText(),
       /^No HSM of cluster-sampledemo2 has the address 10\.0\.9\.9.*\nYou cannot/,
     );
   });
 
   it('opens as JSON, with hovers on its members and warnings for risky settings', async () => {
-    const document = await opened('client/cloudhsm-pkcs11.cfg', configuration);
+    const document = await writeAndOpen('client/cloudhsm-pkcs11.cfg', configuration);
     assert.equal(document.languageId, 'json');
     // VS Code checks only the JSON that a tab shows.
     await vscode.window.showTextDocument(document);
-    const found = () => vscode.languages.getDiagnostics(document.uri);
-    await until('the warnings are there', () => found().length === 2);
-    assert.match(found()[0]?.message ?? '', /never told the address of an HSM/);
-    assert.match(found()[1]?.message ?? '', /availability check is off/);
-    for (const { severity } of found()) {
+    const diagnostics = () => vscode.languages.getDiagnostics(document.uri);
+    await until('the warnings are there', () => diagnostics().length === 2);
+    assert.match(diagnostics()[0]?.message ?? '', /never told the address of an HSM/);
+    assert.match(diagnostics()[1]?.message ?? '', /availability check is off/);
+    for (const { severity } of diagnostics()) {
       assert.equal(severity, vscode.DiagnosticSeverity.Warning);
     }
-    assert.match((await hoverOn(document, 'hostname')).words, /The address of an HSM/);
+    assert.match((await hoverOn(document, 'hostname')).visibleText, /The address of an HSM/);
   });
 });

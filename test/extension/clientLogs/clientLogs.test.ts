@@ -1,8 +1,15 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { clientRecord, connecting } from '../../fixtures/clientLines';
-import { hostileTexts, inLine } from '../../fixtures/hostileTexts';
-import { activated, closeEditors, opened, resetSettings, set, until } from '../openDocuments';
+import { clientRecord, connectingLine } from '../../fixtures/clientLines';
+import { hostileTexts, toOneLine } from '../../fixtures/hostileTexts';
+import {
+  activateExtension,
+  closeEditors,
+  writeAndOpen,
+  resetSettings,
+  setSetting,
+  until,
+} from '../openDocuments';
 import { hoverAt, hoverOn, liveMarkup } from '../hovers/hovers';
 
 const cause = 'Key 77 does not meet the availability requirements - x';
@@ -10,15 +17,15 @@ const log = [
   'INFO the application starts',
   clientRecord({ message: cause }),
   clientRecord({ message: 'C_SignInit failed, returning 0x00000006' }),
-  ...Array.from({ length: 7 }, () => connecting('10.0.1.10')),
+  ...Array.from({ length: 7 }, () => connectingLine('10.0.1.10')),
 ].join('\n');
 
 function isClient({ languageId }: vscode.TextDocument): boolean {
   return languageId === 'cloudhsm-client';
 }
 
-async function openedLog(name: string, content = log): Promise<vscode.TextDocument> {
-  const document = await opened(`client/${name}`, content);
+async function openClientLog(name: string, content = log): Promise<vscode.TextDocument> {
+  const document = await writeAndOpen(`client/${name}`, content);
   await until('it is a log of the client', () => isClient(document));
   return document;
 }
@@ -28,43 +35,46 @@ function problemsOf({ uri }: vscode.TextDocument): readonly string[] {
 }
 
 describe('a client log', () => {
-  before(activated);
+  before(activateExtension);
   afterEach(async () => {
     await resetSettings();
     await closeEditors();
   });
 
   it('is detected by its content under any file name, even among an application’s own lines', async () => {
-    await openedLog('cloudhsm-pkcs11.log');
-    await openedLog('cloudhsm-pkcs11.log.2026-03-12');
-    await openedLog('app.txt', `${'INFO a line of the application\n'.repeat(300)}${log}`);
-    await openedLog('daemon.log', '2019-02-03T04:05:06Z liquidSecurity INF: x: Ready !');
+    await openClientLog('cloudhsm-pkcs11.log');
+    await openClientLog('cloudhsm-pkcs11.log.2026-03-12');
+    await openClientLog('app.txt', `${'INFO a line of the application\n'.repeat(300)}${log}`);
+    await openClientLog('daemon.log', '2019-02-03T04:05:06Z liquidSecurity INF: x: Ready !');
   });
 
   it('is detected by an application’s PKCS #11 error, but not by an unrelated error', async () => {
-    const other = await opened('client/api.log', '{\n  "error_code": 1,\n  "data": "No stock"\n}');
-    const document = await openedLog('go.log', 'sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID');
+    const other = await writeAndOpen(
+      'client/api.log',
+      '{\n  "error_code": 1,\n  "data": "No stock"\n}',
+    );
+    const document = await openClientLog('go.log', 'sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID');
     await until('the failure is listed', () => problemsOf(document).length === 1);
     assert.equal(other.languageId, 'log');
   });
 
   it('keeps its file’s language when detection is turned off', async () => {
-    await set('cloudhsm.detectLogFiles', false);
-    const document = await opened('client/off.log', log);
-    const other = await opened('client/on.hsmclient', log);
+    await setSetting('cloudhsm.detectLogFiles', false);
+    const document = await writeAndOpen('client/off.log', log);
+    const other = await writeAndOpen('client/on.hsmclient', log);
     await until('the other one is known', () => isClient(other));
     assert.equal(document.languageId, 'log');
   });
 
   it('explains a failed call on hover, using the error on the line above', async () => {
-    const document = await openedLog('hover.log');
+    const document = await openClientLog('hover.log');
     await until('there is a hover', async () => {
       return (await hoverAt(document, new vscode.Position(1, 3))) !== undefined;
     });
-    const { words, range } = await hoverOn(document, 'returning 0x00000006');
-    assert.match(words, /fewer than two HSMs/);
-    assert.match(words, /CKR_FUNCTION_FAILED/);
-    assert.match(words, /What to do: Add an HSM/);
+    const { visibleText, range } = await hoverOn(document, 'returning 0x00000006');
+    assert.match(visibleText, /fewer than two HSMs/);
+    assert.match(visibleText, /CKR_FUNCTION_FAILED/);
+    assert.match(visibleText, /What to do: Add an HSM/);
     assert.equal(range.start.line, 2);
     assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
   });
@@ -74,22 +84,22 @@ describe('a client log', () => {
       'The private key was not found at: pkcs11:object=web',
       '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:',
     ];
-    const document = await openedLog('consequence.log', [log, ...lines].join('\n'));
-    const { words } = await hoverOn(document, 'was not found');
-    assert.match(words, /The cause is on line \d.*PIN incorrect.*user:password/s);
-    assert.doesNotMatch(words, /key list/);
+    const document = await openClientLog('consequence.log', [log, ...lines].join('\n'));
+    const { visibleText } = await hoverOn(document, 'was not found');
+    assert.match(visibleText, /The cause is on line \d.*PIN incorrect.*user:password/s);
+    assert.doesNotMatch(visibleText, /key list/);
   });
 
   it('shows the same hover inside single-line CloudWatch JSON', async () => {
     const events = log.split('\n').map((message) => ({ timestamp: 1, message }));
-    const document = await openedLog('lambda.log', JSON.stringify({ events }));
-    const { words } = await hoverOn(document, 'returning 0x00000006');
-    assert.match(words, /fewer than two HSMs.*CKR_FUNCTION_FAILED/s);
+    const document = await openClientLog('lambda.log', JSON.stringify({ events }));
+    const { visibleText } = await hoverOn(document, 'returning 0x00000006');
+    assert.match(visibleText, /fewer than two HSMs.*CKR_FUNCTION_FAILED/s);
   });
 
   it('lists each failure once, in the outline and in Problems', async () => {
     const expected = [`C_SignInit: ${cause}`, '10.0.1.10: connecting since 03:12, 7 attempts'];
-    const document = await openedLog('failures.log');
+    const document = await openClientLog('failures.log');
     await until('the failures are listed', () => problemsOf(document).length > 0);
     assert.deepEqual(problemsOf(document), expected);
     const symbols = await vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
@@ -109,7 +119,7 @@ describe('a client log', () => {
 
   it('warns of passwords, and masks them in Problems and hovers', async () => {
     const secret = 'HSM_PASSWORD=hunter2hunter2';
-    const document = await openedLog(
+    const document = await openClientLog(
       'secret.log',
       `export ${secret}\n${clientRecord({ message: `Odd: ${secret}` })}`,
     );
@@ -123,10 +133,10 @@ describe('a client log', () => {
 
   it('shows hostile text as plain text in Problems and hovers', async () => {
     const lines = hostileTexts.flatMap(({ text }) => [
-      clientRecord({ message: `BP000: ${inLine(text)}` }),
-      clientRecord({ message: `${inLine(text)} CKR_${inLine(text)}` }),
+      clientRecord({ message: `BP000: ${toOneLine(text)}` }),
+      clientRecord({ message: `${toOneLine(text)} CKR_${toOneLine(text)}` }),
     ]);
-    const document = await openedLog('hostile.log', lines.join('\n'));
+    const document = await openClientLog('hostile.log', lines.join('\n'));
     await until('the failures are listed', () => problemsOf(document).length > 0);
     for (const { message } of vscode.languages.getDiagnostics(document.uri)) {
       assert.doesNotMatch(message, /\]\(|[^\n\P{Cc}]|\p{Cf}/u);

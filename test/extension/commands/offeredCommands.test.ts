@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
-import { activated, decodedUri } from '../openDocuments';
+import { activateExtension, decodedUri } from '../openDocuments';
 
 interface Manifest {
   readonly contributes: {
@@ -18,11 +18,12 @@ describe('the title bar of a fetched log', () => {
   const [stream, part] = [streamUri(place), streamUri({ ...place, range })];
   const file = vscode.Uri.file('/tmp/cloudhsm-log/hsm from.log');
   const since = 'since:2026-03-12';
-  const merged = (...sources: readonly vscode.Uri[]) => decodedViewUri({ sources, search: since });
+  const mergedUri = (...sources: readonly vscode.Uri[]) =>
+    decodedViewUri({ sources, search: since });
 
   /** Evaluates the command's condition on the URI. */
   async function isOffered(command: string, uri: vscode.Uri): Promise<boolean> {
-    const { contributes } = (await activated()).packageJSON as Manifest;
+    const { contributes } = (await activateExtension()).packageJSON as Manifest;
     const entry = contributes.menus['editor/title'].find((one) => one.command === command);
     const [, pattern] = /^resource =~ \/(.*)\/$/.exec(entry?.when ?? '') ?? [];
     assert.ok(pattern, entry?.when);
@@ -30,17 +31,28 @@ describe('the title bar of a fetched log', () => {
   }
 
   it('offers older events for a stream, but not for a time range', async () => {
-    const older = (uri: vscode.Uri) => isOffered('cloudhsm.openOlderEvents', uri);
-    for (const uri of [stream, decodedUri(stream), decodedUri(stream, since), merged(part, stream)])
-      assert.ok(await older(uri), uri.toString());
-    for (const uri of [part, decodedUri(part), decodedUri(file, since), merged(part, file, part)])
-      assert.ok(!(await older(uri)), uri.toString());
+    const offersOlder = (uri: vscode.Uri) => isOffered('cloudhsm.openOlderEvents', uri);
+    for (const uri of [
+      stream,
+      decodedUri(stream),
+      decodedUri(stream, since),
+      mergedUri(part, stream),
+    ])
+      assert.ok(await offersOlder(uri), uri.toString());
+    for (const uri of [
+      part,
+      decodedUri(part),
+      decodedUri(file, since),
+      mergedUri(part, file, part),
+    ])
+      assert.ok(!(await offersOlder(uri)), uri.toString());
   });
 
   it('offers newer events for a stream and a time range, but not for a file', async () => {
-    const newer = (uri: vscode.Uri) => isOffered('cloudhsm.openNewerEvents', uri);
-    for (const uri of [stream, part, decodedUri(part), merged(file, part)])
-      assert.ok(await newer(uri), uri.toString());
-    for (const uri of [file, decodedUri(file)]) assert.ok(!(await newer(uri)), uri.toString());
+    const offersNewer = (uri: vscode.Uri) => isOffered('cloudhsm.openNewerEvents', uri);
+    for (const uri of [stream, part, decodedUri(part), mergedUri(file, part)])
+      assert.ok(await offersNewer(uri), uri.toString());
+    for (const uri of [file, decodedUri(file)])
+      assert.ok(!(await offersNewer(uri)), uri.toString());
   });
 });

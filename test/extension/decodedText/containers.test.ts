@@ -5,7 +5,13 @@ import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
 import { textForms } from '../../fixtures/containers/textForms';
-import { activeEditor, closeEditors, file, languageReady, until } from '../openDocuments';
+import {
+  activeEditor,
+  closeEditors,
+  writeWorkspaceFile,
+  waitForLanguageFeatures,
+  until,
+} from '../openDocuments';
 
 const events = sampleEvents(1, 3);
 
@@ -26,7 +32,7 @@ function eventLines(text: string): readonly string[] {
 }
 
 describe('a log in a container', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(closeEditors);
 
   async function openDecoded(uri: vscode.Uri): Promise<string> {
@@ -40,11 +46,11 @@ describe('a log in a container', () => {
     return document.getText();
   }
 
-  for (const [index, { title, says, write }] of forms.entries()) {
+  for (const [index, { title, includes, write }] of forms.entries()) {
     it(`opens decoded, with one line per event, from ${title}`, async () => {
-      const uri = await file(`containers/form${index}`, write(events));
+      const uri = await writeWorkspaceFile(`containers/form${index}`, write(events));
       const lines = eventLines(await openDecoded(uri));
-      if (!says.stream) return;
+      if (!includes.stream) return;
       events.forEach(({ stream }, row) => assert.ok(lines[row]?.includes(stream), lines[row]));
     });
   }
@@ -52,21 +58,25 @@ describe('a log in a container', () => {
   it('opens decoded if it is compressed', async () => {
     const records = recordForms.find(({ title }) => title.startsWith('subscription'));
     const content = gzipSync(records?.write(events) ?? '');
-    const lines = eventLines(await openDecoded(await file('containers/records.gz', content)));
+    const lines = eventLines(
+      await openDecoded(await writeWorkspaceFile('containers/records.gz', content)),
+    );
     assert.equal(lines.length, events.length);
   });
 
   it('opens decoded if it is compressed and in UTF-16, as PowerShell writes it', async () => {
     const text = recordForms.find(({ title }) => title.startsWith('subscription'))?.write(events);
     const content = gzipSync(Buffer.from(`\ufeff${String(text)}`, 'utf16le'));
-    const lines = eventLines(await openDecoded(await file('containers/utf16.gz', content)));
+    const lines = eventLines(
+      await openDecoded(await writeWorkspaceFile('containers/utf16.gz', content)),
+    );
     assert.equal(lines.length, events.length);
   });
 
   it('opens decoded from the active editor', async () => {
     const answer = recordForms.find(({ title }) => title === 'aws logs filter-log-events');
     await vscode.window.showTextDocument(
-      await file('containers/active.json', answer?.write(events) ?? ''),
+      await writeWorkspaceFile('containers/active.json', answer?.write(events) ?? ''),
     );
     await vscode.commands.executeCommand('cloudhsm.openAsText');
     assert.equal(activeEditor().document.uri.scheme, 'cloudhsm-decoded');
@@ -75,7 +85,7 @@ describe('a log in a container', () => {
   it('takes its HSM from the export’s folder name in a merged view', async () => {
     const hsms = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'];
     const files = hsms.map((hsm) =>
-      file(`containers/${hsm}/000000.log`, `${events[0]?.message ?? ''}\n`),
+      writeWorkspaceFile(`containers/${hsm}/000000.log`, `${events[0]?.message ?? ''}\n`),
     );
     await vscode.window.showTextDocument(
       decodedViewUri({ sources: await Promise.all(files), search: '' }),
@@ -87,7 +97,7 @@ describe('a log in a container', () => {
 
   it('goes from a decoded line to the JSON string that holds the event', async () => {
     const answer = recordForms.find(({ title }) => title === 'aws logs filter-log-events');
-    const uri = await file('containers/answer.json', answer?.write(events) ?? '');
+    const uri = await writeWorkspaceFile('containers/answer.json', answer?.write(events) ?? '');
     await openDecoded(uri);
     const decoded = activeEditor();
     const line = decoded.document

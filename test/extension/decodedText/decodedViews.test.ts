@@ -2,19 +2,19 @@ import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { parseDecodedUri, decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
-import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
+import { auditLog, auditText, hostileNames, loginOf, someTimeUsecs } from '../auditTexts';
 import {
-  activated,
+  activateExtension,
   activeEditor,
   closeEditors,
-  file,
-  opened,
+  writeWorkspaceFile,
+  writeAndOpen,
   resetSettings,
-  set,
-  settled,
+  setSetting,
+  waitForWindow,
   showLine,
   until,
-  languageReady,
+  waitForLanguageFeatures,
   decodedUri,
 } from '../openDocuments';
 import { searchOfFilter } from '../../fixtures/filters';
@@ -26,7 +26,7 @@ function events(count: number): readonly string[] {
   return Array.from({ length: count }, (_, sequence) =>
     loginOf(`user${sequence % 3}`, {
       sequence,
-      usecs: someTime + BigInt(sequence) * 1_000_000n,
+      usecs: someTimeUsecs + BigInt(sequence) * 1_000_000n,
       sessionHandle: 0x7014000 + sequence * 0x4000,
       ...(sequence % 2 === 0 ? {} : { response: failure }),
     }),
@@ -43,29 +43,32 @@ async function run(command: string, ...args: readonly unknown[]): Promise<void> 
 
 describe('a decoded text view', () => {
   before(async () => {
-    await activated();
-    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+    await activateExtension();
+    await setSetting('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
   });
   afterEach(closeEditors);
   after(resetSettings);
 
   it('shows the columns of the setting, and updates when the setting changes', async () => {
-    await set('cloudhsm.decoded.columns', ['sequence', 'subject']);
-    await run('openDecoded', await file('views/columns.hsmaudit', auditLog(...events(3))));
+    await setSetting('cloudhsm.decoded.columns', ['sequence', 'subject']);
+    await run(
+      'openDecoded',
+      await writeWorkspaceFile('views/columns.hsmaudit', auditLog(...events(3))),
+    );
     assert.deepEqual(
       lines().map((line) => line.split(/ {2,}/).length),
       [2, 2, 2, 2],
     );
     const { document } = activeEditor();
-    await set('cloudhsm.decoded.columns', ['outcome', 'session', 'category']);
+    await setSetting('cloudhsm.decoded.columns', ['outcome', 'session', 'category']);
     await until('the new columns are here', () => document.lineAt(0).text.startsWith('Outcome'));
     assert.match(document.lineAt(2).text, /^FAILED 163 {2,}0x7018000 {2,}login$/);
-    await set('cloudhsm.decoded.columns', undefined);
+    await setSetting('cloudhsm.decoded.columns', undefined);
   });
 
   it('grows with its log, and still maps between decoded and raw events', async () => {
     const all = events(40);
-    const uri = await file('views/grown.hsmaudit', auditLog(...all.slice(0, 30)));
+    const uri = await writeWorkspaceFile('views/grown.hsmaudit', auditLog(...all.slice(0, 30)));
     const raw = await vscode.workspace.openTextDocument(uri);
     await showLine(raw, 0);
     await run('openDecoded');
@@ -102,7 +105,7 @@ describe('a decoded text view', () => {
       sessionHandle: 0x7014003,
       details: { kind: 'keys', secret: 262152, public: 0 },
     });
-    const uri = await file('views/cursor.hsmaudit', auditLog(...events(6), key));
+    const uri = await writeWorkspaceFile('views/cursor.hsmaudit', auditLog(...events(6), key));
     const raw = await vscode.workspace.openTextDocument(uri);
     await showLine(raw, 9);
     await run('filterByUser');
@@ -127,7 +130,7 @@ describe('a decoded text view', () => {
   });
 
   it('has definitions and references for a key, and an outline', async () => {
-    await languageReady();
+    await waitForLanguageFeatures();
     const onKey = (sequence: number, name: string, code: number): string =>
       auditText({
         sequence,
@@ -139,9 +142,9 @@ describe('a decoded text view', () => {
       loginOf('bob', { sequence: 1 }),
       onKey(2, 'CN_WRAP_KEY', 0x1a),
     );
-    await run('openDecoded', await file('views/keys.hsmaudit', log));
+    await run('openDecoded', await writeWorkspaceFile('views/keys.hsmaudit', log));
     const { uri } = activeEditor().document;
-    const asked = async (provider: string): Promise<readonly number[]> => {
+    const locationLines = async (provider: string): Promise<readonly number[]> => {
       const found = await vscode.commands.executeCommand<vscode.Location[]>(
         `vscode.execute${provider}Provider`,
         uri,
@@ -149,8 +152,8 @@ describe('a decoded text view', () => {
       );
       return found.map(({ range }) => range.start.line);
     };
-    assert.deepEqual(await asked('Definition'), [1]);
-    assert.deepEqual(await asked('Reference'), [1, 3]);
+    assert.deepEqual(await locationLines('Definition'), [1]);
+    assert.deepEqual(await locationLines('Reference'), [1, 3]);
     const [day] = await vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
       'vscode.executeDocumentSymbolProvider',
       uri,
@@ -165,7 +168,7 @@ describe('a decoded text view', () => {
   it('grows with its file, even if no editor shows that file', async () => {
     const all = events(6);
     const write = (count: number): Promise<vscode.Uri> =>
-      file('views/packed.gz', gzipSync(auditLog(...all.slice(0, count))));
+      writeWorkspaceFile('views/packed.gz', gzipSync(auditLog(...all.slice(0, count))));
     await run('openDecoded', await write(4));
     assert.equal(lines().length, 5);
     const { document } = activeEditor();
@@ -174,7 +177,7 @@ describe('a decoded text view', () => {
   });
 
   it('stays filtered when its log grows', async () => {
-    const uri = await file('views/filtered.hsmaudit', auditLog(...events(5)));
+    const uri = await writeWorkspaceFile('views/filtered.hsmaudit', auditLog(...events(5)));
     const raw = await vscode.workspace.openTextDocument(uri);
     await vscode.window.showTextDocument(decodedUri(uri, 'is:failed'));
     const { document } = activeEditor();
@@ -189,12 +192,15 @@ describe('a decoded text view', () => {
 
   it('merges several logs by time, and links each line to its raw event', async () => {
     const at = (name: string, usecs: number) =>
-      loginOf(name, { sequence: name === 'eve' ? 1 : 0, usecs: someTime + BigInt(usecs) });
-    const a = await file(
+      loginOf(name, { sequence: name === 'eve' ? 1 : 0, usecs: someTimeUsecs + BigInt(usecs) });
+    const a = await writeWorkspaceFile(
       'views/hsm-aaaaaaaaaaa.hsmaudit',
       auditLog(at('bob', 0), at('eve', 5_000_000)),
     );
-    const b = await file('views/hsm-bbbbbbbbbbb.hsmaudit', auditLog(at('bob', 27_400)));
+    const b = await writeWorkspaceFile(
+      'views/hsm-bbbbbbbbbbb.hsmaudit',
+      auditLog(at('bob', 27_400)),
+    );
     await run('mergeLogs', a, [a, b]);
     const cells = lines()
       .slice(1)
@@ -221,9 +227,9 @@ describe('a decoded text view', () => {
 
   it('keeps the cursor and selection on their event when one of several merged logs grows', async () => {
     const at = (name: string, seconds: number) =>
-      loginOf(name, { sequence: seconds, usecs: someTime + BigInt(seconds) * 1_000_000n });
-    const one = await opened('views/hsm-eeeeeeeeeee.hsmaudit', auditLog(at('ann', 0)));
-    const other = await file(
+      loginOf(name, { sequence: seconds, usecs: someTimeUsecs + BigInt(seconds) * 1_000_000n });
+    const one = await writeAndOpen('views/hsm-eeeeeeeeeee.hsmaudit', auditLog(at('ann', 0)));
+    const other = await writeWorkspaceFile(
       'views/hsm-fffffffffff.hsmaudit',
       auditLog(at('bob', 5), at('eve', 60), at('dan', 70)),
     );
@@ -232,7 +238,7 @@ describe('a decoded text view', () => {
     const editor = await showLine(document, 3);
     const name = document.lineAt(3).text.indexOf('"eve"');
     editor.selection = new vscode.Selection(3, name + 5, 3, name);
-    await settled();
+    await waitForWindow();
     const edit = new vscode.WorkspaceEdit();
     edit.insert(
       one.uri,
@@ -241,7 +247,7 @@ describe('a decoded text view', () => {
     );
     await vscode.workspace.applyEdit(edit);
     await until('the view has grown', () => document.lineCount === 8);
-    await settled();
+    await waitForWindow();
     assert.equal(document.getText(editor.selection), '"eve"');
     assert.ok(editor.selection.isReversed);
     await run('goToRawEvent');
@@ -252,9 +258,9 @@ describe('a decoded text view', () => {
 
   it('names logs with the same file name by their folders, and pairs their events', async () => {
     const login = (usecs: number): string =>
-      auditLog(loginOf('bob', { usecs: someTime + BigInt(usecs) }));
-    const one = await file('views/a/stream.log', login(0));
-    const other = await file('views/b/stream.log', login(27_400));
+      auditLog(loginOf('bob', { usecs: someTimeUsecs + BigInt(usecs) }));
+    const one = await writeWorkspaceFile('views/a/stream.log', login(0));
+    const other = await writeWorkspaceFile('views/b/stream.log', login(27_400));
     await run('mergeLogs', one, [one, other]);
     const cells = lines()
       .slice(1)
@@ -273,18 +279,22 @@ describe('a decoded text view', () => {
     const at = (name: string, seconds: number, failed: boolean) =>
       loginOf(name, {
         sequence: seconds,
-        usecs: someTime + BigInt(seconds) * 1_000_000n,
+        usecs: someTimeUsecs + BigInt(seconds) * 1_000_000n,
         ...(failed ? { response: failure } : {}),
       });
-    const one = await file(
+    const one = await writeWorkspaceFile(
       'views/hsm-ccccccccccc.hsmaudit',
       auditLog(at('bob', 0, false), at('alice', 1, true), at('bob', 4, true)),
     );
-    const other = await file(
+    const other = await writeWorkspaceFile(
       'views/hsm-ddddddddddd.hsmaudit',
       auditLog(at('bob', 2, true), at('bob', 6, true)),
     );
-    const reached = async (command: string, runs: number, from = 0): Promise<readonly number[]> => {
+    const cursorLinesAfter = async (
+      command: string,
+      runs: number,
+      from = 0,
+    ): Promise<readonly number[]> => {
       const editor = await showLine(activeEditor().document, from);
       const places: number[] = [];
       for (let left = runs; left > 0; left--) {
@@ -295,12 +305,12 @@ describe('a decoded text view', () => {
     };
     await vscode.window.showTextDocument(decodedViewUri({ sources: [one], search: 'user:bob' }));
     assert.equal(lines().length, 4, 'a header, what it shows, two events');
-    assert.deepEqual(await reached('goToNextFailure', 2), [3, 3]);
-    assert.deepEqual(await reached('goToNextOfUser', 1, 2), [3]);
+    assert.deepEqual(await cursorLinesAfter('goToNextFailure', 2), [3, 3]);
+    assert.deepEqual(await cursorLinesAfter('goToNextOfUser', 1, 2), [3]);
     await vscode.window.showTextDocument(decodedViewUri({ sources: [one, other], search: '' }));
-    assert.deepEqual(await reached('goToNextFailure', 4), [2, 3, 4, 5]);
-    assert.deepEqual(await reached('goToPreviousFailure', 2, 5), [4, 3]);
-    assert.deepEqual(await reached('goToNextOfUser', 3, 1), [3, 4, 5]);
+    assert.deepEqual(await cursorLinesAfter('goToNextFailure', 4), [2, 3, 4, 5]);
+    assert.deepEqual(await cursorLinesAfter('goToPreviousFailure', 2, 5), [4, 3]);
+    assert.deepEqual(await cursorLinesAfter('goToNextOfUser', 3, 1), [3, 4, 5]);
   });
 
   it('has an address that preserves its logs and its filter, whatever their names', () => {
@@ -316,7 +326,7 @@ describe('a decoded text view', () => {
   });
 
   it('explains an empty log, or one without audit events', async () => {
-    for (const [text, said] of [
+    for (const [text, expected] of [
       ['', ['! This log is empty.']],
       [
         'hello\n',
@@ -326,14 +336,14 @@ describe('a decoded text view', () => {
         ],
       ],
     ] as const) {
-      const uri = await file(`views/nothing${text.length}.log`, text);
+      const uri = await writeWorkspaceFile(`views/nothing${text.length}.log`, text);
       await vscode.window.showTextDocument(decodedUri(uri));
-      assert.deepEqual(lines().slice(1), said);
+      assert.deepEqual(lines().slice(1), expected);
     }
   });
 
   it('shows only the filter if no event matches it', async () => {
-    const uri = await file('views/none.hsmaudit', auditLog(...events(3)));
+    const uri = await writeWorkspaceFile('views/none.hsmaudit', auditLog(...events(3)));
     await vscode.window.showTextDocument(decodedUri(uri, 'key:4'));
     assert.deepEqual(lines().slice(1), ['! Only these events are shown: key:4']);
   });

@@ -14,14 +14,14 @@ describe('a restored search whose results are not cached', () => {
   const sample = useSampleEndpoint({ pageLimits: { events: 60 } });
   let endpoint: Endpoint;
   let streams: readonly StoredStream[];
-  let found: ReleasedSearch;
+  let search: ReleasedSearch;
 
   before(() => {
     ({ endpoint, streams } = sample());
     const stored = streams.find(({ stream }) => stream.kind === 'hsm');
     assert.ok(stored);
     const times = streams.flatMap(({ events }) => events.map(({ timestamp }) => timestamp));
-    found = {
+    search = {
       connection,
       logGroup: stored.stream.cluster.logGroup,
       searched: undefined,
@@ -39,26 +39,26 @@ describe('a restored search whose results are not cached', () => {
     );
 
   it('opens as an audit log with the matching events of its stream', async () => {
-    const document = await vscode.workspace.openTextDocument(searchUri(found));
+    const document = await vscode.workspace.openTextDocument(searchUri(search));
     assert.equal(document.languageId, 'cloudhsm-audit');
-    assert.ok(failedLogins(found.stream).length > 0);
-    assert.deepEqual(shownEvents(document), failedLogins(found.stream));
+    assert.ok(failedLogins(search.stream).length > 0);
+    assert.deepEqual(shownEvents(document), failedLogins(search.stream));
   });
 
   it('goes from a result to the event in its stream, however far back that is', async () => {
-    await vscode.window.showTextDocument(decodedUri(searchUri(found)));
+    await vscode.window.showTextDocument(decodedUri(searchUri(search)));
     const editor = activeEditor();
     editor.selection = new vscode.Selection(1, 0, 1, 0);
     await vscode.commands.executeCommand('cloudhsm.goToStoredEvent');
     const { document, selection } = activeEditor();
-    assert.equal(parseStreamUri(document.uri)?.stream, found.stream);
+    assert.equal(parseStreamUri(document.uri)?.stream, search.stream);
     const text = document.getText();
-    const [first = ''] = failedLogins(found.stream);
+    const [first = ''] = failedLogins(search.stream);
     assert.equal(document.offsetAt(selection.active), text.indexOf(first));
   });
 
   it('can be written as an alarm in an untitled document', async () => {
-    await vscode.window.showTextDocument(decodedUri(searchUri(found)));
+    await vscode.window.showTextDocument(decodedUri(searchUri(search)));
     const running = vscode.commands.executeCommand('cloudhsm.writeSearchAlarm');
     await until('the alarm is written', async () => {
       await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
@@ -67,12 +67,12 @@ describe('a restored search whose results are not cached', () => {
     await running;
     const text = activeEditor().document.getText();
     assert.match(text, /AWS::CloudWatch::LogAlarm/);
-    assert.ok(text.includes(found.logGroup) && text.includes('CN_LOGIN'));
+    assert.ok(text.includes(search.logGroup) && text.includes('CN_LOGIN'));
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
   it('can also be written as an alarm from the explorer', async () => {
-    const uri = clusterUri(connection, found.logGroup, 'failed opcode:login -user:app_user');
+    const uri = clusterUri(connection, search.logGroup, 'failed opcode:login -user:app_user');
     await vscode.commands.executeCommand('vscode.openWith', uri, 'cloudhsm.explorer');
     await until('the alarm is written', async () => {
       // The page takes focus when it loads, which closes the prompt.
@@ -90,7 +90,7 @@ describe('a restored search whose results are not cached', () => {
 
   it('fails with a readable error if the search is denied', async () => {
     endpoint.faults.add({ kind: 'accessDenied' });
-    const address = { ...found, range: { ...found.range, from: found.range.from + 1 } };
+    const address = { ...search, range: { ...search.range, from: search.range.from + 1 } };
     await assert.rejects(
       Promise.resolve(vscode.workspace.openTextDocument(searchUri(address))),
       /do not allow logs:FilterLogEvents/,

@@ -10,7 +10,7 @@ import { trailRecords } from '../../fixtures/sample/trailStory';
 
 const cluster = '/aws/cloudhsm/cluster-sampledemo2';
 
-async function shown(uri: vscode.Uri): Promise<vscode.TextDocument> {
+async function openTrail(uri: vscode.Uri): Promise<vscode.TextDocument> {
   return vscode.workspace.openTextDocument(uri);
 }
 
@@ -25,14 +25,14 @@ describe('documents of CloudTrail events', () => {
   });
   after(() => rm(folder, { recursive: true, force: true }));
 
-  async function file(name: string, content: string | Uint8Array): Promise<vscode.Uri> {
+  async function writeTrailFile(name: string, content: string | Uint8Array): Promise<vscode.Uri> {
     const place = path.join(folder, name);
     await writeFile(place, content);
     return trailUri({ kind: 'file', file: vscode.Uri.file(place) });
   }
 
   it('list the API calls on a cluster, one line per event', async () => {
-    const document = await shown(
+    const document = await openTrail(
       trailUri({ kind: 'connection', connection: 'sample', logGroup: cluster }),
     );
     assert.equal(document.languageId, 'cloudhsm-trail');
@@ -46,8 +46,8 @@ describe('documents of CloudTrail events', () => {
       ...trailRecords()[1],
       userAgent: '[click](command:evil) <img src=x> $(flame)',
     };
-    const uri = await file('hostile.json', JSON.stringify({ Records: [hostile] }));
-    const document = await shown(uri);
+    const uri = await writeTrailFile('hostile.json', JSON.stringify({ Records: [hostile] }));
+    const document = await openTrail(uri);
     await vscode.window.showTextDocument(document);
     const column = document.lineAt(1).text.indexOf('198.51.100.24');
     const hovers = await vscode.commands.executeCommand<readonly vscode.Hover[]>(
@@ -76,7 +76,7 @@ describe('documents of CloudTrail events', () => {
       ['exported.gz', gzipSync(lines.replaceAll(/^/gm, '2026-03-02T08:41:07.000Z '))],
       ['subscribed.json.gz', gzipSync(JSON.stringify({ logGroup: 'trail', logEvents: messages }))],
     ] as const) {
-      const document = await shown(await file(name, content));
+      const document = await openTrail(await writeTrailFile(name, content));
       assert.equal(document.lineCount, records.length + 2, name);
     }
   });
@@ -93,7 +93,7 @@ describe('documents of CloudTrail events', () => {
       uri.path,
       /CloudTrail \(from 2026-03-02 08\.\d\d to 2026-03-02 08\.\d\d\)\.hsmtrail$/,
     );
-    const document = await shown(uri);
+    const document = await openTrail(uri);
     assert.match(document.lineAt(2).text, /^! Only these events are shown: from 2026-03-02T08:/);
     const times = trailRecords().filter(({ eventTime }) => {
       const time = Date.parse(String(eventTime));
@@ -115,8 +115,8 @@ describe('documents of CloudTrail events', () => {
 
   it('are reloaded on demand in their open tabs', async () => {
     const [first, second] = trailRecords();
-    const uri = await file('growing.json', JSON.stringify({ Records: [first] }));
-    const document = await shown(uri);
+    const uri = await writeTrailFile('growing.json', JSON.stringify({ Records: [first] }));
+    const document = await openTrail(uri);
     await vscode.window.showTextDocument(document);
     assert.equal(document.lineCount, 3);
     const changed = new Promise<void>((resolve) => {
@@ -126,18 +126,18 @@ describe('documents of CloudTrail events', () => {
         resolve();
       });
     });
-    await file('growing.json', JSON.stringify({ Records: [first, second] }));
+    await writeTrailFile('growing.json', JSON.stringify({ Records: [first, second] }));
     await vscode.commands.executeCommand('cloudhsm.reloadStream');
     await changed;
     assert.equal(document.lineCount, 4);
   });
 
   it('can be reloaded in a tab that first failed to open', async () => {
-    const uri = await file('late.json', '{}');
+    const uri = await writeTrailFile('late.json', '{}');
     const editor = (): vscode.TextEditor | undefined => vscode.window.activeTextEditor;
     await vscode.commands.executeCommand('vscode.open', uri);
     assert.equal(editor(), undefined);
-    await file('late.json', JSON.stringify({ Records: trailRecords() }));
+    await writeTrailFile('late.json', JSON.stringify({ Records: trailRecords() }));
     await vscode.commands.executeCommand('cloudhsm.reloadStream');
     const document = editor()?.document;
     assert.equal(document?.uri.toString(), uri.toString());
@@ -146,8 +146,8 @@ describe('documents of CloudTrail events', () => {
 
   it('report how many events are from other services', async () => {
     const other = { ...trailRecords()[0], eventSource: 'ec2.amazonaws.com' };
-    const document = await shown(
-      await file('mixed.json', JSON.stringify({ Records: [...trailRecords(), other] })),
+    const document = await openTrail(
+      await writeTrailFile('mixed.json', JSON.stringify({ Records: [...trailRecords(), other] })),
     );
     assert.match(
       document.lineAt(1).text,
@@ -157,7 +157,7 @@ describe('documents of CloudTrail events', () => {
 
   it('link an HSM that was added or removed to its stream', async () => {
     const uri = trailUri({ kind: 'connection', connection: 'sample', logGroup: cluster });
-    await vscode.window.showTextDocument(await shown(uri));
+    await vscode.window.showTextDocument(await openTrail(uri));
     const titles = (await lensesOf(uri)).map(({ command }) => command?.title);
     assert.deepEqual(titles, [
       'Open stream hsm-a4tzqk7wnme, which begins here',
@@ -177,8 +177,8 @@ describe('documents of CloudTrail events', () => {
   });
 
   it('link to the stream from a file too, using the available connection', async () => {
-    const uri = await file('linked.json', JSON.stringify({ Records: trailRecords() }));
-    await vscode.window.showTextDocument(await shown(uri));
+    const uri = await writeTrailFile('linked.json', JSON.stringify({ Records: trailRecords() }));
+    await vscode.window.showTextDocument(await openTrail(uri));
     const [first] = await lensesOf(uri);
     await vscode.commands.executeCommand(
       first!.command!.command,
@@ -189,7 +189,7 @@ describe('documents of CloudTrail events', () => {
   });
 
   it('fail with an error for a file without CloudTrail records', async () => {
-    const uri = await file('other.json', '{"a": 1}');
-    await assert.rejects(shown(uri), /contains no CloudTrail records/);
+    const uri = await writeTrailFile('other.json', '{"a": 1}');
+    await assert.rejects(openTrail(uri), /contains no CloudTrail records/);
   });
 });

@@ -5,7 +5,13 @@ import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocument
 import { AuditHover } from '../../../src/vscode/hovers/auditHover';
 import { auditLog, auditText, loginOf } from '../auditTexts';
 import { hoverAt } from '../hovers/hovers';
-import { languageReady, activeEditor, closeEditors, file, forgetLargeLogs } from '../openDocuments';
+import {
+  waitForLanguageFeatures,
+  activeEditor,
+  closeEditors,
+  writeWorkspaceFile,
+  forgetLargeLogs,
+} from '../openDocuments';
 
 const megabyte = 1 << 20;
 
@@ -106,13 +112,13 @@ const inputs: Readonly<Record<string, BadInput>> = {
 };
 
 describe('bad input', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(forgetLargeLogs);
   afterEach(closeEditors);
 
   for (const [name, { content, decoded, binary }] of Object.entries(inputs)) {
     it(`can be hovered and decoded without an error: ${name}`, async () => {
-      const uri = await file(`bad/${name.replaceAll(' ', '-')}.hsmaudit`, content);
+      const uri = await writeWorkspaceFile(`bad/${name.replaceAll(' ', '-')}.hsmaudit`, content);
       if (binary) {
         await assert.rejects(Promise.resolve(vscode.workspace.openTextDocument(uri)), /binary/);
       } else {
@@ -149,16 +155,19 @@ describe('bad input', () => {
 /** Requests hovers throughout a document and lets errors propagate. */
 async function hoverEverywhere(
   document: vscode.TextDocument,
-  places = 200,
-  asked = 3,
+  providerHovers = 200,
+  commandHovers = 3,
 ): Promise<void> {
-  const reader = new Locale(() => Date.UTC(2026, 2, 12), 'en', 'UTC');
-  const hover = new AuditHover(new AuditDocuments(), reader);
+  const locale = new Locale(() => Date.UTC(2026, 2, 12), 'en', 'UTC');
+  const hover = new AuditHover(new AuditDocuments(), locale);
   const length = document.getText().length;
-  for (let i = 0; i <= places; i++) {
-    await hover.provideHover(document, document.positionAt(Math.floor((length * i) / places)));
+  for (let i = 0; i <= providerHovers; i++) {
+    await hover.provideHover(
+      document,
+      document.positionAt(Math.floor((length * i) / providerHovers)),
+    );
   }
-  for (let i = 0; i < asked; i++) {
-    await hoverAt(document, document.positionAt(Math.floor((length * (i + 0.5)) / asked)));
+  for (let i = 0; i < commandHovers; i++) {
+    await hoverAt(document, document.positionAt(Math.floor((length * (i + 0.5)) / commandHovers)));
   }
 }

@@ -26,7 +26,7 @@ describe('the colours of a decoded view that is too large for VS Code', () => {
   } as unknown as vscode.TextDocument;
 
   /** The tokens of a line and their types. */
-  function coloured(line: number): readonly string[] {
+  function colouredTokens(line: number): readonly string[] {
     const range = new vscode.Range(line, 0, line, 0);
     const tokens = new DecodedColours(() => view).provideDocumentRangeSemanticTokens(
       document,
@@ -45,19 +45,19 @@ describe('the colours of a decoded view that is too large for VS Code', () => {
   }
 
   it('differ between the header and a note', () => {
-    assert.deepEqual(coloured(0), [`EventStart ${lines[0]}`]);
-    assert.deepEqual(coloured(3), [`Aside ${lines[3]}`]);
+    assert.deepEqual(colouredTokens(0), [`EventStart ${lines[0]}`]);
+    assert.deepEqual(colouredTokens(3), [`Aside ${lines[3]}`]);
   });
 
   it('distinguish names, roles and handles as the grammar does', () => {
-    assert.deepEqual(coloured(1).slice(3), [
+    assert.deepEqual(colouredTokens(1).slice(3), [
       'Label user',
       'Text "a \\"b\\" (1)"',
       'UserType (crypto user)',
       'Label user',
       'Text "admin"',
     ]);
-    assert.deepEqual(coloured(2).slice(3), [
+    assert.deepEqual(colouredTokens(2).slice(3), [
       'Label keys',
       'Number 262152',
       'Name (private)',

@@ -55,10 +55,10 @@ async function tokens(grammars: Registry, scope: string, text: string): Promise<
 }
 
 /** The values that have one of our colours. */
-function coloured(all: readonly Token[]): readonly string[] {
+function colouredTokens(all: readonly Token[]): readonly string[] {
   return all.flatMap(([text, scopes]) => {
-    const own = scopes.find((one) => /^(?!meta|source|.*(label|escape)).*cloudhsm/.test(one));
-    return own === undefined ? [] : `${own.split('.')[0]}: ${text}`;
+    const ownScope = scopes.find((one) => /^(?!meta|source|.*(label|escape)).*cloudhsm/.test(one));
+    return ownScope === undefined ? [] : `${ownScope.split('.')[0]}: ${text}`;
   });
 }
 
@@ -75,17 +75,17 @@ describe('the grammars for events in other documents', () => {
   });
 
   it('do not change the tokens of JSON, or of Markdown without a cloudhsm fence', async () => {
-    const own = (file: string) => readFile(path.join(projectRoot, file), 'utf8');
+    const readProjectFile = (file: string) => readFile(path.join(projectRoot, file), 'utf8');
     for (const [scope, text] of [
       ['source.json', JSON.stringify({ message: refusal })],
-      [markdown, await own('README.md')],
+      [markdown, await readProjectFile('README.md')],
       [markdown, `~~~~\n~~~cloudhsm\n${refusal}\n~~~\n~~~~\n~~~cloudhsm-cli\n${refusal}\n~~~`],
     ] as const)
       assert.deepEqual(await tokens(ours, scope, text), await tokens(plain, scope, text));
   });
 
   it('colour a fence marked cloudhsm like a raw log, and nothing after it', async () => {
-    const raw = coloured(await tokens(plain, 'source.cloudhsm-audit', refusal));
+    const raw = colouredTokens(await tokens(plain, 'source.cloudhsm-audit', refusal));
     assert.ok(raw.includes('entity: CN_LOGIN'));
     const fence = `\`\`\`cloudhsm\n${refusal}\n\`\`\``;
     for (const block of [
@@ -96,7 +96,7 @@ describe('the grammars for events in other documents', () => {
       `1. Step\n\n${fence.replace(/^/gm, '   ')}`,
     ])
       assert.deepEqual(
-        coloured(await tokens(ours, markdown, `${block}\n\n${refusal}`)),
+        colouredTokens(await tokens(ours, markdown, `${block}\n\n${refusal}`)),
         raw,
         block,
       );

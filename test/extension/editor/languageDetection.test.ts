@@ -3,7 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { LanguageDetection } from '../../../src/vscode/editor/languageDetection';
 import { auditLog, auditText } from '../auditTexts';
-import { activated, closeEditors, file, opened, resetSettings, set, until } from '../openDocuments';
+import {
+  activateExtension,
+  closeEditors,
+  writeWorkspaceFile,
+  writeAndOpen,
+  resetSettings,
+  setSetting,
+  until,
+} from '../openDocuments';
 
 const auditLanguage = 'cloudhsm-audit';
 const audit = auditLog(auditText(), auditText({ sequence: 1 }));
@@ -12,16 +20,16 @@ const other = '2026-03-12T03:12:07Z INFO server started\nTime: is money\nOpcode:
 /** Long enough for a detection that should not happen. */
 const settleMs = 300;
 
-async function becomesAudit(document: vscode.TextDocument): Promise<void> {
+async function waitForAuditLanguage(document: vscode.TextDocument): Promise<void> {
   await until(`${document.uri.path} is an audit log`, () => document.languageId === auditLanguage);
 }
 
-async function stays(document: vscode.TextDocument, language: string): Promise<void> {
+async function assertLanguageStays(document: vscode.TextDocument, language: string): Promise<void> {
   await sleep(settleMs);
   assert.equal(document.languageId, language);
 }
 
-async function untitled(): Promise<vscode.TextDocument> {
+async function openUntitled(): Promise<vscode.TextDocument> {
   const document = await vscode.workspace.openTextDocument();
   await vscode.window.showTextDocument(document);
   return document;
@@ -40,7 +48,7 @@ function discard(): Thenable<unknown> {
 }
 
 describe('the language of a file', () => {
-  before(activated);
+  before(activateExtension);
   afterEach(async () => {
     await closeEditors();
     await resetSettings();
@@ -48,20 +56,20 @@ describe('the language of a file', () => {
 
   for (const name of ['detect/a.log', 'detect/a.txt', 'detect/UPPER.LOG']) {
     it(`is detected by content for ${name}`, async () => {
-      await becomesAudit(await opened(name, audit));
+      await waitForAuditLanguage(await writeAndOpen(name, audit));
     });
   }
 
   it('is detected when the text begins in the middle of an event', async () => {
-    await becomesAudit(await opened('detect/cut.log', audit.slice(40)));
+    await waitForAuditLanguage(await writeAndOpen('detect/cut.log', audit.slice(40)));
   });
 
   it('reports an error if the language cannot be set', async () => {
-    await set('cloudhsm.detectLogFiles', false);
+    await setSetting('cloudhsm.detectLogFiles', false);
     const reported: string[] = [];
     const { setTextDocumentLanguage } = vscode.languages;
-    const gone = () => Promise.reject(new Error('the document is gone'));
-    Object.assign(vscode.languages, { setTextDocumentLanguage: gone });
+    const rejectAsGone = () => Promise.reject(new Error('the document is gone'));
+    Object.assign(vscode.languages, { setTextDocumentLanguage: rejectAsGone });
     const detection = new LanguageDetection({
       enabled: { valueFor: () => true },
       state: { keys: () => [], get: () => [], update: () => Promise.resolve() },
@@ -69,7 +77,7 @@ describe('the language of a file', () => {
       logError: (error) => reported.push(String(error)),
     });
     try {
-      await opened('detect/gone.log', audit);
+      await writeAndOpen('detect/gone.log', audit);
       await until('it is reported', () => reported.length > 0);
     } finally {
       detection.dispose();
@@ -81,7 +89,7 @@ describe('the language of a file', () => {
   it('is detected for certificate events', async () => {
     const json =
       '{"object_handle":72339069014639683,"op_code":"CreateObject","response":"OK","attributes":null,"timestamp":1727301010325}\n';
-    await becomesAudit(await opened('detect/certificates.log', json));
+    await waitForAuditLanguage(await writeAndOpen('detect/certificates.log', json));
   });
 
   const application = [
@@ -95,7 +103,7 @@ describe('the language of a file', () => {
     ['audit events below a remark', `See these events:\n${audit}`, auditLanguage],
   ] as const) {
     it(`is detected after pasting ${what} into an untitled tab or an empty file`, async () => {
-      for (const open of [untitled, () => opened(`detect/pasted-${language}.log`, '')]) {
+      for (const open of [openUntitled, () => writeAndOpen(`detect/pasted-${language}.log`, '')]) {
         const document = await open();
         await paste(document, text);
         await until(`the language is ${language}`, () => document.languageId === language);
@@ -105,34 +113,43 @@ describe('the language of a file', () => {
   }
 
   it('stays plain text after pasting a sentence about CloudHSM', async () => {
-    const document = await untitled();
+    const document = await openUntitled();
     await paste(document, 'Ask Ops about CloudHSM');
-    await stays(document, 'plaintext');
+    await assertLanguageStays(document, 'plaintext');
     await discard();
   });
 
   it('stays plain text in a document that mentions an error or quotes an event', async () => {
     const notes = 'This is what we know so far.\n'.repeat(30);
-    await stays(await opened('detect/Changes.txt', '- handle CKR_ARGUMENTS_BAD\n'), 'plaintext');
-    await stays(await opened('detect/notes.txt', `Notes\n\n${audit}${notes}`), 'plaintext');
+    await assertLanguageStays(
+      await writeAndOpen('detect/Changes.txt', '- handle CKR_ARGUMENTS_BAD\n'),
+      'plaintext',
+    );
+    await assertLanguageStays(
+      await writeAndOpen('detect/notes.txt', `Notes\n\n${audit}${notes}`),
+      'plaintext',
+    );
   });
 
   it('is unchanged when the content is not a CloudHSM log', async () => {
-    await stays(await opened('detect/other.log', other), 'log');
-    await stays(await opened('detect/other.txt', other), 'plaintext');
+    await assertLanguageStays(await writeAndOpen('detect/other.log', other), 'log');
+    await assertLanguageStays(await writeAndOpen('detect/other.txt', other), 'plaintext');
   });
 
   it('is unchanged when the setting turns detection off', async () => {
-    await set('cloudhsm.detectLogFiles', false);
-    await stays(await opened('detect/off.log', audit), 'log');
+    await setSetting('cloudhsm.detectLogFiles', false);
+    await assertLanguageStays(await writeAndOpen('detect/off.log', audit), 'log');
   });
 
   it('is unchanged for a Markdown file that contains audit events', async () => {
-    await stays(await opened('detect/quoted.md', `# Log\n\n${audit}`), 'markdown');
+    await assertLanguageStays(
+      await writeAndOpen('detect/quoted.md', `# Log\n\n${audit}`),
+      'markdown',
+    );
   });
 
   it('is not detected again once the user has chosen another one', async () => {
-    const uri = await file('detect/chosen.log', audit);
+    const uri = await writeWorkspaceFile('detect/chosen.log', audit);
     const open = async (): Promise<vscode.TextDocument> => {
       // Avoid openTextDocument, which holds a document for minutes.
       await vscode.commands.executeCommand('vscode.open', uri);
@@ -141,41 +158,41 @@ describe('the language of a file', () => {
       return document;
     };
     const document = await open();
-    await becomesAudit(document);
+    await waitForAuditLanguage(document);
     await vscode.languages.setTextDocumentLanguage(document, 'log');
-    await stays(document, 'log');
+    await assertLanguageStays(document, 'log');
 
     await closeEditors();
     await until('the document is closed', () => document.isClosed);
-    await stays(await open(), 'log');
+    await assertLanguageStays(await open(), 'log');
   });
 
   it('is detected again when a file is closed and reopened', async () => {
-    const uri = await file('detect/again.log', audit);
+    const uri = await writeWorkspaceFile('detect/again.log', audit);
     for (let times = 0; times < 2; times++) {
       await vscode.commands.executeCommand('vscode.open', uri);
       const document = vscode.window.activeTextEditor?.document;
       assert.equal(document?.uri.toString(), uri.toString());
-      await becomesAudit(document);
+      await waitForAuditLanguage(document);
       await closeEditors();
       await until('the document is closed', () => document.isClosed);
     }
   });
 
   it('is unchanged when files.associations matches the file', async () => {
-    await set('files.associations', { '*.device.log': 'log', '**/kept/*.txt': 'plaintext' });
-    await stays(await opened('detect/hsm.device.log', audit), 'log');
-    await stays(await opened('detect/kept/hsm.txt', audit), 'plaintext');
-    await becomesAudit(await opened('detect/hsm.log', audit));
+    await setSetting('files.associations', { '*.device.log': 'log', '**/kept/*.txt': 'plaintext' });
+    await assertLanguageStays(await writeAndOpen('detect/hsm.device.log', audit), 'log');
+    await assertLanguageStays(await writeAndOpen('detect/kept/hsm.txt', audit), 'plaintext');
+    await waitForAuditLanguage(await writeAndOpen('detect/hsm.log', audit));
   });
 
   it('is the audit log language for *.hsmaudit, even if the file is empty', async () => {
-    assert.equal((await opened('detect/empty.hsmaudit', '')).languageId, auditLanguage);
+    assert.equal((await writeAndOpen('detect/empty.hsmaudit', '')).languageId, auditLanguage);
   });
 
   it('is detected by the first line when VS Code does not know the file extension', async () => {
-    assert.equal((await opened('detect/export.hsm1', audit)).languageId, auditLanguage);
-    assert.equal((await opened('detect/no-extension', audit)).languageId, auditLanguage);
-    assert.notEqual((await opened('detect/export.hsm2', other)).languageId, auditLanguage);
+    assert.equal((await writeAndOpen('detect/export.hsm1', audit)).languageId, auditLanguage);
+    assert.equal((await writeAndOpen('detect/no-extension', audit)).languageId, auditLanguage);
+    assert.notEqual((await writeAndOpen('detect/export.hsm2', other)).languageId, auditLanguage);
   });
 });

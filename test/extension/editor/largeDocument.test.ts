@@ -7,8 +7,8 @@ import { ChunkedText } from '../../../src/vscode/editor/reading/documentText';
 import { matchesSavedFile, openSavedBytes } from '../../../src/vscode/editor/reading/savedBytes';
 import { openSavedText } from '../../../src/sources/files/savedText';
 import { tableRows } from '../../fixtures/tableRows';
-import { auditLog, auditText, someTime } from '../auditTexts';
-import { file, opened, forgetLargeLogs } from '../openDocuments';
+import { auditLog, auditText, someTimeUsecs } from '../auditTexts';
+import { writeWorkspaceFile, writeAndOpen, forgetLargeLogs } from '../openDocuments';
 
 /**
  * Long enough to be read in chunks. It stays open for a while, so it uses the same user as other
@@ -16,7 +16,7 @@ import { file, opened, forgetLargeLogs } from '../openDocuments';
  */
 const text = auditLog(
   ...Array.from({ length: 2500 }, (_, at) =>
-    auditText({ sequence: at, usecs: someTime + BigInt(at) * 1_000_000n }),
+    auditText({ sequence: at, usecs: someTimeUsecs + BigInt(at) * 1_000_000n }),
   ),
 );
 
@@ -53,7 +53,7 @@ describe('a large audit document', () => {
 
   for (const [index, [what, content, isText]] of files.entries()) {
     it(`indexes the same events as its text holds, from a file with ${what}`, async () => {
-      const document = await opened(`large/${index}.hsmaudit`, content);
+      const document = await writeAndOpen(`large/${index}.hsmaudit`, content);
       assert.equal(isReadFrom(document), isText);
       const log = await new AuditDocuments(openSavedText).read(document);
       assert.ok(log?.content instanceof ChunkedText);
@@ -68,11 +68,11 @@ describe('a large audit document', () => {
   }
 
   it('is not read from disk if the file or the document has changed', async () => {
-    const document = await opened('large/written.hsmaudit', text);
-    const written = await file('large/more.hsmaudit', `${text}\n`);
-    const changed = await file('large/changed.hsmaudit', text.replace('\n', ''));
+    const document = await writeAndOpen('large/written.hsmaudit', text);
+    const longer = await writeWorkspaceFile('large/more.hsmaudit', `${text}\n`);
+    const changed = await writeWorkspaceFile('large/changed.hsmaudit', text.replace('\n', ''));
     assert.deepEqual(
-      [document.uri, written, changed].map((uri) => isReadFrom(document, uri)),
+      [document.uri, longer, changed].map((uri) => isReadFrom(document, uri)),
       [true, false, false],
     );
     for (const text of ['x', '']) {
@@ -85,7 +85,7 @@ describe('a large audit document', () => {
   });
 
   it('keeps the text of a log that was read synchronously, even after an edit', async () => {
-    const document = await opened('large/edited.hsmaudit', text);
+    const document = await writeAndOpen('large/edited.hsmaudit', text);
     const documents = new AuditDocuments(openSavedText);
     const log = documents.readSync(document);
     const edit = new vscode.WorkspaceEdit();
@@ -98,14 +98,14 @@ describe('a large audit document', () => {
   });
 
   it('throws instead of reading old text from an edited document', async () => {
-    const document = await opened('large/stale.hsmaudit', text);
-    const parted = new ChunkedText(document, text.length);
-    const first = parted.slice(0, 10);
+    const document = await writeAndOpen('large/stale.hsmaudit', text);
+    const chunked = new ChunkedText(document, text.length);
+    const first = chunked.slice(0, 10);
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), 'x');
     assert.ok(await vscode.workspace.applyEdit(edit));
-    assert.equal(parted.slice(0, 10), first);
-    assert.throws(() => parted.slice(text.length - 10), /edited/);
-    assert.throws(() => parted.toString(), /edited/);
+    assert.equal(chunked.slice(0, 10), first);
+    assert.throws(() => chunked.slice(text.length - 10), /edited/);
+    assert.throws(() => chunked.toString(), /edited/);
   });
 });

@@ -1,12 +1,12 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { auditLog, auditText, someTime } from '../auditTexts';
+import { auditLog, auditText, someTimeUsecs } from '../auditTexts';
 import {
   closeEditors,
-  languageReady,
-  opened,
+  waitForLanguageFeatures,
+  writeAndOpen,
   resetSettings,
-  set,
+  setSetting,
   until,
   forgetLargeLogs,
 } from '../openDocuments';
@@ -18,7 +18,7 @@ async function symbolsOf(document: vscode.TextDocument): Promise<vscode.Document
 }
 
 describe('the outline of an audit log', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(forgetLargeLogs);
   afterEach(resetSettings);
   after(closeEditors);
@@ -30,7 +30,7 @@ describe('the outline of an audit log', () => {
       details: { kind: 'keys', secret: 262152, public: 0 },
     });
     const symbols = await symbolsOf(
-      await opened(
+      await writeAndOpen(
         'outline/three.hsmaudit',
         auditLog(auditText(), auditText({ response: failure }), generate),
       ),
@@ -48,7 +48,7 @@ describe('the outline of an audit log', () => {
   it('covers each event from its first to its last character', async () => {
     for (const end of ['\n', '\r\n']) {
       const text = auditLog(auditText(), auditText({ sequence: 1 })).trimEnd();
-      const document = await opened(
+      const document = await writeAndOpen(
         `outline/range${end.length}.hsmaudit`,
         text.replaceAll('\n', end),
       );
@@ -61,9 +61,9 @@ describe('the outline of an audit log', () => {
   });
 
   it('includes the date when the log spans several days', async () => {
-    const later = auditText({ sequence: 1, usecs: someTime + 86_400_000_000n });
+    const later = auditText({ sequence: 1, usecs: someTimeUsecs + 86_400_000_000n });
     const symbols = await symbolsOf(
-      await opened('outline/days.hsmaudit', auditLog(auditText(), later)),
+      await writeAndOpen('outline/days.hsmaudit', auditLog(auditText(), later)),
     );
     assert.deepEqual(
       symbols.map(({ name }) => name),
@@ -73,11 +73,11 @@ describe('the outline of an audit log', () => {
 
   it('groups more than 2,000 events by day, and a full day by hour, with none left out', async () => {
     const events = Array.from({ length: 2600 }, (_, sequence) =>
-      auditText({ sequence, usecs: someTime + BigInt(sequence) * 10_000_000n }),
+      auditText({ sequence, usecs: someTimeUsecs + BigInt(sequence) * 10_000_000n }),
     );
-    const nextDay = auditText({ sequence: 2600, usecs: someTime + 2n * 86_400_000_000n });
+    const nextDay = auditText({ sequence: 2600, usecs: someTimeUsecs + 2n * 86_400_000_000n });
     const days = await symbolsOf(
-      await opened('outline/many.hsmaudit', auditLog(...events, nextDay)),
+      await writeAndOpen('outline/many.hsmaudit', auditLog(...events, nextDay)),
     );
     assert.deepEqual(
       days.map(({ name }) => name),
@@ -99,13 +99,13 @@ describe('the outline of an audit log', () => {
     const events = Array.from({ length: 2100 }, (_, index) =>
       auditText({
         sequence: index,
-        usecs: someTime + BigInt(index) * 1000n,
+        usecs: someTimeUsecs + BigInt(index) * 1000n,
         sessionHandle: index % 2 === 0 ? 0x7014006 : 0x9014000,
         ...(index < 2 ? {} : { opcode: { name: 'CN_GENERATE_KEY', code: 0x17 } }),
       }),
     );
-    await set('cloudhsm.outline.groups', 'session');
-    const document = await opened('outline/sessions.hsmaudit', auditLog(...events));
+    await setSetting('cloudhsm.outline.groups', 'session');
+    const document = await writeAndOpen('outline/sessions.hsmaudit', auditLog(...events));
     let symbols: readonly vscode.DocumentSymbol[] = [];
     await until('there are two sessions', async () => {
       symbols = await symbolsOf(document);
@@ -129,15 +129,15 @@ describe('the outline of an audit log', () => {
     const events = Array.from({ length: 10_001 }, (_, index) =>
       auditText({
         sequence: index,
-        usecs: someTime + BigInt(index) * 1000n,
+        usecs: someTimeUsecs + BigInt(index) * 1000n,
         // Five events per session, each session on its own connection.
         sessionHandle: 0x4000 * (1 + Math.floor(index / 5)),
         ...(index % 5 === 0 ? {} : { opcode: { name: 'CN_GENERATE_KEY', code: 0x17 } }),
         ...(index === 77 ? { response: failure } : {}),
       }),
     );
-    await set('cloudhsm.outline.groups', 'session');
-    const document = await opened('outline/many-sessions.hsmaudit', auditLog(...events));
+    await setSetting('cloudhsm.outline.groups', 'session');
+    const document = await writeAndOpen('outline/many-sessions.hsmaudit', auditLog(...events));
     let symbols: readonly vscode.DocumentSymbol[] = [];
     await until('the sessions are there', async () => {
       symbols = await symbolsOf(document);
@@ -155,28 +155,28 @@ describe('the outline of an audit log', () => {
     const events = Array.from({ length: 10_001 }, (_, index) =>
       auditText({
         sequence: index,
-        usecs: someTime + BigInt(index) * 1000n,
+        usecs: someTimeUsecs + BigInt(index) * 1000n,
         ...(index === 77 ? { response: failure } : {}),
       }),
     );
-    const document = await opened('outline/failures.hsmaudit', auditLog(...events));
-    const listed = async (): Promise<readonly (readonly [string, number])[]> => {
+    const document = await writeAndOpen('outline/failures.hsmaudit', auditLog(...events));
+    const listedGroups = async (): Promise<readonly (readonly [string, number])[]> => {
       const [day] = await symbolsOf(document);
       return (day?.children ?? []).map(({ detail, children }) => [detail, children.length]);
     };
-    assert.deepEqual(await listed(), [['10001 events, 1 failed', 1]]);
-    await set('cloudhsm.outline.events', 'all');
-    await until('every event is listed', async () => (await listed())[0]?.[1] === 10_001);
-    assert.deepEqual(await listed(), [['10001 events', 10_001]]);
+    assert.deepEqual(await listedGroups(), [['10001 events, 1 failed', 1]]);
+    await setSetting('cloudhsm.outline.events', 'all');
+    await until('every event is listed', async () => (await listedGroups())[0]?.[1] === 10_001);
+    assert.deepEqual(await listedGroups(), [['10001 events', 10_001]]);
   });
 });
 
 describe('an audit log', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   after(closeEditors);
 
   it('folds each event to its first line', async () => {
-    const document = await opened(
+    const document = await writeAndOpen(
       'fold/two.hsmaudit',
       auditLog(auditText(), auditText({ sequence: 1 })),
     );

@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { auditLog, auditText, loginOf, someTime } from '../auditTexts';
+import { auditLog, auditText, loginOf, someTimeUsecs } from '../auditTexts';
 import {
   closeEditors,
-  languageReady,
-  opened,
+  waitForLanguageFeatures,
+  writeAndOpen,
   resetSettings,
-  set,
-  settled,
+  setSetting,
+  waitForWindow,
   showLine,
   until,
 } from '../openDocuments';
@@ -16,14 +16,14 @@ const failure = { code: 163, verdict: 'error' as const, text: 'RET_USER_LOGIN_FA
 
 const log = auditLog(
   auditText(),
-  auditText({ sequence: 1, usecs: someTime + 2_100_000n, response: failure }),
+  auditText({ sequence: 1, usecs: someTimeUsecs + 2_100_000n, response: failure }),
   auditText({
     sequence: 2,
-    usecs: someTime + 60_000_000n,
+    usecs: someTimeUsecs + 60_000_000n,
     opcode: { name: 'CN_GENERATE_KEY', code: 0x17 },
     details: { kind: 'keys', secret: 262_152, public: 0 },
   }),
-  loginOf('bob', { sequence: 3, usecs: someTime + 120_000_000n, response: failure }),
+  loginOf('bob', { sequence: 3, usecs: someTimeUsecs + 120_000_000n, response: failure }),
 );
 
 async function hintsIn(
@@ -38,26 +38,26 @@ async function hintsIn(
   return (hints ?? []).map(({ label, position }) => {
     const line = document.lineAt(position.line).text;
     assert.equal(position.character, line.trimEnd().length, 'a hint stands at the end of its line');
-    const words = typeof label === 'string' ? label : label.map(({ value }) => value).join('');
-    return `${line.split(':')[0]?.trim()}: ${words}`;
+    const hintText = typeof label === 'string' ? label : label.map(({ value }) => value).join('');
+    return `${line.split(':')[0]?.trim()}: ${hintText}`;
   });
 }
 
-function whole(document: vscode.TextDocument): vscode.Range {
+function wholeRange(document: vscode.TextDocument): vscode.Range {
   return new vscode.Range(0, 0, document.lineCount, 0);
 }
 
 describe('inlay hints in an audit log', () => {
-  before(languageReady);
-  beforeEach(() => set('cloudhsm.inlayHints', 'on'));
+  before(waitForLanguageFeatures);
+  beforeEach(() => setSetting('cloudhsm.inlayHints', 'on'));
   afterEach(async () => {
     await resetSettings();
     await closeEditors();
   });
 
   it('show an opcode’s meaning, a failure’s reason and the elapsed time', async () => {
-    const document = await opened('hints/all.hsmaudit', log);
-    const hints = await hintsIn(document, whole(document));
+    const document = await writeAndOpen('hints/all.hsmaudit', log);
+    const hints = await hintsIn(document, wholeRange(document));
     assert.ok(hints.includes('Opcode: Generate symmetric key · by payments_app (inferred)'));
     assert.ok(hints.includes('Time: +2.1 s'));
     assert.ok(hints.some((hint) => hint.startsWith('Response: ')));
@@ -68,8 +68,8 @@ describe('inlay hints in an audit log', () => {
     const logins = ['CN_CRYPTO_USER (1)', 'CN_CRYPTO_OFFICER (2)'].map((type) =>
       auditText().replace('CN_CRYPTO_USER (1)', type),
     );
-    const document = await opened('hints/repeats.hsmaudit', auditLog(...logins));
-    const hints = await hintsIn(document, whole(document));
+    const document = await writeAndOpen('hints/repeats.hsmaudit', auditLog(...logins));
+    const hints = await hintsIn(document, wholeRange(document));
     assert.deepEqual(
       hints.filter((hint) => !hint.startsWith('Time')),
       ['User Type: admin'],
@@ -77,11 +77,11 @@ describe('inlay hints in an audit log', () => {
   });
 
   it('name the inferred sender of a command, and link to the login', async () => {
-    const document = await opened('hints/who.hsmaudit', log);
+    const document = await writeAndOpen('hints/who.hsmaudit', log);
     const hints = await vscode.commands.executeCommand<vscode.InlayHint[]>(
       'vscode.executeInlayHintProvider',
       document.uri,
-      whole(document),
+      wholeRange(document),
     );
     const parts = hints.flatMap(({ label }) => (typeof label === 'string' ? [] : label));
     assert.deepEqual(
@@ -93,30 +93,30 @@ describe('inlay hints in an audit log', () => {
   });
 
   it('are returned only for the requested lines', async () => {
-    const document = await opened('hints/range.hsmaudit', log);
+    const document = await writeAndOpen('hints/range.hsmaudit', log);
     const line = document.positionAt(log.indexOf('CN_GENERATE_KEY')).line;
     const hints = await hintsIn(document, new vscode.Range(line, 0, line, 40));
     assert.deepEqual(hints, ['Opcode: Generate symmetric key · by payments_app (inferred)']);
   });
 
   it('can be turned off by a setting', async () => {
-    await set('cloudhsm.inlayHints', 'off');
-    const document = await opened('hints/off.hsmaudit', log);
-    assert.deepEqual(await hintsIn(document, whole(document)), []);
+    await setSetting('cloudhsm.inlayHints', 'off');
+    const document = await writeAndOpen('hints/off.hsmaudit', log);
+    assert.deepEqual(await hintsIn(document, wholeRange(document)), []);
   });
 });
 
 describe('navigation in an audit log', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   after(closeEditors);
 
   /** The lines that repeated runs of a command go to. */
   async function lines(name: string, from: number, runs: number): Promise<readonly number[]> {
-    const editor = await showLine(await opened('go/log.hsmaudit', log), from);
+    const editor = await showLine(await writeAndOpen('go/log.hsmaudit', log), from);
     const reached: number[] = [];
     for (let run = 0; run < runs; run++) {
       await vscode.commands.executeCommand(`cloudhsm.${name}`);
-      await settled();
+      await waitForWindow();
       reached.push(editor.selection.active.line);
     }
     return reached;
@@ -144,7 +144,7 @@ describe('navigation in an audit log', () => {
       loginOf(sessionHandle === one ? 'alice' : 'bob', {
         sequence,
         sessionHandle,
-        usecs: someTime + BigInt(sequence) * 1_000_000n,
+        usecs: someTimeUsecs + BigInt(sequence) * 1_000_000n,
         ...(sequence % 6 < 2
           ? {}
           : { opcode: { name: 'CN_FIND_OBJECTS_USING_COUNT', code: 0x1f } }),
@@ -156,38 +156,38 @@ describe('navigation in an audit log', () => {
     const starts = text
       .split('\n')
       .flatMap((line, index) => (line.startsWith('Time') ? [index] : []));
-    const document = await opened('go/sessions.hsmaudit', text);
-    const reached = async (command: string, from: number, runs: number) => {
+    const document = await writeAndOpen('go/sessions.hsmaudit', text);
+    const eventsVisited = async (command: string, from: number, runs: number) => {
       const editor = await showLine(document, starts[from]!);
       const events: number[] = [];
       for (let run = 0; run < runs; run++) {
         await vscode.commands.executeCommand(`cloudhsm.${command}`);
-        await settled();
+        await waitForWindow();
         events.push(starts.indexOf(editor.selection.active.line));
       }
       return events;
     };
-    assert.deepEqual(await reached('goToNextOfSession', 0, 3), [2, 4, 4]);
-    assert.deepEqual(await reached('goToPreviousOfSession', 4, 3), [2, 0, 0]);
-    assert.deepEqual(await reached('goToNextOfSession', 1, 2), [3, 3]);
-    assert.deepEqual(await reached('goToPreviousOfSession', 5, 1), [5]);
+    assert.deepEqual(await eventsVisited('goToNextOfSession', 0, 3), [2, 4, 4]);
+    assert.deepEqual(await eventsVisited('goToPreviousOfSession', 4, 3), [2, 0, 0]);
+    assert.deepEqual(await eventsVisited('goToNextOfSession', 1, 2), [3, 3]);
+    assert.deepEqual(await eventsVisited('goToPreviousOfSession', 5, 1), [5]);
   });
 
   it('rejects a time zone abbreviation, and suggests an offset', async () => {
-    let says: unknown;
+    let validationMessage: unknown;
     const { showInputBox } = vscode.window;
     Object.assign(vscode.window, {
       showInputBox: async (options: vscode.InputBoxOptions) => {
-        says = await options.validateInput?.('2026-03-12 03:12:07 PDT');
+        validationMessage = await options.validateInput?.('2026-03-12 03:12:07 PDT');
       },
     });
     try {
-      await showLine(await opened('go/log.hsmaudit', log), 0);
+      await showLine(await writeAndOpen('go/log.hsmaudit', log), 0);
       await vscode.commands.executeCommand('cloudhsm.goToTime');
     } finally {
       Object.assign(vscode.window, { showInputBox });
     }
-    assert.match(String(says), /^PDT is not supported: .*\+01:00/);
+    assert.match(String(validationMessage), /^PDT is not supported: .*\+01:00/);
   });
 
   it('goes to the next and previous event of the key at the cursor', async () => {
@@ -201,7 +201,7 @@ describe('navigation in an audit log', () => {
     const third = keys
       .split('\n')
       .reduce((at, line, index) => (line.startsWith('Time') ? index : at), 0);
-    const editor = await showLine(await opened('go/keys.hsmaudit', keys), 0);
+    const editor = await showLine(await writeAndOpen('go/keys.hsmaudit', keys), 0);
     await vscode.commands.executeCommand('cloudhsm.goToNextOfKey');
     assert.equal(editor.selection.active.line, third);
     await vscode.commands.executeCommand('cloudhsm.goToPreviousOfKey');
@@ -216,13 +216,13 @@ describe('navigation in an audit log', () => {
   });
 
   it('folds the events that succeeded, and unfolds them', async () => {
-    const editor = await showLine(await opened('go/fold.hsmaudit', log), 0);
-    const shown = () =>
+    const editor = await showLine(await writeAndOpen('go/fold.hsmaudit', log), 0);
+    const visibleLineCount = () =>
       editor.visibleRanges.reduce((sum, { start, end }) => sum + end.line - start.line + 1, 0);
-    const before = shown();
+    const before = visibleLineCount();
     await vscode.commands.executeCommand('cloudhsm.foldSuccessfulEvents');
     await until('lines are hidden', () => editor.visibleRanges.length > 1);
-    assert.ok(shown() < before);
+    assert.ok(visibleLineCount() < before);
     assert.ok(
       editor.visibleRanges.some(
         ({ start, end }) => start.line <= lineOf(1) + 5 && end.line >= lineOf(1) + 5,

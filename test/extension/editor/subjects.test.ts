@@ -3,11 +3,11 @@ import * as vscode from 'vscode';
 import { auditLog, auditText, loginOf } from '../auditTexts';
 import {
   closeEditors,
-  file,
+  writeWorkspaceFile,
   isOpen,
-  languageReady,
-  opened,
-  openedDecodedOnly,
+  waitForLanguageFeatures,
+  writeAndOpen,
+  openDecodedOnly,
 } from '../openDocuments';
 
 /** The folder for one cluster's files. */
@@ -34,9 +34,9 @@ describe('a key, user or session in an audit log', () => {
   let document: vscode.TextDocument;
 
   before(async () => {
-    await languageReady();
+    await waitForLanguageFeatures();
     await closeEditors();
-    document = await opened(`${cluster}/one.hsmaudit`, log);
+    document = await writeAndOpen(`${cluster}/one.hsmaudit`, log);
   });
   after(closeEditors);
 
@@ -111,7 +111,9 @@ describe('a key, user or session in an audit log', () => {
       sessionHandle: 0x7014008,
       details: key,
     });
-    await vscode.window.showTextDocument(await opened(`${cluster}/two.hsmaudit`, auditLog(other)));
+    await vscode.window.showTextDocument(
+      await writeAndOpen(`${cluster}/two.hsmaudit`, auditLog(other)),
+    );
     assert.deepEqual(await references(place('990077')), [
       'CN_GENERATE_KEY (0x17)',
       'CN_WRAP_KEY (0x1a)',
@@ -119,7 +121,7 @@ describe('a key, user or session in an audit log', () => {
     ]);
     assert.equal((await references(place('0x7014008'))).length, 3);
     // This log's cluster is unknown.
-    const unnamed = await opened('subjects/three.hsmaudit', auditLog(other));
+    const unnamed = await writeAndOpen('subjects/three.hsmaudit', auditLog(other));
     await vscode.window.showTextDocument(unnamed, { preview: false });
     assert.equal((await references(place('990077'))).length, 3);
   });
@@ -127,16 +129,16 @@ describe('a key, user or session in an audit log', () => {
   it('finds references and definitions only in logs of the same cluster', async () => {
     const [one, other] = ['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb'];
     const subject = { kind: 'keys', secret: 880_011, public: 0 } as const;
-    const using = auditText({ opcode: { name: 'CN_WRAP_KEY', code: 0x1a }, details: subject });
-    const making = auditText({
+    const keyUse = auditText({ opcode: { name: 'CN_WRAP_KEY', code: 0x1a }, details: subject });
+    const keyCreation = auditText({
       opcode: { name: 'CN_GENERATE_KEY', code: 0x17 },
       details: subject,
     });
-    const created = loginOf('trudy', { opcode: { name: 'CN_CREATE_USER', code: 3 } });
+    const userCreation = loginOf('trudy', { opcode: { name: 'CN_CREATE_USER', code: 3 } });
     const [use, same, foreign] = await Promise.all([
-      opened(`${one}/use.hsmaudit`, auditLog(using, loginOf('trudy', { sequence: 1 }))),
-      opened(`${one}/make.hsmaudit`, auditLog(making, created)),
-      opened(`${other}/make.hsmaudit`, auditLog(making, created)),
+      writeAndOpen(`${one}/use.hsmaudit`, auditLog(keyUse, loginOf('trudy', { sequence: 1 }))),
+      writeAndOpen(`${one}/make.hsmaudit`, auditLog(keyCreation, userCreation)),
+      writeAndOpen(`${other}/make.hsmaudit`, auditLog(keyCreation, userCreation)),
     ]);
     for (const shown of [foreign, same, use]) {
       await vscode.window.showTextDocument(shown, { preview: false });
@@ -148,21 +150,21 @@ describe('a key, user or session in an audit log', () => {
       >(provider, use.uri, at(text));
       return found.map((place) => ('uri' in place ? place.uri : place.targetUri).toString());
     };
-    const [own, made] = [use.uri.toString(), same.uri.toString()];
+    const [useUri, creationUri] = [use.uri.toString(), same.uri.toString()];
     // VS Code sorts references by their documents' names.
-    assert.deepEqual(await places('vscode.executeReferenceProvider', '880011'), [made, own]);
-    assert.deepEqual(await places('vscode.executeDefinitionProvider', '880011'), [made]);
-    assert.deepEqual(await places('vscode.executeDefinitionProvider', 'trudy'), [made]);
+    assert.deepEqual(await places('vscode.executeReferenceProvider', '880011'), [
+      creationUri,
+      useUri,
+    ]);
+    assert.deepEqual(await places('vscode.executeDefinitionProvider', '880011'), [creationUri]);
+    assert.deepEqual(await places('vscode.executeDefinitionProvider', 'trudy'), [creationUri]);
   });
 
   it('is found in a log that is only open as a decoded view, at its place in the raw text', async () => {
     const subject = { kind: 'keys', secret: 660_044, public: 0 } as const;
     const event = (name: string, code: number): string =>
       auditLog(auditText({ opcode: { name, code }, details: subject }));
-    const uri = await openedDecodedOnly(
-      `${cluster}/viewed.hsmaudit`,
-      event('CN_GENERATE_KEY', 0x17),
-    );
+    const uri = await openDecodedOnly(`${cluster}/viewed.hsmaudit`, event('CN_GENERATE_KEY', 0x17));
     const symbols = await vscode.commands.executeCommand<vscode.SymbolInformation[]>(
       'vscode.executeWorkspaceSymbolProvider',
       '660044',
@@ -171,17 +173,17 @@ describe('a key, user or session in an audit log', () => {
       symbols.map(({ name, location }) => [name, location.uri.toString()]),
       [['660044', uri.toString()]],
     );
-    const own = await opened(`${cluster}/using.hsmaudit`, event('CN_WRAP_KEY', 0x1a));
-    const at = own.positionAt(own.getText().indexOf('660044') + 1);
-    const [made] = await vscode.commands.executeCommand<vscode.LocationLink[]>(
+    const current = await writeAndOpen(`${cluster}/using.hsmaudit`, event('CN_WRAP_KEY', 0x1a));
+    const at = current.positionAt(current.getText().indexOf('660044') + 1);
+    const [creation] = await vscode.commands.executeCommand<vscode.LocationLink[]>(
       'vscode.executeDefinitionProvider',
-      own.uri,
+      current.uri,
       at,
     );
-    assert.equal(made?.targetUri.toString(), uri.toString());
+    assert.equal(creation?.targetUri.toString(), uri.toString());
     const found = await vscode.commands.executeCommand<vscode.Location[]>(
       'vscode.executeReferenceProvider',
-      own.uri,
+      current.uri,
       at,
     );
     assert.equal(found.length, 2);
@@ -192,14 +194,14 @@ describe('a key, user or session in an audit log', () => {
   });
 
   it('is highlighted wherever it recurs, but unrelated equal words are not', async () => {
-    const marked = async (at: vscode.Position): Promise<readonly string[]> => {
+    const highlightedTexts = async (at: vscode.Position): Promise<readonly string[]> => {
       const highlights = await vscode.commands.executeCommand<
         vscode.DocumentHighlight[] | undefined
       >('vscode.executeDocumentHighlights', document.uri, at);
       return (highlights ?? []).map(({ range }) => document.getText(range));
     };
-    assert.deepEqual(await marked(place('990077')), ['990077', '990077']);
-    assert.deepEqual(await marked(place('Opcode')), ['Opcode']);
+    assert.deepEqual(await highlightedTexts(place('990077')), ['990077', '990077']);
+    assert.deepEqual(await highlightedTexts(place('Opcode')), ['Opcode']);
   });
 
   it('cannot be renamed', async () => {
@@ -213,15 +215,15 @@ describe('a key, user or session in an audit log', () => {
   });
 
   it('is found among the symbols of the workspace', async () => {
-    const found = async (query: string): Promise<readonly string[]> => {
+    const findSymbols = async (query: string): Promise<readonly string[]> => {
       const symbols = await vscode.commands.executeCommand<vscode.SymbolInformation[]>(
         'vscode.executeWorkspaceSymbolProvider',
         query,
       );
       return symbols.map(({ name, containerName }) => `${name}: ${containerName}`);
     };
-    assert.ok((await found('mallory')).includes('mallory: user, 2 events'));
-    assert.ok((await found('99007')).includes('990077: key, 2 events'));
+    assert.ok((await findSymbols('mallory')).includes('mallory: user, 2 events'));
+    assert.ok((await findSymbols('99007')).includes('990077: key, 2 events'));
   });
 
   describe('in tabs that have not been shown yet', () => {
@@ -229,13 +231,13 @@ describe('a key, user or session in an audit log', () => {
     const text = auditLog(
       auditText({ opcode: { name: 'CN_WRAP_KEY', code: 0x1a }, details: subject }),
     );
-    let said: readonly string[];
+    let statusMessages: readonly string[];
     const { setStatusBarMessage } = vscode.window;
     beforeEach(() => {
-      said = [];
+      statusMessages = [];
       Object.assign(vscode.window, {
-        setStatusBarMessage: (words: string) => {
-          said = [...said, words];
+        setStatusBarMessage: (message: string) => {
+          statusMessages = [...statusMessages, message];
           return new vscode.Disposable(() => undefined);
         },
       });
@@ -244,7 +246,7 @@ describe('a key, user or session in an audit log', () => {
       Object.assign(vscode.window, { setStatusBarMessage });
     });
 
-    async function inBackground(uri: vscode.Uri): Promise<void> {
+    async function openInBackground(uri: vscode.Uri): Promise<void> {
       await vscode.commands.executeCommand('vscode.open', uri, {
         preview: false,
         background: true,
@@ -256,14 +258,16 @@ describe('a key, user or session in an audit log', () => {
     }
 
     it('is found in files, including one that is recognised only by its content', async () => {
-      const own = await opened(`${cluster}/own.hsmaudit`, text);
-      await vscode.window.showTextDocument(own, { preview: false });
-      await inBackground(await file(`${cluster}/unseen.log`, text));
-      await inBackground(await file(`${cluster}/other.txt`, 'No log at all: 770033'));
+      const current = await writeAndOpen(`${cluster}/own.hsmaudit`, text);
+      await vscode.window.showTextDocument(current, { preview: false });
+      await openInBackground(await writeWorkspaceFile(`${cluster}/unseen.log`, text));
+      await openInBackground(
+        await writeWorkspaceFile(`${cluster}/other.txt`, 'No log at all: 770033'),
+      );
       const found = await vscode.commands.executeCommand<readonly vscode.Location[]>(
         'vscode.executeReferenceProvider',
-        own.uri,
-        own.positionAt(own.getText().indexOf('770033') + 1),
+        current.uri,
+        current.positionAt(current.getText().indexOf('770033') + 1),
       );
       assert.deepEqual(
         found.map(({ uri }) => uri.path.split('/').pop()),
@@ -272,20 +276,20 @@ describe('a key, user or session in an audit log', () => {
     });
 
     it('is not fetched from CloudWatch, and a message says that the log was skipped', async () => {
-      const own = await opened(`${cluster}/own.hsmaudit`, text);
-      await vscode.window.showTextDocument(own, { preview: false });
-      await inBackground(
+      const current = await writeAndOpen(`${cluster}/own.hsmaudit`, text);
+      await vscode.window.showTextDocument(current, { preview: false });
+      await openInBackground(
         vscode.Uri.parse(`cloudhsm-log:/nowhere/aws/cloudhsm/${cluster}/hsm-b.hsmaudit`),
       );
-      const at = own.positionAt(own.getText().indexOf('770033') + 1);
+      const at = current.positionAt(current.getText().indexOf('770033') + 1);
       for (const provider of ['Reference', 'Definition']) {
-        said = [];
-        await vscode.commands.executeCommand(`vscode.execute${provider}Provider`, own.uri, at);
-        assert.match(said.join(), /1 open log was skipped/, provider);
+        statusMessages = [];
+        await vscode.commands.executeCommand(`vscode.execute${provider}Provider`, current.uri, at);
+        assert.match(statusMessages.join(), /1 open log was skipped/, provider);
       }
-      said = [];
+      statusMessages = [];
       await vscode.commands.executeCommand('vscode.executeWorkspaceSymbolProvider', '770033');
-      assert.match(said.join(), /1 open log was skipped/);
+      assert.match(statusMessages.join(), /1 open log was skipped/);
       await closeEditors();
     });
 
@@ -297,7 +301,7 @@ describe('a key, user or session in an audit log', () => {
       const many = keys.map((secret, sequence) =>
         auditText({ sequence, details: { kind: 'keys', secret, public: 0 } }),
       );
-      await opened('cluster-ccccccccccc/many.hsmaudit', auditLog(...many));
+      await writeAndOpen('cluster-ccccccccccc/many.hsmaudit', auditLog(...many));
       const symbols = await vscode.commands.executeCommand<readonly vscode.SymbolInformation[]>(
         'vscode.executeWorkspaceSymbolProvider',
         '1999',
@@ -305,7 +309,7 @@ describe('a key, user or session in an audit log', () => {
       const found = symbols.find(({ name }) => name === '1999');
       assert.equal(found?.containerName, 'key, 1 event');
       assert.equal(symbols.length, 500);
-      assert.match(said.join(), /500 of 601 keys and users are listed/);
+      assert.match(statusMessages.join(), /500 of 601 keys and users are listed/);
     });
   });
 });

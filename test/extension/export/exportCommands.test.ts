@@ -7,17 +7,17 @@ import { clusterUri } from '../../../src/vscode/addresses/explorerAddress';
 import type { EvidenceManifest } from '../../../src/vscode/export/manifest';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { answer, stopAnswering } from '../answers';
-import { auditLog, loginOf, someTime } from '../auditTexts';
+import { stubPrompt, restorePrompts } from '../answers';
+import { auditLog, loginOf, someTimeUsecs } from '../auditTexts';
 import {
-  activated,
+  activateExtension,
   activeEditor,
   closeEditors,
-  file,
-  opened,
+  writeWorkspaceFile,
+  writeAndOpen,
   resetSettings,
-  set,
-  settled,
+  setSetting,
+  waitForWindow,
   until,
   decodedUri,
 } from '../openDocuments';
@@ -26,7 +26,7 @@ import { searchUri, rangeUri } from '../releasedUris';
 /** Picks these labels in successive quick picks. */
 function choose(...labels: readonly string[]): void {
   const left = [...labels];
-  answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
+  stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
     const label = left.shift();
     const found = items.find((item) => item.label === label);
     assert.ok(found, `${label} is none of ${items.map((item) => item.label).join()}`);
@@ -37,15 +37,15 @@ function choose(...labels: readonly string[]): void {
 const connection = 'exported';
 const logGroup = '/aws/cloudhsm/cluster-exported';
 const stream = 'hsm-exported';
-const ms = Number(someTime / 1000n);
+const startMs = Number(someTimeUsecs / 1000n);
 const count = 600; // more than the first page
 const user = (sequence: number): string => (sequence % 2 === 0 ? 'alice' : 'bob');
 
 const storedEvents = Array.from({ length: count }, (_, sequence) => ({
-  timestamp: ms + sequence * 1000,
+  timestamp: startMs + sequence * 1000,
   message: loginOf(user(sequence), {
     sequence,
-    usecs: someTime + BigInt(sequence) * 1_000_000n,
+    usecs: someTimeUsecs + BigInt(sequence) * 1_000_000n,
   }),
 }));
 
@@ -54,21 +54,21 @@ describe('exporting', () => {
   let folder: vscode.Uri;
 
   before(async () => {
-    await activated();
+    await activateExtension();
     endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, stream, storedEvents);
     // Each report would wait for four lookups, half a second apart.
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-    await set('cloudhsm.connections', [
+    await setSetting('cloudhsm.connections', [
       { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);
   });
   beforeEach(async () => {
-    answer('showInformationMessage', () => undefined);
-    folder = vscode.Uri.joinPath(await file(`export/${Date.now()}/x`, ''), '..');
+    stubPrompt('showInformationMessage', () => undefined);
+    folder = vscode.Uri.joinPath(await writeWorkspaceFile(`export/${Date.now()}/x`, ''), '..');
   });
   afterEach(async () => {
-    stopAnswering();
+    restorePrompts();
     await closeEditors();
   });
   after(async () => {
@@ -76,13 +76,13 @@ describe('exporting', () => {
     await endpoint.stop();
   });
 
-  async function evidence(): Promise<EvidenceManifest & { readonly html: string }> {
-    answer('showOpenDialog', () => [folder]);
+  async function exportEvidence(): Promise<EvidenceManifest & { readonly html: string }> {
+    stubPrompt('showOpenDialog', () => [folder]);
     await vscode.commands.executeCommand('cloudhsm.exportEvidence');
-    const made = (await vscode.workspace.fs.readDirectory(folder)).find(([name]) =>
+    const evidenceFolder = (await vscode.workspace.fs.readDirectory(folder)).find(([name]) =>
       name.startsWith('cloudhsm-evidence-'),
     );
-    const manifest = vscode.Uri.joinPath(folder, made?.[0] ?? '', 'manifest.json');
+    const manifest = vscode.Uri.joinPath(folder, evidenceFolder?.[0] ?? '', 'manifest.json');
     const read = JSON.parse(await readFile(manifest.fsPath, 'utf8')) as EvidenceManifest;
     const html = await readFile(vscode.Uri.joinPath(manifest, '../report.html').fsPath, 'utf8');
     await vscode.workspace.fs.delete(vscode.Uri.joinPath(manifest, '..'), { recursive: true });
@@ -91,14 +91,14 @@ describe('exporting', () => {
 
   it('marks a stream as whole in evidence only once all of it is loaded', async () => {
     await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream }));
-    const [part] = (await evidence()).sources;
+    const [part] = (await exportEvidence()).sources;
     assert.equal(part?.whole, false);
     assert.equal(part.stream, stream);
     assert.match(String(part.arn), /^arn:aws:logs:.*:log-stream:hsm-exported/);
     for (let page = 0; page < 2; page++) {
       await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
     }
-    const [whole] = (await evidence()).sources;
+    const [whole] = (await exportEvidence()).sources;
     assert.deepEqual([whole?.whole, whole?.events], [true, count]);
     assert.equal(whole?.decodedFromTheseBytes, true);
   });
@@ -106,21 +106,21 @@ describe('exporting', () => {
   it('records a stream’s time range in evidence, and what could not be read', async () => {
     const cut = 'hsm-cut';
     endpoint.store.seed(logGroup, cut, storedEvents);
-    const range = { from: ms + 100_000, to: ms + 200_000 };
+    const range = { from: startMs + 100_000, to: startMs + 200_000 };
     await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream: cut, range }));
-    const [part] = (await evidence()).sources;
+    const [part] = (await exportEvidence()).sources;
     assert.deepEqual([part?.whole, part?.events, part?.missing], [false, 100, undefined]);
     assert.deepEqual(part?.range, {
       from: new Date(range.from).toISOString(),
       to: new Date(range.to).toISOString(),
     });
     // One part is cached and the rest is denied, so the result is incomplete.
-    const longer = { from: ms + 150_000, to: ms + 400_000 };
+    const longer = { from: startMs + 150_000, to: startMs + 400_000 };
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
     await vscode.window.showTextDocument(
       decodedUri(streamUri({ connection, logGroup, stream: cut, range: longer }), 'user:bob'),
     );
-    const { decoded, filter, sources } = await evidence();
+    const { decoded, filter, sources } = await exportEvidence();
     off();
     assert.deepEqual([sources[0]?.whole, sources[0]?.events], [false, 50]);
     assert.match(sources[0]?.missing ?? '', /could not be read|was not (fully )?read|not here/);
@@ -129,15 +129,15 @@ describe('exporting', () => {
   });
 
   it('exports the explorer’s search results as evidence, with the cluster’s whole streams', async () => {
-    const explored = '/aws/cloudhsm/cluster-explored';
-    endpoint.store.seed(explored, stream, storedEvents);
-    const uri = clusterUri(connection, explored, 'user:bob');
+    const exploredGroup = '/aws/cloudhsm/cluster-explored';
+    endpoint.store.seed(exploredGroup, stream, storedEvents);
+    const uri = clusterUri(connection, exploredGroup, 'user:bob');
     await vscode.commands.executeCommand('vscode.open', uri);
-    answer('showErrorMessage', () => undefined); // until it is read
+    stubPrompt('showErrorMessage', () => undefined); // until it is read
     let manifest: EvidenceManifest | undefined;
     await until(
       'it is exported',
-      async () => (manifest = await evidence().catch(() => undefined)) !== undefined,
+      async () => (manifest = await exportEvidence().catch(() => undefined)) !== undefined,
     );
     const [source] = manifest?.sources ?? [];
     assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
@@ -147,16 +147,16 @@ describe('exporting', () => {
   it('writes a report on a chosen period of the active log', async () => {
     const text = auditLog(
       loginOf('alice', { sequence: 0 }),
-      loginOf('bob', { sequence: 1, usecs: someTime + 86_400_000_000n }),
+      loginOf('bob', { sequence: 1, usecs: someTimeUsecs + 86_400_000_000n }),
     );
-    await vscode.window.showTextDocument(await opened('export/report.hsmaudit', text));
+    await vscode.window.showTextDocument(await writeAndOpen('export/report.hsmaudit', text));
     const target = vscode.Uri.joinPath(folder, 'report.html');
-    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
       items.find(({ label }) => /^(?:Another period|Do not verify)/.test(label)),
     );
-    answer('showInputBox', () => '2026-03-13');
-    answer('showSaveDialog', () => target);
-    answer('showInformationMessage', () => undefined);
+    stubPrompt('showInputBox', () => '2026-03-13');
+    stubPrompt('showSaveDialog', () => target);
+    stubPrompt('showInformationMessage', () => undefined);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     const report = await readFile(target.fsPath, 'utf8');
     assert.match(report, /^<!doctype html>/);
@@ -166,11 +166,11 @@ describe('exporting', () => {
 
   it('writes the report of a cluster in the sidebar that is not open', async () => {
     const target = vscode.Uri.joinPath(folder, 'cluster.html');
-    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
       items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
     );
-    answer('showSaveDialog', () => target);
-    answer('showInformationMessage', () => undefined);
+    stubPrompt('showSaveDialog', () => target);
+    stubPrompt('showInformationMessage', () => undefined);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport', {
       kind: 'cluster',
       connection: { kind: 'connection', name: connection },
@@ -184,25 +184,25 @@ describe('exporting', () => {
   async function openTwoDays(name: string): Promise<string> {
     const text = auditLog(
       loginOf('alice', { sequence: 0 }),
-      loginOf('bob', { sequence: 1, usecs: someTime + 86_400_000_000n }),
+      loginOf('bob', { sequence: 1, usecs: someTimeUsecs + 86_400_000_000n }),
     );
-    const document = await opened(`export/${name}/a.hsmaudit`, text);
+    const document = await writeAndOpen(`export/${name}/a.hsmaudit`, text);
     await vscode.window.showTextDocument(document);
-    answer('showSaveDialog', ({ defaultUri }: vscode.SaveDialogOptions) => defaultUri);
+    stubPrompt('showSaveDialog', ({ defaultUri }: vscode.SaveDialogOptions) => defaultUri);
     return vscode.Uri.joinPath(document.uri, '..').fsPath;
   }
 
   it('writes a report with all defaults, never overwrites it, and verifies against its checkpoint', async () => {
     const logs = await openTwoDays('defaults');
-    let said = '';
+    let notification = '';
     for (const name of [
       'showInformationMessage',
       'showWarningMessage',
       'showErrorMessage',
     ] as const)
-      answer(name, (text: string) => void (said = `${name}: ${text}`));
-    answer('showQuickPick', (items: readonly unknown[]) => items[0]);
-    answer('showOpenDialog', () => assert.fail('a reference was asked for'));
+      stubPrompt(name, (text: string) => void (notification = `${name}: ${text}`));
+    stubPrompt('showQuickPick', (items: readonly unknown[]) => items[0]);
+    stubPrompt('showOpenDialog', () => assert.fail('a reference was asked for'));
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     assert.deepEqual(
@@ -220,7 +220,10 @@ describe('exporting', () => {
     await writeFile(last, JSON.stringify({ ...checkpoint, made: '2026-03-20T00:00:00.000Z' }));
     await utimes(last, 0, 0);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
-    assert.match(said, /^showInformationMessage: This period is verified up to the checkpoint\./);
+    assert.match(
+      notification,
+      /^showInformationMessage: This period is verified up to the checkpoint\./,
+    );
     assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 
@@ -228,13 +231,16 @@ describe('exporting', () => {
     const logs = await openTwoDays('escape');
     const labels = ['The whole log', 'A checkpoint…', 'An evidence folder…'];
     let hint: string | undefined;
-    answer('showQuickPick', (items: vscode.QuickPickItem[], options: vscode.QuickPickOptions) => {
-      const wanted = labels.shift();
-      hint = options.placeHolder;
-      return items.find(({ label }) => label === wanted);
-    });
+    stubPrompt(
+      'showQuickPick',
+      (items: vscode.QuickPickItem[], options: vscode.QuickPickOptions) => {
+        const wanted = labels.shift();
+        hint = options.placeHolder;
+        return items.find(({ label }) => label === wanted);
+      },
+    );
     const references = [undefined, [vscode.Uri.file(logs)]];
-    answer('showOpenDialog', () => references.shift());
+    stubPrompt('showOpenDialog', () => references.shift());
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     assert.equal(hint, 'escape has no checkpoint.json. Choose again.');
     assert.ok((await readdir(logs)).some((name) => name.endsWith('-report.html')));
@@ -243,31 +249,31 @@ describe('exporting', () => {
   it('exports evidence either with the last report’s period and title, or for what is shown', async () => {
     const logs = await openTwoDays('payments');
     choose('Another period…', 'Do not verify', '2026-03-13', 'What is shown');
-    answer('showInputBox', () => '2026-03-13');
+    stubPrompt('showInputBox', () => '2026-03-13');
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     const report = await readFile(`${logs}/a-2026-03-13-report.html`, 'utf8');
     const headOf = (html: string) => /<h1[^]*?<\/dl>/.exec(html)?.[0];
-    const { html, decoded, sources } = await evidence();
+    const { html, decoded, sources } = await exportEvidence();
     assert.match(headOf(report) ?? '', /payments[^]*>13 March 2026/);
     assert.equal(headOf(html), headOf(report));
     assert.deepEqual([decoded.events, sources[0]?.events], [1, 2]);
-    assert.equal((await evidence()).decoded.events, 2);
+    assert.equal((await exportEvidence()).decoded.events, 2);
   });
 
   it('refuses to export evidence from a document with unsaved changes', async () => {
     await vscode.window.showTextDocument(
-      await opened('export/typed.hsmaudit', auditLog(loginOf('a'))),
+      await writeAndOpen('export/typed.hsmaudit', auditLog(loginOf('a'))),
     );
     await activeEditor().edit((edit) => edit.insert(new vscode.Position(0, 0), ' '));
-    let asked = 0;
-    answer('showErrorMessage', () => undefined);
-    answer('showOpenDialog', () => {
-      asked++;
+    let dialogCount = 0;
+    stubPrompt('showErrorMessage', () => undefined);
+    stubPrompt('showOpenDialog', () => {
+      dialogCount++;
     });
     await vscode.commands
       .executeCommand('cloudhsm.exportEvidence')
       .then(undefined, () => undefined);
-    assert.equal(asked, 0);
+    assert.equal(dialogCount, 0);
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 
@@ -289,7 +295,7 @@ describe('exporting', () => {
     });
 
     it('records the requested time range of a stream', async () => {
-      const range = { from: ms, to: ms + 60_000 };
+      const range = { from: startMs, to: startMs + 60_000 };
       const uri = streamUri({ connection, logGroup, stream, range });
       const raw = await readRawSource(context({ ...fetched, hasOlder: true }), uri, signal);
       assert.equal(raw.whole, false);
@@ -306,7 +312,7 @@ describe('exporting', () => {
         stream,
         searched: undefined,
         query: { filter: { users: ['bob'] } },
-        range: { from: ms, to: ms + 10_000 },
+        range: { from: startMs, to: startMs + 10_000 },
       });
       const raw = await readRawSource(context(), uri, signal);
       assert.equal(Buffer.from(raw.bytes).toString().match(/bob/g)?.length, 5);
@@ -321,8 +327,11 @@ describe('exporting', () => {
     });
 
     it('records which time range of a file was opened', async () => {
-      const source = await file('export/large.log', auditLog(loginOf('alice'), loginOf('bob')));
-      const uri = rangeUri({ source, span: { from: 1000 * ms, to: 1000 * ms + 999 } });
+      const source = await writeWorkspaceFile(
+        'export/large.log',
+        auditLog(loginOf('alice'), loginOf('bob')),
+      );
+      const uri = rangeUri({ source, span: { from: 1000 * startMs, to: 1000 * startMs + 999 } });
       const raw = await readRawSource(context(), uri, signal);
       assert.match(Buffer.from(raw.bytes).toString(), /alice[^]*bob/);
       assert.deepEqual([raw.whole, raw.excerpt], [false, 'time range']);
@@ -335,8 +344,14 @@ describe('exporting', () => {
 
   it('writes the selected events of merged logs, each with its own file and line', async () => {
     const sources = [
-      await file('export/hsm-aaaaaaaaaaa.log', auditLog(loginOf('alice'), loginOf('carol'))),
-      await file('export/hsm-bbbbbbbbbbb.log', auditLog(loginOf('bob', { usecs: someTime + 1n }))),
+      await writeWorkspaceFile(
+        'export/hsm-aaaaaaaaaaa.log',
+        auditLog(loginOf('alice'), loginOf('carol')),
+      ),
+      await writeWorkspaceFile(
+        'export/hsm-bbbbbbbbbbb.log',
+        auditLog(loginOf('bob', { usecs: someTimeUsecs + 1n })),
+      ),
     ];
     await vscode.window.showTextDocument(decodedViewUri({ sources, search: '' }));
     const editor = activeEditor();
@@ -349,10 +364,10 @@ describe('exporting', () => {
     editor.selections = ['alice', 'bob'].map(
       (name) => new vscode.Selection(lineOf(name), 0, lineOf(name), 9),
     );
-    await settled();
+    await waitForWindow();
     choose('The selection', 'JSON lines');
     const target = vscode.Uri.joinPath(folder, 'events.ndjson');
-    answer('showSaveDialog', () => target);
+    stubPrompt('showSaveDialog', () => target);
     await vscode.commands.executeCommand('cloudhsm.exportEvents');
     const events = (await readFile(target.fsPath, 'utf8'))
       .trimEnd()
@@ -368,43 +383,46 @@ describe('exporting', () => {
   });
 
   it('says how many events were written, in the singular or plural', async () => {
-    const log = await opened('export/few.hsmaudit', auditLog(loginOf('alice'), loginOf('bob')));
-    const said: string[] = [];
-    answer('showInformationMessage', (sentence: string) => void said.push(sentence));
-    answer('showSaveDialog', () => vscode.Uri.joinPath(folder, 'few.csv'));
+    const log = await writeAndOpen(
+      'export/few.hsmaudit',
+      auditLog(loginOf('alice'), loginOf('bob')),
+    );
+    const notifications: string[] = [];
+    stubPrompt('showInformationMessage', (sentence: string) => void notifications.push(sentence));
+    stubPrompt('showSaveDialog', () => vscode.Uri.joinPath(folder, 'few.csv'));
     const write = async (lines: number): Promise<void> => {
       (await vscode.window.showTextDocument(log)).selection = new vscode.Selection(0, 0, lines, 0);
-      await settled();
+      await waitForWindow();
       await vscode.commands.executeCommand('cloudhsm.exportEvents');
     };
-    const described: (string | undefined)[] = [];
-    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
-      described.push(items.find(({ label }) => label === 'The selection')?.description);
+    const descriptions: (string | undefined)[] = [];
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
+      descriptions.push(items.find(({ label }) => label === 'The selection')?.description);
       return items.find(({ label }) => label === 'The selection' || label === 'CSV');
     });
     await write(1);
     await write(log.lineCount);
-    assert.deepEqual(said, ['1 event is in few.csv.', '2 events are in few.csv.']);
-    assert.deepEqual(described, ['1 event', undefined, '2 events', undefined]);
+    assert.deepEqual(notifications, ['1 event is in few.csv.', '2 events are in few.csv.']);
+    assert.deepEqual(descriptions, ['1 event', undefined, '2 events', undefined]);
   });
 
   it('writes only the stored text of a JSON file’s events, and gives their record numbers', async () => {
     const messages = ['alice', 'bob'].map((name) => loginOf(name));
     const json = JSON.stringify({
       events: messages.map((message, at) => ({
-        timestamp: ms + at,
+        timestamp: startMs + at,
         message,
         logStreamName: stream,
       })),
     });
     await vscode.commands.executeCommand(
       'cloudhsm.openAsText',
-      await file('export/get.json', json),
+      await writeWorkspaceFile('export/get.json', json),
     );
     const write = async (format: string): Promise<string> => {
       choose(format);
       const target = vscode.Uri.joinPath(folder, format);
-      answer('showSaveDialog', () => target);
+      stubPrompt('showSaveDialog', () => target);
       await vscode.commands.executeCommand('cloudhsm.exportEvents');
       return readFile(target.fsPath, 'utf8');
     };

@@ -17,21 +17,28 @@ import type { EvidenceSource, EvidenceManifest } from '../../../src/vscode/expor
 import { writeFileAtomically, writeFolderAtomically } from '../../../src/vscode/files/atomicFiles';
 import { findStreamArn } from '../../../src/vscode/addresses/streamAddress';
 import { skip } from '../../host/skips';
-import { auditLog, loginOf, someTime } from '../auditTexts';
+import { auditLog, loginOf, someTimeUsecs } from '../auditTexts';
 import { FakeSource } from '../fakeSource';
-import { activated, activeEditor, closeEditors, file, opened, showLine } from '../openDocuments';
+import {
+  activateExtension,
+  activeEditor,
+  closeEditors,
+  writeWorkspaceFile,
+  writeAndOpen,
+  showLine,
+} from '../openDocuments';
 
 const text = auditLog(
   loginOf('alice', { sequence: 1 }),
   loginOf('bob', {
     sequence: 2,
-    usecs: someTime + 1_000_000n,
+    usecs: someTimeUsecs + 1_000_000n,
     response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
   }),
-  loginOf('carol', { sequence: 3, usecs: someTime + 2_000_000n }),
+  loginOf('carol', { sequence: 3, usecs: someTimeUsecs + 2_000_000n }),
 );
 
-async function copied(command: string): Promise<string> {
+async function copyWith(command: string): Promise<string> {
   await vscode.env.clipboard.writeText('');
   await vscode.commands.executeCommand(`cloudhsm.${command}`);
   return vscode.env.clipboard.readText();
@@ -50,38 +57,38 @@ function list(name = '/tmp/hsm-aaaaaaaaaaa.log', events?: readonly LogRow[]): Ev
   };
 }
 
-function exported(format: ExportFormat, of = list()): string {
+function exportText(format: ExportFormat, of = list()): string {
   return Buffer.from(atOnce(exportSteps(of, format, () => undefined))).toString();
 }
 
 const slicing = { now: () => 0, pause: () => Promise.resolve(), sliceMs: 1 };
 
 describe('copying an event', () => {
-  before(activated);
+  before(activateExtension);
   afterEach(closeEditors);
 
   it('copies it from the raw text as JSON, as Markdown or as a decoded line', async () => {
-    const document = await opened('export/cluster-abcdefghijk/copy.hsmaudit', text);
+    const document = await writeAndOpen('export/cluster-abcdefghijk/copy.hsmaudit', text);
     await showLine(document, 13);
-    const json = JSON.parse(await copied('copyEventAsJson')) as Record<string, unknown>;
+    const json = JSON.parse(await copyWith('copyEventAsJson')) as Record<string, unknown>;
     assert.equal(json.cluster, 'cluster-abcdefghijk');
     assert.ok(JSON.stringify(json).includes('"bob"'), JSON.stringify(json));
-    assert.match(await copied('copyEventAsMarkdown'), /^\*\*User login\*\*[^]*\| bob \|/);
+    assert.match(await copyWith('copyEventAsMarkdown'), /^\*\*User login\*\*[^]*\| bob \|/);
     assert.match(
-      await copied('copyEventAsLine'),
+      await copyWith('copyEventAsLine'),
       /^2026-\S+ {2}FAILED 163 {2}CN_LOGIN {2}bob {2}user "bob"[^\n]*\n$/,
     );
   });
 
   it('copies all selected events, from the raw text or the decoded view', async () => {
-    const document = await opened('export/copy.hsmaudit', text);
+    const document = await writeAndOpen('export/copy.hsmaudit', text);
     await showLine(document, 0);
     select(2, 15);
-    const raw = JSON.parse(await copied('copyEventAsJson')) as unknown[];
+    const raw = JSON.parse(await copyWith('copyEventAsJson')) as unknown[];
     assert.equal(raw.length, 2);
     await vscode.commands.executeCommand('cloudhsm.openAsText');
     select(2, 4);
-    const lines = (await copied('copyEventAsLine')).trimEnd().split('\n');
+    const lines = (await copyWith('copyEventAsLine')).trimEnd().split('\n');
     assert.deepEqual(
       lines.map((line) => /user "(\w+)"/.exec(line)?.[1]),
       ['bob', 'carol'],
@@ -89,12 +96,12 @@ describe('copying an event', () => {
   });
 
   it('copies each event once and in log order, however many selections touch it', async () => {
-    const document = await opened('export/copy.hsmaudit', text);
+    const document = await writeAndOpen('export/copy.hsmaudit', text);
     await showLine(document, 0);
     const box = [15, 14, 2, 1].map((line) => new vscode.Selection(line, 0, line, 4));
     activeEditor().selections = box;
     const names = async (): Promise<readonly (string | undefined)[]> =>
-      (await copied('copyEventAsLine'))
+      (await copyWith('copyEventAsLine'))
         .trimEnd()
         .split('\n')
         .map((line) => /user "(\w+)"/.exec(line)?.[1]);
@@ -109,14 +116,14 @@ describe('copying an event', () => {
 
 describe('exported events', () => {
   it('are written as raw text, JSON lines or CSV', () => {
-    assert.equal(exported('raw'), text);
-    const objects = exported('ndjson')
+    assert.equal(exportText('raw'), text);
+    const objects = exportText('ndjson')
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line) as unknown);
     assert.equal(objects.length, 3);
     assert.ok(JSON.stringify(objects[1]).includes('hsm-aaaaaaaaaaa'));
-    const csv = exported('csv').trimEnd().split('\r\n');
+    const csv = exportText('csv').trimEnd().split('\r\n');
     assert.equal(csv.length, 4);
     // Excel needs the BOM for non-ASCII names.
     assert.ok(csv[0]?.startsWith('\ufeffkind,'));
@@ -125,7 +132,7 @@ describe('exported events', () => {
   it('keep the line ends of their log', () => {
     const windows = text.replaceAll('\n', '\r\n');
     const log = AuditLog.of(windows);
-    assert.equal(exported('raw', { ...list(), logs: [{ log, name: undefined }] }), windows);
+    assert.equal(exportText('raw', { ...list(), logs: [{ log, name: undefined }] }), windows);
   });
 
   it('include only the chosen events, in the order given', () => {
@@ -133,15 +140,15 @@ describe('exported events', () => {
       { log: 0, row: 2 },
       { log: 0, row: 0 },
     ]);
-    assert.match(exported('raw', of), /carol[^]*alice/);
-    assert.doesNotMatch(exported('ndjson', of), /bob/);
+    assert.match(exportText('raw', of), /carol[^]*alice/);
+    assert.doesNotMatch(exportText('ndjson', of), /bob/);
   });
 
   it('replace a file atomically, and leave no temporary file after a failure', async () => {
-    const uri = await file('export/whole.csv', 'old');
+    const uri = await writeWorkspaceFile('export/whole.csv', 'old');
     await writeFileAtomically(uri, new TextEncoder().encode('new'));
     assert.equal(await readFile(uri.fsPath, 'utf8'), 'new');
-    const folder = await file('export/folder/inside.txt', 'x');
+    const folder = await writeWorkspaceFile('export/folder/inside.txt', 'x');
     const taken = vscode.Uri.joinPath(folder, '../../whole.csv/not-a-folder.csv');
     await assert.rejects(writeFileAtomically(taken, new Uint8Array(1)));
     assert.deepEqual(
@@ -152,7 +159,7 @@ describe('exported events', () => {
 
   it('leave no folder behind if the export is cancelled', async () => {
     const abort = new AbortController();
-    const base = await file('export/cancelled.txt', '');
+    const base = await writeWorkspaceFile('export/cancelled.txt', '');
     const target = vscode.Uri.joinPath(base, '../evidence-cancelled');
     const files = new Map([['a', new Uint8Array(1)]]);
     abort.abort();
@@ -167,7 +174,7 @@ describe('exported events', () => {
 describe('evidence', () => {
   const hostile = '/tmp/a b\u202e$(x)|\n.log';
 
-  async function evidence(
+  async function buildEvidence(
     name: string,
     known: Partial<RawSource> = {},
     content = text,
@@ -201,7 +208,7 @@ describe('evidence', () => {
   }
 
   it('contains the source bytes, the events and a manifest', async () => {
-    const files = await evidence('/tmp/hsm-aaaaaaaaaaa.log');
+    const files = await buildEvidence('/tmp/hsm-aaaaaaaaaaa.log');
     const read = (name: string): string => new TextDecoder().decode(files.get(name));
     assert.equal(read('source-1-hsm-aaaaaaaaaaa.log'), text);
     assert.equal(read('events.ndjson').trimEnd().split('\n').length, 1);
@@ -222,12 +229,12 @@ describe('evidence', () => {
 
   it('records whether a source is complete, and lists its gaps', async () => {
     const source = async (known: Partial<RawSource>, content?: string): Promise<EvidenceSource> => {
-      const files = await evidence('/tmp/a.log', known, content);
+      const files = await buildEvidence('/tmp/a.log', known, content);
       const text = new TextDecoder().decode(files.get('manifest.json'));
       return (JSON.parse(text) as EvidenceManifest).sources[0] ?? assert.fail();
     };
     const events = [1, 2, 5].map((sequence) =>
-      loginOf('alice', { sequence, usecs: someTime + BigInt(sequence) * 1_000_000n }),
+      loginOf('alice', { sequence, usecs: someTimeUsecs + BigInt(sequence) * 1_000_000n }),
     );
     const gap = { hsm: 'hsm-aaaaaaaaaaa', rebootCounter: '0x107', first: '0x3', last: '0x4' };
     const range = { from: '2026-03-12T03:00:00Z' };
@@ -247,7 +254,7 @@ describe('evidence', () => {
   });
 
   it('includes a report that refers to the source files beside it', async () => {
-    const files = await evidence('/tmp/hsm-aaaaaaaaaaa.log');
+    const files = await buildEvidence('/tmp/hsm-aaaaaaaaaaa.log');
     const report = new TextDecoder().decode(files.get('report.html'));
     assert.match(report, /^<!doctype html>/);
     assert.match(report, /source-1-hsm-aaaaaaaaaaa\.log/);
@@ -261,9 +268,9 @@ describe('evidence', () => {
     it(`is verified by sha256sum, whatever the log is called: ${JSON.stringify(name)}`, async function () {
       if (spawnSync('sha256sum', ['--version']).status !== 0)
         skip(this, 'sha256sum is not installed');
-      const base = await file('export/evidence.txt', '');
+      const base = await writeWorkspaceFile('export/evidence.txt', '');
       const target = vscode.Uri.joinPath(base, `../evidence-${name.length}`);
-      await writeFolderAtomically(target, await evidence(name), new AbortController().signal);
+      await writeFolderAtomically(target, await buildEvidence(name), new AbortController().signal);
       const check = () =>
         execFileSync('sha256sum', ['-c', 'SHA256SUMS'], { cwd: target.fsPath, encoding: 'utf8' });
       assert.equal(check().match(/: OK$/gm)?.length, 7);

@@ -1,25 +1,25 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { RawLogLenses } from '../../../src/vscode/streams/rawLogLenses';
-import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
+import { itKeepsTextInert, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
 import { hoverAt, liveMarkup } from '../hovers/hovers';
 import {
   activeEditor,
   closeEditors,
-  file,
-  languageReady,
-  opened,
+  writeWorkspaceFile,
+  waitForLanguageFeatures,
+  writeAndOpen,
   resetSettings,
-  set,
+  setSetting,
   until,
 } from '../openDocuments';
 
-function noLiveMarkup(text: string): void {
+function assertNoLiveMarkup(text: string): void {
   assert.equal(liveMarkup(text), '', text);
 }
 
-async function ask<Answer>(command: string, ...args: readonly unknown[]): Promise<Answer> {
+async function execute<Answer>(command: string, ...args: readonly unknown[]): Promise<Answer> {
   return vscode.commands.executeCommand<Answer>(command, ...args);
 }
 
@@ -27,9 +27,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'a hover': {
     holds: 'all',
     longest: 4000,
-    also: noLiveMarkup,
-    async shown() {
-      const document = await opened('hostile/hostileTexts.hsmaudit', hostileLog);
+    also: assertNoLiveMarkup,
+    async texts() {
+      const document = await writeAndOpen('hostile/hostileTexts.hsmaudit', hostileLog);
       const found: string[] = [];
       for (let line = 0; line < document.lineCount; line++) {
         const hover = await hoverAt(document, document.lineAt(line).range.end);
@@ -45,9 +45,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     longest: 200,
     icons: true,
-    async shown() {
-      const { uri } = await opened('hostile/hostileTexts.hsmaudit', hostileLog);
-      const symbols = await ask<vscode.DocumentSymbol[]>(
+    async texts() {
+      const { uri } = await writeAndOpen('hostile/hostileTexts.hsmaudit', hostileLog);
+      const symbols = await execute<vscode.DocumentSymbol[]>(
         'vscode.executeDocumentSymbolProvider',
         uri,
       );
@@ -58,9 +58,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     longest: 200,
     icons: true,
-    async shown() {
-      await opened('hostile/hostileTexts.hsmaudit', hostileLog);
-      const symbols = await ask<vscode.SymbolInformation[]>(
+    async texts() {
+      await writeAndOpen('hostile/hostileTexts.hsmaudit', hostileLog);
+      const symbols = await execute<vscode.SymbolInformation[]>(
         'vscode.executeWorkspaceSymbolProvider',
         'evil',
       );
@@ -70,8 +70,8 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'a diagnostic': {
     holds: 'some',
     longest: 1000,
-    async shown() {
-      const { uri } = await opened('hostile/hostileTexts.hsmaudit', hostileLog);
+    async texts() {
+      const { uri } = await writeAndOpen('hostile/hostileTexts.hsmaudit', hostileLog);
       const problems = () => vscode.languages.getDiagnostics(uri);
       await until('there are problems', () => problems().length > 0);
       return problems().flatMap(({ message, relatedInformation = [] }) => [
@@ -83,10 +83,10 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'an inlay hint': {
     holds: 'none',
     longest: 200,
-    async shown() {
-      await set('cloudhsm.inlayHints', 'on');
-      const { uri, lineCount } = await opened('hostile/hostileTexts.hsmaudit', hostileLog);
-      const hints = await ask<vscode.InlayHint[] | undefined>(
+    async texts() {
+      await setSetting('cloudhsm.inlayHints', 'on');
+      const { uri, lineCount } = await writeAndOpen('hostile/hostileTexts.hsmaudit', hostileLog);
+      const hints = await execute<vscode.InlayHint[] | undefined>(
         'vscode.executeInlayHintProvider',
         uri,
         new vscode.Range(0, 0, lineCount, 0),
@@ -101,8 +101,8 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the decoded view': {
     holds: 'all',
     longest: 2000,
-    async shown() {
-      const uri = await file('hostile/hostileTexts.hsmaudit', hostileLog);
+    async texts() {
+      const uri = await writeWorkspaceFile('hostile/hostileTexts.hsmaudit', hostileLog);
       await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
       const lines = activeEditor().document.getText().trimEnd().split('\n');
       assert.equal(lines.length, hostileTexts.length + 1, 'a header, and a line an event');
@@ -113,9 +113,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'a hover of the decoded view': {
     holds: 'all',
     longest: 4000,
-    also: noLiveMarkup,
-    async shown() {
-      const uri = await file('hostile/hostileTexts.hsmaudit', hostileLog);
+    also: assertNoLiveMarkup,
+    async texts() {
+      const uri = await writeWorkspaceFile('hostile/hostileTexts.hsmaudit', hostileLog);
       await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
       const { document } = activeEditor();
       const found: string[] = [];
@@ -130,9 +130,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'a hover of unknown lines': {
     holds: 'some',
     longest: 4000,
-    also: noLiveMarkup,
-    async shown() {
-      const document = await opened('hostile/unknownLines.hsmaudit', unknownLines);
+    also: assertNoLiveMarkup,
+    async texts() {
+      const document = await writeAndOpen('hostile/unknownLines.hsmaudit', unknownLines);
       const found: string[] = [];
       for (let line = 0; line < document.lineCount; line++) {
         const hover = await hoverAt(document, document.lineAt(line).range.end);
@@ -145,8 +145,8 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     longest: 500,
     icons: true,
-    async shown() {
-      const document = await opened('hostile/lenses.hsmaudit', '');
+    async texts() {
+      const document = await writeAndOpen('hostile/lenses.hsmaudit', '');
       const never = new vscode.EventEmitter<vscode.Uri>().event;
       return hostileTexts.flatMap(({ text }) => {
         const known = { eventCount: 1, isRange: false, hasOlder: true, missing: text };
@@ -162,11 +162,11 @@ const surfaces: Readonly<Record<string, Surface>> = {
 };
 
 describe('hostile text stays plain text', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(async () => {
     await resetSettings();
     await closeEditors();
   });
 
-  isTextIn(surfaces);
+  itKeepsTextInert(surfaces);
 });

@@ -11,7 +11,7 @@ import {
   type EventList,
   type ExportFormat,
 } from '../../../src/vscode/export/exportedEvents';
-import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
+import { itKeepsTextInert, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
 
 function list(text = hostileLog): EventList {
@@ -37,32 +37,32 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'JSON lines': {
     holds: 'all',
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
-    shown: () => exportedLines('ndjson', '\n'),
+    texts: () => exportedLines('ndjson', '\n'),
   },
   'JSON lines with senders': {
     holds: 'all',
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
-    shown: () => exportedLines('ndjson-who', '\n'),
+    texts: () => exportedLines('ndjson-who', '\n'),
   },
   CSV: {
     holds: 'all',
     also: (line) => assert.doesNotMatch(line, /(?:^|,)"?[=+@-](?!\d)/),
-    shown: () => csvLines(),
+    texts: () => csvLines(),
   },
   'JSON lines of unknown lines': {
     holds: 'all',
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
-    shown: () => exportedLines('ndjson', '\n', unknownLines),
+    texts: () => exportedLines('ndjson', '\n', unknownLines),
   },
   'CSV of unknown lines': {
     holds: 'all',
     also: (line) => assert.doesNotMatch(line, /(?:^|,)"?[=+@-](?!\d)/),
-    shown: () => csvLines(unknownLines),
+    texts: () => csvLines(unknownLines),
   },
   'Markdown of unknown lines': {
     holds: 'all',
     also: (line) => assert.doesNotMatch(line.replace(/\\[!-/:-@[-`{-~]/g, ''), /[<`[]/),
-    shown: () => {
+    texts: () => {
       const { log } = list(unknownLines).logs[0]!;
       return hostileTexts.flatMap((_, row) =>
         formatEventMarkdown(log.event(row), { stream: 'hsm-a' }).split('\n'),
@@ -71,7 +71,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
   'Markdown that is copied': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const { log } = list().logs[0]!;
       return hostileTexts.flatMap((_, row) => {
         const text = formatEventMarkdown(log.event(row), { stream: 'hsm-a' });
@@ -86,7 +86,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'a line that is copied': {
     holds: 'all',
     longest: 2000,
-    shown: () => {
+    texts: () => {
       const { log } = list().logs[0]!;
       const lines = hostileTexts.map((_, row) =>
         formatEventLine(log.event(row), { stream: 'hsm-a' }),
@@ -97,7 +97,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
   'the manifest of evidence': {
     holds: 'all',
-    async shown() {
+    async texts() {
       const files = await buildEvidenceFiles(
         {
           list: list(),
@@ -129,9 +129,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     longest: 130,
     also: (name) => assert.match(name, /^[^<>:"/\\|?*]+\.csv$/),
-    shown: () =>
+    texts: () =>
       hostileTexts.map(({ text }) => safeFileName(`${text.slice(0, 50)}${text.slice(-20)}.csv`)),
   },
 };
 
-describe('hostile text stays plain text', () => isTextIn(surfaces));
+describe('hostile text stays plain text', () => itKeepsTextInert(surfaces));

@@ -3,9 +3,15 @@ import * as vscode from 'vscode';
 import { classicForm } from '../../fixtures/sample/eventText';
 import { auditLog, auditText, hostileNames, loginOf } from '../auditTexts';
 import { hoverOn, liveMarkup, type ShownHover } from '../hovers/hovers';
-import { activeEditor, closeEditors, file, languageReady, opened } from '../openDocuments';
+import {
+  activeEditor,
+  closeEditors,
+  writeWorkspaceFile,
+  waitForLanguageFeatures,
+  writeAndOpen,
+} from '../openDocuments';
 
-function isPlain(hover: ShownHover | undefined): void {
+function assertPlain(hover: ShownHover | undefined): void {
   assert.ok(hover, 'there is no hover');
   for (const part of hover.parts) {
     assert.ok(!part.isTrusted, 'commands in it could run');
@@ -16,7 +22,7 @@ function isPlain(hover: ShownHover | undefined): void {
 }
 
 describe('hostile text in a log', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   after(closeEditors);
 
   it('is escaped in the hover of another event that names the user', async () => {
@@ -27,10 +33,10 @@ describe('hostile text in a log', () => {
       sessionHandle: 0x7014007,
       details: { kind: 'keys', secret: 1, public: 0 },
     });
-    const document = await opened('hostile/session.hsmaudit', auditLog(loginOf(name), wrap));
+    const document = await writeAndOpen('hostile/session.hsmaudit', auditLog(loginOf(name), wrap));
     const hover = await hoverOn(document, 'Session Handle : 0x7014007');
-    isPlain(hover);
-    assert.ok(hover.words.includes(`by ${name} (inferred)`), hover.words);
+    assertPlain(hover);
+    assert.ok(hover.visibleText.includes(`by ${name} (inferred)`), hover.visibleText);
   });
 
   it('cannot run a command from a hover in pasted text, which trusts only goToLocations', async () => {
@@ -47,37 +53,43 @@ describe('hostile text in a log', () => {
     const { parts, markdown } = await hoverOn(document, 'CN_WRAP_KEY');
     assert.deepEqual(parts[0]?.isTrusted, { enabledCommands: ['editor.action.goToLocations'] });
     assert.equal(liveMarkup(markdown), '', markdown);
-    isPlain(await hoverOn(document, 'User Name'));
+    assertPlain(await hoverOn(document, 'User Name'));
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
   it('has its bidirectional control characters made visible', async () => {
-    const document = await opened('hostile/rlo.hsmaudit', auditLog(loginOf('a\u202egnp.exe')));
+    const document = await writeAndOpen(
+      'hostile/rlo.hsmaudit',
+      auditLog(loginOf('a\u202egnp.exe')),
+    );
     const hover = await hoverOn(document, 'gnp.exe');
-    isPlain(hover);
+    assertPlain(hover);
     assert.doesNotMatch(hover.markdown, /\u202e/);
-    assert.match(hover.words, /^User name · a\\u202egnp\.exe\n/);
+    assert.match(hover.visibleText, /^User name · a\\u202egnp\.exe\n/);
   });
 
   it('is truncated in a hover if it is very long, but not in the log', async () => {
     const name = `x${'<b>'.repeat(3400)}`;
-    const document = await opened('hostile/long.hsmaudit', auditLog(loginOf(name)));
+    const document = await writeAndOpen('hostile/long.hsmaudit', auditLog(loginOf(name)));
     const hover = await hoverOn(document, 'User Name');
-    isPlain(hover);
+    assertPlain(hover);
     assert.ok(hover.markdown.length < 4000, `${hover.markdown.length} characters`);
     assert.equal(document.getText(hover.range), `User Name : ${name}`);
   });
 
   it('stays on one line despite Unicode line separators', async () => {
     const name = 'a\u2028b\u0085c\u000bd\u001b[31m';
-    const document = await opened('hostile/ends.hsmaudit', auditLog(loginOf(name)));
+    const document = await writeAndOpen('hostile/ends.hsmaudit', auditLog(loginOf(name)));
     const hover = await hoverOn(document, 'User Name');
-    isPlain(hover);
-    assert.match(hover.words, /^User name · a\\u2028b\\u0085c\\u000bd\\u001b\[31m\n/);
+    assertPlain(hover);
+    assert.match(hover.visibleText, /^User name · a\\u2028b\\u0085c\\u000bd\\u001b\[31m\n/);
   });
 
   it('in a file name does not break the address of the decoded view', async () => {
-    const plain = await file('hostile/a.hsmaudit', auditLog(auditText({}, classicForm)));
+    const plain = await writeWorkspaceFile(
+      'hostile/a.hsmaudit',
+      auditLog(auditText({}, classicForm)),
+    );
     // Windows does not allow a question mark.
     const name = process.platform === 'win32' ? 'ab#c%2F d' : 'a?b#c%2F d';
     const uri = vscode.Uri.joinPath(plain, `../${name}.hsmaudit`);

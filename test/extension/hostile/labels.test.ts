@@ -10,41 +10,41 @@ import { trailUri } from '../../../src/vscode/addresses/trailAddress';
 import { tailNotes } from '../../../src/answers/loaders/clusterNotes';
 import { resultUri } from '../../../src/vscode/queries/resultDocuments';
 import { HumanError } from '../../../src/sources/humanError';
-import { isTextIn, type Surface, stringsIn } from '../../fixtures/hostileSurfaces';
+import { itKeepsTextInert, type Surface, stringsIn } from '../../fixtures/hostileSurfaces';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { queryResult } from '../../fixtures/queryResults';
 import { FakeSource } from '../fakeSource';
 import { treeOf, type Row } from '../tree/treeRows';
 
 /** A row's label, description, screen reader text and tooltip lines. */
-function wordsOf({ label, item }: Row): readonly string[] {
+function textsOf({ label, item }: Row): readonly string[] {
   assert.ok(typeof item.tooltip === 'string', 'a tooltip in Markdown');
-  const described = typeof item.description === 'string' ? item.description : '';
+  const description = typeof item.description === 'string' ? item.description : '';
   const spoken = item.accessibilityInformation?.label ?? '';
-  return [label, described, spoken, ...item.tooltip.split('\n')];
+  return [label, description, spoken, ...item.tooltip.split('\n')];
 }
 
 const surfaces: Readonly<Record<string, Surface>> = {
   'the tree': {
     holds: 'all',
-    async shown() {
+    async texts() {
       const names = hostileTexts.map(({ text }) => text);
       const source = new FakeSource([names], [names.map((name) => ({ name, kind: 'other' }))]);
       const { row, rows } = treeOf({ prod: source });
       const clusters = await rows(await row('prod'));
       const streams = await rows(clusters[0]);
-      return [...clusters, ...streams].flatMap(wordsOf);
+      return [...clusters, ...streams].flatMap(textsOf);
     },
   },
   'a notification': {
     holds: 'all',
     also: (text) => assert.doesNotMatch(text, /\]\(/),
-    shown: () =>
+    texts: () =>
       hostileTexts.flatMap(({ text }) => withoutLinks(`“${text}” cannot be read.`).split('\n')),
   },
   'the tree’s connection and error rows': {
     holds: 'all',
-    async shown() {
+    async texts() {
       const found: string[] = [];
       for (const { text } of hostileTexts) {
         const name = text.replace(/[\p{Cc}/\\]/gu, '-').slice(0, 200);
@@ -52,7 +52,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         source.failure = new HumanError(text);
         const { rows } = treeOf({ [name]: source });
         const connections = await rows();
-        found.push(...[...connections, ...(await rows(connections[0]))].flatMap(wordsOf));
+        found.push(...[...connections, ...(await rows(connections[0]))].flatMap(textsOf));
       }
       return found;
     },
@@ -60,7 +60,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the notes on a tail': {
     holds: 'all',
     longest: 1000,
-    shown: () =>
+    texts: () =>
       hostileTexts.flatMap(({ text }) =>
         [new HumanError(text), undefined].flatMap((trouble) =>
           stringsIn(
@@ -76,7 +76,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     icons: true,
     also: (path) => assert.doesNotMatch(path, /\\/),
-    shown: () =>
+    texts: () =>
       hostileTexts.flatMap(({ text }) => {
         const cut = text.slice(0, 500);
         const place = { connection: cut, logGroup: cut, stream: cut };
@@ -96,7 +96,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the report on missing logs': {
     holds: 'all',
     also: (line) => assert.doesNotMatch(line.replace(/\\[!-/:-@[-`{-~]/g, ''), /[<[]|\]\(/),
-    shown: () =>
+    texts: () =>
       hostileTexts.flatMap(({ text }) =>
         renderNoLogsReport(text, text, 0, [
           { title: text, outcome: 'failed', finding: text, remedy: text },
@@ -105,4 +105,4 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
 };
 
-describe('hostile text stays plain text', () => isTextIn(surfaces));
+describe('hostile text stays plain text', () => itKeepsTextInert(surfaces));

@@ -2,9 +2,9 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { CertificateEvent, FieldId } from '../../../src/log/syntax/auditEvent';
 import { fieldFacts } from '../../../src/log/reference/fields';
-import { auditLog, auditText, loginOf, newerText, someTime } from '../auditTexts';
+import { auditLog, auditText, loginOf, newerText, someTimeUsecs } from '../auditTexts';
 import { hoverAt, hoverOn } from './hovers';
-import { languageReady, closeEditors, opened } from '../openDocuments';
+import { waitForLanguageFeatures, closeEditors, writeAndOpen } from '../openDocuments';
 
 /** A line of an event and what its hover must say: what the field is, and what this value means. */
 type Expectation = readonly [line: string, ...says: RegExp[]];
@@ -14,7 +14,7 @@ const clocks = auditText({
   sequence: 7,
   opcode: { name: 'CN_LOGOUT', code: 0xe },
   logType: { name: 'TIME_INFO_LOG', code: 16 },
-  details: { kind: 'clocks', localUsecs: someTime, hostUsecs: someTime + 39n },
+  details: { kind: 'clocks', localUsecs: someTimeUsecs, hostUsecs: someTimeUsecs + 39n },
 });
 
 const classic = auditLog(
@@ -28,7 +28,7 @@ const classic = auditLog(
   }),
   auditText({
     sequence: 5,
-    usecs: someTime + 60_000_000n,
+    usecs: someTimeUsecs + 60_000_000n,
     response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
     details: {
       kind: 'user',
@@ -163,7 +163,7 @@ const certificate = {
 };
 
 describe('the hover in an audit log', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   after(closeEditors);
 
   it('has a test case here for every field of the format', () => {
@@ -178,13 +178,13 @@ describe('the hover in an audit log', () => {
     describe(`of ${form} firmware`, () => {
       let document: vscode.TextDocument;
       before(async () => {
-        document = await opened(`hover/${form}.hsmaudit`, text);
+        document = await writeAndOpen(`hover/${form}.hsmaudit`, text);
       });
 
-      for (const [id, [line, ...says]] of Object.entries(fields)) {
+      for (const [id, [line, ...patterns]] of Object.entries(fields)) {
         it(`says what ${id} is and what its value means`, async () => {
-          const { words } = await hoverOn(document, line);
-          for (const saying of says) assert.match(words, saying);
+          const { visibleText } = await hoverOn(document, line);
+          for (const pattern of patterns) assert.match(visibleText, pattern);
         });
       }
 
@@ -207,13 +207,13 @@ describe('the hover in an audit log', () => {
   describe('of certificate storage', () => {
     let document: vscode.TextDocument;
     before(async () => {
-      document = await opened('hover/certificates.hsmaudit', `${certificate.text}\n`);
+      document = await writeAndOpen('hover/certificates.hsmaudit', `${certificate.text}\n`);
     });
 
-    for (const [id, [line, ...says]] of Object.entries(certificate.fields)) {
+    for (const [id, [line, ...patterns]] of Object.entries(certificate.fields)) {
       it(`says what ${id} is and what its value means`, async () => {
-        const { words, range } = await hoverOn(document, line);
-        for (const saying of says) assert.match(words, saying);
+        const { visibleText, range } = await hoverOn(document, line);
+        for (const pattern of patterns) assert.match(visibleText, pattern);
         assert.equal(document.getText(range), line.slice(1), 'from the key to the value');
       });
     }
@@ -221,90 +221,108 @@ describe('the hover in an audit log', () => {
 
   it('warns where the text and the microseconds of a time disagree', async () => {
     const text = auditText().replace('03:12:07.140812', '03:12:05.140812');
-    const { words } = await hoverOn(await opened('hover/time.hsmaudit', text), 'usecs:');
-    assert.match(words, /Warning: The text and usecs disagree by 2\.0 s/);
-    assert.match(words, /2026-03-12T03:12:07\.140812Z/);
+    const { visibleText } = await hoverOn(
+      await writeAndOpen('hover/time.hsmaudit', text),
+      'usecs:',
+    );
+    assert.match(visibleText, /Warning: The text and usecs disagree by 2\.0 s/);
+    assert.match(visibleText, /2026-03-12T03:12:07\.140812Z/);
   });
 
   it('reports a gap before a sequence number, and names the previous number', async () => {
-    const document = await opened('hover/gap.hsmaudit', classic);
-    const { words } = await hoverOn(document, 'Sequence No : 0x5');
+    const document = await writeAndOpen('hover/gap.hsmaudit', classic);
+    const { visibleText } = await hoverOn(document, 'Sequence No : 0x5');
     const line = document.positionAt(classic.indexOf('Sequence No : 0x1')).line;
-    assert.match(words, new RegExp(`lacks 3 events between number 0x1 on line ${line} `));
-    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /lacks/);
+    assert.match(visibleText, new RegExp(`lacks 3 events between number 0x1 on line ${line} `));
+    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).visibleText, /lacks/);
   });
 
   it('names the login of a session and marks it as inferred', async () => {
-    const document = await opened('hover/session.hsmaudit', classic);
-    const { words } = await hoverOn(document, 'Session Handle : 0x7014007');
-    assert.match(words, /Belongs to the login on line 1 by payments_app \(inferred\)/);
+    const document = await writeAndOpen('hover/session.hsmaudit', classic);
+    const { visibleText } = await hoverOn(document, 'Session Handle : 0x7014007');
+    assert.match(visibleText, /Belongs to the login on line 1 by payments_app \(inferred\)/);
   });
 
   it('names the sender only on the opcode, above the links', async () => {
-    const document = await opened('hover/who.hsmaudit', classic);
-    const { words } = await hoverOn(document, 'Opcode : CN_DESTROY_OBJECT');
-    assert.match(words, /payments_app \(inferred from the login on line 1\) deleted[^]*---/);
-    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /payments_app/);
+    const document = await writeAndOpen('hover/who.hsmaudit', classic);
+    const { visibleText } = await hoverOn(document, 'Opcode : CN_DESTROY_OBJECT');
+    assert.match(visibleText, /payments_app \(inferred from the login on line 1\) deleted[^]*---/);
+    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).visibleText, /payments_app/);
   });
 
   it('lists the other events on a key', async () => {
-    const document = await opened('hover/key.hsmaudit', classic);
-    const { words } = await hoverOn(document, 'Priv/Secret Key Handle : 262152');
+    const document = await writeAndOpen('hover/key.hsmaudit', classic);
+    const { visibleText } = await hoverOn(document, 'Priv/Secret Key Handle : 262152');
     const line = classic.slice(0, classic.indexOf('Sequence No : 0x6')).split('\n').length - 1;
-    assert.match(words, new RegExp(`Deleted on line ${line}\\b`));
+    assert.match(visibleText, new RegExp(`Deleted on line ${line}\\b`));
   });
 
   it('keeps a key handle of 64 bits exact', async () => {
     const text = auditText({
       details: { kind: 'keys', secret: 18_446_744_073_709_551_615n, public: 0 },
     });
-    const { words } = await hoverOn(await opened('hover/wide.hsmaudit', text), '18446744073709');
-    assert.match(words, /handle · 18446744073709551615/);
-    assert.match(words, /0xffffffffffffffff/);
+    const { visibleText } = await hoverOn(
+      await writeAndOpen('hover/wide.hsmaudit', text),
+      '18446744073709',
+    );
+    assert.match(visibleText, /handle · 18446744073709551615/);
+    assert.match(visibleText, /0xffffffffffffffff/);
   });
 
   it('marks an unknown opcode as unknown, and shows it as printed', async () => {
     const text = auditText({ opcode: { name: 'CN_BACKUP_TWICE_V9', code: 0x7777 } });
-    const { words } = await hoverOn(await opened('hover/opcode.hsmaudit', text), 'CN_BACKUP_TWICE');
-    assert.match(words, /^Unknown opcode · CN_BACKUP_TWICE_V9 \(0x7777\)/);
-    assert.match(words, /a guess/);
+    const { visibleText } = await hoverOn(
+      await writeAndOpen('hover/opcode.hsmaudit', text),
+      'CN_BACKUP_TWICE',
+    );
+    assert.match(visibleText, /^Unknown opcode · CN_BACKUP_TWICE_V9 \(0x7777\)/);
+    assert.match(visibleText, /a guess/);
   });
 
   it('marks an unknown label as unknown', async () => {
     const text = `${auditText()}\nQuantum state : both`;
-    const { words } = await hoverOn(await opened('hover/label.hsmaudit', text), 'Quantum state');
-    assert.match(words, /Unknown field · Quantum state/);
+    const { visibleText } = await hoverOn(
+      await writeAndOpen('hover/label.hsmaudit', text),
+      'Quantum state',
+    );
+    assert.match(visibleText, /Unknown field · Quantum state/);
   });
 
   it('says that the command failed even if the response is unknown', async () => {
     const text = auditText({ response: { code: 4711, verdict: 'error', text: 'NEW' } });
-    const { words } = await hoverOn(await opened('hover/response.hsmaudit', text), 'HSM Error');
-    assert.match(words, /^Failed with an unknown code/);
-    assert.match(words, /print this code as 0x1267/);
+    const { visibleText } = await hoverOn(
+      await writeAndOpen('hover/response.hsmaudit', text),
+      'HSM Error',
+    );
+    assert.match(visibleText, /^Failed with an unknown code/);
+    assert.match(visibleText, /print this code as 0x1267/);
   });
 
   it('works in a log with CRLF line endings', async () => {
     const text = auditLog(auditText(), loginOf('signing_app')).replaceAll('\n', '\r\n');
-    const { words, range } = await hoverOn(
-      await opened('hover/crlf.hsmaudit', text),
+    const { visibleText, range } = await hoverOn(
+      await writeAndOpen('hover/crlf.hsmaudit', text),
       'signing_app',
     );
-    assert.match(words, /^User name · signing_app\n/);
+    assert.match(visibleText, /^User name · signing_app\n/);
     assert.equal(range.isSingleLine, true);
   });
 
   it('does not appear between events or on other text', async () => {
-    const document = await opened('hover/between.hsmaudit', `note to self\n\n${auditText()}\n`);
+    const document = await writeAndOpen(
+      'hover/between.hsmaudit',
+      `note to self\n\n${auditText()}\n`,
+    );
     assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
     assert.equal(await hoverAt(document, new vscode.Position(1, 0)), undefined);
   });
 
   it('reflects unsaved edits to the document', async () => {
-    const document = await opened('hover/typed.hsmaudit', auditText());
+    const document = await writeAndOpen('hover/typed.hsmaudit', auditText());
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), `${auditText({ sequence: 0x41 })}\n\n`);
     assert.equal(await vscode.workspace.applyEdit(edit), true);
-    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /0x41 \(65\)/);
+    assert.match((await hoverOn(document, 'Sequence No : 0x41')).visibleText, /0x41 \(65\)/);
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 });

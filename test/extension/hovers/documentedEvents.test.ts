@@ -5,7 +5,14 @@ import { AuditLog } from '../../../src/log/table/auditLog';
 import { opcodeByName } from '../../../src/log/reference/opcodes';
 import { guideLog } from '../../fixtures/guideEvents';
 import { hoverAt, liveMarkup } from './hovers';
-import { activated, activeEditor, closeEditors, file, showLine, until } from '../openDocuments';
+import {
+  activateExtension,
+  activeEditor,
+  closeEditors,
+  writeWorkspaceFile,
+  showLine,
+  until,
+} from '../openDocuments';
 
 const count = 29;
 
@@ -13,8 +20,10 @@ describe('the events that AWS documents', () => {
   let document: vscode.TextDocument;
 
   before(async () => {
-    await activated();
-    document = await vscode.workspace.openTextDocument(await file('documented.log', guideLog()));
+    await activateExtension();
+    document = await vscode.workspace.openTextDocument(
+      await writeWorkspaceFile('documented.log', guideLog()),
+    );
   });
   after(closeEditors);
 
@@ -43,9 +52,9 @@ describe('the events that AWS documents', () => {
       if (text.trim() === '') continue;
       const hover = await hoverAt(document, range.end);
       assert.deepEqual(hover?.range, range, text);
-      assert.ok(hover.words.split('\n').length >= 3, hover.words);
+      assert.ok(hover.visibleText.split('\n').length >= 3, hover.visibleText);
       assert.equal(liveMarkup(hover.markdown), '');
-      assert.doesNotMatch(hover.words, /Unknown|The meaning of/);
+      assert.doesNotMatch(hover.visibleText, /Unknown|The meaning of/);
     }
   });
 

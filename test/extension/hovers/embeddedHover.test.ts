@@ -2,32 +2,39 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { eventReach } from '../../../src/log/embedded/eventClue';
 import { ForeignDocumentHover } from '../../../src/vscode/hovers/foreignDocumentHover';
-import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
-import { activated, closeEditors, opened, resetSettings, set, until } from '../openDocuments';
+import { auditLog, auditText, hostileNames, loginOf, someTimeUsecs } from '../auditTexts';
+import {
+  activateExtension,
+  closeEditors,
+  writeAndOpen,
+  resetSettings,
+  setSetting,
+  until,
+} from '../openDocuments';
 import { hoverAt, hoverOn, liveMarkup } from './hovers';
 
 const refusal = auditText({
   response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
 }).replaceAll(' : ', '\t\t: ');
-const exported = auditText({
+const keyExport = auditText({
   sequence: 9,
   opcode: { name: 'CN_WRAP_KEY', code: 0x1a },
   details: { kind: 'keys', secret: 262_152, public: 0 },
 });
-const earlier = auditText({ usecs: someTime - 1n });
+const earlier = auditText({ usecs: someTimeUsecs - 1n });
 const header = 'Mar 12 04:12:08 fwd app: ';
 const json = (text: string): string => JSON.stringify(text).slice(1, -1);
 const page = (...messages: string[]): string =>
   JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) }, undefined, 4);
 
 describe('a hover on an event in another kind of document', () => {
-  before(activated);
+  before(activateExtension);
   afterEach(async () => {
     await closeEditors();
     await resetSettings();
   });
 
-  for (const [name, language, text, written] of [
+  for (const [name, language, text, encode] of [
     ['a.json', 'json', page(refusal), json],
     ['a.jsonl', 'jsonl', `${JSON.stringify({ message: refusal })}\n`, json],
     ['a.py', 'python', `event = "${json(refusal)}"\n`, json],
@@ -56,16 +63,16 @@ describe('a hover on an event in another kind of document', () => {
     ],
   ] as const) {
     it(`has the same content and range in ${name} as in a raw log`, async () => {
-      const raw = await opened('embedded/raw.hsmaudit', auditLog(refusal));
+      const raw = await writeAndOpen('embedded/raw.hsmaudit', auditLog(refusal));
       await until(
         'the raw log has hovers',
         async () => (await hoverAt(raw, new vscode.Position(0, 1))) !== undefined,
       );
-      const document = await opened(`embedded/${name}`, text);
+      const document = await writeAndOpen(`embedded/${name}`, text);
       for (const line of refusal.split('\n').filter((one) => !one.startsWith('Session'))) {
-        const hover = await hoverOn(document, written(line));
+        const hover = await hoverOn(document, encode(line));
         assert.equal(hover.markdown, (await hoverOn(raw, line)).markdown);
-        assert.equal(document.getText(hover.range), written(line));
+        assert.equal(document.getText(hover.range), encode(line));
       }
       assert.equal(await hoverAt(document, new vscode.Position(0, 1)), undefined);
       assert.equal(document.languageId, language);
@@ -73,10 +80,13 @@ describe('a hover on an event in another kind of document', () => {
   }
 
   it('makes no claim about other events, such as gaps or inferred senders', async () => {
-    const document = await opened('embedded/alone.jsonl', page(exported, auditText(), exported));
+    const document = await writeAndOpen(
+      'embedded/alone.jsonl',
+      page(keyExport, auditText(), keyExport),
+    );
     for (const word of ['Sequence No', 'Session Handle', 'CN_WRAP_KEY', '262152']) {
-      const { words } = await hoverOn(document, word);
-      assert.doesNotMatch(words, /missing|this log|other event|unknown|inferred/i);
+      const { visibleText } = await hoverOn(document, word);
+      assert.doesNotMatch(visibleText, /missing|this log|other event|unknown|inferred/i);
     }
   });
 
@@ -96,10 +106,10 @@ describe('a hover on an event in another kind of document', () => {
       const lines = ['CN_NORTH_1', ...Object.keys(meanings)].map((one) =>
         text.replace('NAME', one),
       );
-      const document = await opened(`embedded/${name}`, lines.join('\n'));
+      const document = await writeAndOpen(`embedded/${name}`, lines.join('\n'));
       for (const [word, meaning] of Object.entries(meanings)) {
-        const { words, range } = await hoverOn(document, word);
-        assert.match(words, meaning);
+        const { visibleText, range } = await hoverOn(document, word);
+        assert.match(visibleText, meaning);
         assert.equal(document.getText(range), word);
       }
       for (const column of [1, text.indexOf('NAME') + 1])
@@ -108,7 +118,7 @@ describe('a hover on an event in another kind of document', () => {
   }
 
   it('shows hostile names as text', async () => {
-    const document = await opened(
+    const document = await writeAndOpen(
       'embedded/names.jsonl',
       page(...hostileNames.map((name) => loginOf(name))),
     );
@@ -119,14 +129,14 @@ describe('a hover on an event in another kind of document', () => {
   });
 
   it('is turned off by cloudhsm.detectLogFiles', async () => {
-    await set('cloudhsm.detectLogFiles', false);
-    const document = await opened('embedded/off.md', refusal);
+    await setSetting('cloudhsm.detectLogFiles', false);
+    const document = await writeAndOpen('embedded/off.md', refusal);
     assert.equal(await hoverAt(document, new vscode.Position(0, 1)), undefined);
   });
 
   it('passes a bounded piece of text to the decoder, and only near an event', async () => {
     const other = '{"Opcode":"ADD","Response":"zh_CN_Hans"},'.repeat(1000);
-    const document = await opened('embedded/long.jsonl', other + json(refusal) + other);
+    const document = await writeAndOpen('embedded/long.jsonl', other + json(refusal) + other);
     const lengths: number[] = [];
     const hovers = new ForeignDocumentHover({ valueFor: () => true }, ({ text }) => {
       lengths.push(text.length);

@@ -5,7 +5,7 @@ export interface ShownHover {
   /** The Markdown parts, joined by blank lines. */
   readonly markdown: string;
   /** The visible text, without escapes or markup. */
-  readonly words: string;
+  readonly visibleText: string;
   readonly parts: readonly vscode.MarkdownString[];
   readonly range: vscode.Range;
 }
@@ -29,7 +29,7 @@ export async function hoverAt(
     return content;
   });
   const markdown = parts.map(({ value }) => value).join('\n\n');
-  return { markdown, words: words(markdown), parts, range: hover.range };
+  return { markdown, visibleText: stripMarkup(markdown), parts, range: hover.range };
 }
 
 /** The hover in the middle of a text's first occurrence. */
@@ -48,7 +48,7 @@ const escapeOrCode = /\\([!-/:-@[-`{-~])|(`+)(?!`)(.*?[^`])\2(?!`)/g;
 const ownLink =
   /(?<!\\)\[((?:\\.|[^[\]\\\n])*)\]\((?:https:\/\/[\w./#?=&-]+ "(?:\\.|[^"\\])*"\)$|(?:command:editor\.action\.goToLocations\?[\w.%~-]+|file:[\w./%~-]+#L\d+)\))/gm;
 
-function words(markdown: string): string {
+function stripMarkup(markdown: string): string {
   return markdown
     .replace(ownLink, '$1')
     .replace(/(?<!\\)\*\*/g, '')

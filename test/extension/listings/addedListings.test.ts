@@ -5,7 +5,7 @@ import { AddedListings } from '../../../src/vscode/listings/addedListings';
 import { clusterUri, logsUri } from '../../../src/vscode/addresses/explorerAddress';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { keyList, plainKey } from '../../fixtures/listings';
-import { file, until } from '../openDocuments';
+import { writeWorkspaceFile, until } from '../openDocuments';
 
 function memento(): vscode.Memento {
   const values = new Map<string, string>();
@@ -20,18 +20,21 @@ function memento(): vscode.Memento {
 describe('an added listing', () => {
   const logGroup = '/aws/cloudhsm/cluster-a';
   const cluster = clusterUri('local', logGroup);
-  const opened: AddedListings[] = [];
-  const store = (state = memento()): AddedListings =>
-    opened[opened.push(new AddedListings(state)) - 1]!;
-  afterEach(() => opened.splice(0).forEach((one) => one.dispose()));
+  const instances: AddedListings[] = [];
+  const createListings = (state = memento()): AddedListings =>
+    instances[instances.push(new AddedListings(state)) - 1]!;
+  afterEach(() => instances.splice(0).forEach((one) => one.dispose()));
 
   it('is remembered for its cluster or folder, with its time, until it is removed', async () => {
-    const list = await file('added/keys-2026-04-17.json', keyList([plainKey(7, 'root')]));
+    const list = await writeWorkspaceFile(
+      'added/keys-2026-04-17.json',
+      keyList([plainKey(7, 'root')]),
+    );
     const folder = vscode.Uri.joinPath(list, '..', 'logs');
     const state = memento();
-    await store(state).add(cluster, list.fsPath);
-    await store(state).add(logsUri([folder]), list.fsPath);
-    const listings = store(state);
+    await createListings(state).add(cluster, list.fsPath);
+    await createListings(state).add(logsUri([folder]), list.fsPath);
+    const listings = createListings(state);
     const sources = (logs: vscode.Uri) => listings.of(logs).map(({ time }) => time?.source);
     assert.deepEqual(sources(streamUri({ connection: 'local', logGroup, stream: 'hsm-a' })), [
       'name',
@@ -47,8 +50,8 @@ describe('an added listing', () => {
 
   it('is read again when its file changes, and reports a truncated or deleted file', async () => {
     const text = keyList([plainKey(7, 'root'), plainKey(8, 'second')]);
-    const { fsPath } = await file('added/changing.json', text);
-    const listings = store();
+    const { fsPath } = await writeWorkspaceFile('added/changing.json', text);
+    const listings = createListings();
     await listings.add(cluster, fsPath);
     const listing = () => listings.of(cluster)[0]!;
     assert.equal(listing().keys.length, 2);

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { sampleClusterName } from '../../../src/sources/sample/sampleFiles';
 import { sampleConnectionName } from '../../../src/sources/model/connection';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
-import { isTextIn } from '../../fixtures/hostileSurfaces';
+import { itKeepsTextInert } from '../../fixtures/hostileSurfaces';
 import {
   hostileLabels,
   type LabelledCluster,
@@ -12,11 +12,11 @@ import {
 import {
   closeEditors,
   decodedUri,
-  file,
-  languageReady,
-  opened,
+  writeWorkspaceFile,
+  waitForLanguageFeatures,
+  writeAndOpen,
   resetSettings,
-  set,
+  setSetting,
   until,
 } from '../openDocuments';
 import { hoverAt, liveMarkup } from '../hovers/hovers';
@@ -53,9 +53,9 @@ async function hoversOf(document: vscode.TextDocument): Promise<readonly string[
   return (await Promise.all(hovers)).map((hover) => hover?.markdown ?? '');
 }
 
-async function labelled(folder: string, { events, keys }: LabelledCluster) {
-  await file(`${folder}/keys.json`, keys);
-  const document = await opened(`${folder}/hsm-aaaaaaaaaaa.hsmaudit`, events);
+async function openLabelledLog(folder: string, { events, keys }: LabelledCluster) {
+  await writeWorkspaceFile(`${folder}/keys.json`, keys);
+  const document = await writeAndOpen(`${folder}/hsm-aaaaaaaaaaa.hsmaudit`, events);
   await until('there are labels', async () => (await hintsOf(document)).some(Boolean));
   await until('the outline has them', async () =>
     (await outlineOf(document)).some((one) => / \d+$/.test(one)),
@@ -64,13 +64,13 @@ async function labelled(folder: string, { events, keys }: LabelledCluster) {
 }
 
 describe('labels in a raw log', () => {
-  before(languageReady);
-  before(() => set('cloudhsm.inlayHints', 'on'));
+  before(waitForLanguageFeatures);
+  before(() => setSetting('cloudhsm.inlayHints', 'on'));
   after(resetSettings);
   afterEach(closeEditors);
 
   it('come from the key lists in its folder, and update when those change', async () => {
-    const document = await labelled('labels', labelledCluster);
+    const document = await openLabelledLog('labels', labelledCluster);
     assert.deepEqual((await hintsOf(document)).slice(0, 5), [
       '',
       '',
@@ -94,13 +94,16 @@ describe('labels in a raw log', () => {
     await vscode.window.showTextDocument(decoded, { preview: false });
     assert.match(decoded.getText(), /key 8 "ledger master"/);
 
-    await file('labels/keys.json', labelledCluster.keys.replace('ledger master', 'renamed'));
+    await writeWorkspaceFile(
+      'labels/keys.json',
+      labelledCluster.keys.replace('ledger master', 'renamed'),
+    );
     await until('the hint follows', async () => (await hintsOf(document)).includes('renamed'));
     await until('the outline follows', async () =>
       (await outlineOf(document)).includes('renamed 8'),
     );
     await until('the decoded view follows', () => decoded.getText().includes('key 8 "renamed"'));
-    await file('labels/keys.json', '');
+    await writeWorkspaceFile('labels/keys.json', '');
     await until('the labels are gone', async () => !(await hintsOf(document)).some(Boolean));
   });
 
@@ -115,20 +118,20 @@ describe('labels in a raw log', () => {
   });
 
   describe('stay plain text', () => {
-    const document = () => labelled('hostile-labels', hostileLabels);
-    isTextIn({
-      'an inlay hint': { holds: 'all', longest: 200, shown: async () => hintsOf(await document()) },
+    const document = () => openLabelledLog('hostile-labels', hostileLabels);
+    itKeepsTextInert({
+      'an inlay hint': { holds: 'all', longest: 200, texts: async () => hintsOf(await document()) },
       'the outline': {
         holds: 'all',
         longest: 200,
         icons: true,
-        shown: async () => outlineOf(await document()),
+        texts: async () => outlineOf(await document()),
       },
       'a hover': {
         holds: 'all',
         longest: 1000,
         also: (text) => assert.equal(liveMarkup(text), '', text),
-        shown: async () => (await hoversOf(await document())).flatMap((one) => one.split('\n')),
+        texts: async () => (await hoversOf(await document())).flatMap((one) => one.split('\n')),
       },
     });
   });

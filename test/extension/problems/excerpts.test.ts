@@ -3,14 +3,14 @@ import * as vscode from 'vscode';
 import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { auditLog, auditText, someTime } from '../auditTexts';
+import { auditLog, auditText, someTimeUsecs } from '../auditTexts';
 import {
   closeEditors,
   isOpen,
-  languageReady,
-  opened,
+  waitForLanguageFeatures,
+  writeAndOpen,
   resetSettings,
-  set,
+  setSetting,
   until,
 } from '../openDocuments';
 
@@ -22,7 +22,7 @@ function refusedLogins(count: number, hsmCount = 1): string {
     const turn = Math.floor(index / hsmCount);
     return auditText({
       sequence: turn < 3 ? turn : turn + 1,
-      usecs: someTime + BigInt(index) * 1_000_000n,
+      usecs: someTimeUsecs + BigInt(index) * 1_000_000n,
       sessionHandle: 0x7014006 + (index % hsmCount) * 0x1000000,
       response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
     });
@@ -30,7 +30,7 @@ function refusedLogins(count: number, hsmCount = 1): string {
   return auditLog('Hi, can you look at this?', ...events);
 }
 
-async function pasted(content: string): Promise<vscode.TextDocument> {
+async function openUntitled(content: string): Promise<vscode.TextDocument> {
   const document = await vscode.workspace.openTextDocument({ content });
   await vscode.window.showTextDocument(document);
   return document;
@@ -45,14 +45,14 @@ async function expectCodes(document: vscode.TextDocument, ...codes: readonly str
 }
 
 describe('the problems of an excerpt', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(async () => {
     await executeCommand('workbench.action.revertAndCloseActiveEditor');
     await resetSettings();
   });
 
   it('are a single note for pasted text, with a quick fix that runs all checks', async () => {
-    const document = await pasted(refusedLogins(8));
+    const document = await openUntitled(refusedLogins(8));
     await expectCodes(document, 'excerpt');
     const { range, severity } = vscode.languages.getDiagnostics(document.uri)[0]!;
     assert.equal(severity, vscode.DiagnosticSeverity.Information);
@@ -67,8 +67,8 @@ describe('the problems of an excerpt', () => {
   });
 
   for (const [where, open] of [
-    ['a new tab', () => pasted(refusedLogins(51))],
-    ['a file with guessed HSMs', () => opened('excerpts/two.hsmaudit', refusedLogins(51, 2))],
+    ['a new tab', () => openUntitled(refusedLogins(51))],
+    ['a file with guessed HSMs', () => writeAndOpen('excerpts/two.hsmaudit', refusedLogins(51, 2))],
   ] as const) {
     it(`include incidents only above 50 events, in ${where}`, async () => {
       const document = await open();
@@ -83,13 +83,16 @@ describe('the problems of an excerpt', () => {
   }
 
   it('include a damaged value', async () => {
-    const document = await pasted(refusedLogins(8).replace('(0xd)', '(0xe)'));
+    const document = await openUntitled(refusedLogins(8).replace('(0xd)', '(0xe)'));
     await expectCodes(document, 'excerpt', 'opcode-mismatch');
   });
 
   it('include the checks and rules whose severity the user has set', async () => {
-    await set('cloudhsm.check.rules', { 'sequence-gap': 'error', 'refused-logins': 'error' });
-    const document = await pasted(refusedLogins(8));
+    await setSetting('cloudhsm.check.rules', {
+      'sequence-gap': 'error',
+      'refused-logins': 'error',
+    });
+    const document = await openUntitled(refusedLogins(8));
     await expectCodes(document, 'excerpt', 'refused-logins', 'sequence-gap');
     const milder = vscode.languages
       .getDiagnostics(document.uri)
@@ -101,10 +104,10 @@ describe('the problems of an excerpt', () => {
 describe('the problems of a raw stream', () => {
   const logGroup = '/aws/cloudhsm/cluster-quiet';
   let endpoint: Endpoint;
-  before(languageReady);
+  before(waitForLanguageFeatures);
   before(async () => {
     endpoint = await startEndpoint();
-    await set('cloudhsm.connections', [
+    await setSetting('cloudhsm.connections', [
       { name: 'quiet', region: 'us-east-1', endpoint: endpoint.url },
     ]);
   });
@@ -114,9 +117,9 @@ describe('the problems of a raw stream', () => {
     await endpoint.stop();
   });
 
-  async function shownStream(stream: string, hsmCount: number): Promise<vscode.TextDocument> {
+  async function showStream(stream: string, hsmCount: number): Promise<vscode.TextDocument> {
     const messages = refusedLogins(12, hsmCount).trim().split('\n\n').slice(1);
-    const start = Number(someTime / 1000n);
+    const start = Number(someTimeUsecs / 1000n);
     const stored = messages.map((message, at) => ({ message, timestamp: start + at * 1000 }));
     endpoint.store.seed(logGroup, stream, stored);
     const uri = streamUri({ connection: 'quiet', logGroup, stream });
@@ -124,16 +127,16 @@ describe('the problems of a raw stream', () => {
   }
 
   it('are a single excerpt note if it mixes HSMs, before and after its start is loaded', async () => {
-    const document = await shownStream('hsm-mixed', 2);
+    const document = await showStream('hsm-mixed', 2);
     await expectCodes(document, 'excerpt');
     await executeCommand('cloudhsm.openOlderEvents');
     // A new problem shows that the checks have run again.
-    await set('cloudhsm.check.rules', { 'refused-logins': 'warning' });
+    await setSetting('cloudhsm.check.rules', { 'refused-logins': 'warning' });
     await expectCodes(document, 'excerpt', 'refused-logins');
   });
 
   it('are cleared when its tab closes and return when it reopens, except for hidden ones', async () => {
-    const document = await shownStream('hsm-single', 1);
+    const document = await showStream('hsm-single', 1);
     const has = (code: string): boolean => codesIn(document).includes(code);
     await until(
       'the gap and the refusals are found',

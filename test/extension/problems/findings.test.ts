@@ -9,14 +9,14 @@ import type { ExceptionOffer } from '../../../src/cluster/findings/widerExceptio
 import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { userList } from '../../fixtures/listings';
-import { answer, stopAnswering } from '../answers';
+import { stubPrompt, restorePrompts } from '../answers';
 import {
   activeEditor,
   closeEditors,
-  file,
-  languageReady,
+  writeWorkspaceFile,
+  waitForLanguageFeatures,
   resetSettings,
-  set,
+  setSetting,
   until,
 } from '../openDocuments';
 
@@ -38,10 +38,13 @@ describe('the audit of open logs', () => {
   let first: vscode.Uri;
 
   before(async () => {
-    await languageReady();
+    await waitForLanguageFeatures();
     sources = await Promise.all(
       clusterStory().hsms.map(({ name, events }) =>
-        file(`findings/${name}.hsmaudit`, events.map(({ text }) => `${text}\n\n`).join('')),
+        writeWorkspaceFile(
+          `findings/${name}.hsmaudit`,
+          events.map(({ text }) => `${text}\n\n`).join(''),
+        ),
       ),
     );
     first = sources[0]!;
@@ -51,7 +54,7 @@ describe('the audit of open logs', () => {
     await until('the attack is found', () => findingOf(first, attack) !== undefined);
   });
   afterEach(async () => {
-    stopAnswering();
+    restorePrompts();
     await resetSettings();
     await closeEditors();
   });
@@ -94,7 +97,7 @@ describe('the audit of open logs', () => {
 
   it('uses the user list of an explorer that shows the log, while that is open', async () => {
     const isFound = (): boolean => sources.some((one) => findingOf(one, 'user-locked'));
-    const users = await file(
+    const users = await writeWorkspaceFile(
       'findings-elsewhere/users.json',
       userList({ username: 'signing_app', locked: 'true' }),
     );
@@ -106,8 +109,8 @@ describe('the audit of open logs', () => {
   });
 
   it('writes an exception that applies to Problems, the report and evidence', async () => {
-    const rules = await file('findings/rules/team.json', '{ "levels": {} }');
-    await set('cloudhsm.rulesFile', 'findings/rules/team.json');
+    const rules = await writeWorkspaceFile('findings/rules/team.json', '{ "levels": {} }');
+    await setSetting('cloudhsm.rulesFile', 'findings/rules/team.json');
     const fixes = await executeCommand<vscode.CodeAction[]>(
       'vscode.executeCodeActionProvider',
       first,
@@ -115,11 +118,11 @@ describe('the audit of open logs', () => {
     );
     const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
     const choices = ['Give a reason…', 'For a year'];
-    answer('showQuickPick', async (items: Promise<readonly vscode.QuickPickItem[]>) => {
+    stubPrompt('showQuickPick', async (items: Promise<readonly vscode.QuickPickItem[]>) => {
       const wanted = choices.shift();
       return (await items).find(({ label }) => label === wanted);
     });
-    answer('showInputBox', () => 'A planned drill');
+    stubPrompt('showInputBox', () => 'A planned drill');
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.deepEqual(JSON.parse(await readFile(rules.fsPath, 'utf8')), {
       levels: {},
@@ -137,10 +140,10 @@ describe('the audit of open logs', () => {
     assert.ok(findingOf(first, 'shared-account'));
 
     const folder = vscode.Uri.joinPath(rules, '..');
-    answer('showInformationMessage', () => undefined);
-    answer('showSaveDialog', () => vscode.Uri.joinPath(folder, 'report.html'));
-    answer('showOpenDialog', () => [folder]);
-    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+    stubPrompt('showInformationMessage', () => undefined);
+    stubPrompt('showSaveDialog', () => vscode.Uri.joinPath(folder, 'report.html'));
+    stubPrompt('showOpenDialog', () => [folder]);
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
       items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
     );
     await vscode.window.showTextDocument(first);
@@ -159,8 +162,8 @@ describe('the audit of open logs', () => {
   });
 
   it('offers an exception for one account first, then for tenant_*, and shows the effect of each', async () => {
-    const rules = await file('findings/family.json', '{}');
-    await set('cloudhsm.rulesFile', rules.fsPath);
+    const rules = await writeWorkspaceFile('findings/family.json', '{}');
+    await setSetting('cloudhsm.rulesFile', rules.fsPath);
     const rule = bundledRules.find(({ id }) => id === 'key-deleted')!;
     const narrow = { rule, where: { by: 'tenant_1' }, since: 0 };
     const family = { label: 'tenant_*', strangers: ['tenant_admin'] };
@@ -170,7 +173,7 @@ describe('the audit of open logs', () => {
         Promise.resolve(changed.map(({ exceptions }) => JSON.stringify(exceptions[0]?.where.by))),
     };
     const shown: string[] = [];
-    answer('showQuickPick', async (offered: Promise<readonly vscode.QuickPickItem[]>) => {
+    stubPrompt('showQuickPick', async (offered: Promise<readonly vscode.QuickPickItem[]>) => {
       const items = await offered;
       shown.push(
         ...items.map(({ label, description, detail }) => [label, description, detail].join('|')),
@@ -185,19 +188,19 @@ describe('the audit of open logs', () => {
       'For 90 days, for all of tenant_*|including tenant_admin, and any that gets such a name later|"tenant_*"',
       'Give a reason…||',
     ]);
-    const [written] = readRules(await readFile(rules.fsPath, 'utf8')).exceptions;
-    assert.deepEqual(written?.where, { by: 'tenant_*' });
-    assert.equal(written.reason, `Marked as normal on ${dayAfter(0)}`);
+    const [exception] = readRules(await readFile(rules.fsPath, 'utf8')).exceptions;
+    assert.deepEqual(exception?.where, { by: 'tenant_*' });
+    assert.equal(exception.reason, `Marked as normal on ${dayAfter(0)}`);
   });
 
   /** Adds an exception with one Enter, edits the rules file without saving, and clicks Undo. */
   async function undoAfter(name: string, change: (text: string) => string) {
-    const rules = await file(`findings/${name}.json`, '{}');
-    await set('cloudhsm.rulesFile', rules.fsPath);
+    const rules = await writeWorkspaceFile(`findings/${name}.json`, '{}');
+    await setSetting('cloudhsm.rulesFile', rules.fsPath);
     const narrow = { rule: bundledRules.find(({ id }) => id === attack), where: {}, since: 0 };
     let click!: (button: string) => void;
-    answer('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
-    answer('showInformationMessage', () => new Promise((resolve) => (click = resolve)));
+    stubPrompt('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
+    stubPrompt('showInformationMessage', () => new Promise((resolve) => (click = resolve)));
     await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
     const editor = await vscode.window.showTextDocument(rules);
     const text = editor.document.getText();
@@ -208,30 +211,30 @@ describe('the audit of open logs', () => {
   }
 
   const western = '// \x93ok\x94 \x80\r\n';
-  for (const [name, head, encoding, written] of [
+  for (const [name, head, encoding, expected] of [
     ['a byte order mark', '\xef\xbb\xbf', undefined, '"\xc5\x81"'],
     ['Windows-1252', western, undefined, '"\\u0141"'],
     ['Windows-1252 with unsaved changes', western, 'windows1252', '"\\u0141"'],
     ['characters that the editor has misread', western, 'utf8', 'wrong encoding'],
   ] as const)
     it(`keeps ${name} in the rules file`, async () => {
-      const rules = await file(`findings/${name}.json`, '');
+      const rules = await writeWorkspaceFile(`findings/${name}.json`, '');
       await vscode.workspace.fs.writeFile(rules, Buffer.from(`${head}{}`, 'latin1'));
-      await set('cloudhsm.rulesFile', rules.fsPath);
+      await setSetting('cloudhsm.rulesFile', rules.fsPath);
       if (encoding !== undefined) {
         const document = await vscode.workspace.openTextDocument(rules, { encoding });
         const editor = await vscode.window.showTextDocument(document);
         await editor.edit((edit) => edit.insert(new vscode.Position(1, 0), ' '));
       }
       let error = '';
-      answer('showErrorMessage', (message: string) => void (error = message));
-      answer('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
+      stubPrompt('showErrorMessage', (message: string) => void (error = message));
+      stubPrompt('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
       const rule = bundledRules.find(({ id }) => id === 'key-deleted');
       const narrow = { rule, where: { by: 'Ł' }, since: 0 };
       await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
       await executeCommand('workbench.action.files.revert');
       const outcome = (await readFile(rules.fsPath, 'latin1')) + error;
-      assert.ok(outcome.startsWith(head) && outcome.includes(written), outcome);
+      assert.ok(outcome.startsWith(head) && outcome.includes(expected), outcome);
     });
 
   it('undoes an exception, and keeps what was typed since', async () => {
@@ -242,7 +245,7 @@ describe('the audit of open logs', () => {
 
   it('refuses to undo an exception that has since been edited', async () => {
     let error = '';
-    answer('showErrorMessage', (message: string) => void (error = message));
+    stubPrompt('showErrorMessage', (message: string) => void (error = message));
     const document = await undoAfter('edited', (text) => text.replace('Marked', 'Agreed'));
     await until('it refuses', () => error.includes('nothing was undone'));
     assert.match(document.getText(), /Agreed/);
@@ -250,24 +253,24 @@ describe('the audit of open logs', () => {
   });
 
   it('offers the open incidents of a report for review', async () => {
-    const rules = await file('findings/after/rules.json', '{}');
-    await set('cloudhsm.rulesFile', rules.fsPath);
-    answer('showSaveDialog', () => vscode.Uri.joinPath(rules, '..', 'report.html'));
-    answer('showInformationMessage', () => 'Review Incidents…');
-    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+    const rules = await writeWorkspaceFile('findings/after/rules.json', '{}');
+    await setSetting('cloudhsm.rulesFile', rules.fsPath);
+    stubPrompt('showSaveDialog', () => vscode.Uri.joinPath(rules, '..', 'report.html'));
+    stubPrompt('showInformationMessage', () => 'Review Incidents…');
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
       items.find(({ label }) => /^(?:The whole log|Do not verify|admin created)/.test(label)),
     );
     // The first attempt is cancelled, and the incident is offered again.
     const typed = [undefined, 'A planned drill', 'Security'];
-    answer('showInputBox', () => typed.shift());
+    stubPrompt('showInputBox', () => typed.shift());
     await executeCommand('cloudhsm.writeAuditReport');
     await until('the finding is gone', () => findingOf(first, attack) === undefined);
     assert.match(await readFile(rules.fsPath, 'utf8'), /"reviews"[^]*A planned drill/);
   });
 
   it('writes a review, which closes every finding of the incident', async () => {
-    const rules = await file('findings/reviews.json', '{}');
-    await set('cloudhsm.rulesFile', rules.fsPath);
+    const rules = await writeWorkspaceFile('findings/reviews.json', '{}');
+    await setSetting('cloudhsm.rulesFile', rules.fsPath);
     const { range } = findingOf(first, attack)!;
     const id = /ID `(.*)`$/.exec(await incidentHover())?.[1] ?? '';
     const fixes = await executeCommand<vscode.CodeAction[]>(
@@ -278,7 +281,7 @@ describe('the audit of open logs', () => {
     const fix = fixes.find(({ title }) =>
       title.startsWith(`Mark incident ${id} as reviewed (high: admin `),
     )?.command;
-    answer('showInputBox', () => 'A planned drill');
+    stubPrompt('showInputBox', () => 'A planned drill');
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.match(
       await readFile(rules.fsPath, 'utf8'),
@@ -293,14 +296,17 @@ describe('the audit of open logs', () => {
   });
 
   it('leaves out the findings of a rule that the settings turn off', async () => {
-    await set('cloudhsm.check.rules', { [attack]: 'off' });
+    await setSetting('cloudhsm.check.rules', { [attack]: 'off' });
     await until('the finding is gone', () => findingOf(first, attack) === undefined);
     assert.ok(findingOf(first, 'shared-account'));
   });
 
   it('marks the line of a mistake in the rules file', async () => {
-    const rules = await file('findings/wrong.json', `{\n"levels": { "${attack}": "of" } }`);
-    await set('cloudhsm.rulesFile', rules.fsPath);
+    const rules = await writeWorkspaceFile(
+      'findings/wrong.json',
+      `{\n"levels": { "${attack}": "of" } }`,
+    );
+    await setSetting('cloudhsm.rulesFile', rules.fsPath);
     await until('the mistake is shown', () =>
       vscode.languages
         .getDiagnostics(rules)
@@ -309,7 +315,7 @@ describe('the audit of open logs', () => {
   });
 
   it('shows the cluster’s state at a time, in the explorer or as text, and diffs two times', async () => {
-    answer('showInputBox', () => '2026-03-02 08:05');
+    stubPrompt('showInputBox', () => '2026-03-02 08:05');
     await executeCommand('cloudhsm.showClusterAt');
     await until('the explorer opens', () => {
       const { activeTab } = vscode.window.tabGroups.activeTabGroup;
@@ -317,7 +323,7 @@ describe('the audit of open logs', () => {
     });
 
     await closeEditors();
-    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+    await setSetting('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
     await vscode.window.showTextDocument(first);
     await executeCommand('cloudhsm.showClusterAt');
     assert.match(activeEditor().document.getText(), /^At 2026-03-02 08:05:00 UTC\n[^]*Users \(2\)/);
@@ -328,7 +334,7 @@ describe('the audit of open logs', () => {
       await vscode.env.clipboard.readText(),
       /^known-opcodes: holds[^]* User Name: <text>$/m,
     );
-    answer('showInputBox', () => '08:05 to 09:00');
+    stubPrompt('showInputBox', () => '08:05 to 09:00');
     await executeCommand('cloudhsm.compareTwoTimes');
     const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
     assert.ok(input instanceof vscode.TabInputTextDiff);

@@ -6,7 +6,7 @@ import { ProblemFixes } from '../../../src/vscode/problems/problemFixes';
 import { partlyLoadedCode } from '../../../src/vscode/problems/problemSource';
 import { problemSource } from '../../../src/vscode/problems/problemSource';
 import { auditLog, auditText } from '../auditTexts';
-import { activated, opened } from '../openDocuments';
+import { activateExtension, writeAndOpen } from '../openDocuments';
 
 const whole: FetchedDocument = {
   eventCount: 1,
@@ -19,7 +19,7 @@ const never: vscode.Event<unknown> = () => new vscode.Disposable(() => undefined
 
 /** The titles and commands of a problem's quick fixes. */
 async function fixes(fetched: FetchedDocument | undefined, code: string) {
-  const document = await opened('partly/fix.hsmaudit', auditLog(auditText()));
+  const document = await writeAndOpen('partly/fix.hsmaudit', auditLog(auditText()));
   const range = new vscode.Range(0, 0, 0, 4);
   const problem = new vscode.Diagnostic(range, 'Something is wrong');
   problem.source = problemSource;
@@ -42,7 +42,7 @@ async function fixes(fetched: FetchedDocument | undefined, code: string) {
 }
 
 async function lenses(fetched: FetchedDocument | undefined) {
-  const document = await opened('partly/lens.hsmaudit', auditLog(auditText()));
+  const document = await writeAndOpen('partly/lens.hsmaudit', auditLog(auditText()));
   const provider = new RawLogLenses(() => fetched, never);
   const { lineCount } = document;
   return provider.provideCodeLenses(document).map(({ range, command }) => ({
@@ -53,7 +53,7 @@ async function lenses(fetched: FetchedDocument | undefined) {
 }
 
 describe('a document that holds a part of its stream', () => {
-  before(activated);
+  before(activateExtension);
 
   for (const code of [partlyLoadedCode, 'late-start', 'filtered-log']) {
     it(`offers to open older events as the quick fix for ${code}`, async () => {

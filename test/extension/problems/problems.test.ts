@@ -2,17 +2,17 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint } from '../../endpoint/server';
-import { auditLog, auditText, someTime } from '../auditTexts';
+import { auditLog, auditText, someTimeUsecs } from '../auditTexts';
 import {
   activeEditor,
   closeEditors,
-  file,
+  writeWorkspaceFile,
   isOpen,
-  languageReady,
-  opened,
-  openedDecodedOnly,
+  waitForLanguageFeatures,
+  writeAndOpen,
+  openDecodedOnly,
   resetSettings,
-  set,
+  setSetting,
   until,
   decodedUri,
   forgetLargeLogs,
@@ -26,7 +26,7 @@ const withGap = auditLog(
 );
 
 /** Unix µs. */
-function timeOf(sequence: number): number {
+function usecsOf(sequence: number): number {
   return Date.UTC(2026, 1, 3) * 1000 + sequence * 60_000_000;
 }
 
@@ -38,7 +38,7 @@ function codeOf({ code }: vscode.Diagnostic): unknown {
   return typeof code === 'object' ? code.value : code;
 }
 
-async function found(
+async function waitForProblem(
   document: Pick<vscode.TextDocument, 'uri'>,
   code: string,
 ): Promise<vscode.Diagnostic> {
@@ -55,7 +55,7 @@ async function fixesOf(
 }
 
 describe('the problems of an audit log', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(forgetLargeLogs);
   afterEach(async () => {
     await resetSettings();
@@ -63,8 +63,8 @@ describe('the problems of an audit log', () => {
   });
 
   it('report a gap at its line, with the previous event and a link to AWS’s documentation', async () => {
-    const document = await opened('problems/gap.hsmaudit', withGap);
-    const gap = await found(document, 'sequence-gap');
+    const document = await writeAndOpen('problems/gap.hsmaudit', withGap);
+    const gap = await waitForProblem(document, 'sequence-gap');
     assert.equal(gap.severity, vscode.DiagnosticSeverity.Warning);
     assert.match(document.lineAt(gap.range.start.line).text, /0x5/);
     assert.match(gap.relatedInformation?.[0]?.message ?? '', /CN_LOGIN/);
@@ -80,19 +80,19 @@ describe('the problems of an audit log', () => {
         logGroup,
         'hsm-late',
         sequences.map((sequence) => ({
-          timestamp: Math.floor(timeOf(sequence) / 1000),
-          message: auditText({ sequence, usecs: BigInt(timeOf(sequence)) }),
+          timestamp: Math.floor(usecsOf(sequence) / 1000),
+          message: auditText({ sequence, usecs: BigInt(usecsOf(sequence)) }),
         })),
       );
     try {
-      await set('cloudhsm.connections', [
+      await setSetting('cloudhsm.connections', [
         { name: 'late', region: 'us-east-1', endpoint: endpoint.url },
       ]);
       seed(0, 1, 4, 5);
       const uri = streamUri({ connection: 'late', logGroup, stream: 'hsm-late' });
       const editor = await vscode.window.showTextDocument(uri);
       const { document } = editor;
-      const gap = await found(document, 'sequence-gap');
+      const gap = await waitForProblem(document, 'sequence-gap');
       seed(2, 3);
       endpoint.requests.length = 0;
       const fix = (await fixesOf(document, gap)).find(({ title }) =>
@@ -107,11 +107,11 @@ describe('the problems of an audit log', () => {
         'the gap is closed',
         () => !problemsOf(document).some((problem) => codeOf(problem) === 'sequence-gap'),
       );
-      const asked = endpoint.requests
+      const inputs = endpoint.requests
         .filter(({ operation }) => operation === 'GetLogEvents')
         .map(({ input }) => Object(input) as { readonly startTime?: number });
-      const from = Math.floor(timeOf(1) / 1000);
-      assert.ok(asked.some(({ startTime }) => startTime === from));
+      const from = Math.floor(usecsOf(1) / 1000);
+      assert.ok(inputs.some(({ startTime }) => startTime === from));
     } finally {
       await closeEditors();
       await endpoint.stop();
@@ -122,20 +122,20 @@ describe('the problems of an audit log', () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-begun';
     try {
-      await set('cloudhsm.connections', [
+      await setSetting('cloudhsm.connections', [
         { name: 'begun', region: 'us-east-1', endpoint: endpoint.url },
       ]);
       endpoint.store.seed(
         logGroup,
         'hsm-begun',
         [3, 4].map((sequence) => ({
-          timestamp: Math.floor(timeOf(sequence) / 1000),
-          message: auditText({ sequence, usecs: BigInt(timeOf(sequence)) }),
+          timestamp: Math.floor(usecsOf(sequence) / 1000),
+          message: auditText({ sequence, usecs: BigInt(usecsOf(sequence)) }),
         })),
       );
       const uri = streamUri({ connection: 'begun', logGroup, stream: 'hsm-begun' });
       const { document } = await vscode.window.showTextDocument(uri);
-      const part = await found(document, 'partly-loaded');
+      const part = await waitForProblem(document, 'partly-loaded');
       assert.match(part.message, /^These are the newest events of their stream\./);
       assert.deepEqual(problemsOf(document).map(codeOf), ['partly-loaded'], 'it is said once');
       await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
@@ -143,7 +143,7 @@ describe('the problems of an audit log', () => {
         const codes = problemsOf(document).map(codeOf);
         return !codes.includes('partly-loaded') && codes.includes('late-start');
       });
-      const late = await found(document, 'late-start');
+      const late = await waitForProblem(document, 'late-start');
       assert.equal(late.severity, vscode.DiagnosticSeverity.Information);
       const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
         'vscode.executeCodeLensProvider',
@@ -161,22 +161,22 @@ describe('the problems of an audit log', () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-ranged';
     try {
-      await set('cloudhsm.connections', [
+      await setSetting('cloudhsm.connections', [
         { name: 'ranged', region: 'us-east-1', endpoint: endpoint.url },
       ]);
-      const ms = (sequence: number): number => Math.floor(timeOf(sequence) / 1000);
+      const msOf = (sequence: number): number => Math.floor(usecsOf(sequence) / 1000);
       endpoint.store.seed(
         logGroup,
         'hsm-ranged',
         [0, 1, 2].map((sequence) => ({
-          timestamp: ms(sequence),
-          message: auditText({ sequence, usecs: BigInt(timeOf(sequence)) }),
+          timestamp: msOf(sequence),
+          message: auditText({ sequence, usecs: BigInt(usecsOf(sequence)) }),
         })),
       );
-      const range = { from: ms(1), to: ms(3) };
+      const range = { from: msOf(1), to: msOf(3) };
       const uri = streamUri({ connection: 'ranged', logGroup, stream: 'hsm-ranged', range });
       const { document } = await vscode.window.showTextDocument(uri);
-      const part = await found(document, 'partly-loaded');
+      const part = await waitForProblem(document, 'partly-loaded');
       assert.match(part.message, /^These are the events of a time range\./);
     } finally {
       await closeEditors();
@@ -188,20 +188,20 @@ describe('the problems of an audit log', () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-decoded';
     try {
-      await set('cloudhsm.connections', [
+      await setSetting('cloudhsm.connections', [
         { name: 'decoded', region: 'us-east-1', endpoint: endpoint.url },
       ]);
       endpoint.store.seed(
         logGroup,
         'hsm-decoded',
         [0, 5].map((sequence) => ({
-          timestamp: Math.floor(timeOf(sequence) / 1000),
-          message: auditText({ sequence, usecs: BigInt(timeOf(sequence)) }),
+          timestamp: Math.floor(usecsOf(sequence) / 1000),
+          message: auditText({ sequence, usecs: BigInt(usecsOf(sequence)) }),
         })),
       );
       const uri = streamUri({ connection: 'decoded', logGroup, stream: 'hsm-decoded' });
       await vscode.window.showTextDocument(decodedUri(uri));
-      const gap = await found({ uri }, 'sequence-gap');
+      const gap = await waitForProblem({ uri }, 'sequence-gap');
       assert.ok(!isOpen(uri), 'the text is open too');
       await closeEditors();
       await until('the problems are gone', () => problemsOf({ uri }).length === 0);
@@ -214,9 +214,9 @@ describe('the problems of an audit log', () => {
   });
 
   it('stay while a decoded view shows the log whose text was closed', async () => {
-    const uri = await openedDecodedOnly('gap.hsmaudit', withGap);
+    const uri = await openDecodedOnly('gap.hsmaudit', withGap);
     // Any rule change rechecks all open logs.
-    await set('cloudhsm.check.rules', { 'sequence-gap': 'error' });
+    await setSetting('cloudhsm.check.rules', { 'sequence-gap': 'error' });
     await until('it is an error', () =>
       problemsOf({ uri }).some(({ severity }) => severity === vscode.DiagnosticSeverity.Error),
     );
@@ -226,12 +226,12 @@ describe('the problems of an audit log', () => {
 
   it('report text that is not an event at its first occurrence', async () => {
     const event = auditText({ sequence: 0 });
-    const next = auditText({ sequence: 1, usecs: someTime + 1000n });
-    const document = await opened(
+    const next = auditText({ sequence: 1, usecs: someTimeUsecs + 1000n });
+    const document = await writeAndOpen(
       'problems/other.hsmaudit',
       `${event}\n\n  +++ removed +++ \n\n${next}\n\n-- end --\n`,
     );
-    const problem = await found(document, 'other-text');
+    const problem = await waitForProblem(document, 'other-text');
     assert.equal(document.getText(problem.range), '+++ removed +++');
     assert.match(problem.message, /^Text in 2 places is not an audit event/);
   });
@@ -239,39 +239,39 @@ describe('the problems of an audit log', () => {
   it('count the events that were not understood, at the first of them', async () => {
     const [time = ''] = auditText({ sequence: 1 }).split('\n');
     const text = auditLog(auditText({ sequence: 0 }), time, `${time}\nhello`);
-    const document = await opened('problems/unclear.hsmaudit', text);
-    const problem = await found(document, 'not-understood');
+    const document = await writeAndOpen('problems/unclear.hsmaudit', text);
+    const problem = await waitForProblem(document, 'not-understood');
     assert.equal(document.getText(problem.range), time);
     assert.match(problem.message, /^2 events \(from line \d+ on\) could not be understood/);
   });
 
   it('are empty for an intact log', async () => {
-    const document = await opened(
+    const document = await writeAndOpen(
       'problems/whole.hsmaudit',
       auditLog(auditText(), auditText({ sequence: 1 })),
     );
-    const other = await opened('problems/gap2.hsmaudit', withGap);
-    await found(other, 'sequence-gap'); // so that both have been checked
+    const other = await writeAndOpen('problems/gap2.hsmaudit', withGap);
+    await waitForProblem(other, 'sequence-gap'); // so that both have been checked
     assert.deepEqual(problemsOf(document), []);
   });
 
   it('have the severity that the setting gives them, or are turned off', async () => {
-    const document = await opened('problems/rules.hsmaudit', withGap);
-    await found(document, 'sequence-gap');
-    await set('cloudhsm.check.rules', { 'sequence-gap': 'error' });
+    const document = await writeAndOpen('problems/rules.hsmaudit', withGap);
+    await waitForProblem(document, 'sequence-gap');
+    await setSetting('cloudhsm.check.rules', { 'sequence-gap': 'error' });
     await until('it is an error', () =>
       problemsOf(document).some(({ severity }) => severity === vscode.DiagnosticSeverity.Error),
     );
-    await set('cloudhsm.check.rules', { '*': 'off' });
+    await setSetting('cloudhsm.check.rules', { '*': 'off' });
     await until('it is gone', () => problemsOf(document).length === 0);
   });
 
   it('are capped below 1,000, with a count of those left out', async () => {
     const events = Array.from({ length: 12_000 }, (_, sequence) =>
-      auditText({ sequence, usecs: someTime - (sequence % 11 === 5 ? 1n : 0n) }),
+      auditText({ sequence, usecs: someTimeUsecs - (sequence % 11 === 5 ? 1n : 0n) }),
     );
-    const document = await opened('problems/many.hsmaudit', auditLog(...events));
-    await found(document, 'time-backwards');
+    const document = await writeAndOpen('problems/many.hsmaudit', auditLog(...events));
+    await waitForProblem(document, 'time-backwards');
     const problems = problemsOf(document);
     const [more] = problems.filter(({ code }) => code === undefined);
     const left = Number(/There are (\d+) more problems/.exec(more?.message ?? '')?.[1]);
@@ -280,28 +280,28 @@ describe('the problems of an audit log', () => {
   });
 
   it('ignore an invalid setting', async () => {
-    await set('cloudhsm.check.rules', 'no object');
-    const document = await opened('problems/nonsense.hsmaudit', withGap);
-    const gap = await found(document, 'sequence-gap');
+    await setSetting('cloudhsm.check.rules', 'no object');
+    const document = await writeAndOpen('problems/nonsense.hsmaudit', withGap);
+    const gap = await waitForProblem(document, 'sequence-gap');
     assert.equal(gap.severity, vscode.DiagnosticSeverity.Warning);
   });
 
   it('are hidden in a file by a quick fix, and shown again by a command', async () => {
-    const document = await opened('problems/hide.hsmaudit', withGap);
+    const document = await writeAndOpen('problems/hide.hsmaudit', withGap);
     await vscode.window.showTextDocument(document);
-    const gap = await found(document, 'sequence-gap');
+    const gap = await waitForProblem(document, 'sequence-gap');
     const hide = (await fixesOf(document, gap)).find(({ title }) => title.startsWith('Hide'));
     assert.equal(hide?.title, 'Hide “sequence-gap” in this file');
-    const { command = '', arguments: given = [] } = hide.command ?? {};
-    await vscode.commands.executeCommand(command, ...(given as unknown[]));
+    const { command = '', arguments: args = [] } = hide.command ?? {};
+    await vscode.commands.executeCommand(command, ...(args as unknown[]));
     await until('it is hidden', () => problemsOf(document).length === 0);
     await vscode.commands.executeCommand('cloudhsm.showHiddenProblems');
-    await found(document, 'sequence-gap');
+    await waitForProblem(document, 'sequence-gap');
   });
 
   it('update after an edit, and are cleared when the document closes', async () => {
     // Open it as a user would: VS Code holds documents opened by extensions for minutes.
-    const uri = await file('problems/typed.hsmaudit', auditLog(auditText()));
+    const uri = await writeWorkspaceFile('problems/typed.hsmaudit', auditLog(auditText()));
     await vscode.commands.executeCommand('vscode.open', uri);
     const { document } = activeEditor();
     const edit = new vscode.WorkspaceEdit();
@@ -311,7 +311,7 @@ describe('the problems of an audit log', () => {
       withGap.slice(auditLog(auditText()).length),
     );
     await vscode.workspace.applyEdit(edit);
-    await found(document, 'sequence-gap');
+    await waitForProblem(document, 'sequence-gap');
     await document.save();
     await closeEditors();
     await until('the problems are gone', () => problemsOf(document).length === 0);

@@ -10,7 +10,13 @@ import { sampleConnectionName } from '../../../src/sources/model/connection';
 import { formatQueryDocument } from '../../../src/sources/insights/queryDocument';
 import { queryLibrary } from '../../../src/sources/insights/queryLibrary';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
-import { activated, activeEditor, languageReady, opened, until } from '../openDocuments';
+import {
+  activateExtension,
+  activeEditor,
+  waitForLanguageFeatures,
+  writeAndOpen,
+  until,
+} from '../openDocuments';
 import { sampleConnection as connection, useSampleEndpoint } from '../sampleEndpoint';
 import type { StoredStream } from '../storedStreams';
 
@@ -20,7 +26,7 @@ describe('a query with Logs Insights', () => {
   let logGroup: string;
 
   before(async () => {
-    await languageReady();
+    await waitForLanguageFeatures();
     ({ streams } = sample());
     logGroup = streams[0]?.stream.cluster.logGroup ?? '';
   });
@@ -28,7 +34,7 @@ describe('a query with Logs Insights', () => {
   const range = '2026-03-01 to 2026-06-01';
   const documentOf = (
     text: string,
-    asked: Partial<{ connection: string; range: string }> = {},
+    overrides: Partial<{ connection: string; range: string }> = {},
     logGroups: readonly string[] = [logGroup],
   ) =>
     formatQueryDocument({
@@ -37,7 +43,7 @@ describe('a query with Logs Insights', () => {
       range,
       comments: ['Some events'],
       text,
-      ...asked,
+      ...overrides,
     });
   const show = async (content: string): Promise<vscode.TextDocument> => {
     const document = await vscode.workspace.openTextDocument({
@@ -49,7 +55,7 @@ describe('a query with Logs Insights', () => {
   };
   const run = () => vscode.commands.executeCommand('cloudhsm.runQuery');
   /** The result document of a run. */
-  const result = async (): Promise<vscode.TextDocument> => {
+  const runToResult = async (): Promise<vscode.TextDocument> => {
     await run();
     const { document } = activeEditor();
     assert.equal(document.languageId, 'cloudhsm-result');
@@ -69,7 +75,7 @@ describe('a query with Logs Insights', () => {
   it('from the library gives the same counts as the log itself', async () => {
     const query = queryLibrary().find(({ id }) => id === 'failed-logins');
     await show(documentOf(query?.text ?? ''));
-    const text = (await result()).getText();
+    const text = (await runToResult()).getText();
     const counts = [...text.matchAll(/^\w+ +(\d+) +2026-/gm)].map(([, count]) => Number(count));
     assert.equal(
       counts.reduce((sum, count) => sum + count, 0),
@@ -110,10 +116,10 @@ describe('a query with Logs Insights', () => {
 
   it('runs from a file too, and a row leads to its event in its stream', async () => {
     const content = documentOf('fields @timestamp, @message\n| filter @message like "CN_LOGIN"\n');
-    const document = await opened('logins.cwli', content);
+    const document = await writeAndOpen('logins.cwli', content);
     assert.equal(document.languageId, insightsLanguage);
     await vscode.window.showTextDocument(document);
-    const table = await result();
+    const table = await runToResult();
     const line = table
       .getText()
       .split('\n')
@@ -196,8 +202,8 @@ describe('a query with Logs Insights', () => {
     const queries = new QueryDocuments(sourceOf, () => now);
     try {
       const document = await show(documentOf('fields @timestamp\n', { range: '1h' }));
-      const ends = [0, -7_200_000].map((ahead) => {
-        const query = queries.parse(document, ahead);
+      const ends = [0, -7_200_000].map((aheadMs) => {
+        const query = queries.parse(document, aheadMs);
         assert.ok(!hasMistakes(query));
         return query.range.to - now;
       });
@@ -238,7 +244,7 @@ describe('a query that is still running when the window closes', () => {
 
   it('is stopped at the service before the extension finishes deactivating', async () => {
     const { endpoint, streams } = sample();
-    const { extensionPath } = await activated();
+    const { extensionPath } = await activateExtension();
     const document = await vscode.workspace.openTextDocument({
       language: insightsLanguage,
       content: formatQueryDocument({

@@ -6,9 +6,9 @@ import { zipOf } from '../../fixtures/archives';
 import { skip } from '../../host/skips';
 import { projectRoot } from '../../host/projectPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
-import { answer, stopAnswering } from '../answers';
+import { stubPrompt, restorePrompts } from '../answers';
 import { auditLog, auditText } from '../auditTexts';
-import { closeEditors, file, until } from '../openDocuments';
+import { closeEditors, writeWorkspaceFile, until } from '../openDocuments';
 
 /** The former names of the nameless files that this process has open. */
 function listScratchFiles(): readonly string[] {
@@ -29,31 +29,37 @@ describe('an archive in the explorer', () => {
   it('frees its temporary file when the tab reloads, and when it closes', async function () {
     if (process.platform !== 'linux') skip(this, 'only Linux lists open files in /proc');
     const others = listScratchFiles();
-    const own = () => listScratchFiles().filter((name) => !others.includes(name));
-    const uri = await file('archives/sent.zip', zipOf({ 'a.log': auditLog(auditText({})) }));
+    const newScratchFiles = () => listScratchFiles().filter((name) => !others.includes(name));
+    const uri = await writeWorkspaceFile(
+      'archives/sent.zip',
+      zipOf({ 'a.log': auditLog(auditText({})) }),
+    );
     await vscode.commands.executeCommand('cloudhsm.exploreFiles', uri);
-    await until('the archive is unpacked', () => own().length === 1);
-    const [first] = own();
+    await until('the archive is unpacked', () => newScratchFiles().length === 1);
+    const [first] = newScratchFiles();
     await vscode.commands.executeCommand('cloudhsm.reloadStream');
-    await until('only a new file is left', () => own().length === 1 && own()[0] !== first);
+    await until(
+      'only a new file is left',
+      () => newScratchFiles().length === 1 && newScratchFiles()[0] !== first,
+    );
     await closeEditors();
-    await until('no file is left', () => own().length === 0);
+    await until('no file is left', () => newScratchFiles().length === 0);
   });
 });
 
 describe('a cache in the explorer', () => {
-  afterEach(stopAnswering);
+  afterEach(restorePrompts);
   afterEach(closeEditors);
 
   it('can be exported as evidence, against which it verifies', async () => {
-    const parent = vscode.Uri.joinPath(await file('cached/kept/.keep', ''), '..');
+    const parent = vscode.Uri.joinPath(await writeWorkspaceFile('cached/kept/.keep', ''), '..');
     const cache = vscode.Uri.joinPath(parent, '../cloudhsm-logs-cache');
     const released = path.join(projectRoot, 'test/fixtures/released/cache-0.6.0');
     cpSync(released, cache.fsPath, { recursive: true });
     await vscode.commands.executeCommand('cloudhsm.exploreFiles', cache);
-    answer('showErrorMessage', () => undefined); // until it is read
-    answer('showInformationMessage', () => undefined);
-    answer('showOpenDialog', () => [parent]);
+    stubPrompt('showErrorMessage', () => undefined); // until it is read
+    stubPrompt('showInformationMessage', () => undefined);
+    stubPrompt('showOpenDialog', () => [parent]);
     await until('it is exported', async () => {
       await vscode.commands.executeCommand('cloudhsm.exportEvidence');
       return readdirSync(parent.fsPath).length > 1;

@@ -12,18 +12,18 @@ import { logsUri } from '../../../src/vscode/addresses/explorerAddress';
 import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { zipOf } from '../../fixtures/archives';
 import { textOf } from '../../fixtures/exploredCluster';
-import { searched } from '../../fixtures/filters';
+import { toSearch } from '../../fixtures/filters';
 import { sampleTexts } from '../../fixtures/sample/sampleTexts';
 import { withRelativePaths } from '../../host/windowsPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
-import { answer, stopAnswering } from '../answers';
+import { stubPrompt, restorePrompts } from '../answers';
 import {
   activeEditor,
   closeEditors,
-  file,
-  languageReady,
+  writeWorkspaceFile,
+  waitForLanguageFeatures,
   resetSettings,
-  set,
+  setSetting,
   until,
 } from '../openDocuments';
 
@@ -39,38 +39,38 @@ function hsms(): readonly (readonly [name: string, events: readonly string[]])[]
     .filter(([name]) => name !== '');
 }
 
-const joined = (events: readonly string[]): string => `${events.join('\n\n')}\n`;
+const joinEvents = (events: readonly string[]): string => `${events.join('\n\n')}\n`;
 
 function filesOf(make: (name: string, events: readonly string[], at: number) => Files): Files {
   return Object.fromEntries(hsms().flatMap((hsm, at) => Object.entries(make(...hsm, at))));
 }
 
 const inputs: Readonly<Record<string, () => Files>> = {
-  whole: () => filesOf((name, events) => ({ [`${name}.log`]: joined(events) })),
+  whole: () => filesOf((name, events) => ({ [`${name}.log`]: joinEvents(events) })),
   overlapping: () =>
     filesOf((name, events) => ({
-      [`monday/${name}.log`]: joined(events.slice(0, -20)),
-      [`tuesday/${name}.log.gz`]: gzipSync(joined(events.slice(30))),
+      [`monday/${name}.log`]: joinEvents(events.slice(0, -20)),
+      [`tuesday/${name}.log.gz`]: gzipSync(joinEvents(events.slice(30))),
     })),
   partial: () =>
     filesOf((name, events, at) =>
-      at === 1 ? {} : { [`${name}.log`]: joined(events.slice(10).toSpliced(40, 3)) },
+      at === 1 ? {} : { [`${name}.log`]: joinEvents(events.slice(10).toSpliced(40, 3)) },
     ),
   damaged: () =>
     filesOf((name, events, at) =>
       at === 0
-        ? { [`${name}.log`]: joined(events.with(20, `/   ${events[20]}`)) }
-        : { [`${name}.log.gz`]: gzipSync(joined(events)).subarray(0, -40) },
+        ? { [`${name}.log`]: joinEvents(events.with(20, `/   ${events[20]}`)) }
+        : { [`${name}.log.gz`]: gzipSync(joinEvents(events)).subarray(0, -40) },
     ),
   archived: () => ({
-    'logs.zip': zipOf(filesOf((name, events) => ({ [`logs/${name}.log`]: joined(events) }))),
-    ...filesOf((name, events, at) => (at === 0 ? { [`${name}.log`]: joined(events) } : {})),
+    'logs.zip': zipOf(filesOf((name, events) => ({ [`logs/${name}.log`]: joinEvents(events) }))),
+    ...filesOf((name, events, at) => (at === 0 ? { [`${name}.log`]: joinEvents(events) } : {})),
   }),
   mixed: () => ({
     ...filesOf((name, events, at) => {
       const records = events.map((message) => ({ logStreamName: name, timestamp: 1, message }));
       return at === 0
-        ? { [`${name}.log`]: joined(events) }
+        ? { [`${name}.log`]: joinEvents(events) }
         : { [`export-${at}.json`]: JSON.stringify({ events: records }) };
     }),
     'ticket.txt': 'Seen at\nTime: 03:12\n',
@@ -78,9 +78,9 @@ const inputs: Readonly<Record<string, () => Files>> = {
 };
 
 describe('the command line and the editor', () => {
-  before(languageReady);
+  before(waitForLanguageFeatures);
   afterEach(async () => {
-    stopAnswering();
+    restorePrompts();
     await resetSettings();
     await closeEditors();
   });
@@ -88,47 +88,47 @@ describe('the command line and the editor', () => {
   for (const [kind, files] of Object.entries(inputs)) {
     it(`give the same answers on ${kind} logs`, async () => {
       for (const [name, content] of Object.entries(files()))
-        await file(`one/${kind}/${name}`, content);
-      const outside = await file(`one/${kind}.out`, '');
+        await writeWorkspaceFile(`one/${kind}/${name}`, content);
+      const outside = await writeWorkspaceFile(`one/${kind}.out`, '');
       const folder = vscode.Uri.joinPath(outside, '..', kind);
-      const cli = (...words: string[]) => runOnDisk([...words, folder.fsPath]);
-      const json = async <Json>(...words: string[]): Promise<Json> =>
-        JSON.parse((await cli(...words, '--format', 'json')).stdout) as Json;
-      const { model, notes } = await explored(folder);
-      const shown = (search: string): number => atOnce(model.search(search)).coverage.shown;
+      const cli = (...args: string[]) => runOnDisk([...args, folder.fsPath]);
+      const json = async <Json>(...args: string[]): Promise<Json> =>
+        JSON.parse((await cli(...args, '--format', 'json')).stdout) as Json;
+      const { model, notes } = await loadExplorer(folder);
+      const matchCount = (search: string): number => atOnce(model.search(search)).coverage.shown;
 
       const { stderr } = await cli('audit');
-      const told = stderr
+      const stderrLines = stderr
         .split('\n')
         .filter((line) => line !== '' && !line.includes('counted once'));
       assert.deepEqual(
         notes.toSorted(),
-        told.map((line) => line.split(kind + path.sep).pop()).sort(),
+        stderrLines.map((line) => line.split(kind + path.sep).pop()).sort(),
       );
 
-      assert.equal(shown(''), (await json<{ events: number }>('summary')).events);
-      assert.equal(shown(''), (await json<{ events: number }>('check')).events);
+      assert.equal(matchCount(''), (await json<{ events: number }>('summary')).events);
+      assert.equal(matchCount(''), (await json<{ events: number }>('check')).events);
       const { rows } = await json<{ rows: Record<string, string | number | null>[] }>(
         'count',
         '--by',
         'who,outcome',
       );
       for (const { who, outcome, events } of rows.filter(({ who }) => who !== null))
-        assert.equal(shown(`by:${who} is:${outcome}`), events, `${who} ${outcome}`);
+        assert.equal(matchCount(`by:${who} is:${outcome}`), events, `${who} ${outcome}`);
 
       const life = await json<{ events: { on: string[] }[] }>('life', '--key', '262152');
-      assert.equal(shown('key:262152'), life.events.flatMap(({ on }) => on).length);
+      assert.equal(matchCount('key:262152'), life.events.flatMap(({ on }) => on).length);
 
       await vscode.commands.executeCommand('vscode.open', logsUri([folder]));
-      answer('showErrorMessage', () => undefined); // until it is read
-      answer('showInformationMessage', () => undefined);
-      answer('showWarningMessage', (_: string, ...buttons: unknown[]) => buttons.at(-1));
-      answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      stubPrompt('showErrorMessage', () => undefined); // until it is read
+      stubPrompt('showInformationMessage', () => undefined);
+      stubPrompt('showWarningMessage', (_: string, ...buttons: unknown[]) => buttons.at(-1));
+      stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
         items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
       );
-      answer('showInputBox', () => '');
-      answer('showSaveDialog', () => outside);
-      const written = async (command: string, begins: string): Promise<string> => {
+      stubPrompt('showInputBox', () => '');
+      stubPrompt('showSaveDialog', () => outside);
+      const runUntilWritten = async (command: string, begins: string): Promise<string> => {
         let text = '';
         await until(`${command} has written`, async () => {
           await vscode.commands.executeCommand(command);
@@ -145,19 +145,19 @@ describe('the command line and the editor', () => {
           .replace(/Explorer [\d.]+/g, '')
           .split('\n');
       const expected = linesOf((await cli('audit', '--format', 'html')).stdout);
-      const report = linesOf(await written('cloudhsm.writeAuditReport', '<!doctype'));
+      const report = linesOf(await runUntilWritten('cloudhsm.writeAuditReport', '<!doctype'));
       for (const [at, line] of expected.entries()) assert.equal(report[at], line);
 
-      answer('showQuickPick', (items: readonly { readonly format?: string }[]) =>
+      stubPrompt('showQuickPick', (items: readonly { readonly format?: string }[]) =>
         items.find(({ format }) => format === 'ndjson-who'),
       );
       const decoded = (await cli('decode', '--who', '--format', 'ndjson')).stdout;
       assert.deepEqual(
-        eventsIn(await written('cloudhsm.exportEvents', '{')),
+        eventsIn(await runUntilWritten('cloudhsm.exportEvents', '{')),
         eventsIn(decoded).filter(withoutSecondCopy()),
       );
 
-      await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+      await setSetting('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
       await vscode.commands.executeCommand('cloudhsm.showClusterAt');
       const cellsOf = (text: string): readonly string[] =>
         text
@@ -176,18 +176,21 @@ describe('the command line and the editor', () => {
 
   it('keep a member of an archive as evidence, under the archive’s name', async () => {
     const [name, events] = hsms()[0]!;
-    const archive = await file('one/sent/logs.zip', zipOf({ [`a/${name}.log`]: joined(events) }));
-    const parent = vscode.Uri.joinPath(await file('one/kept/.keep', ''), '..');
+    const archive = await writeWorkspaceFile(
+      'one/sent/logs.zip',
+      zipOf({ [`a/${name}.log`]: joinEvents(events) }),
+    );
+    const parent = vscode.Uri.joinPath(await writeWorkspaceFile('one/kept/.keep', ''), '..');
     await vscode.commands.executeCommand('vscode.open', logsUri([archive]));
-    answer('showErrorMessage', () => undefined); // until it is read
-    answer('showInformationMessage', () => undefined);
-    answer('showOpenDialog', () => [parent]);
+    stubPrompt('showErrorMessage', () => undefined); // until it is read
+    stubPrompt('showInformationMessage', () => undefined);
+    stubPrompt('showOpenDialog', () => [parent]);
     await until('it is exported', async () => {
       await vscode.commands.executeCommand('cloudhsm.exportEvidence');
       return (await readdir(parent.fsPath)).length > 1;
     });
     const evidence = `${parent.fsPath}/${(await readdir(parent.fsPath)).sort().at(-1)}`;
-    assert.equal(await readFile(`${evidence}/source-1-${name}.log`, 'utf8'), joined(events));
+    assert.equal(await readFile(`${evidence}/source-1-${name}.log`, 'utf8'), joinEvents(events));
     for (const part of ['manifest.json', 'events.ndjson'])
       assert.match(
         await readFile(`${evidence}/${part}`, 'utf8'),
@@ -196,8 +199,8 @@ describe('the command line and the editor', () => {
       );
 
     let refusal = '';
-    answer('showErrorMessage', (message: string) => void (refusal = message));
-    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+    stubPrompt('showErrorMessage', (message: string) => void (refusal = message));
+    await setSetting('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
     await vscode.commands.executeCommand('cloudhsm.explore', archive);
     await until(
       'it is shown as text',
@@ -209,15 +212,18 @@ describe('the command line and the editor', () => {
 
     const files: Record<string, Buffer> = {};
     for (const part of await readdir(evidence)) files[part] = await readFile(`${evidence}/${part}`);
-    const { fsPath } = await file('one/evidence.zip', zipOf(files));
+    const { fsPath } = await writeWorkspaceFile('one/evidence.zip', zipOf(files));
     const { code, stderr } = await runOnDisk(['verify', archive.fsPath, '--against', fsPath]);
     assert.deepEqual([code, stderr], [0, '']);
   });
 
   it('report the same problems and findings for a single open log', async () => {
     const [name, events] = hsms()[0]!;
-    const uri = await file(`one/alone/${name}.log`, joined(events.toSpliced(40, 3)));
-    const found = async (command: string): Promise<readonly string[]> => {
+    const uri = await writeWorkspaceFile(
+      `one/alone/${name}.log`,
+      joinEvents(events.toSpliced(40, 3)),
+    );
+    const cliProblems = async (command: string): Promise<readonly string[]> => {
       const { stdout } = await runOnDisk([command, '--format', 'sarif', uri.fsPath]);
       const { runs } = JSON.parse(stdout) as SarifLog;
       return runs[0].results
@@ -230,15 +236,15 @@ describe('the command line and the editor', () => {
     const problems = (source: string): readonly vscode.Diagnostic[] =>
       vscode.languages.getDiagnostics(uri).filter((one) => one.source === source);
     await until('it is audited', () => problems('CloudHSM audit').length > 0);
-    const shown = (source: string): readonly string[] =>
+    const editorProblems = (source: string): readonly string[] =>
       problems(source)
         .map((one) => `${problemCode(one)} ${one.range.start.line + 1}`)
         .sort();
-    assert.deepEqual(shown('CloudHSM audit'), await found('audit'));
+    assert.deepEqual(editorProblems('CloudHSM audit'), await cliProblems('audit'));
     // A fault is marked at its field, below the event's first line.
     const codes = (all: readonly string[]): readonly unknown[] =>
       all.map((one) => one.split(' ')[0]);
-    assert.deepEqual(codes(shown('CloudHSM')), codes(await found('check')));
+    assert.deepEqual(codes(editorProblems('CloudHSM')), codes(await cliProblems('check')));
   });
 });
 
@@ -254,10 +260,12 @@ interface SarifLog {
 }
 
 /** Builds the model that an explorer tab would hold, since VS Code's API cannot read a webview. */
-async function explored(folder: vscode.Uri): Promise<{ model: ExplorerModel; notes: string[] }> {
+async function loadExplorer(
+  folder: vscode.Uri,
+): Promise<{ model: ExplorerModel; notes: string[] }> {
   const source = new FileLoader(() => [folder.fsPath]);
   let read: LoadedLogs | undefined;
-  await source.read(searched(''), (now) => (read = now), new AbortController().signal);
+  await source.read(toSearch(''), (now) => (read = now), new AbortController().signal);
   const model = new ExplorerModel({ now: Date.now, locale: 'en' });
   atOnce(model.setLogs(read!.logs.map(toExploredLog)));
   atOnce(model.replay());

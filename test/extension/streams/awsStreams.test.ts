@@ -7,12 +7,12 @@ import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditText } from '../auditTexts';
-import { activeEditor, closeEditors, set, until } from '../openDocuments';
+import { activeEditor, closeEditors, setSetting, until } from '../openDocuments';
 import { useSampleEndpoint } from '../sampleEndpoint';
 import { messages, shownEvents, type StoredStream } from '../storedStreams';
 
 /** A store that keeps nothing. */
-const unkept: StreamStore = {
+const emptyStore: StreamStore = {
   read: () => Promise.reject(new Error('Nothing was kept.')),
   cachePage: () => undefined,
   extents: new LoadedExtents(
@@ -21,12 +21,12 @@ const unkept: StreamStore = {
   ),
 };
 
-const page = 60;
+const pageSize = 60;
 /** No other suite uses this name, so none has left a stream that would be restored. */
 const connection = 'paged';
 
 describe('a stream of CloudWatch Logs', () => {
-  const sample = useSampleEndpoint({ pageLimits: { events: page } }, connection);
+  const sample = useSampleEndpoint({ pageLimits: { events: pageSize } }, connection);
   let endpoint: Endpoint;
   let stored: StoredStream;
   let uri: vscode.Uri;
@@ -43,7 +43,7 @@ describe('a stream of CloudWatch Logs', () => {
     endpoint.requests.length = 0;
     const document = await vscode.workspace.openTextDocument(uri);
     assert.equal(document.languageId, 'cloudhsm-audit');
-    assert.deepEqual(shownEvents(document), messages(stored.events.slice(-page)));
+    assert.deepEqual(shownEvents(document), messages(stored.events.slice(-pageSize)));
     const [first, ...later] = endpoint.requests.map(({ operation }) => operation);
     assert.equal(first, 'GetLogEvents');
     // The cache checks in the background whether the stream was deleted and created again.
@@ -63,8 +63,8 @@ describe('a stream of CloudWatch Logs', () => {
   it('loads older events until it shows every event once, in order', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await vscode.window.showTextDocument(document);
-    for (let shown = page; shown < stored.events.length;) {
-      shown = Math.min(shown + page, stored.events.length);
+    for (let shown = pageSize; shown < stored.events.length;) {
+      shown = Math.min(shown + pageSize, stored.events.length);
       await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
       await until(`${shown} events are shown`, () => shownEvents(document).length >= shown);
     }
@@ -177,7 +177,7 @@ describe('a stream of CloudWatch Logs', () => {
 
   it('keeps the scroll position when older events are added above', async () => {
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-long' };
-    const events = Array.from({ length: page + 10 }, (_, sequence) => ({
+    const events = Array.from({ length: pageSize + 10 }, (_, sequence) => ({
       timestamp: sequence,
       message: auditText({ sequence }),
     }));
@@ -198,39 +198,46 @@ describe('a stream of CloudWatch Logs', () => {
 
   describe('that keeps growing', () => {
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-goes-on' };
-    const events = Array.from({ length: 3 * page }, (_, sequence) => ({
+    const events = Array.from({ length: 3 * pageSize }, (_, sequence) => ({
       timestamp: sequence * 1000,
       message: auditText({ sequence }),
     }));
-    let here = 0;
+    let seededCount = 0;
     const write = (count: number): void => {
-      endpoint.store.seed(address.logGroup, address.stream, events.slice(here, here + count));
-      here += count;
+      endpoint.store.seed(
+        address.logGroup,
+        address.stream,
+        events.slice(seededCount, seededCount + count),
+      );
+      seededCount += count;
     };
-    const shows = (document: vscode.TextDocument, from: number): Promise<void> =>
-      until(`the events ${from} to ${here} are shown`, () => {
+    const waitForEvents = (document: vscode.TextDocument, from: number): Promise<void> =>
+      until(`the events ${from} to ${seededCount} are shown`, () => {
         const shown = shownEvents(document);
-        return shown.length === here - from && shown.at(-1) === events[here - 1]?.message.trimEnd();
+        return (
+          shown.length === seededCount - from &&
+          shown.at(-1) === events[seededCount - 1]?.message.trimEnd()
+        );
       });
 
     it('appends newer events without moving the cursor or the scroll position', async () => {
-      here = 0;
-      write(page + 10);
+      seededCount = 0;
+      write(pageSize + 10);
       const editor = await vscode.window.showTextDocument(streamUri(address));
       const { document } = editor;
       const line = document.lineCount - 1;
       editor.selection = new vscode.Selection(line, 0, line, 0);
       const [before] = editor.visibleRanges;
-      write(page + 20);
+      write(pageSize + 20);
       await vscode.commands.executeCommand('cloudhsm.openNewerEvents');
-      await shows(document, 10);
-      assert.deepEqual(shownEvents(document), messages(events.slice(10, here)));
+      await waitForEvents(document, 10);
+      assert.deepEqual(shownEvents(document), messages(events.slice(10, seededCount)));
       assert.equal(editor.selection.active.line, line);
       assert.equal(editor.visibleRanges[0]?.start.line, before?.start.line);
 
       await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
-      await shows(document, 0);
-      assert.deepEqual(shownEvents(document), messages(events.slice(0, here)));
+      await waitForEvents(document, 0);
+      assert.deepEqual(shownEvents(document), messages(events.slice(0, seededCount)));
     });
 
     it('shows newer events in its decoded view too', async () => {
@@ -250,7 +257,7 @@ describe('a stream of CloudWatch Logs', () => {
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: '' };
     const uris = ['hsm-one', 'hsm-two'].map((stream) => streamUri({ ...address, stream }));
     for (const stream of ['hsm-one', 'hsm-two']) {
-      const events = Array.from({ length: page + 5 }, (_, sequence) => ({
+      const events = Array.from({ length: pageSize + 5 }, (_, sequence) => ({
         timestamp: sequence,
         message: auditText({ sequence }),
       }));
@@ -274,15 +281,17 @@ describe('a stream of CloudWatch Logs', () => {
     ] as const) {
       store.seed(address.logGroup, address.stream, [{ timestamp: 1, message }]);
     }
-    const leadTo = ({ url }: Endpoint): Promise<void> =>
-      set('cloudhsm.connections', [{ name: connection, region: 'us-east-1', endpoint: url }]);
+    const connectTo = ({ url }: Endpoint): Promise<void> =>
+      setSetting('cloudhsm.connections', [
+        { name: connection, region: 'us-east-1', endpoint: url },
+      ]);
     try {
       const { document } = await vscode.window.showTextDocument(streamUri(address));
       assert.deepEqual(shownEvents(document), [here]);
-      await leadTo(other);
+      await connectTo(other);
       await until('the other account is shown', () => shownEvents(document)[0] === elsewhere);
     } finally {
-      await leadTo(endpoint);
+      await connectTo(endpoint);
       await closeEditors();
       await other.stop();
     }
@@ -296,7 +305,7 @@ describe('a stream of CloudWatch Logs', () => {
   });
 
   describe('whose fetch is cancelled', () => {
-    const fetched = (): FetchedStream =>
+    const createStream = (): FetchedStream =>
       new FetchedStream(
         {
           connection,
@@ -305,14 +314,14 @@ describe('a stream of CloudWatch Logs', () => {
         },
         () =>
           new CloudWatchSource({ name: connection, region: 'us-east-1', endpoint: endpoint.url }),
-        unkept,
+        emptyStore,
         () => 0,
       );
 
     it('stops at once, and can be fetched again', async () => {
       // Longer than the test timeout, so waiting for the response fails the test.
       const off = endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 });
-      const stream = fetched();
+      const stream = createStream();
       const abort = new AbortController();
       setTimeout(() => abort.abort(), 300);
       await assert.rejects(stream.load(abort.signal), { name: 'AbortError' });
@@ -320,17 +329,17 @@ describe('a stream of CloudWatch Logs', () => {
 
       off();
       await stream.load();
-      assert.equal(stream.eventCount, page);
+      assert.equal(stream.eventCount, pageSize);
     });
 
     it('keeps the loaded events, and skips no page when it continues', async () => {
-      const stream = fetched();
+      const stream = createStream();
       await stream.load();
       const off = endpoint.faults.add({ kind: 'latency', milliseconds: 15_000 });
       const abort = new AbortController();
       setTimeout(() => abort.abort(), 100);
       await assert.rejects(stream.loadOlder(abort.signal), { name: 'AbortError' });
-      assert.equal(stream.eventCount, page);
+      assert.equal(stream.eventCount, pageSize);
 
       off();
       while ((await stream.loadOlder()) > 0);

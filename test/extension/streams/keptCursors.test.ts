@@ -3,14 +3,14 @@ import * as vscode from 'vscode';
 import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { loginOf, someTime } from '../auditTexts';
+import { loginOf, someTimeUsecs } from '../auditTexts';
 import {
-  activated,
+  activateExtension,
   activeEditor,
   closeEditors,
   resetSettings,
-  set,
-  settled,
+  setSetting,
+  waitForWindow,
   showLine,
   until,
   decodedUri,
@@ -25,7 +25,7 @@ describe('the cursor stays on its event when older events are loaded above it', 
   let endpoint: Endpoint;
 
   before(async () => {
-    await activated();
+    await activateExtension();
     endpoint = await startEndpoint();
     // The newest page of one reaches much further back than that of the other.
     for (const [name, seconds] of [
@@ -36,19 +36,19 @@ describe('the cursor stays on its event when older events are loaded above it', 
         logGroup,
         name,
         Array.from({ length: count }, (_, sequence) => {
-          const after = (sequence - count) * seconds * 1000;
+          const offsetMs = (sequence - count) * seconds * 1000;
           return {
-            timestamp: Number(someTime / 1000n) + after,
+            timestamp: Number(someTimeUsecs / 1000n) + offsetMs,
             message: loginOf(`${name}-${sequence}`, {
               sequence,
-              usecs: someTime + BigInt(after) * 1000n,
+              usecs: someTimeUsecs + BigInt(offsetMs) * 1000n,
               ...(sequence % 3 === 0 ? { opcode: { name: 'CN_LOGOUT', code: 0xe } } : {}),
             }),
           };
         }),
       );
     }
-    await set('cloudhsm.connections', [
+    await setSetting('cloudhsm.connections', [
       { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);
   });
@@ -65,7 +65,7 @@ describe('the cursor stays on its event when older events are loaded above it', 
     return /hsm-(?:quiet|busy)-\d+/.exec(text)?.[0];
   }
 
-  async function staysAtItsEvent(view: vscode.Uri, at: number): Promise<void> {
+  async function assertCursorStays(view: vscode.Uri, at: number): Promise<void> {
     const document = await vscode.workspace.openTextDocument(view);
     const editor = await showLine(document, at);
     const user = userAt(editor);
@@ -73,19 +73,19 @@ describe('the cursor stays on its event when older events are loaded above it', 
     const before = document.lineCount;
     await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
     await until('older events are here', () => document.lineCount > before);
-    await settled();
+    await waitForWindow();
     assert.equal(userAt(editor), user, 'the cursor moved');
     await vscode.commands.executeCommand('cloudhsm.goToRawEvent');
     assert.notEqual(activeEditor().document, document);
     assert.equal(userAt(activeEditor()), user, 'the raw event is another one');
     await vscode.window.showTextDocument(document);
-    await settled();
+    await waitForWindow();
     assert.equal(userAt(activeEditor()), user);
   }
 
   const address = (stream: string): vscode.Uri => streamUri({ connection, logGroup, stream });
   /** Reloads the streams, so that each holds only its newest page. */
-  async function newest(...streams: readonly string[]): Promise<readonly vscode.Uri[]> {
+  async function reloadStreams(...streams: readonly string[]): Promise<readonly vscode.Uri[]> {
     const uris = streams.map(address);
     for (const uri of uris) await vscode.commands.executeCommand('cloudhsm.reloadStream', uri);
     return uris;
@@ -93,20 +93,20 @@ describe('the cursor stays on its event when older events are loaded above it', 
 
   for (const at of [1, 50]) {
     it(`in the decoded view of one stream: line ${at}`, async () => {
-      const [uri] = await newest('hsm-busy');
-      await staysAtItsEvent(decodedUri(uri!), at);
+      const [uri] = await reloadStreams('hsm-busy');
+      await assertCursorStays(decodedUri(uri!), at);
     });
   }
 
   it('in a filtered view', async () => {
-    const [uri] = await newest('hsm-busy');
-    await staysAtItsEvent(decodedUri(uri!, 'opcode:CN_LOGOUT'), 20);
+    const [uri] = await reloadStreams('hsm-busy');
+    await assertCursorStays(decodedUri(uri!, 'opcode:CN_LOGOUT'), 20);
   });
 
   for (const at of [60, 199]) {
     it(`in a merged view, where older events are also inserted in between: line ${at}`, async () => {
-      const sources = await newest('hsm-quiet', 'hsm-busy');
-      await staysAtItsEvent(decodedViewUri({ sources, search: '' }), at);
+      const sources = await reloadStreams('hsm-quiet', 'hsm-busy');
+      await assertCursorStays(decodedViewUri({ sources, search: '' }), at);
     });
   }
 });

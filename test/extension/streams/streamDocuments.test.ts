@@ -4,7 +4,7 @@ import { parseDecodedUri } from '../../../src/vscode/addresses/decodedAddress';
 import type { LogStream } from '../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { hoverAt } from '../hovers/hovers';
-import { activated, activeEditor, closeEditors, showLine, until } from '../openDocuments';
+import { activateExtension, activeEditor, closeEditors, showLine, until } from '../openDocuments';
 import { messages, shownEvents, storedStreams, type StoredStream } from '../storedStreams';
 
 async function rejects(what: Thenable<unknown>, message: RegExp): Promise<void> {
@@ -20,16 +20,16 @@ describe('a stream of the sample, opened by its address', () => {
   let longest: StoredStream;
   let uri: vscode.Uri;
   /** How many events a stream opens with. */
-  let page: number;
+  let pageSize: number;
 
   before(async () => {
-    await activated();
+    await activateExtension();
     streams = await storedStreams(new SampleSource());
     longest = streams.reduce((one, other) =>
       other.events.length > one.events.length ? other : one,
     );
     uri = longest.uri('sample');
-    page = await newestPage(longest.stream);
+    pageSize = await firstPageSize(longest.stream);
   });
   afterEach(closeEditors);
 
@@ -44,14 +44,14 @@ describe('a stream of the sample, opened by its address', () => {
     for (const { uri: address, events } of streams) {
       const document = await vscode.workspace.openTextDocument(address('sample'));
       assert.equal(document.languageId, 'cloudhsm-audit');
-      assert.deepEqual(shownEvents(document), messages(events.slice(-page)));
+      assert.deepEqual(shownEvents(document), messages(events.slice(-pageSize)));
     }
   });
 
   it('has hovers', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     const hover = await hoverAt(document, new vscode.Position(0, 2));
-    assert.match(hover?.words ?? '', /^Time /);
+    assert.match(hover?.visibleText ?? '', /^Time /);
   });
 
   it('cannot be written, renamed or deleted', async () => {
@@ -70,12 +70,12 @@ describe('a stream of the sample, opened by its address', () => {
   });
 
   it('prepends each page of older events until the stream is complete', async () => {
-    assert.ok(longest.events.length > page, 'the sample has no stream of two pages');
+    assert.ok(longest.events.length > pageSize, 'the sample has no stream of two pages');
     const document = await vscode.workspace.openTextDocument(uri);
     const editor = await showLine(document, 20);
     const line = document.lineAt(20).text;
-    for (let shown = page; shown < longest.events.length;) {
-      shown = Math.min(shown + page, longest.events.length);
+    for (let shown = pageSize; shown < longest.events.length;) {
+      shown = Math.min(shown + pageSize, longest.events.length);
       await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
       await until('older events are here', () => shownEvents(document).length === shown);
       assert.deepEqual(shownEvents(document), messages(longest.events.slice(-shown)));
@@ -135,7 +135,7 @@ describe('a stream of the sample, opened by its address', () => {
     const before = decoded.lineCount;
     const shown = shownEvents(document).length;
     await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
-    const more = Math.min(page, longest.events.length - shown);
+    const more = Math.min(pageSize, longest.events.length - shown);
     await until('older events are here', () => decoded.lineCount === before + more);
   });
 
@@ -158,10 +158,10 @@ describe('a stream of the sample, opened by its address', () => {
     await vscode.commands.executeCommand('cloudhsm.openAsText');
     const decoded = activeEditor().document;
     const { text } = decoded.lineAt(1);
-    const says = async (cell: string): Promise<string> => {
+    const hoverTextOf = async (cell: string): Promise<string> => {
       const hover = await hoverAt(decoded, new vscode.Position(1, text.indexOf(cell) + 1));
       assert.equal(hover && decoded.getText(hover.range), cell);
-      return hover?.words ?? '';
+      return hover?.visibleText ?? '';
     };
     const [
       time = '',
@@ -174,13 +174,14 @@ describe('a stream of the sample, opened by its address', () => {
       ,
       sequence = '',
     ] = text.split(/ {2,}/);
-    assert.match(await says(time), /^Time .*\n[^]*in UTC/);
-    assert.match(await says(sequence), /^Sequence number /);
-    assert.match(await says(opcode), /^.+ · CN_/);
-    assert.match(await says(meaning), /^.+ · CN_/);
-    assert.match(await says(outcome), /^Succeeded /);
-    assert.match(await says(response), /^Succeeded /);
-    if (subject !== '-') assert.match(await says(subject), /^(User name|Private|Public|Key)/);
+    assert.match(await hoverTextOf(time), /^Time .*\n[^]*in UTC/);
+    assert.match(await hoverTextOf(sequence), /^Sequence number /);
+    assert.match(await hoverTextOf(opcode), /^.+ · CN_/);
+    assert.match(await hoverTextOf(meaning), /^.+ · CN_/);
+    assert.match(await hoverTextOf(outcome), /^Succeeded /);
+    assert.match(await hoverTextOf(response), /^Succeeded /);
+    if (subject !== '-')
+      assert.match(await hoverTextOf(subject), /^(User name|Private|Public|Key)/);
     assert.equal(await hoverAt(decoded, new vscode.Position(0, 2)), undefined);
   });
 
@@ -207,7 +208,7 @@ describe('a stream of the sample, opened by its address', () => {
 });
 
 /** The size of the sample's first page. */
-async function newestPage(stream: LogStream): Promise<number> {
+async function firstPageSize(stream: LogStream): Promise<number> {
   for await (const { events } of new SampleSource().read(stream, { direction: 'older' })) {
     return events.length;
   }

@@ -17,7 +17,7 @@ describe('the tree with data from DescribeClusters', () => {
   afterEach(() => endpoint.stop());
 
   /** A tree on the local endpoint, with its connection expanded and cluster facts loaded. */
-  async function opened() {
+  async function openTree() {
     const source = new CloudWatchSource({
       name: 'prod',
       region: 'us-east-1',
@@ -68,7 +68,7 @@ describe('the tree with data from DescribeClusters', () => {
       },
       { HsmId: 'hsm-new', AvailabilityZone: 'us-east-1b', EniIp: '10.0.1.7' },
     ]);
-    const { prod, row, rows, known, changed } = await opened();
+    const { prod, row, rows, known, changed } = await openTree();
     await known;
     const cluster = await row(id, prod);
     // Refreshing the parent would make VS Code drop pending requests for its rows.
@@ -107,7 +107,7 @@ describe('the tree with data from DescribeClusters', () => {
     const [group] = endpoint.store.groups;
     group!.retentionInDays = 30;
     seedCluster([]);
-    const { prod, row } = await opened();
+    const { prod, row } = await openTree();
     const { item } = await row(id, prod);
     assert.match(item.description as string, /^expires after 30 days/);
     assert.match(item.tooltip as string, /\nEvents expire after 30 days\./);
@@ -117,23 +117,29 @@ describe('the tree with data from DescribeClusters', () => {
 
   it('shows a cluster without a log group, with possible causes and a link to the check', async () => {
     seedCluster([{ HsmId: 'hsm-a' }]);
-    const { prod, rows, known } = await opened();
+    const { prod, rows, known } = await openTree();
     await known;
     const [cluster, ...others] = await rows(prod);
     assert.equal(cluster!.label, id);
     assert.deepEqual(others, []);
     assert.match(cluster!.item.description as string, /^no logs · 1 HSM$/);
-    const asked = endpoint.requests.length;
+    const requestCount = endpoint.requests.length;
     const shown = (await rows(cluster)).slice(1);
-    assert.equal(endpoint.requests.length, asked, 'the streams of a group that is not there');
-    const said = shown.map(({ label, item }) => `${label} ${String(item.description)}`).join('\n');
+    assert.equal(
+      endpoint.requests.length,
+      requestCount,
+      'the streams of a group that is not there',
+    );
+    const rowText = shown
+      .map(({ label, item }) => `${label} ${String(item.description)}`)
+      .join('\n');
     assert.match(
-      said,
+      rowText,
       /^Cluster too new\? .*\nService role missing\? .*\nWrong region\? .* reads us-east-1\./,
     );
     const commands = shown.flatMap(({ item }) => item.command ?? []);
     assert.deepEqual(
-      commands.map(({ command, arguments: given }) => [command, given]),
+      commands.map(({ command, arguments: args }) => [command, args]),
       [['cloudhsm.checkLogs', [cluster!.node]]],
     );
     assert.equal(labels(shown).at(-1), 'hsm-a');
@@ -142,7 +148,7 @@ describe('the tree with data from DescribeClusters', () => {
   it('marks an unlisted cluster as deleted or copied, and does not mark its HSMs as ended', async () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
     seedCluster([], { ClusterId: 'cluster-zzzzzzzzzz2', State: 'DELETED' });
-    const { prod, row, rows, known } = await opened();
+    const { prod, row, rows, known } = await openTree();
     await known;
     assert.deepEqual(labels(await rows(prod)), [id], 'a deleted cluster without logs is no row');
     const cluster = await row(id, prod);
@@ -156,7 +162,7 @@ describe('the tree with data from DescribeClusters', () => {
     it(`falls back to the log groups if DescribeClusters fails: ${kind}`, async () => {
       endpoint.store.seed(logGroup, 'hsm-a', []);
       endpoint.faults.add({ kind }, { operation: 'DescribeClusters' });
-      const { prod, row, rows, known, reported } = await opened();
+      const { prod, row, rows, known, reported } = await openTree();
       await known;
       const cluster = await row(id, prod);
       assert.match(cluster.item.tooltip as string, /\nState and HSMs are not known: .+\.$/);
@@ -169,7 +175,7 @@ describe('the tree with data from DescribeClusters', () => {
 
   it('calls DescribeClusters once, and again after a refresh', async () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
-    const { tree, prod, rows, known } = await opened();
+    const { tree, prod, rows, known } = await openTree();
     await known;
     await rows(prod);
     const count = (): number =>

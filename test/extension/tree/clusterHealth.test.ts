@@ -8,7 +8,7 @@ import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSour
 import type { LogSource } from '../../../src/sources/model/logSource';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { memory } from './treeRows';
+import { createMemento } from './treeRows';
 
 function treeOf(source: LogSource) {
   const reported: unknown[] = [];
@@ -22,7 +22,7 @@ function treeOf(source: LogSource) {
     { command: 'cloudhsm.openStream', title: 'Open' },
     (error) => reported.push(error),
     new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
-    new Favourites(memory()),
+    new Favourites(createMemento()),
   );
   const children = (node?: TreeNode): Promise<TreeNode[]> => tree.getChildren(node);
   const item = (node: TreeNode): vscode.TreeItem => tree.getTreeItem(node);
@@ -77,8 +77,8 @@ describe('the health of a cluster in the tree', () => {
       CreateTimestamp: new Date(0),
       Hsms: Object.entries(states).map(([HsmId, State]) => ({ HsmId, State })),
     });
-    for (const [HsmId, own] of Object.entries(values)) {
-      for (const [name, value] of Object.entries(own)) {
+    for (const [HsmId, hsmValues] of Object.entries(values)) {
+      for (const [name, value] of Object.entries(hsmValues)) {
         endpoint.surroundings.metrics.push({
           namespace: 'AWS/CloudHSM',
           name,
@@ -193,11 +193,11 @@ describe('the health of a cluster in the tree', () => {
     const { endpoint, source } = await start();
     const { health, children } = treeOf(source);
     const node = await health();
-    const asked = (): readonly string[] => endpoint.requests.map(({ operation }) => operation);
-    assert.deepEqual(asked(), ['DescribeLogGroups', 'DescribeLogStreams']);
+    const operations = (): readonly string[] => endpoint.requests.map(({ operation }) => operation);
+    assert.deepEqual(operations(), ['DescribeLogGroups', 'DescribeLogStreams']);
     await children(node);
     await children(node);
-    assert.equal(asked().filter((operation) => operation === 'ListMetrics').length, 1);
+    assert.equal(operations().filter((operation) => operation === 'ListMetrics').length, 1);
   });
 
   it('shows an alarm on several metrics once, and names all its metrics', async () => {
@@ -237,14 +237,14 @@ describe('the health of a cluster in the tree', () => {
 
   it('shows when it was read, and reloads if it is expanded again after five minutes', async () => {
     const sample = new SampleSource();
-    const told = await sample.health();
-    let now = told.now();
-    let asked = 0;
-    const health = Object.assign(Object.create(told) as typeof told, {
+    const sampleHealth = await sample.health();
+    let now = sampleHealth.now();
+    let metricRequests = 0;
+    const health = Object.assign(Object.create(sampleHealth) as typeof sampleHealth, {
       now: () => now,
-      metrics: (...of: Parameters<typeof told.metrics>) => {
-        asked += 1;
-        return told.metrics(...of);
+      metrics: (...of: Parameters<typeof sampleHealth.metrics>) => {
+        metricRequests += 1;
+        return sampleHealth.metrics(...of);
       },
     });
     const source: LogSource = Object.assign(Object.create(sample) as LogSource, {
@@ -254,7 +254,7 @@ describe('the health of a cluster in the tree', () => {
     const node = await healthNode();
     assert.equal(item(node).description, undefined);
     await tree.trackExpansion(node);
-    assert.equal(asked, 0, 'nothing was read that could be old');
+    assert.equal(metricRequests, 0, 'nothing was read that could be old');
 
     const isDrawnAgain = new Promise<void>((resolve) => {
       tree.onDidChangeTreeData((changed) => (changed === node ? resolve() : undefined));
@@ -265,12 +265,12 @@ describe('the health of a cluster in the tree', () => {
     now += 4 * 60_000;
     await tree.trackExpansion(node);
     await children(node);
-    assert.equal(asked, 1);
+    assert.equal(metricRequests, 1);
 
     now += 2 * 60_000;
     await tree.trackExpansion(node);
     await children(node);
-    assert.equal(asked, 2);
+    assert.equal(metricRequests, 2);
     assert.equal(item(node).description, 'as of Apr 17, 18:46 UTC');
   });
 

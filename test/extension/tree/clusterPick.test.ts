@@ -8,15 +8,15 @@ import type { LogSource } from '../../../src/sources/model/logSource';
 import type { ListPage } from '../../../src/sources/model/listPage';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { FakeSource } from '../fakeSource';
-import { activated, settled } from '../openDocuments';
+import { activateExtension, waitForWindow } from '../openDocuments';
 
 describe('the cluster picker', () => {
   const warnings: string[] = [];
-  before(() => activated());
+  before(() => activateExtension());
   beforeEach(() => warnings.splice(0));
 
   /** Asks for a cluster of these connections, and presses keys once all are listed. */
-  async function picked(
+  async function pickWithKeys(
     sources: Readonly<Record<string, LogSource>>,
     ...keys: readonly ('Next' | 'Enter' | 'Escape')[]
   ): Promise<ViewedCluster | undefined> {
@@ -40,14 +40,14 @@ describe('the cluster picker', () => {
     };
     const press = async (): Promise<void> => {
       for (const key of keys) {
-        await settled();
+        await waitForWindow();
         await vscode.commands.executeCommand(commands[key]);
       }
     };
     const [cluster] = await Promise.all([answer, press()]);
     return cluster;
   }
-  const expired = (): FakeSource => {
+  const expiredSource = (): FakeSource => {
     const source = new FakeSource([['cluster-x']]);
     source.failure = new HumanError('The sign-in has expired.', 'signIn');
     return source;
@@ -59,19 +59,19 @@ describe('the cluster picker', () => {
       test: new FakeSource([['cluster-c']]),
       sample: new SampleSource(),
     };
-    const answer = await picked(sources, 'Next', 'Next', 'Enter');
+    const answer = await pickWithKeys(sources, 'Next', 'Next', 'Enter');
     assert.deepEqual([answer?.connection, answer?.cluster.name], ['test', 'cluster-c']);
   });
 
   it('still offers other connections when one sign-in has expired', async () => {
-    const sources = { old: expired(), prod: new FakeSource([['cluster-a']]) };
-    const answer = await picked(sources, 'Next', 'Enter');
+    const sources = { old: expiredSource(), prod: new FakeSource([['cluster-a']]) };
+    const answer = await pickWithKeys(sources, 'Next', 'Enter');
     assert.deepEqual([answer?.connection, answer?.cluster.name], ['prod', 'cluster-a']);
   });
 
   it('reports the error and its remedy when a failing connection is picked', async () => {
-    const sources = { old: expired(), prod: new FakeSource([['cluster-a']]) };
-    await assert.rejects(picked(sources, 'Enter'), {
+    const sources = { old: expiredSource(), prod: new FakeSource([['cluster-a']]) };
+    await assert.rejects(pickWithKeys(sources, 'Enter'), {
       message: 'The sign-in has expired.',
       remedy: 'signIn',
     });
@@ -96,7 +96,7 @@ describe('the cluster picker', () => {
       const items = facts.map(([id, state]) => ({ id, state }) as ClusterFacts);
       yield { items, hasMore: false };
     });
-    const answer = await picked({ prod }, 'Next', 'Enter');
+    const answer = await pickWithKeys({ prod }, 'Next', 'Enter');
     assert.deepEqual(answer?.cluster, {
       logGroup: '/aws/cloudhsm/cluster-new',
       name: 'cluster-new',
@@ -110,16 +110,19 @@ describe('the cluster picker', () => {
       await Promise.resolve();
       throw new HumanError('cloudhsm:DescribeClusters is not allowed.');
     });
-    const answer = await picked({ prod }, 'Next', 'Enter');
+    const answer = await pickWithKeys({ prod }, 'Next', 'Enter');
     assert.equal(answer?.cluster.name, 'cluster-a');
     assert.deepEqual(warnings, ['cloudhsm:DescribeClusters is not allowed.']);
   });
 
   it('returns nothing on Escape', async () => {
-    assert.equal(await picked({ prod: new FakeSource([['cluster-a']]) }, 'Escape'), undefined);
+    assert.equal(
+      await pickWithKeys({ prod: new FakeSource([['cluster-a']]) }, 'Escape'),
+      undefined,
+    );
   });
 
   it('suggests adding a connection if there is none', async () => {
-    await assert.rejects(picked({}), { remedy: 'addConnection' });
+    await assert.rejects(pickWithKeys({}), { remedy: 'addConnection' });
   });
 });

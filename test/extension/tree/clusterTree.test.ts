@@ -106,13 +106,13 @@ describe('the tree of clusters', () => {
     const { row, rows } = treeOf({ prod: source });
     const prod = await row('prod');
     assert.equal(prod.item.collapsibleState, vscode.TreeItemCollapsibleState.Collapsed);
-    assert.deepEqual(source.asked, []);
+    assert.deepEqual(source.requests, []);
     const cluster = await row('cluster-b', prod);
-    assert.deepEqual(source.asked, ['clusters 0']);
+    assert.deepEqual(source.requests, ['clusters 0']);
     await rows(cluster);
     await rows(cluster);
     await rows(prod);
-    assert.deepEqual(source.asked.slice(1), ['streams cluster-b 0']);
+    assert.deepEqual(source.requests.slice(1), ['streams cluster-b 0']);
   });
 
   it('ends an incomplete list with a row that loads the next page', async () => {
@@ -122,14 +122,14 @@ describe('the tree of clusters', () => {
     const prod = await row('prod');
     const more = await row('Load more…', prod);
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'Load more…']);
-    assert.deepEqual(source.asked, ['clusters 0']);
+    assert.deepEqual(source.requests, ['clusters 0']);
     assert.equal(more.item.command?.command, 'cloudhsm.loadMore');
 
     const { parent } = more.node as MoreNode;
     await Promise.all([tree.loadMore(parent), tree.loadMore(parent)]);
     assert.deepEqual(changed.at(-1), prod.node);
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'cluster-b', 'cluster-c']);
-    assert.deepEqual(source.asked, ['clusters 0', 'clusters 1', 'clusters 2']);
+    assert.deepEqual(source.requests, ['clusters 0', 'clusters 1', 'clusters 2']);
   });
 
   it('keeps its row ids when a refresh reloads the rows', async () => {
@@ -145,7 +145,7 @@ describe('the tree of clusters', () => {
     await tree.refresh();
     assert.deepEqual(changed, tree.connectionNodes());
     assert.deepEqual(await ids(), before);
-    assert.equal(source.asked.filter((asked) => asked === 'clusters 0').length, 2);
+    assert.equal(source.requests.filter((request) => request === 'clusters 0').length, 2);
   });
 
   it('replaces its rows only once the new ones are there, so that their menus keep working', async () => {
@@ -154,12 +154,12 @@ describe('the tree of clusters', () => {
     const { tree, row, rows } = treeOf({ prod: source, closed });
     const prod = await row('prod');
     await rows(await row('cluster-a', prod));
-    source.asked.length = 0;
-    tree.onDidChangeTreeData((node) => node === prod.node && source.asked.push('redrawn'));
+    source.requests.length = 0;
+    tree.onDidChangeTreeData((node) => node === prod.node && source.requests.push('redrawn'));
     await tree.refresh();
     await rows(await row('cluster-a', prod));
-    assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0', 'redrawn']);
-    assert.deepEqual(closed.asked, []);
+    assert.deepEqual(source.requests, ['clusters 0', 'streams cluster-a 0', 'redrawn']);
+    assert.deepEqual(closed.requests, []);
   });
 
   it('reloads the streams of a cluster only while it is expanded', async () => {
@@ -167,13 +167,13 @@ describe('the tree of clusters', () => {
     const { tree, row, rows } = treeOf({ prod: source });
     const cluster = await row('cluster-a', await row('prod'));
     await rows(cluster);
-    source.asked.length = 0;
+    source.requests.length = 0;
     await tree.trackExpansion(cluster.node, false);
     await tree.refresh();
-    assert.deepEqual(source.asked.splice(0), ['clusters 0']);
+    assert.deepEqual(source.requests.splice(0), ['clusters 0']);
     await tree.trackExpansion(cluster.node, true);
     await tree.refresh();
-    assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0']);
+    assert.deepEqual(source.requests, ['clusters 0', 'streams cluster-a 0']);
   });
 
   it('expands a connection that was just added, and keeps the rows of the others', async () => {
@@ -190,7 +190,7 @@ describe('the tree of clusters', () => {
       [Expanded, Expanded, Collapsed],
     );
     await rows(await row('prod'));
-    assert.deepEqual(sources.prod.asked, ['clusters 0']);
+    assert.deepEqual(sources.prod.requests, ['clusters 0']);
   });
 
   it('shows a connection collapsed after it is removed and added again', async () => {
@@ -229,7 +229,7 @@ describe('the tree of clusters', () => {
     const [stream] = await rows(cluster);
     await tree.refresh(stream!.node);
     await rows(cluster);
-    assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0', 'streams cluster-a 0']);
+    assert.deepEqual(source.requests, ['clusters 0', 'streams cluster-a 0', 'streams cluster-a 0']);
   });
 
   it('refreshes every connection from the button above it, whichever row has the focus', async () => {
@@ -241,7 +241,7 @@ describe('the tree of clusters', () => {
     await refresh({ tree, renewCredentials: () => undefined } as CommandContext)(
       prod.node as never,
     );
-    assert.deepEqual(sources.test.asked, ['clusters 0', 'clusters 0']);
+    assert.deepEqual(sources.test.requests, ['clusters 0', 'clusters 0']);
   });
 
   it('loses no rows when it is refreshed during a fetch', async () => {

@@ -12,7 +12,7 @@ import { locateRowEvent, type RowSources } from '../../../src/vscode/queries/row
 import type { ResultRow } from '../../../src/vscode/queries/resultDocuments';
 import type { ClusterNode } from '../../../src/vscode/tree/nodes';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { icon, labels, memory, treeOf } from './treeRows';
+import { icon, labels, createMemento, treeOf } from './treeRows';
 
 const name = '/aws/cloudhsm/cluster-b';
 const arnOf = (account: string, group = name): string =>
@@ -68,7 +68,7 @@ describe('one log group name in two linked accounts', () => {
   });
 
   it('keeps the key and user lists that were added without an account', async () => {
-    const listings = new AddedListings(memory());
+    const listings = new AddedListings(createMemento());
     await listings.add(clusterUri('all', name), '/missing/keys.json');
     await listings.add(clusterUri('all', arnOf(second)), '/missing/users.json');
     const counts = [first, second].map((one) => listings.of(clusterUri('all', arnOf(one))).length);

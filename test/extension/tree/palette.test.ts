@@ -4,7 +4,7 @@ import { parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress'
 import { parseStreamUri } from '../../../src/vscode/addresses/streamAddress';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../fixtures/listedItems';
-import { answer, stopAnswering } from '../answers';
+import { stubPrompt, restorePrompts } from '../answers';
 import { activeEditor, until } from '../openDocuments';
 import { sampleConnection, useSampleEndpoint } from '../sampleEndpoint';
 
@@ -22,7 +22,7 @@ async function runFromPalette(
 }
 
 describe('a command of the sidebar in the command palette', () => {
-  const served = useSampleEndpoint();
+  const sample = useSampleEndpoint();
 
   it('asks which cluster to act on', async () => {
     await vscode.env.clipboard.writeText('');
@@ -31,13 +31,13 @@ describe('a command of the sidebar in the command palette', () => {
   });
 
   it('opens the chosen log stream', async () => {
-    const shown = () => {
+    const activeStream = () => {
       const uri = vscode.window.activeTextEditor?.document.uri;
       return uri && parseStreamUri(uri);
     };
-    await runFromPalette('openStream', () => shown() !== undefined);
-    assert.equal(shown()?.connection, sampleConnection);
-    assert.ok(served().streams.some(({ stream }) => stream.name === shown()?.stream));
+    await runFromPalette('openStream', () => activeStream() !== undefined);
+    assert.equal(activeStream()?.connection, sampleConnection);
+    assert.ok(sample().streams.some(({ stream }) => stream.name === activeStream()?.stream));
     assert.match(activeEditor().document.getText(), /^Time: /);
   });
 
@@ -47,14 +47,14 @@ describe('a command of the sidebar in the command palette', () => {
   });
 
   it('accepts the null that a toolbar button passes instead of a row', async () => {
-    const said: string[] = [];
-    answer('showErrorMessage', (message: string) => void said.push(message));
-    await vscode.commands.executeCommand('cloudhsm.refresh', null).then(stopAnswering);
-    assert.deepEqual(said, []);
+    const notifications: string[] = [];
+    stubPrompt('showErrorMessage', (message: string) => void notifications.push(message));
+    await vscode.commands.executeCommand('cloudhsm.refresh', null).then(restorePrompts);
+    assert.deepEqual(notifications, []);
   });
 
   it('reads the credentials again after Refresh', async () => {
-    const { requests } = served().endpoint;
+    const { requests } = sample().endpoint;
     const listings = () => requests.filter(({ operation }) => operation === 'DescribeLogGroups');
     await vscode.env.clipboard.writeText('');
     await runFromPalette('copyName', async () => (await vscode.env.clipboard.readText()) !== '');
@@ -71,13 +71,13 @@ describe('a command of the sidebar in the command palette', () => {
   });
 
   it('warns and does nothing when a row’s menu passes no row', async () => {
-    const said: string[] = [];
-    answer('showWarningMessage', (message: string) => void said.push(message));
+    const notifications: string[] = [];
+    stubPrompt('showWarningMessage', (message: string) => void notifications.push(message));
     await vscode.env.clipboard.writeText('');
     await vscode.commands
       .executeCommand('cloudhsm.copyName', undefined, undefined)
-      .then(stopAnswering);
-    assert.match(said.join(), /did not run\. Choose it again\.$/);
+      .then(restorePrompts);
+    assert.match(notifications.join(), /did not run\. Choose it again\.$/);
     assert.equal(await vscode.env.clipboard.readText(), '');
   });
 

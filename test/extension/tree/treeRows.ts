@@ -8,7 +8,7 @@ import { checkConnections } from '../../../src/sources/connections/connectionChe
 import { HumanError } from '../../../src/sources/humanError';
 import type { LogSource } from '../../../src/sources/model/logSource';
 
-export function memory(): vscode.Memento {
+export function createMemento(): vscode.Memento {
   const values = new Map<string, unknown>();
   return {
     keys: () => [...values.keys()],
@@ -42,13 +42,13 @@ export function treeOf(
     Object.keys(sources)
       .filter((name) => name !== 'sample')
       .map((name) => ({ name, region: 'us-east-1' }));
-  const checked = () => checkConnections(setting);
+  const checkSetting = () => checkConnections(setting);
   const reported: unknown[] = [];
   const changed: (TreeNode | undefined)[] = [];
   const tree = new ClusterTree(
     {
-      all: () => checked().connections,
-      problems: () => checked().problems,
+      all: () => checkSetting().connections,
+      problems: () => checkSetting().problems,
       source: (name) => {
         const source = sources[name];
         if (source === undefined) throw new HumanError(`No ${name}.`, 'addConnection');
@@ -59,7 +59,7 @@ export function treeOf(
     { command: 'cloudhsm.openStream', title: 'Open' },
     (error) => reported.push(error),
     new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
-    new Favourites(memory()),
+    new Favourites(createMemento()),
   );
   tree.onDidChangeTreeData((node) => changed.push(node));
   const rows = async (parent?: Row): Promise<readonly Row[]> =>

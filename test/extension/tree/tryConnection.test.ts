@@ -13,27 +13,27 @@ import type { CommandContext } from '../../../src/vscode/commands/context';
 import { retry } from '../../../src/vscode/commands/tree';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { listedItems } from '../../fixtures/listedItems';
-import { answer, stopAnswering } from '../answers';
+import { stubPrompt, restorePrompts } from '../answers';
 import { FakePick } from '../fakePick';
 import { FakeSource } from '../fakeSource';
-import { activated } from '../openDocuments';
+import { activateExtension } from '../openDocuments';
 import { treeOf } from './treeRows';
 
 describe('a connection that is added or moved to another region', () => {
   const { createQuickPick } = vscode.window;
   let stored: unknown[];
-  let said: string[][];
+  let notifications: string[][];
   let endpoint: Endpoint;
   let context: CommandContext;
   let sidebar: ReturnType<typeof treeOf>;
-  before(activated);
+  before(activateExtension);
   beforeEach(async () => {
-    [stored, said] = [[], []];
+    [stored, notifications] = [[], []];
     endpoint = await startEndpoint();
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', [{ timestamp: 1, message: 'Time: ' }]);
-    answer('showInputBox', ({ value }: vscode.InputBoxOptions) => value);
+    stubPrompt('showInputBox', ({ value }: vscode.InputBoxOptions) => value);
     for (const kind of ['showInformationMessage', 'showErrorMessage'] as const) {
-      answer(kind, (...words: string[]) => void said.push(words));
+      stubPrompt(kind, (...args: string[]) => void notifications.push(args));
     }
     const write = (list: readonly unknown[]): Promise<void> => {
       stored.splice(0, Infinity, ...list);
@@ -61,7 +61,7 @@ describe('a connection that is added or moved to another region', () => {
     } as unknown as CommandContext;
   });
   afterEach(async () => {
-    stopAnswering();
+    restorePrompts();
     Object.assign(vscode.window, { createQuickPick });
     await endpoint.stop();
   });
@@ -110,7 +110,7 @@ describe('a connection that is added or moved to another region', () => {
     ]);
     await moveTo('eu-west-1');
     assert.deepEqual(stored, [{ name: 'default', region: 'eu-west-1' }]);
-    assert.deepEqual(said, [['The connection "default" works.']]);
+    assert.deepEqual(notifications, [['The connection "default" works.']]);
   });
 
   it('is offered a name with its region if its profile’s name is in use', async () => {
@@ -121,7 +121,7 @@ describe('a connection that is added or moved to another region', () => {
 
   it('is removed by Remove Connection even if the sample has the focus', async () => {
     await add('us-west-2');
-    answer('showWarningMessage', () => 'Remove');
+    stubPrompt('showWarningMessage', () => 'Remove');
     await removeConnection(context)({ kind: 'connection', name: 'sample' } as never);
     assert.deepEqual(stored, []);
   });
@@ -130,7 +130,7 @@ describe('a connection that is added or moved to another region', () => {
     it(`is not announced as working if it may not call ${operation}`, async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation });
       await add('eu-west-1');
-      assert.deepEqual(said, []);
+      assert.deepEqual(notifications, []);
       assert.deepEqual(await rows(), ['No permission', `Allow logs:${operation}`, 'cluster-a']);
       const { node } = await sidebar.row('default');
       await retry(context)(node as never);
@@ -167,18 +167,21 @@ describe('a connection that is added or moved to another region', () => {
 
   it('says that reading was not tested if there is no stream', async () => {
     await add('eu-west-2');
-    assert.match(said[0]?.[0] ?? '', /Reading was not tested: cluster-new has no log stream yet/);
+    assert.match(
+      notifications[0]?.[0] ?? '',
+      /Reading was not tested: cluster-new has no log stream yet/,
+    );
   });
 
   it('is expanded to show an error, without a notification', async () => {
     endpoint.faults.add({ kind: 'accessDenied' });
     await add('eu-west-1');
-    assert.equal(said.length, 0);
+    assert.equal(notifications.length, 0);
     await sidebar.tree.trackExpansion((await sidebar.row('default')).node, false);
     await moveTo('eu-north-1');
     const { item } = await sidebar.row('default');
     assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.Expanded);
-    assert.deepEqual([said, await rows()], [[], ['Signed out.', 'Sign in…']]);
+    assert.deepEqual([notifications, await rows()], [[], ['Signed out.', 'Sign in…']]);
     assert.deepEqual(stored, [{ name: 'default', region: 'eu-north-1' }]);
   });
 });

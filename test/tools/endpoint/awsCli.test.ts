@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithHealth } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { essence } from '../../endpoint/seededEvents';
+import { timeAndMessage } from '../../endpoint/seededEvents';
 import { skip } from '../../host/skips';
 import { until } from '../../host/until';
 
@@ -67,9 +67,9 @@ describe('the endpoint, called by the AWS CLI @slow', () => {
     );
     assert.equal(streams.logStreams[0]?.logStreamName, 'hsm-a');
     assert.equal(streams.logStreams[0].lastEventTimestamp, now - 1000);
-    assert.deepEqual(read.events.map(essence), events);
+    assert.deepEqual(read.events.map(timeAndMessage), events);
     assert.match(read.nextForwardToken, /^f\//);
-    assert.deepEqual(found.events.map(essence), events);
+    assert.deepEqual(found.events.map(timeAndMessage), events);
   });
 
   it("returns the sample's metrics, alarms, CloudTrail events and clusters", async () => {

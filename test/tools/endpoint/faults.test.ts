@@ -10,36 +10,36 @@ import {
 } from '@aws-sdk/client-cloudwatch-logs';
 import type { Fault } from '../../endpoint/faults';
 import { clientOf, startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
-import { essence, seededEvents } from '../../endpoint/seededEvents';
+import { timeAndMessage, seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
-const NOW = 1_750_000_000_000;
-const place = { logGroupName: 'group', logStreamName: 'stream' };
+const NOW_MS = 1_750_000_000_000;
+const streamInput = { logGroupName: 'group', logStreamName: 'stream' };
 
 describe('faults of the endpoint', () => {
-  let under: EndpointClient;
+  let fixture: EndpointClient;
   let waits: number[];
-  const log = seededEvents(5, NOW - 60_000);
+  const log = seededEvents(5, NOW_MS - 60_000);
 
   beforeEach(async () => {
     waits = [];
-    under = await startEndpointClient({
+    fixture = await startEndpointClient({
       clock: {
-        now: () => NOW,
+        now: () => NOW_MS,
         sleep: (milliseconds) => {
           waits.push(milliseconds);
           return Promise.resolve();
         },
       },
     });
-    under.endpoint.store.seed('group', 'stream', log);
+    fixture.endpoint.store.seed('group', 'stream', log);
   });
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
-  const list = () => under.client.send(new DescribeLogGroupsCommand({}));
-  const get = (nextToken?: string, startFromHead = true, client = under.client) =>
-    client.send(new GetLogEventsCommand({ ...place, startFromHead, nextToken, limit: 3 }));
-  const messagesOf = ({ events = [] }: GetLogEventsCommandOutput) => events.map(essence);
+  const list = () => fixture.client.send(new DescribeLogGroupsCommand({}));
+  const get = (nextToken?: string, startFromHead = true, client = fixture.client) =>
+    client.send(new GetLogEventsCommand({ ...streamInput, startFromHead, nextToken, limit: 3 }));
+  const messagesOf = ({ events = [] }: GetLogEventsCommandOutput) => events.map(timeAndMessage);
 
   describe('that answer with an error', () => {
     const rows: [kind: Fault['kind'], name: string, status: number, message: RegExp][] = [
@@ -52,7 +52,7 @@ describe('faults of the endpoint', () => {
     ];
     for (const [kind, name, status, message] of rows) {
       it(`${kind} is a ${name} with status ${status}`, async () => {
-        under.endpoint.faults.add({ kind } as Fault);
+        fixture.endpoint.faults.add({ kind } as Fault);
 
         const failure = await failureOf(list());
 
@@ -64,7 +64,7 @@ describe('faults of the endpoint', () => {
     }
 
     it('accessDenied names the principal, action and resource, as AWS does', async () => {
-      under.endpoint.faults.add({ kind: 'accessDenied', principal: 'user/x' });
+      fixture.endpoint.faults.add({ kind: 'accessDenied', principal: 'user/x' });
 
       const denied = {
         DescribeLogGroups: await failureOf(list()),
@@ -86,22 +86,22 @@ describe('faults of the endpoint', () => {
     });
 
     it("are overcome by the SDK's retries @slow", async () => {
-      under.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
-      under.endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: 1 });
-      const patient = clientOf(under.endpoint, { maxAttempts: 3 });
+      fixture.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: 1 });
+      const retryingClient = clientOf(fixture.endpoint, { maxAttempts: 3 });
 
-      const page = await get(undefined, true, patient);
-      patient.destroy();
+      const page = await get(undefined, true, retryingClient);
+      retryingClient.destroy();
 
       assert.equal(page.$metadata.attempts, 3);
-      assert.equal(under.endpoint.requests.length, 3);
+      assert.equal(fixture.endpoint.requests.length, 3);
     });
   });
 
   describe('that drop the connection', () => {
     for (const kind of ['dropBeforeAnswer', 'dropInBody'] as const) {
       it(`${kind} resets the connection, and the next request succeeds`, async () => {
-        under.endpoint.faults.add({ kind }, { next: 1 });
+        fixture.endpoint.faults.add({ kind }, { next: 1 });
 
         await assert.rejects(get(), (error: NodeJS.ErrnoException) => error.code === 'ECONNRESET');
 
@@ -109,11 +109,11 @@ describe('faults of the endpoint', () => {
       });
 
       it(`${kind} drops the connection after the request has been executed`, async () => {
-        under.endpoint.faults.add({ kind }, { next: 1 });
-        const logEvents = [{ timestamp: NOW, message: 'carried out' }];
+        fixture.endpoint.faults.add({ kind }, { next: 1 });
+        const logEvents = [{ timestamp: NOW_MS, message: 'carried out' }];
 
         await assert.rejects(
-          under.client.send(new PutLogEventsCommand({ ...place, logEvents })),
+          fixture.client.send(new PutLogEventsCommand({ ...streamInput, logEvents })),
           (error: NodeJS.ErrnoException) => error.code === 'ECONNRESET',
         );
 
@@ -124,9 +124,9 @@ describe('faults of the endpoint', () => {
 
   describe('that slow the answer', () => {
     it('add up their delays, and do not suppress another fault', async () => {
-      under.endpoint.faults.add({ kind: 'latency', milliseconds: 300 });
-      under.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
-      under.endpoint.faults.add({ kind: 'latency', milliseconds: 50 }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'latency', milliseconds: 300 });
+      fixture.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'latency', milliseconds: 50 }, { next: 1 });
 
       assert.equal((await failureOf(list())).name, 'ThrottlingException');
       await list();
@@ -147,7 +147,7 @@ describe('faults of the endpoint', () => {
 
   describe('that stop an answer half-way', () => {
     it('deliver the whole answer after their delay', async () => {
-      under.endpoint.faults.add({ kind: 'slowBody', milliseconds: 4000 }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'slowBody', milliseconds: 4000 }, { next: 1 });
 
       const page = await get();
 
@@ -159,7 +159,7 @@ describe('faults of the endpoint', () => {
   describe('that expire a page token', () => {
     it('reject the token, but answer a request without one', async () => {
       const first = await get();
-      under.endpoint.faults.add({ kind: 'expiredPlace' }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'expiredPlace' }, { next: 1 });
 
       assert.equal((await get()).events?.length, 3);
       const failure = await failureOf(get(first.nextForwardToken));
@@ -178,11 +178,11 @@ describe('faults of the endpoint', () => {
         const real = await startEndpointClient();
         real.endpoint.store.seed('group', 'stream', log);
         real.endpoint.faults.add({ kind: 'clockSkew', milliseconds });
-        const patient = clientOf(real.endpoint, { maxAttempts: 2 });
+        const retryingClient = clientOf(real.endpoint, { maxAttempts: 2 });
 
         const failure = await failureOf(get(undefined, true, real.client));
-        const page = await get(undefined, true, patient);
-        patient.destroy();
+        const page = await get(undefined, true, retryingClient);
+        retryingClient.destroy();
         await real.stop();
 
         assert.equal(failure.name, 'InvalidSignatureException');
@@ -204,8 +204,8 @@ describe('faults of the endpoint', () => {
 
   describe('that empty a page', () => {
     it('return a new token, from which GetLogEvents continues in either direction', async () => {
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents' });
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents' });
 
       const first = await get();
       const second = await get(first.nextForwardToken);
@@ -215,7 +215,7 @@ describe('faults of the endpoint', () => {
       assert.notEqual(first.nextForwardToken, second.nextForwardToken);
       assert.deepEqual(messagesOf(third), log.slice(0, 3));
 
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
       const newest = await get(undefined, false);
       const before = await get(newest.nextBackwardToken, false);
       const read = await get(before.nextBackwardToken, false);
@@ -227,7 +227,7 @@ describe('faults of the endpoint', () => {
 
     it('can occur in the middle of a stream without losing events', async () => {
       const first = await get();
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
 
       const empty = await get(first.nextForwardToken);
       const rest = await get(empty.nextForwardToken);
@@ -239,9 +239,9 @@ describe('faults of the endpoint', () => {
 
     it('let FilterLogEvents continue in either direction', async () => {
       for (const startFromHead of [true, false]) {
-        under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
+        fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
         const filter = (nextToken?: string) =>
-          under.client.send(
+          fixture.client.send(
             new FilterLogEventsCommand({
               logGroupName: 'group',
               startTime: log[0]!.timestamp,
@@ -256,18 +256,21 @@ describe('faults of the endpoint', () => {
 
         assert.deepEqual([first.events, second.events], [[], []]);
         assert.notEqual(first.nextToken, second.nextToken);
-        assert.deepEqual(third.events?.map(essence), startFromHead ? log : [...log].reverse());
+        assert.deepEqual(
+          third.events?.map(timeAndMessage),
+          startFromHead ? log : [...log].reverse(),
+        );
         assert.equal(third.nextToken, undefined);
       }
     });
 
     it('let DescribeLogGroups continue without skipping a group', async () => {
-      for (const name of ['group-b', 'group-c']) under.endpoint.store.seed(name, 'stream', []);
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
+      for (const name of ['group-b', 'group-c']) fixture.endpoint.store.seed(name, 'stream', []);
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
       const pages = [];
-      const config = { client: under.client, pageSize: 1 };
+      const config = { client: fixture.client, pageSize: 1 };
       for await (const { logGroups = [] } of paginateDescribeLogGroups(config, {})) {
-        if (pages.length === 1) under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
+        if (pages.length === 1) fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
         pages.push(logGroups.map(({ logGroupName }) => logGroupName));
       }
 
@@ -275,9 +278,9 @@ describe('faults of the endpoint', () => {
     });
 
     it('never repeat the token of a list', async () => {
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 2 });
       const streams = (nextToken?: string) =>
-        under.client.send(new DescribeLogStreamsCommand({ logGroupName: 'group', nextToken }));
+        fixture.client.send(new DescribeLogStreamsCommand({ logGroupName: 'group', nextToken }));
 
       const first = await streams();
       const second = await streams(first.nextToken);
@@ -290,10 +293,10 @@ describe('faults of the endpoint', () => {
     });
 
     it('are not used up by an operation that has no pages', async () => {
-      under.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
-      const logEvents = [{ timestamp: NOW, message: 'm' }];
+      fixture.endpoint.faults.add({ kind: 'emptyPage' }, { next: 1 });
+      const logEvents = [{ timestamp: NOW_MS, message: 'm' }];
 
-      await under.client.send(new PutLogEventsCommand({ ...place, logEvents }));
+      await fixture.client.send(new PutLogEventsCommand({ ...streamInput, logEvents }));
 
       assert.deepEqual((await get()).events, []);
     });
@@ -314,53 +317,53 @@ describe('faults of the endpoint', () => {
     };
 
     it('affect only the given number of requests', async () => {
-      under.endpoint.faults.add({ kind: 'throttling' }, { next: 2 });
+      fixture.endpoint.faults.add({ kind: 'throttling' }, { next: 2 });
 
       assert.deepEqual(await outcomes(3), ['ThrottlingException', 'ThrottlingException', 'ok']);
     });
 
     it('can start after a given number of requests', async () => {
       const scope = { operation: 'DescribeLogGroups', after: 2, next: 1 };
-      under.endpoint.faults.add({ kind: 'expiredToken' }, scope);
+      fixture.endpoint.faults.add({ kind: 'expiredToken' }, scope);
       await get();
 
       assert.deepEqual(await outcomes(4), ['ok', 'ok', 'ExpiredTokenException', 'ok']);
     });
 
     it('queue up in the order they were added', async () => {
-      under.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
-      under.endpoint.faults.add({ kind: 'internalFailure' }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
+      fixture.endpoint.faults.add({ kind: 'internalFailure' }, { next: 1 });
 
       assert.deepEqual(await outcomes(3), ['ThrottlingException', 'InternalFailure', 'ok']);
     });
 
     it('leave other operations alone', async () => {
-      under.endpoint.faults.add({ kind: 'throttling' }, { operation: 'GetLogEvents' });
+      fixture.endpoint.faults.add({ kind: 'throttling' }, { operation: 'GetLogEvents' });
 
       assert.deepEqual(await outcomes(1), ['ok']);
       assert.equal((await failureOf(get())).name, 'ThrottlingException');
     });
 
     it('hit the same random requests in every run', async () => {
-      under.endpoint.faults.add({ kind: 'throttling' }, { probability: 0.5 });
+      fixture.endpoint.faults.add({ kind: 'throttling' }, { probability: 0.5 });
       const first = await outcomes(20);
       const again = await startEndpointClient();
       again.endpoint.faults.add({ kind: 'throttling' }, { probability: 0.5 });
-      await under.stop();
-      under = again;
+      await fixture.stop();
+      fixture = again;
 
       assert.deepEqual(await outcomes(20), first);
       assert.deepEqual(new Set(first), new Set(['ok', 'ThrottlingException']));
     });
 
     it('can be switched off one by one or all at once', async () => {
-      const off = under.endpoint.faults.add({ kind: 'throttling' });
-      under.endpoint.faults.add({ kind: 'internalFailure' });
+      const off = fixture.endpoint.faults.add({ kind: 'throttling' });
+      fixture.endpoint.faults.add({ kind: 'internalFailure' });
 
       assert.deepEqual(await outcomes(1), ['ThrottlingException']);
       off();
       assert.deepEqual(await outcomes(1), ['InternalFailure']);
-      under.endpoint.faults.clear();
+      fixture.endpoint.faults.clear();
       assert.deepEqual(await outcomes(1), ['ok']);
     });
   });

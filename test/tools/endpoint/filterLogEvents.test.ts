@@ -9,27 +9,27 @@ import { startEndpointClient, type EndpointClient } from '../../endpoint/endpoin
 import { seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
-const START = Date.UTC(2024, 0, 1);
+const START_MS = Date.UTC(2024, 0, 1);
 
 describe('FilterLogEvents of the endpoint', () => {
-  let under: EndpointClient;
-  const logs = { 'hsm-a': seededEvents(20, START, 1), 'hsm-b': seededEvents(20, START, 2) };
+  let fixture: EndpointClient;
+  const logs = { 'hsm-a': seededEvents(20, START_MS, 1), 'hsm-b': seededEvents(20, START_MS, 2) };
   const merged = Object.entries(logs)
     .flatMap(([logStreamName, events]) => events.map((event) => ({ ...event, logStreamName })))
     .sort((left, right) => left.timestamp - right.timestamp);
 
   beforeEach(async () => {
-    under = await startEndpointClient();
+    fixture = await startEndpointClient();
     for (const [name, events] of Object.entries(logs)) {
-      under.endpoint.store.seed('group', name, events);
+      fixture.endpoint.store.seed('group', name, events);
     }
-    under.endpoint.store.seed('group', 'other', [{ timestamp: START + 1, message: 'other' }]);
+    fixture.endpoint.store.seed('group', 'other', [{ timestamp: START_MS + 1, message: 'other' }]);
   });
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
   const filter = (input: FilterLogEventsCommandInput = {}) =>
-    under.client.send(new FilterLogEventsCommand({ logGroupName: 'group', ...input }));
-  const shown = ({ timestamp, message, logStreamName }: FilteredLogEvent) => ({
+    fixture.client.send(new FilterLogEventsCommand({ logGroupName: 'group', ...input }));
+  const eventFields = ({ timestamp, message, logStreamName }: FilteredLogEvent) => ({
     timestamp,
     message,
     logStreamName,
@@ -37,10 +37,10 @@ describe('FilterLogEvents of the endpoint', () => {
   const pagesOf = async (input: FilterLogEventsCommandInput) => {
     const pages = [];
     const paginator = paginateFilterLogEvents(
-      { client: under.client },
+      { client: fixture.client },
       { logGroupName: 'group', ...input },
     );
-    for await (const { events = [] } of paginator) pages.push(events.map(shown));
+    for await (const { events = [] } of paginator) pages.push(events.map(eventFields));
     return pages;
   };
 
@@ -53,7 +53,7 @@ describe('FilterLogEvents of the endpoint', () => {
       logStreamNamePrefix: 'hsm-',
     });
 
-    assert.deepEqual(events.map(shown), merged);
+    assert.deepEqual(events.map(eventFields), merged);
     assert.equal(nextToken, undefined);
     assert.deepEqual(searchedLogStreams, []);
   });
@@ -88,9 +88,9 @@ describe('FilterLogEvents of the endpoint', () => {
   });
 
   it('returns at most 1 MB in a page', async () => {
-    const half = { timestamp: START, message: 'x'.repeat(500_000) };
-    under.endpoint.store.seed('big', 'a', [half, half]);
-    under.endpoint.store.seed('big', 'b', [half]);
+    const half = { timestamp: START_MS, message: 'x'.repeat(500_000) };
+    fixture.endpoint.store.seed('big', 'a', [half, half]);
+    fixture.endpoint.store.seed('big', 'b', [half]);
 
     const pages = await pagesOf({ logGroupName: 'big' });
 
@@ -104,14 +104,14 @@ describe('FilterLogEvents of the endpoint', () => {
     const input = {
       logStreamNamePrefix: 'hsm-',
       startFromHead: false,
-      startTime: START,
+      startTime: START_MS,
       limit: 15,
     };
 
     const pages = await pagesOf(input);
 
     assert.deepEqual(pages.flat().reverse(), merged);
-    const failure = await failureOf(filter({ ...input, startTime: START - 1 }));
+    const failure = await failureOf(filter({ ...input, startTime: START_MS - 1 }));
     assert.equal(failure.name, 'InvalidParameterException');
   });
 
@@ -121,7 +121,7 @@ describe('FilterLogEvents of the endpoint', () => {
     const { events = [] } = await filter({ logStreamNamePrefix: 'hsm-', startTime, endTime });
 
     assert.deepEqual(
-      events.map(shown),
+      events.map(eventFields),
       merged.filter(({ timestamp }) => timestamp >= startTime && timestamp <= endTime),
     );
   });

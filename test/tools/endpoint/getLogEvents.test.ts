@@ -6,25 +6,25 @@ import {
   type GetLogEventsCommandOutput,
 } from '@aws-sdk/client-cloudwatch-logs';
 import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
-import { essence, seededEvents } from '../../endpoint/seededEvents';
+import { timeAndMessage, seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
-const START = 1_500_000_000_000;
-const place = { logGroupName: 'group', logStreamName: 'stream' };
+const START_MS = 1_500_000_000_000;
+const streamInput = { logGroupName: 'group', logStreamName: 'stream' };
 
 describe('GetLogEvents of the endpoint', () => {
-  let under: EndpointClient;
-  const log = seededEvents(23, START);
+  let fixture: EndpointClient;
+  const log = seededEvents(23, START_MS);
 
   beforeEach(async () => {
-    under = await startEndpointClient();
-    under.endpoint.store.seed('group', 'stream', log);
+    fixture = await startEndpointClient();
+    fixture.endpoint.store.seed('group', 'stream', log);
   });
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
   const get = (input: Partial<GetLogEventsCommandInput> = {}) =>
-    under.client.send(new GetLogEventsCommand({ ...place, ...input }));
-  const essences = ({ events = [] }: GetLogEventsCommandOutput) => events.map(essence);
+    fixture.client.send(new GetLogEventsCommand({ ...streamInput, ...input }));
+  const eventsOf = ({ events = [] }: GetLogEventsCommandOutput) => events.map(timeAndMessage);
 
   /** Pages until a token repeats, in the order they came. */
   const pagesOf = async (
@@ -36,7 +36,7 @@ describe('GetLogEvents of the endpoint', () => {
     for (;;) {
       const page = await get({ ...input, nextToken: token });
       if (page[direction] === token) return pages;
-      pages.push(essences(page));
+      pages.push(eventsOf(page));
       token = page[direction];
     }
   };
@@ -49,7 +49,7 @@ describe('GetLogEvents of the endpoint', () => {
       [10, 10, 3],
     );
     assert.deepEqual(pages.flat(), log);
-    assert.equal(under.endpoint.requests.length, 4);
+    assert.equal(fixture.endpoint.requests.length, 4);
   });
 
   it('reads backward from the newest event, each page oldest first', async () => {
@@ -60,16 +60,19 @@ describe('GetLogEvents of the endpoint', () => {
 
   it("works with the SDK's paginator", async () => {
     const read = [];
-    const config = { client: under.client, pageSize: 10, stopOnSameToken: true };
-    for await (const page of paginateGetLogEvents(config, { ...place, startFromHead: true })) {
-      read.push(...essences(page));
+    const config = { client: fixture.client, pageSize: 10, stopOnSameToken: true };
+    for await (const page of paginateGetLogEvents(config, {
+      ...streamInput,
+      startFromHead: true,
+    })) {
+      read.push(...eventsOf(page));
     }
 
     assert.deepEqual(read, log);
   });
 
   it('always returns both tokens: f/ for forward and b/ for backward', async () => {
-    under.endpoint.store.seed('group', 'empty', []);
+    fixture.endpoint.store.seed('group', 'empty', []);
 
     for (const page of [await get(), await get({ logStreamName: 'empty' })]) {
       assert.match(page.nextForwardToken ?? '', /^f\/\d{56}\/s$/);
@@ -87,24 +90,24 @@ describe('GetLogEvents of the endpoint', () => {
 
     const back = await get({ limit: 5, nextToken: second.nextBackwardToken });
 
-    assert.deepEqual(essences(back), essences(first));
+    assert.deepEqual(eventsOf(back), eventsOf(first));
   });
 
   it('returns events that arrive later when given the last forward token', async () => {
     const newest = await get({ limit: 1 });
     const late = { timestamp: log.at(-1)!.timestamp, message: 'late' };
-    under.endpoint.store.seed('group', 'stream', [late]);
+    fixture.endpoint.store.seed('group', 'stream', [late]);
 
     const page = await get({ startFromHead: true, nextToken: newest.nextForwardToken });
 
-    assert.deepEqual(essences(page), [late]);
+    assert.deepEqual(eventsOf(page), [late]);
   });
 
   it('includes the start time and excludes the end time', async () => {
     const [startTime, endTime] = [log[5]!.timestamp, log[15]!.timestamp];
     const expected = log.filter((e) => e.timestamp >= startTime && e.timestamp < endTime);
 
-    assert.deepEqual(essences(await get({ startTime, endTime })), expected);
+    assert.deepEqual(eventsOf(await get({ startTime, endTime })), expected);
     const forward = await pagesOf('nextForwardToken', {
       startTime,
       endTime,
@@ -114,24 +117,24 @@ describe('GetLogEvents of the endpoint', () => {
     const backward = await pagesOf('nextBackwardToken', { startTime, endTime, limit: 4 });
     assert.deepEqual(forward.flat(), expected);
     assert.deepEqual(backward.reverse().flat(), expected);
-    assert.deepEqual(essences(await get({ startTime: endTime, endTime: startTime })), []);
+    assert.deepEqual(eventsOf(await get({ startTime: endTime, endTime: startTime })), []);
   });
 
   it('returns at most 10,000 events in a page', async () => {
-    const many = seededEvents(10_001, START, 2);
-    under.endpoint.store.seed('group', 'many', many);
+    const many = seededEvents(10_001, START_MS, 2);
+    fixture.endpoint.store.seed('group', 'many', many);
 
     const newest = await get({ logStreamName: 'many' });
 
-    assert.deepEqual(essences(newest), many.slice(1));
+    assert.deepEqual(eventsOf(newest), many.slice(1));
     assert.match((await failureOf(get({ limit: 10_001 }))).message, /equal to 10000$/);
     assert.match((await failureOf(get({ limit: 0 }))).message, /equal to 1$/);
   });
 
   it('returns at most 1 MB in a page, but at least one event', async () => {
-    const third = { timestamp: START, message: 'é'.repeat(170_000) };
-    const whole = { timestamp: START + 1, message: 'x'.repeat(1_048_576) };
-    under.endpoint.store.seed('group', 'big', [third, third, third, third, whole]);
+    const third = { timestamp: START_MS, message: 'é'.repeat(170_000) };
+    const whole = { timestamp: START_MS + 1, message: 'x'.repeat(1_048_576) };
+    fixture.endpoint.store.seed('group', 'big', [third, third, third, third, whole]);
 
     const pages = await pagesOf('nextForwardToken', { logStreamName: 'big', startFromHead: true });
 
@@ -145,16 +148,16 @@ describe('GetLogEvents of the endpoint', () => {
     const small = await startEndpointClient({ pageLimits: { events: 2 } });
     small.endpoint.store.seed('group', 'stream', log);
 
-    const page = await small.client.send(new GetLogEventsCommand({ ...place, limit: 5 }));
+    const page = await small.client.send(new GetLogEventsCommand({ ...streamInput, limit: 5 }));
     await small.stop();
 
-    assert.deepEqual(essences(page), log.slice(-2));
+    assert.deepEqual(eventsOf(page), log.slice(-2));
   });
 
   it('orders events by timestamp, then by arrival', async () => {
     const event = (timestamp: number, message: string) => ({ timestamp, message });
-    under.endpoint.store.seed('group', 'order', [event(2, 'b'), event(2, 'a'), event(3, 'c')]);
-    under.endpoint.store.seed('group', 'order', [event(1, 'first'), event(2, 'd')]);
+    fixture.endpoint.store.seed('group', 'order', [event(2, 'b'), event(2, 'a'), event(3, 'c')]);
+    fixture.endpoint.store.seed('group', 'order', [event(1, 'first'), event(2, 'd')]);
 
     const { events = [] } = await get({ logStreamName: 'order' });
 
@@ -167,11 +170,11 @@ describe('GetLogEvents of the endpoint', () => {
   it('rejects an unknown token, and a forward token without startFromHead', async () => {
     const { nextForwardToken } = await get();
 
-    const strange = await failureOf(get({ nextToken: 'x/1/s' }));
-    assert.equal(strange.name, 'InvalidParameterException');
-    assert.equal(strange.message, 'The specified nextToken is invalid.');
-    const unheaded = await failureOf(get({ nextToken: nextForwardToken }));
-    assert.equal(unheaded.name, 'InvalidParameterException');
+    const unknownToken = await failureOf(get({ nextToken: 'x/1/s' }));
+    assert.equal(unknownToken.name, 'InvalidParameterException');
+    assert.equal(unknownToken.message, 'The specified nextToken is invalid.');
+    const withoutStartFromHead = await failureOf(get({ nextToken: nextForwardToken }));
+    assert.equal(withoutStartFromHead.name, 'InvalidParameterException');
   });
 
   it('rejects a missing stream or log group', async () => {

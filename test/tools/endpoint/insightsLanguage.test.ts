@@ -4,8 +4,8 @@ import { Row } from '../../endpoint/insights/row';
 import { Moment, type Value } from '../../endpoint/insights/value';
 import { ServiceError } from '../../endpoint/serviceError';
 
-const start = Date.UTC(2026, 2, 12, 3);
-const minute = 60_000;
+const startMs = Date.UTC(2026, 2, 12, 3);
+const minuteMs = 60_000;
 
 const events = [
   { a: 'x', n: 1, m: 'user=ann, took:12 end' },
@@ -16,21 +16,21 @@ const events = [
 
 function rows(): readonly Row[] {
   return events.map(({ m, ...fields }, index) => {
-    const time = start + index * 20 * minute;
-    const own = Object.entries({ '@timestamp': new Moment(time), '@message': m, ...fields });
-    return new Row(own as [string, Value][], time, `p${index}`);
+    const time = startMs + index * 20 * minuteMs;
+    const entries = Object.entries({ '@timestamp': new Moment(time), '@message': m, ...fields });
+    return new Row(entries as [string, Value][], time, `p${index}`);
   });
 }
 
 /** The cells of a result's rows, oldest event first where the text does not sort. */
-function answer(text: string): readonly (readonly string[])[] {
+function runQuery(text: string): readonly (readonly string[])[] {
   const result = Query.read(text).run(rows());
   const cells = result.rows.map(({ fields }) => fields.map(([name, value]) => `${name}=${value}`));
   return /sort|stats|dedup/.test(text) ? cells : cells.reverse();
 }
 
-function matching(condition: string): readonly string[] {
-  return answer(`fields n | filter ${condition}`).map(([n = '']) => n.slice(2));
+function matchingNumbers(condition: string): readonly string[] {
+  return runQuery(`fields n | filter ${condition}`).map(([n = '']) => n.slice(2));
 }
 
 describe('the query language of the endpoint', () => {
@@ -55,11 +55,11 @@ describe('the query language of the endpoint', () => {
     ['strlen(@message) = 7', ['9']],
     ['`a` = "y"', ['10']],
     [
-      `toMillis(@timestamp) >= ${start + 20 * minute} and toMillis(@timestamp) < ${start + 40 * minute}`,
+      `toMillis(@timestamp) >= ${startMs + 20 * minuteMs} and toMillis(@timestamp) < ${startMs + 40 * minuteMs}`,
       ['10'],
     ],
   ] as const) {
-    it(`filters by ${condition}`, () => assert.deepEqual(matching(condition), expected));
+    it(`filters by ${condition}`, () => assert.deepEqual(matchingNumbers(condition), expected));
   }
 
   for (const [what, text, expected] of [
@@ -126,7 +126,7 @@ describe('the query language of the endpoint', () => {
     [
       'returns the earliest and latest values',
       'stats earliest(n) as first, latest(n) as last, latest(@timestamp) as at',
-      [['first=1', 'last=2', `at=${start + 60 * minute}`]],
+      [['first=1', 'last=2', `at=${startMs + 60 * minuteMs}`]],
     ],
     ['does arithmetic on aggregates', 'stats sum(n) / count(*) as mean', [['mean=5.5']]],
     [
@@ -172,7 +172,7 @@ describe('the query language of the endpoint', () => {
     ['ignores comments', '# one\nfields n # two | limit 1\n| # three\nfilter n = 1', [['n=1']]],
     ['accepts commands in upper case', 'FIELDS n | SORT n DESC | LIMIT 1', [['n=10']]],
   ] as const) {
-    it(what, () => assert.deepEqual(answer(text), expected));
+    it(what, () => assert.deepEqual(runQuery(text), expected));
   }
 
   it('gives each row a pointer to its event, but none to an aggregate', () => {
@@ -185,11 +185,11 @@ describe('the query language of the endpoint', () => {
   });
 
   it('counts the events that pass its filters as matched', () => {
-    const matched = (text: string) => Query.read(text).run(rows()).matched;
+    const matchedCount = (text: string) => Query.read(text).run(rows()).matched;
     assert.deepEqual(
       [
-        matched('filter n > 1 | limit 1'),
-        matched('filter n > 1 | filter n > 2 | stats count(*) as c | filter c > 9'),
+        matchedCount('filter n > 1 | limit 1'),
+        matchedCount('filter n > 1 | filter n > 2 | stats count(*) as c | filter c > 9'),
       ],
       [3, 2],
     );
@@ -232,13 +232,13 @@ describe('the query language of the endpoint', () => {
     });
   }
 
-  for (const [text, words] of [
+  for (const [text, message] of [
     ['filter a like /(?=x)/', /Invalid regular expression/],
     ['parse @message "a=*" as b, c', /number of names/],
     ['parse @message /(a)(b)/ as c', /number of names/],
     ['fields a, a', /Duplicate field name a/],
     ['stats count(*) | stats max(c) as d | stats max(d)', /two stats commands/],
   ] as const) {
-    it(`refuses ${text}`, () => assert.throws(() => Query.read(text), words));
+    it(`refuses ${text}`, () => assert.throws(() => Query.read(text), message));
   }
 });

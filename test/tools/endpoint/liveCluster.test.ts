@@ -8,7 +8,7 @@ import { runOnDisk } from '../../unit/cli/fakeIo';
 import { makeAwsFiles, type AwsFiles } from '../../unit/sources/cloudwatch/awsFiles';
 
 describe('the live cluster of npm start @slow', () => {
-  let now = Date.UTC(2027, 0, 5, 14, 3, 27);
+  let nowMs = Date.UTC(2027, 0, 5, 14, 3, 27);
   let files: AwsFiles;
   let endpoint: Endpoint;
   let cluster: LiveCluster;
@@ -16,8 +16,8 @@ describe('the live cluster of npm start @slow', () => {
   before(async () => {
     files = await makeAwsFiles();
     await files.writeCredentials('[a]\naws_access_key_id = a\naws_secret_access_key = a\n');
-    endpoint = await startEndpoint({ clock: { ...systemClock, now: () => now } });
-    cluster = new LiveCluster(endpoint, now);
+    endpoint = await startEndpoint({ clock: { ...systemClock, now: () => nowMs } });
+    cluster = new LiveCluster(endpoint, nowMs);
   });
   after(async () => {
     await endpoint.stop();
@@ -30,21 +30,21 @@ describe('the live cluster of npm start @slow', () => {
       times.push(...events.map(({ timestamp }) => timestamp)),
     );
     for (let step = 0; step < 20; step++) {
-      const before = now;
-      cluster.advanceTo((now += 25_000));
+      const before = nowMs;
+      cluster.advanceTo((nowMs += 25_000));
       assert.ok(times.length > 0);
-      assert.ok(times.splice(0).every((time) => before <= time && time < now));
+      assert.ok(times.splice(0).every((time) => before <= time && time < nowMs));
     }
     stop();
     const newest = endpoint.surroundings.metrics.map(({ points }) => points.at(-1)?.[0]);
-    assert.deepEqual([...new Set(newest)], [now - (now % minuteMs)]);
+    assert.deepEqual([...new Set(newest)], [nowMs - (nowMs % minuteMs)]);
   });
 
   it('passes an audit after it has run for days', async () => {
-    cluster.advanceTo((now += 3 * dayMs));
+    cluster.advanceTo((nowMs += 3 * dayMs));
     const connection = ['--profile', 'a', '--region', region, '--endpoint', endpoint.url];
     const audit = ['audit', clusterId, '--fail-on', 'medium', ...connection];
-    const { code, stdout, stderr } = await runOnDisk(audit, () => now);
+    const { code, stdout, stderr } = await runOnDisk(audit, () => nowMs);
     assert.equal(code, 0, stdout + stderr);
   });
 });

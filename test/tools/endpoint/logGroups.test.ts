@@ -9,17 +9,19 @@ import { startEndpointClient, type EndpointClient } from '../../endpoint/endpoin
 import { failureOf } from './serviceFailure';
 
 describe('log groups of the endpoint', () => {
-  let under: EndpointClient;
+  let fixture: EndpointClient;
 
   beforeEach(async () => {
-    under = await startEndpointClient({ clock: { now: () => 1_700_000_000_000, sleep: never } });
+    fixture = await startEndpointClient({
+      clock: { now: () => 1_700_000_000_000, sleep: failOnSleep },
+    });
   });
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
   const create = (logGroupName: string) =>
-    under.client.send(new CreateLogGroupCommand({ logGroupName }));
+    fixture.client.send(new CreateLogGroupCommand({ logGroupName }));
   const list = (input: DescribeLogGroupsCommandInput) =>
-    under.client.send(new DescribeLogGroupsCommand(input));
+    fixture.client.send(new DescribeLogGroupsCommand(input));
   const names = async (input: DescribeLogGroupsCommandInput) =>
     (await list(input)).logGroups?.map(({ logGroupName }) => logGroupName);
 
@@ -65,7 +67,7 @@ describe('log groups of the endpoint', () => {
     for (const name of created) await create(name);
 
     const pages: (string | undefined)[][] = [];
-    const paginator = paginateDescribeLogGroups({ client: under.client, pageSize: 3 }, {});
+    const paginator = paginateDescribeLogGroups({ client: fixture.client, pageSize: 3 }, {});
     for await (const { logGroups = [] } of paginator) {
       pages.push(logGroups.map(({ logGroupName }) => logGroupName));
     }
@@ -74,7 +76,7 @@ describe('log groups of the endpoint', () => {
   });
 
   it('are listed at most 50 to a page', async () => {
-    for (let i = 0; i < 51; i++) under.endpoint.store.seed(`group-${i}`, 'stream', []);
+    for (let i = 0; i < 51; i++) fixture.endpoint.store.seed(`group-${i}`, 'stream', []);
 
     const first = await list({});
     const second = await list({ nextToken: first.nextToken });
@@ -82,7 +84,7 @@ describe('log groups of the endpoint', () => {
     assert.equal(first.logGroups?.length, 50);
     assert.equal(second.logGroups?.length, 1);
     assert.equal(second.nextToken, undefined);
-    assert.deepEqual(pick(await failureOf(list({ limit: 51 }))), [
+    assert.deepEqual(nameAndMessage(await failureOf(list({ limit: 51 }))), [
       'InvalidParameterException',
       "1 validation error detected: Value '51' at 'limit' failed to satisfy constraint: " +
         'Member must have value less than or equal to 50',
@@ -123,11 +125,11 @@ describe('log groups of the endpoint', () => {
 
     const both = list({ logGroupNamePrefix: 'g', logGroupNamePattern: 'g' });
     assert.equal((await failureOf(both)).name, 'InvalidParameterException');
-    assert.deepEqual(pick(await failureOf(list({ nextToken: 'b/0/s' }))), [
+    assert.deepEqual(nameAndMessage(await failureOf(list({ nextToken: 'b/0/s' }))), [
       'InvalidParameterException',
       'The specified nextToken is invalid.',
     ]);
-    assert.deepEqual(pick(await failureOf(create('group'))), [
+    assert.deepEqual(nameAndMessage(await failureOf(create('group'))), [
       'ResourceAlreadyExistsException',
       'The specified log group already exists',
     ]);
@@ -140,10 +142,10 @@ describe('log groups of the endpoint', () => {
   });
 });
 
-function pick({ name, message }: { name: string; message: string }): [string, string] {
+function nameAndMessage({ name, message }: { name: string; message: string }): [string, string] {
   return [name, message];
 }
 
-function never(): Promise<void> {
+function failOnSleep(): Promise<void> {
   return Promise.reject(new Error('Nothing here waits.'));
 }

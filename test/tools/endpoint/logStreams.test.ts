@@ -13,25 +13,25 @@ const GROUP = '/aws/cloudhsm/cluster-a';
 const ARN = `arn:aws:logs:us-east-1:123456789012:log-group:${GROUP}`;
 
 describe('log streams of the endpoint', () => {
-  let under: EndpointClient;
+  let fixture: EndpointClient;
 
   beforeEach(async () => {
-    under = await startEndpointClient();
-    await under.client.send(new CreateLogGroupCommand({ logGroupName: GROUP }));
+    fixture = await startEndpointClient();
+    await fixture.client.send(new CreateLogGroupCommand({ logGroupName: GROUP }));
   });
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
   const create = (logStreamName: string, logGroupName = GROUP) =>
-    under.client.send(new CreateLogStreamCommand({ logGroupName, logStreamName }));
+    fixture.client.send(new CreateLogStreamCommand({ logGroupName, logStreamName }));
   const list = (input: DescribeLogStreamsCommandInput) =>
-    under.client.send(new DescribeLogStreamsCommand(input));
+    fixture.client.send(new DescribeLogStreamsCommand(input));
   const names = async (input: DescribeLogStreamsCommandInput) =>
     (await list({ logGroupName: GROUP, ...input })).logStreams?.map(
       (stream) => stream.logStreamName,
     );
 
   it('are described with the times of their first and last event', async () => {
-    under.endpoint.store.seed(GROUP, 'hsm-a', [
+    fixture.endpoint.store.seed(GROUP, 'hsm-a', [
       { timestamp: 3000, message: 'last', ingestionTime: 3500 },
       { timestamp: 1000, message: 'first', ingestionTime: 1500 },
     ]);
@@ -57,7 +57,7 @@ describe('log streams of the endpoint', () => {
 
   it('are ordered by name or last event time, ascending or descending', async () => {
     for (const [name, timestamp] of Object.entries({ b: 2000, a: 1000, c: 3000, d: 2000 })) {
-      under.endpoint.store.seed(GROUP, name, [{ timestamp, message: 'm' }]);
+      fixture.endpoint.store.seed(GROUP, name, [{ timestamp, message: 'm' }]);
     }
     await create('empty');
 
@@ -76,12 +76,12 @@ describe('log streams of the endpoint', () => {
   it('are listed in order, each once across pages of at most 50', async () => {
     const times = [5000, 1000, 4000, 4000, 2000, 3000, 4000];
     times.forEach((timestamp, i) => {
-      under.endpoint.store.seed(GROUP, `hsm-${i}`, [{ timestamp, message: 'm' }]);
+      fixture.endpoint.store.seed(GROUP, `hsm-${i}`, [{ timestamp, message: 'm' }]);
     });
 
     const pages: (number | undefined)[][] = [];
     const paginator = paginateDescribeLogStreams(
-      { client: under.client, pageSize: 3 },
+      { client: fixture.client, pageSize: 3 },
       { logGroupName: GROUP, orderBy: 'LastEventTime', descending: true },
     );
     for await (const { logStreams = [] } of paginator) {
@@ -106,11 +106,11 @@ describe('log streams of the endpoint', () => {
 
   it("are listed by the group's name, or by its ARN without an asterisk", async () => {
     await create('hsm-a');
-    const identified = async (logGroupIdentifier: string) =>
+    const countStreams = async (logGroupIdentifier: string) =>
       (await list({ logGroupIdentifier })).logStreams?.length;
 
-    assert.equal(await identified(GROUP), 1);
-    assert.equal(await identified(ARN), 1);
+    assert.equal(await countStreams(GROUP), 1);
+    assert.equal(await countStreams(ARN), 1);
     const failures = {
       InvalidParameterException: [
         list({ logGroupIdentifier: `${ARN}:*` }),
@@ -135,9 +135,9 @@ describe('log streams of the endpoint', () => {
     assert.equal(twice.name, 'ResourceAlreadyExistsException');
     assert.equal((await failureOf(create('a:b'))).name, 'InvalidParameterException');
     assert.equal((await failureOf(create('a*'))).name, 'InvalidParameterException');
-    const homeless = await failureOf(create('hsm-a', 'missing'));
-    assert.equal(homeless.name, 'ResourceNotFoundException');
-    assert.equal(homeless.message, 'The specified log group does not exist.');
-    assert.equal(homeless.status, 400);
+    const noGroup = await failureOf(create('hsm-a', 'missing'));
+    assert.equal(noGroup.name, 'ResourceNotFoundException');
+    assert.equal(noGroup.message, 'The specified log group does not exist.');
+    assert.equal(noGroup.status, 400);
   });
 });

@@ -14,41 +14,43 @@ import { startEndpointClient, type EndpointClient } from '../../endpoint/endpoin
 import { seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
-const START = Date.UTC(2026, 2, 12);
-const MINUTE = 60_000;
+const START_MS = Date.UTC(2026, 2, 12);
+const MINUTE_MS = 60_000;
 
 describe('the queries of the endpoint', () => {
-  let under: EndpointClient;
+  let fixture: EndpointClient;
   let clock: EagerClock;
-  const events = seededEvents(30, START, 1);
+  const events = seededEvents(30, START_MS, 1);
 
   beforeEach(async () => {
-    clock = new EagerClock(START + 10 * MINUTE);
-    under = await startEndpointClient({
+    clock = new EagerClock(START_MS + 10 * MINUTE_MS);
+    fixture = await startEndpointClient({
       clock,
       insights: { scheduledMs: 100, runningMs: 400, concurrent: 2 },
     });
-    under.endpoint.store.seed('group', 'hsm-a', events);
-    under.endpoint.store.seed('other', 'hsm-b', [{ timestamp: START, message: '{"a":{"b":1}}' }]);
+    fixture.endpoint.store.seed('group', 'hsm-a', events);
+    fixture.endpoint.store.seed('other', 'hsm-b', [
+      { timestamp: START_MS, message: '{"a":{"b":1}}' },
+    ]);
   });
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
   const start = async (input: Partial<StartQueryCommandInput> = {}) => {
-    const { queryId } = await under.client.send(
+    const { queryId } = await fixture.client.send(
       new StartQueryCommand({
         logGroupName: 'group',
         queryString: 'fields @timestamp, @message',
-        startTime: START / 1000,
-        endTime: START / 1000 + 600,
+        startTime: START_MS / 1000,
+        endTime: START_MS / 1000 + 600,
         ...input,
       }),
     );
     return queryId ?? assert.fail('no id');
   };
   const results = (queryId: string, input: Partial<GetQueryResultsCommandInput> = {}) =>
-    under.client.send(new GetQueryResultsCommand({ queryId, ...input }));
-  const stop = (queryId: string) => under.client.send(new StopQueryCommand({ queryId }));
-  const done = async (input: Partial<StartQueryCommandInput> = {}) => {
+    fixture.client.send(new GetQueryResultsCommand({ queryId, ...input }));
+  const stop = (queryId: string) => fixture.client.send(new StopQueryCommand({ queryId }));
+  const runToEnd = async (input: Partial<StartQueryCommandInput> = {}) => {
     const id = await start(input);
     clock.time += 500;
     return results(id);
@@ -70,7 +72,7 @@ describe('the queries of the endpoint', () => {
   });
 
   it('return the newest row first, each with a pointer to its event', async () => {
-    const { results: rows = [], statistics } = await done();
+    const { results: rows = [], statistics } = await runToEnd();
     const newest = events.toSorted((one, other) => other.timestamp - one.timestamp)[0];
     const [time, message, pointer] = rows[0] ?? [];
     assert.equal(message?.value, newest?.message);
@@ -79,7 +81,7 @@ describe('the queries of the endpoint', () => {
       new Date(newest?.timestamp ?? 0).toISOString().replace('T', ' ').replace('Z', ''),
     );
     assert.equal(pointer?.field, '@ptr');
-    const { logRecord = {} } = await under.client.send(
+    const { logRecord = {} } = await fixture.client.send(
       new GetLogRecordCommand({ logRecordPointer: pointer.value }),
     );
     assert.equal(logRecord['@message'], newest?.message);
@@ -92,16 +94,22 @@ describe('the queries of the endpoint', () => {
 
   it('include only the first millisecond of the endTime second', async () => {
     const at = (timestamp: number) => ({ timestamp, message: String(timestamp) });
-    const times = [START + 4999, START + 5000, START + 5999, START + 7000, START + 7001];
-    under.endpoint.store.seed('edges', 'hsm-a', times.map(at));
-    const { results: rows = [] } = await done({
+    const times = [
+      START_MS + 4999,
+      START_MS + 5000,
+      START_MS + 5999,
+      START_MS + 7000,
+      START_MS + 7001,
+    ];
+    fixture.endpoint.store.seed('edges', 'hsm-a', times.map(at));
+    const { results: rows = [] } = await runToEnd({
       logGroupName: 'edges',
       queryString: 'fields @message | sort @timestamp',
-      startTime: START / 1000 + 5,
-      endTime: START / 1000 + 7,
+      startTime: START_MS / 1000 + 5,
+      endTime: START_MS / 1000 + 7,
     });
     assert.deepEqual(
-      rows.map(([cell]) => Number(cell?.value) - START),
+      rows.map(([cell]) => Number(cell?.value) - START_MS),
       [5000, 5999, 7000],
     );
   });
@@ -117,7 +125,7 @@ describe('the queries of the endpoint', () => {
       ({ nextToken } = page);
     } while (nextToken !== undefined);
     assert.deepEqual(pages, [10, 10, 5]);
-    const { results: rows = [] } = await done({
+    const { results: rows = [] } = await runToEnd({
       queryString: 'fields @message | limit 3',
       limit: 25,
     });
@@ -125,7 +133,7 @@ describe('the queries of the endpoint', () => {
   });
 
   it('search several log groups and discover JSON fields', async () => {
-    const { results: rows = [], statistics } = await done({
+    const { results: rows = [], statistics } = await runToEnd({
       logGroupName: undefined,
       logGroupNames: ['group', 'other'],
       queryString: 'filter a.b = 1 | stats count(*) as c by @log, @logStream',
@@ -161,7 +169,7 @@ describe('the queries of the endpoint', () => {
     clock.time += 500;
     const last = await start();
     const list = async (input: object) => {
-      const { queries = [] } = await under.client.send(new DescribeQueriesCommand(input));
+      const { queries = [] } = await fixture.client.send(new DescribeQueriesCommand(input));
       return queries.map(({ queryId, status }) => [queryId, status]);
     };
     assert.deepEqual(await list({ logGroupName: 'group' }), [
@@ -172,11 +180,11 @@ describe('the queries of the endpoint', () => {
   });
 
   it('end as Failed or Timeout when a fault is injected', async () => {
-    under.endpoint.faults.add({ kind: 'queryFails' }, { next: 1 });
-    under.endpoint.faults.add({ kind: 'queryTimesOut' }, { next: 1 });
-    assert.equal((await done()).status, 'Failed');
-    assert.equal((await done()).status, 'Timeout');
-    assert.equal((await done()).status, 'Complete');
+    fixture.endpoint.faults.add({ kind: 'queryFails' }, { next: 1 });
+    fixture.endpoint.faults.add({ kind: 'queryTimesOut' }, { next: 1 });
+    assert.equal((await runToEnd()).status, 'Failed');
+    assert.equal((await runToEnd()).status, 'Timeout');
+    assert.equal((await runToEnd()).status, 'Complete');
   });
 
   it('report the position of a syntax error', async () => {
@@ -200,7 +208,7 @@ describe('the queries of the endpoint', () => {
     ['a log group that is not there', { logGroupName: 'missing' }, 'ResourceNotFoundException'],
     [
       'a range that ends before it begins',
-      { endTime: START / 1000 - 1 },
+      { endTime: START_MS / 1000 - 1 },
       'InvalidParameterException',
     ],
     ['a range before the log group', { startTime: 1, endTime: 2 }, 'MalformedQueryException'],
@@ -217,7 +225,7 @@ describe('the queries of the endpoint', () => {
     for (const answer of [
       results('x'),
       stop('x'),
-      under.client.send(new GetLogRecordCommand({ logRecordPointer: 'x' })),
+      fixture.client.send(new GetLogRecordCommand({ logRecordPointer: 'x' })),
     ]) {
       assert.equal((await failureOf(answer)).name, 'ResourceNotFoundException');
     }

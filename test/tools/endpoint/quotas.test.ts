@@ -2,28 +2,28 @@ import assert from 'node:assert/strict';
 import { DescribeLogGroupsCommand, GetLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
 import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
 
-const NOW = 1_750_000_000_000;
-const place = { logGroupName: 'group', logStreamName: 'stream', startFromHead: true };
+const NOW_MS = 1_750_000_000_000;
+const streamInput = { logGroupName: 'group', logStreamName: 'stream', startFromHead: true };
 
 describe('quotas of the endpoint', () => {
-  let under: EndpointClient;
-  let now: number;
+  let fixture: EndpointClient;
+  let nowMs: number;
 
   const start = async (burst?: number) => {
-    now = NOW;
-    under = await startEndpointClient({
-      clock: { now: () => now, sleep: () => Promise.resolve() },
+    nowMs = NOW_MS;
+    fixture = await startEndpointClient({
+      clock: { now: () => nowMs, sleep: () => Promise.resolve() },
       quotas: { GetLogEvents: { perSecond: 4, ...(burst !== undefined && { burst }) } },
     });
-    under.endpoint.store.seed('group', 'stream', []);
+    fixture.endpoint.store.seed('group', 'stream', []);
   };
-  afterEach(() => under.stop());
+  afterEach(() => fixture.stop());
 
   const outcomes = async (count: number) => {
     const names = [];
     for (let i = 0; i < count; i++) {
       names.push(
-        await under.client.send(new GetLogEventsCommand(place)).then(
+        await fixture.client.send(new GetLogEventsCommand(streamInput)).then(
           () => 'ok',
           (error: unknown) => (error as Error).name,
         ),
@@ -37,7 +37,7 @@ describe('quotas of the endpoint', () => {
     await start();
 
     assert.deepEqual(await outcomes(5), [...ok(4), 'ThrottlingException']);
-    now += 500;
+    nowMs += 500;
     assert.deepEqual(await outcomes(3), [...ok(2), 'ThrottlingException']);
   });
 
@@ -45,7 +45,7 @@ describe('quotas of the endpoint', () => {
     await start(2);
 
     assert.deepEqual(await outcomes(3), [...ok(2), 'ThrottlingException']);
-    now += 3_600_000;
+    nowMs += 3_600_000;
     assert.deepEqual(await outcomes(3), [...ok(2), 'ThrottlingException']);
   });
 
@@ -53,7 +53,7 @@ describe('quotas of the endpoint', () => {
     await start(1);
 
     await outcomes(20);
-    now += 250;
+    nowMs += 250;
 
     assert.deepEqual(await outcomes(2), ['ok', 'ThrottlingException']);
   });
@@ -62,7 +62,7 @@ describe('quotas of the endpoint', () => {
     await start(1);
     await outcomes(2);
 
-    const { logGroups } = await under.client.send(new DescribeLogGroupsCommand({}));
+    const { logGroups } = await fixture.client.send(new DescribeLogGroupsCommand({}));
 
     assert.equal(logGroups?.length, 1);
   });

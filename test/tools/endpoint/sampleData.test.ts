@@ -5,7 +5,7 @@ import type { ListPage } from '../../../src/sources/model/listPage';
 import type { Cluster, LogStream, StoredEvent } from '../../../src/sources/model/logGroup';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpointClient } from '../../endpoint/endpointClient';
-import { essence, seededEvents } from '../../endpoint/seededEvents';
+import { timeAndMessage, seededEvents } from '../../endpoint/seededEvents';
 
 type Logs = Readonly<Record<string, Readonly<Record<string, readonly StoredEvent[]>>>>;
 
@@ -22,7 +22,7 @@ describe('sample data', () => {
     for (const [logGroupName, streams] of Object.entries(logs)) {
       for (const [logStreamName, events] of Object.entries(streams)) {
         const page = await client.send(new GetLogEventsCommand({ logGroupName, logStreamName }));
-        assert.deepEqual(page.events?.map(essence), events);
+        assert.deepEqual(page.events?.map(timeAndMessage), events);
       }
       const found = await client.send(new FilterLogEventsCommand({ logGroupName }));
       assert.equal(found.events?.length, Object.values(streams).flat().length);

@@ -6,27 +6,27 @@ import { type AuditEvent, fieldOf } from '../../../src/log/syntax/auditEvent';
 import { sampleClusterName, type SampleStream } from '../../../src/sources/sample/sampleFiles';
 import { keyHandles } from '../../fixtures/sample/cast';
 import { commandTypes, logTypes, opcodes } from '../../fixtures/sample/codes';
-import { tellStory } from '../../fixtures/sample/story';
+import { generateSampleStreams } from '../../fixtures/sample/story';
 
 const seeds = [1, 2, 3, 20260302];
 
 function digest(seed: number): string {
   return createHash('sha256')
-    .update(JSON.stringify(tellStory(seed)))
+    .update(JSON.stringify(generateSampleStreams(seed)))
     .digest('hex');
 }
 
-function audit(message: string): AuditEvent {
+function parseAuditEvent(message: string): AuditEvent {
   const event = AuditLog.of(message).event(0);
   assert.ok(event.kind === 'audit', message);
   return event;
 }
 
 function hsms(seed: number): readonly SampleStream[] {
-  return tellStory(seed).filter(({ kind }) => kind === 'hsm');
+  return generateSampleStreams(seed).filter(({ kind }) => kind === 'hsm');
 }
 
-interface Told {
+interface StoryEvent {
   readonly hsm: string;
   readonly usecs: bigint;
   readonly opcode: string;
@@ -39,11 +39,11 @@ interface Told {
 }
 
 /** Returns all HSM events in time order. */
-function told(seed: number): readonly Told[] {
+function storyEvents(seed: number): readonly StoryEvent[] {
   return hsms(seed)
     .flatMap(({ name, events }) =>
-      events.map(({ message }): Told => {
-        const event = audit(message);
+      events.map(({ message }): StoryEvent => {
+        const event = parseAuditEvent(message);
         return {
           hsm: name,
           usecs: fieldOf(event, 'time')!.usecs!,
@@ -90,7 +90,7 @@ describe('sample story', () => {
   });
 
   it('has streams for two HSMs, a replacement HSM and the certificates', () => {
-    const streams = tellStory(1);
+    const streams = generateSampleStreams(1);
     assert.deepEqual(
       streams.map(({ kind }) => kind),
       ['hsm', 'hsm', 'hsm', 'certificates'],
@@ -101,7 +101,7 @@ describe('sample story', () => {
   });
 
   it('stays under 300 kB of text', () => {
-    const text = tellStory(1)
+    const text = generateSampleStreams(1)
       .flatMap(({ events }) => events.map(({ message }) => `${message}\n\n`))
       .join('');
     assert.ok(text.length < 300_000, String(text.length));
@@ -109,7 +109,9 @@ describe('sample story', () => {
 
   it('numbers every stream from 0 without a gap @slow', () => {
     for (const { name, events } of seeds.flatMap(hsms)) {
-      const numbers = events.map(({ message }) => fieldOf(audit(message), 'sequence')!.value);
+      const numbers = events.map(
+        ({ message }) => fieldOf(parseAuditEvent(message), 'sequence')!.value,
+      );
       assert.deepEqual(
         numbers,
         events.map((_, index) => `0x${index.toString(16)}`),
@@ -122,7 +124,7 @@ describe('sample story', () => {
     for (const { name, events } of seeds.flatMap(hsms)) {
       let before = 0n;
       for (const { timestamp, message } of events) {
-        const time = fieldOf(audit(message), 'time')!;
+        const time = fieldOf(parseAuditEvent(message), 'time')!;
         assert.equal(time.textUsecs, time.usecs, message);
         assert.equal(BigInt(timestamp), time.usecs! / 1000n);
         assert.ok(time.usecs! > before, `${name}: ${message}`);
@@ -132,7 +134,7 @@ describe('sample story', () => {
   });
 
   it('runs from 2 March to 17 April 2026, with the attack at 03:12', () => {
-    const events = told(1);
+    const events = storyEvents(1);
     assert.match(new Date(Number(events[0]!.usecs / 1000n)).toISOString(), /^2026-03-02/);
     assert.match(new Date(Number(events.at(-1)!.usecs / 1000n)).toISOString(), /^2026-04-17/);
     const burst = events.filter(({ response }) => response === 163n).slice(0, 7);
@@ -144,7 +146,7 @@ describe('sample story', () => {
   it('uses every opcode in its table, each with a unique code', () => {
     const seen = new Map<string, Set<bigint | undefined>>();
     for (const { message } of hsms(1).flatMap(({ events }) => events)) {
-      const { name, code } = fieldOf(audit(message), 'opcode')!;
+      const { name, code } = fieldOf(parseAuditEvent(message), 'opcode')!;
       seen.set(name, (seen.get(name) ?? new Set()).add(code));
     }
     const table = Object.values(opcodes);
@@ -155,7 +157,7 @@ describe('sample story', () => {
 
   it('begins with the initialisation and the activation of the first HSM', () => {
     assert.deepEqual(
-      told(1)
+      storyEvents(1)
         .slice(0, 9)
         .map(({ opcode }) => opcode),
       [
@@ -207,7 +209,7 @@ describe('sample story', () => {
   });
 
   it('mirrors a login on the other HSM 20 to 30 ms later', () => {
-    const logins = told(1).filter(
+    const logins = storyEvents(1).filter(
       ({ opcode, response }) => opcode === 'CN_LOGIN' && response === 0n,
     );
     // Alone on the first HSM before the second one joins.
@@ -224,7 +226,7 @@ describe('sample story', () => {
   });
 
   it('inserts each key that leaves an HSM into the other one 70 to 90 ms later', () => {
-    const events = told(1);
+    const events = storyEvents(1);
     const extracts = events.filter(({ opcode }) => opcode === 'CN_EXTRACT_MASKED_OBJECT_USER');
     assert.equal(extracts.length, 7);
     for (const extract of extracts) {
@@ -241,8 +243,8 @@ describe('sample story', () => {
   });
 
   it('logs the wrapped key first in an export, and the wrapping key first in an import', () => {
-    const isDataKey = (event?: Told) => (event?.secret ?? 0n) >= keyHandles.firstData;
-    const wraps = told(1)
+    const isDataKey = (event?: StoryEvent) => (event?.secret ?? 0n) >= keyHandles.firstData;
+    const wraps = storyEvents(1)
       .filter(({ opcode }) => opcode.includes('WRAP'))
       .filter((event, index, all) => !isDataKey(event) && !isDataKey(all[index - 1]));
     assert.deepEqual(
@@ -261,7 +263,7 @@ describe('sample story', () => {
   });
 
   it('has failed logins for a wrong password and for unknown users', () => {
-    const failed = told(1).filter(({ response }) => response !== 0n);
+    const failed = storyEvents(1).filter(({ response }) => response !== 0n);
     assert.ok(failed.every(({ opcode }) => opcode === 'CN_LOGIN'));
     const names = (code: bigint) =>
       failed.filter(({ response }) => response === code).map(({ user }) => user);
@@ -271,26 +273,26 @@ describe('sample story', () => {
   });
 
   it('has the requester get and submit a token for each command on another user', () => {
-    const quorum = told(1)
+    const quorum = storyEvents(1)
       .filter(({ opcode }) => /(GET|APPROVE)_TOKEN|M_VALUE|DELETE_USER|PSWD$/.test(opcode))
       .filter(({ hsm }) => hsm.startsWith('hsm-a'))
       .map(({ opcode, user }) => `${opcode} ${user}`);
-    const approved = (requester: string, command: string) => [
+    const withApproval = (requester: string, command: string) => [
       `CN_GET_TOKEN ${requester}`,
       `CN_APPROVE_TOKEN ${requester}`,
       command,
     ];
     assert.deepEqual(quorum.slice(quorum.indexOf('CN_SET_M_VALUE admin') + 1), [
       'CN_CHANGE_PSWD admin', // their own
-      ...approved('admin', 'CN_DELETE_USER archive_app'),
+      ...withApproval('admin', 'CN_DELETE_USER archive_app'),
       'CN_CHANGE_PSWD signing_app', // its own
-      ...approved('backup_officer', 'CN_CHANGE_PSWD signing_app'),
-      ...approved('security_officer', 'CN_CHANGE_PSWD payments_app'),
+      ...withApproval('backup_officer', 'CN_CHANGE_PSWD signing_app'),
+      ...withApproval('security_officer', 'CN_CHANGE_PSWD payments_app'),
     ]);
   });
 
   it('generates, wraps and destroys two data keys on each working day', () => {
-    const dataKeys = told(1).filter(({ secret = 0n }) => secret >= keyHandles.firstData);
+    const dataKeys = storyEvents(1).filter(({ secret = 0n }) => secret >= keyHandles.firstData);
     const workingDays = 34;
     const life = ['CN_GENERATE_KEY', 'CN_WRAP_KEY', 'CN_DESTROY_OBJECT'];
     assert.deepEqual(
@@ -300,13 +302,13 @@ describe('sample story', () => {
   });
 
   it('removes a persistent key from both HSMs and session keys from the one that has them', () => {
-    const events = told(1);
-    const tombs = events.filter(({ opcode }) => opcode === 'CN_TOMBSTONE_OBJECT');
+    const events = storyEvents(1);
+    const tombstones = events.filter(({ opcode }) => opcode === 'CN_TOMBSTONE_OBJECT');
     assert.deepEqual(
-      tombs.map(({ secret }) => secret),
+      tombstones.map(({ secret }) => secret),
       [262152n, 262152n],
     );
-    assert.notEqual(tombs[0]!.hsm, tombs[1]!.hsm);
+    assert.notEqual(tombstones[0]!.hsm, tombstones[1]!.hsm);
     for (const gone of events.filter(({ opcode }) => opcode === 'CN_DESTROY_OBJECT')) {
       const made = events.find(
         ({ opcode, secret }) => /GENERATE_KEY$|UNWRAP/.test(opcode) && secret === gone.secret,
@@ -319,7 +321,7 @@ describe('sample story', () => {
   it('ends every backup that it begins', () => {
     for (const { events } of hsms(1)) {
       const backups = events
-        .map(({ message }) => fieldOf(audit(message), 'opcode')!.name)
+        .map(({ message }) => fieldOf(parseAuditEvent(message), 'opcode')!.name)
         .filter((name) => name.startsWith('CN_BACKUP'));
       assert.ok(backups.length > 0 && backups.length % 2 === 0);
       backups.forEach((name, index) =>
@@ -331,7 +333,7 @@ describe('sample story', () => {
   it('never lets two clients hold one connection at the same time @slow', () => {
     for (const seed of seeds) {
       const holders = new Map<string, string>();
-      for (const { hsm, handle, opcode, user, target, response } of told(seed)) {
+      for (const { hsm, handle, opcode, user, target, response } of storyEvents(seed)) {
         const connection = `${hsm} ${handle >> 14n}`;
         if (opcode === 'CN_LOGIN' && response === 0n) holders.set(connection, user!);
         if (opcode !== 'CN_LOGOUT' && opcode !== 'CN_APP_FINALIZE') continue;
@@ -343,7 +345,7 @@ describe('sample story', () => {
 
   it('logs successful logins only for users who exist', () => {
     const existing = new Set(['admin', 'app_user']);
-    for (const { opcode, user, target, response } of told(1)) {
+    for (const { opcode, user, target, response } of storyEvents(1)) {
       if (/^CN_CREATE_(USER|CO)$/.test(opcode)) existing.add(user!);
       if (opcode === 'CN_LOGIN' && response === 0n) assert.ok(existing.has(user!), user);
       if (opcode === 'CN_LOGIN' && response === 206n) assert.ok(!existing.has(user!), user);
@@ -355,7 +357,7 @@ describe('sample story', () => {
   it('uses one partition number in all session handles of an HSM', () => {
     for (const { events } of hsms(1)) {
       const partitions = events
-        .map(({ message }) => fieldOf(audit(message), 'sessionHandle')!.number!)
+        .map(({ message }) => fieldOf(parseAuditEvent(message), 'sessionHandle')!.number!)
         .filter((handle) => handle !== 0n)
         .map((handle) => handle >> 24n);
       assert.equal(new Set(partitions).size, 1);
@@ -365,13 +367,15 @@ describe('sample story', () => {
   it('prints only the command and log types of its tables', () => {
     const names = (table: object) => Object.values(table).map(({ name }: { name: string }) => name);
     for (const { message } of hsms(1).flatMap(({ events }) => events)) {
-      assert.ok(names(commandTypes).includes(fieldOf(audit(message), 'commandType')!.name));
-      assert.ok(names(logTypes).includes(fieldOf(audit(message), 'logType')!.name));
+      assert.ok(
+        names(commandTypes).includes(fieldOf(parseAuditEvent(message), 'commandType')!.name),
+      );
+      assert.ok(names(logTypes).includes(fieldOf(parseAuditEvent(message), 'logType')!.name));
     }
   });
 
   it('stores certificates under handles beyond 2^53, with one failure and one list of attributes', () => {
-    const [, , , certificates] = tellStory(1);
+    const [, , , certificates] = generateSampleStreams(1);
     const events = certificates!.events.map(({ message }) => {
       JSON.parse(message);
       const event = AuditLog.of(message).event(0);

@@ -1,7 +1,7 @@
 import { runCommand, type Content } from './fakeIo';
 
 /** An event at the given second, or without a time. */
-export function at(second: number | undefined, sequence: number): string {
+export function eventAt(second: number | undefined, sequence: number): string {
   const time =
     second === undefined
       ? 'Time: 03/12/26 xx:xx'
@@ -9,10 +9,12 @@ export function at(second: number | undefined, sequence: number): string {
   return `${time}\nSequence No : 0x${sequence.toString(16)}\nOpcode : CN_LOGIN (0xd)\n\n`;
 }
 
-export const decoded = (files: Readonly<Record<string, Content>>, ...options: readonly string[]) =>
-  runCommand(['decode', ...options, ...Object.keys(files)], files);
+export const runDecode = (
+  files: Readonly<Record<string, Content>>,
+  ...options: readonly string[]
+) => runCommand(['decode', ...options, ...Object.keys(files)], files);
 
-interface Printed {
+interface PrintedRecord {
   readonly sequence: string;
   readonly stream?: string;
   readonly source: {
@@ -24,16 +26,16 @@ interface Printed {
   };
 }
 
-export function printed(output: string): readonly Printed[] {
+export function parseRecords(output: string): readonly PrintedRecord[] {
   return output
     .split('\n')
     .filter(Boolean)
-    .map((line) => JSON.parse(line) as Printed);
+    .map((line) => JSON.parse(line) as PrintedRecord);
 }
 
-export async function sequences(
+export async function decodeSequences(
   files: Readonly<Record<string, Content>>,
 ): Promise<readonly number[]> {
-  const { stdout } = await decoded(files, '--format', 'ndjson');
-  return printed(stdout).map(({ sequence }) => Number(sequence));
+  const { stdout } = await runDecode(files, '--format', 'ndjson');
+  return parseRecords(stdout).map(({ sequence }) => Number(sequence));
 }

@@ -30,29 +30,29 @@ const scratch = tmpdir();
  * the chunk size of standard input and observes writes.
  */
 export async function runCommand(
-  words: readonly string[],
+  args: readonly string[],
   files: Readonly<Record<string, Content>>,
   {
     chunkBytes = 1 << 16,
     onWrite,
-    ...around
+    ...ioOverrides
   }: Partial<Io> & { readonly chunkBytes?: number; readonly onWrite?: OnWrite } = {},
 ): Promise<Outcome> {
   const folder = mkdtempSync(path.join(scratch, 'cli-'));
   const contents = new Map<string, Content>();
   /** Writes a file's content under a neutral name and returns the path. */
-  const written = (file: string): string => {
+  const writeInput = (file: string): string => {
     const content = files[file] ?? systemError('ENOENT');
     if (content instanceof Error) throw content;
-    const own = path.join(folder, String(Object.keys(files).indexOf(file)));
+    const target = path.join(folder, String(Object.keys(files).indexOf(file)));
     // Writing it again would truncate it under a reader.
-    if (contents.get(own) !== content) writeFileSync(own, content);
-    contents.set(own, content);
-    return own;
+    if (contents.get(target) !== content) writeFileSync(target, content);
+    contents.set(target, content);
+    return target;
   };
   async function* read(file: string): AsyncGenerator<Uint8Array, void, undefined> {
     await Promise.resolve();
-    const bytes = readFileSync(written(file));
+    const bytes = readFileSync(writeInput(file));
     for (let at = 0; at < bytes.length; at += chunkBytes) {
       yield bytes.subarray(at, at + chunkBytes);
     }
@@ -64,23 +64,23 @@ export async function runCommand(
         const opened =
           file === '-'
             ? openLog('-', { standardInput: read('-'), ...options })
-            : openLog(written(file));
+            : openLog(writeInput(file));
         return { ...(await opened), path: file };
       },
-      openRaw: (file) => openRawFile(written(file)),
+      openRaw: (file) => openRawFile(writeInput(file)),
       openClient(file, ...rest) {
-        const source = openClientFile(written(file), ...rest);
+        const source = openClientFile(writeInput(file), ...rest);
         return source && { ...source, path: file };
       },
-      filesOf(word) {
-        const inside = Object.keys(files).filter((file) => file.startsWith(`${word}/`));
-        return Promise.resolve(inside.length > 0 ? inside.sort() : [word]);
+      filesOf(operand) {
+        const inside = Object.keys(files).filter((file) => file.startsWith(`${operand}/`));
+        return Promise.resolve(inside.length > 0 ? inside.sort() : [operand]);
       },
       isTerminal: false,
       onInterrupt: () => () => undefined,
-      ...around,
+      ...ioOverrides,
     };
-    return await outcomeOf(words, io, onWrite);
+    return await runAndCapture(args, io, onWrite);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -88,20 +88,20 @@ export async function runCommand(
 
 /** Runs a command over files on the disk. */
 export function runOnDisk(
-  words: readonly string[],
+  args: readonly string[],
   now?: () => number,
-  around: Partial<Io> = {},
+  ioOverrides: Partial<Io> = {},
 ): Promise<Outcome> {
-  return outcomeOf(words, {
+  return runAndCapture(args, {
     ...processIo(process, { onInterrupt: () => () => undefined }),
     isFile: false,
     now,
-    ...around,
+    ...ioOverrides,
   });
 }
 
-async function outcomeOf(
-  words: readonly string[],
+async function runAndCapture(
+  args: readonly string[],
   input: Omit<Io, 'write' | 'complain'>,
   onWrite?: OnWrite,
 ): Promise<Outcome> {
@@ -118,9 +118,9 @@ async function outcomeOf(
     },
     complain: (text) => (stderr += text),
   };
-  const asked = parseCommandLine(words, cliCommands);
-  if (asked.kind !== 'run') throw new Error(`The words ask for ${asked.kind}.`);
-  const code = await runProgram(words, io);
+  const parsed = parseCommandLine(args, cliCommands);
+  if (parsed.kind !== 'run') throw new Error(`The arguments ask for ${parsed.kind}.`);
+  const code = await runProgram(args, io);
   return { code, stdout, stderr };
 }
 

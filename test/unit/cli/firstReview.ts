@@ -14,8 +14,8 @@ export async function firstReview(
   const folder = await temporaryFolder('review');
   try {
     const rules = path.join(folder.path, 'rules.json');
-    const words = ['review', ...inputs, '--incident', id, '--reason', 'Known', '--rules', rules];
-    const { code, stderr } = await runCommand(words, files);
+    const args = ['review', ...inputs, '--incident', id, '--reason', 'Known', '--rules', rules];
+    const { code, stderr } = await runCommand(args, files);
     assert.equal(code, 0, stderr);
     return readFileSync(rules, 'utf8');
   } finally {

@@ -12,19 +12,19 @@ import { program } from './program';
 const event = (sequence: number, opcode: string) =>
   `Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x${sequence.toString(16)}\nOpcode : ${opcode} (0xd)\n\n`;
 
-function start(...words: string[]) {
-  return spawn(process.execPath, [program, ...words], { stdio: 'pipe' });
+function start(...args: string[]) {
+  return spawn(process.execPath, [program, ...args], { stdio: 'pipe' });
 }
 
-async function run(input: string, ...words: string[]) {
-  const child = start(...words);
+async function run(input: string, ...args: string[]) {
+  const child = start(...args);
   child.stdin.end(input);
-  const [output, complaints] = await Promise.all([
+  const [stdout, stderr] = await Promise.all([
     text(child.stdout),
     text(child.stderr),
     once(child, 'close'),
   ]);
-  return { output, complaints, code: child.exitCode };
+  return { stdout, stderr, code: child.exitCode };
 }
 
 describe('the command as a process', () => {
@@ -35,9 +35,9 @@ describe('the command as a process', () => {
   it('reads a pipe if no file is named, but fails if that is empty @slow', async () => {
     const log = Array.from({ length: 2000 }, (_, index) => event(index, 'CN_LOGIN')).join('');
     const [piped, empty] = await Promise.all([run(log, 'summary'), run('', 'summary')]);
-    assert.match(piped.output, /\b2,?000\b/);
-    assert.deepEqual([piped.code, empty.code, empty.output], [0, 2, '']);
-    assert.match(empty.complaints, /specify a file/);
+    assert.match(piped.stdout, /\b2,?000\b/);
+    assert.deepEqual([piped.code, empty.code, empty.stdout], [0, 2, '']);
+    assert.match(empty.stderr, /specify a file/);
   });
 
   for (const format of ['table', 'ndjson', 'csv']) {
@@ -46,21 +46,21 @@ describe('the command as a process', () => {
       const events = Array.from({ length: 5000 }, (_, index) => event(index, 'CN_LOGIN'));
       await writeFile(file, events.join(''));
       const child = start('decode', '--format', format, file);
-      const complaints = text(child.stderr);
+      const stderr = text(child.stderr);
       const closed = once(child, 'close');
       child.stdout.once('data', () => child.stdout.destroy());
       const [code, signal] = (await closed) as unknown[];
-      assert.deepEqual([code, signal, await complaints], [0, null, '']);
+      assert.deepEqual([code, signal, await stderr], [0, null, '']);
     });
   }
 
   it('decodes standard input, and escapes its control characters @slow', async () => {
     const input = event(1, 'CN_\u001b]0;x\u0007\u009b31m\u202e');
-    const { output, complaints, code } = await run(input, 'decode', '-');
-    assert.deepEqual([code, complaints], [0, '']);
-    assert.match(output, /CN_/);
+    const { stdout, stderr, code } = await run(input, 'decode', '-');
+    assert.deepEqual([code, stderr], [0, '']);
+    assert.match(stdout, /CN_/);
     // oxlint-disable-next-line no-control-regex -- they are what it looks for
-    assert.doesNotMatch(output, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
+    assert.doesNotMatch(stdout, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
   });
 
   it('prints an event as soon as the next one comes through the pipe @slow', async () => {
@@ -80,9 +80,9 @@ describe('the command as a process', () => {
     await mkdir(inner, { recursive: true });
     await writeFile(path.join(folder.path, 'logs', 'hsm-aaaaaaaaaaa.log'), event(5, 'CN_LOGIN'));
     await writeFile(path.join(inner, 'hsm-bbbbbbbbbbb.log'), event(4, 'CN_LOGIN') + event(3, 'X'));
-    const { output, code } = await run('', 'decode', path.join(folder.path, 'logs'));
+    const { stdout, code } = await run('', 'decode', path.join(folder.path, 'logs'));
     assert.equal(code, 0);
-    assert.match(output, /hsm-a[^]*0x5[^]*hsm-b[^]*0x3[^]*0x4/);
+    assert.match(stdout, /hsm-a[^]*0x5[^]*hsm-b[^]*0x3[^]*0x4/);
   });
 
   it('reads a file once if it is named twice, and says so @slow', async () => {
@@ -90,19 +90,19 @@ describe('the command as a process', () => {
     await mkdir(logs);
     await writeFile(path.join(logs, 'hsm-aaaaaaaaaaa.log'), event(5, 'CN_LOGIN'));
     const again = `${logs}/./hsm-aaaaaaaaaaa.log`;
-    const { output, complaints, code } = await run('', 'decode', '--format', 'ndjson', logs, again);
-    assert.deepEqual([code, output.split('\n').length - 1], [0, 1]);
-    assert.match(complaints, /^[^\n]*aaa\.log: this file is named twice; it is read once\.\n$/);
+    const { stdout, stderr, code } = await run('', 'decode', '--format', 'ndjson', logs, again);
+    assert.deepEqual([code, stdout.split('\n').length - 1], [0, 1]);
+    assert.match(stderr, /^[^\n]*aaa\.log: this file is named twice; it is read once\.\n$/);
   });
 
   it('reads a pipe that is given by its path @slow', async function () {
     skipOnWindows(this, 'shell');
     const file = path.join(folder.path, 'piped.log');
     await writeFile(file, event(1, 'CN_LOGIN') + event(2, 'CN_LOGIN'));
-    const shell = (words: string) =>
+    const shell = (args: string) =>
       promisify(execFile)('sh', [
         '-c',
-        `cat '${file}' | '${process.execPath}' '${program}' ${words}`,
+        `cat '${file}' | '${process.execPath}' '${program}' ${args}`,
       ]);
     const { stdout } = await shell('decode --format ndjson /dev/stdin');
     assert.equal(stdout.trim().split('\n').length, 2);
@@ -119,26 +119,26 @@ describe('the command as a process', () => {
     await mkdir(closed);
     await writeFile(open, event(1, 'CN_LOGIN'));
     await chmod(closed, 0);
-    const { output, complaints, code } = await run('', 'decode', closed, open);
+    const { stdout, stderr, code } = await run('', 'decode', closed, open);
     await chmod(closed, 0o700);
     assert.equal(code, 2);
-    assert.match(complaints, /closed: permission denied\. Grant read access/);
-    assert.match(output, /CN_LOGIN/);
+    assert.match(stderr, /closed: permission denied\. Grant read access/);
+    assert.match(stdout, /CN_LOGIN/);
   });
 
   it('reads events that have the prefix of aws logs tail, each with its own stream @slow', async () => {
-    const tailed = [1, 2, 3].map(
+    const prefixedEvents = [1, 2, 3].map(
       (sequence) =>
         `2026-03-12T03:12:0${sequence}.000000+00:00 hsm-aaaaaaaaaa${sequence % 2} ${event(sequence, 'CN_LOGIN')}`,
     );
     const file = path.join(folder.path, 'tailed.txt');
-    await writeFile(file, tailed.join(''));
+    await writeFile(file, prefixedEvents.join(''));
     for (const [name, input] of [
       [file, ''],
-      ['-', tailed.join('')],
+      ['-', prefixedEvents.join('')],
     ] as const) {
-      const { output, code } = await run(input, 'decode', '--format', 'ndjson', name);
-      const lines = output.trim().split('\n');
+      const { stdout, code } = await run(input, 'decode', '--format', 'ndjson', name);
+      const lines = stdout.trim().split('\n');
       assert.equal(code, 0);
       assert.deepEqual(
         lines.map((line) => /"stream":"([^"]+)".*"sequence":"([^"]+)"/.exec(line)?.slice(1)),
@@ -149,44 +149,44 @@ describe('the command as a process', () => {
         ],
       );
     }
-    const { output } = await run('', 'check', '--format', 'json', file);
+    const { stdout } = await run('', 'check', '--format', 'json', file);
     // One stream lacks 0x2; the other lacks only its beginning.
-    assert.equal(output.split('"code":"sequence-gap"').length, 2);
-    assert.match(output, /"code":"sequence-gap"[^\n]*"stream":"hsm-aaaaaaaaaa1"[^\n]*"line":9,/);
+    assert.equal(stdout.split('"code":"sequence-gap"').length, 2);
+    assert.match(stdout, /"code":"sequence-gap"[^\n]*"stream":"hsm-aaaaaaaaaa1"[^\n]*"line":9,/);
   });
 
   it('reports a missing file and an empty folder in plain words @slow', async () => {
     const missing = path.join(folder.path, 'missing\u001b[2J.log');
     const empty = path.join(folder.path, 'empty');
     await mkdir(empty);
-    const { output, complaints, code } = await run('', 'decode', missing, empty);
-    assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /missing\\u001b\[2J\.log: there is no such file\./);
-    assert.match(complaints, /: this folder contains no supported files\. [^\n]+\n$/);
-    assert.doesNotMatch(complaints, /ENOENT|EISDIR|\bat /);
+    const { stdout, stderr, code } = await run('', 'decode', missing, empty);
+    assert.deepEqual([code, stdout], [2, '']);
+    assert.match(stderr, /missing\\u001b\[2J\.log: there is no such file\./);
+    assert.match(stderr, /: this folder contains no supported files\. [^\n]+\n$/);
+    assert.doesNotMatch(stderr, /ENOENT|EISDIR|\bat /);
   });
 
   it('exits with 1 without audit events, with 0 for --version and with 2 for an unknown command @slow', async () => {
     const nothing = await run('hello\n', 'summary', '-');
     assert.equal(nothing.code, 1);
-    assert.match(nothing.complaints, /^cloudhsm-logs: standard input: there are no audit events/);
-    const { output, code } = await run('', '--version');
-    assert.match(`${code} ${output}`, /^0 cloudhsm-logs \d+\.\d+\.\d+\n$/);
+    assert.match(nothing.stderr, /^cloudhsm-logs: standard input: there are no audit events/);
+    const { stdout, code } = await run('', '--version');
+    assert.match(`${code} ${stdout}`, /^0 cloudhsm-logs \d+\.\d+\.\d+\n$/);
     const wrong = await run('', 'encode');
-    assert.deepEqual([wrong.code, wrong.output], [2, '']);
+    assert.deepEqual([wrong.code, wrong.stdout], [2, '']);
     assert.match(
-      wrong.complaints,
+      wrong.stderr,
       /^cloudhsm-logs: there is no command "encode"\. Did you mean "decode"\?\nRun /,
     );
   });
 
   it('exits from check with 0 for a clean log, 1 for findings and 2 for a missing file @slow', async () => {
-    const whole = (sequence: number) =>
+    const completeEvent = (sequence: number) =>
       `${event(sequence, 'CN_LOGIN').trimEnd()}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nSession Handle : 0x1\nResponse : 0:HSM Return: SUCCESS\nLog type : MINIMAL_LOG_ENTRY (0)\n\n`;
-    assert.equal((await run(whole(0) + whole(1), 'check', '-')).code, 0);
-    const found = await run(whole(0) + whole(3), 'check', '-');
-    assert.equal(found.code, 1);
-    assert.match(found.output, /^standard input:10 \(0x3\): warning: .*\[sequence-gap\]/);
+    assert.equal((await run(completeEvent(0) + completeEvent(1), 'check', '-')).code, 0);
+    const withGap = await run(completeEvent(0) + completeEvent(3), 'check', '-');
+    assert.equal(withGap.code, 1);
+    assert.match(withGap.stdout, /^standard input:10 \(0x3\): warning: .*\[sequence-gap\]/);
     assert.equal((await run('', 'check', path.join(folder.path, 'none'))).code, 2);
   });
 });

@@ -8,7 +8,7 @@ import { formatRate } from '../../../src/cluster/findings/activity/rates';
 import { warnOfUnseenHsms } from '../../../src/cluster/findings/activity/unseenHsms';
 import { formatKeys } from '../../../src/cluster/findings/activity/keyWording';
 import { formatLength, formatName, formatNames } from '../../../src/cluster/phrases';
-import { at } from './findings/madeUpFindings';
+import { atHour } from './findings/madeUpFindings';
 import { times } from './findings/scenarios/scenario';
 
 describe('the phrases in a sentence', () => {
@@ -66,7 +66,7 @@ describe('the phrases in a sentence', () => {
 
   it('give one day or a range of days for the copies to an absent HSM', () => {
     const days = (...hours: number[]) =>
-      warnOfUnseenHsms(hours.map(at)).map((note) => /\((.*)\)/.exec(note)?.[1]);
+      warnOfUnseenHsms(hours.map(atHour)).map((note) => /\((.*)\)/.exec(note)?.[1]);
     assert.deepEqual(
       [days(), days(0, 23), days(0, 24)],
       [[], ['2030-01-01'], ['2030-01-01 to 2030-01-02']],
@@ -76,10 +76,10 @@ describe('the phrases in a sentence', () => {
 
 describe('a sentence about commands', () => {
   /** Exports of alice, an hour apart unless they say otherwise. */
-  const wordsFor = (...given: Partial<CommandDetails>[]) =>
+  const wordingFor = (...commands: Partial<CommandDetails>[]) =>
     describeActions(
-      given.map(({ handles = [], ...more }, index) => ({
-        time: at(index),
+      commands.map(({ handles = [], ...more }, index) => ({
+        time: atHour(index),
         isActivation: false,
         sharing: { operation: undefined, users: [] },
         createsAdmin: more.opcode === 'CN_CREATE_CO',
@@ -97,37 +97,37 @@ describe('a sentence about commands', () => {
   const [seven, eight] = [{ handles: ['7'] }, { handles: ['8'] }];
 
   it('counts the commands if there are more of them than keys', () => {
-    assert.equal(wordsFor(seven, eight).sentence, 'alice exported keys 7 and 8 in 1 hour.');
-    assert.equal(wordsFor(seven, seven).sentence, 'alice exported key 7 twice in 1 hour.');
+    assert.equal(wordingFor(seven, eight).sentence, 'alice exported keys 7 and 8 in 1 hour.');
+    assert.equal(wordingFor(seven, seven).sentence, 'alice exported key 7 twice in 1 hour.');
     assert.equal(
-      wordsFor(seven, seven, eight).sentence,
+      wordingFor(seven, seven, eight).sentence,
       'alice exported keys 7 and 8 with 3 commands in 2 hours.',
     );
   });
 
   it('names the sender only if it is known for every command', () => {
     assert.deepEqual(
-      ['bob', undefined].map((by) => wordsFor(seven, { ...seven, by }).who),
+      ['bob', undefined].map((by) => wordingFor(seven, { ...seven, by }).who),
       ['alice and bob', 'Someone'],
     );
   });
 
   it('says for how many exports the log shows the wrapping key', () => {
     const wrapped = { ...seven, labelledWrappingKey: { handle: '6', label: undefined } };
-    assert.match(wordsFor(wrapped, wrapped).sentence, /, wrapped with key 6\.$/);
-    assert.match(wordsFor(wrapped, eight).sentence, /wrapping key of 1 of these: key 6\.$/);
+    assert.match(wordingFor(wrapped, wrapped).sentence, /, wrapped with key 6\.$/);
+    assert.match(wordingFor(wrapped, eight).sentence, /wrapping key of 1 of these: key 6\.$/);
   });
 
   it('counts the commands only if none of them names its key', () => {
     assert.deepEqual(
-      [wordsFor({}), wordsFor({}, {}), wordsFor({}, seven)].map(({ action }) => action),
+      [wordingFor({}), wordingFor({}, {}), wordingFor({}, seven)].map(({ action }) => action),
       ['exported a key', 'exported keys twice', 'exported key 7'],
     );
   });
 
   it('mentions the admin role only if every new user has it', () => {
     const both = (opcode: string) =>
-      wordsFor({ opcode: 'CN_CREATE_CO', user: 'bob' }, { opcode, user: 'eve' }).action;
+      wordingFor({ opcode: 'CN_CREATE_CO', user: 'bob' }, { opcode, user: 'eve' }).action;
     assert.deepEqual(['CN_CREATE_CO', 'CN_CREATE_USER'].map(both), [
       'created bob and eve with the admin role',
       'created bob and eve',
@@ -138,7 +138,7 @@ describe('a sentence about commands', () => {
     const change = { opcode: 'CN_CHANGE_PSWD', user: 'bob' };
     assert.deepEqual(
       [{}, { by: undefined }, { by: 'bob', isOwnAccount: true }].map(
-        (more) => wordsFor({ ...change, ...more }).action,
+        (more) => wordingFor({ ...change, ...more }).action,
       ),
       ['reset the password of bob', 'changed the password of bob', 'changed its own password'],
     );
@@ -150,7 +150,7 @@ describe('a rate', () => {
   const rateOf = (countOn: (index: number) => number): string =>
     formatRate(
       Float64Array.from(
-        times(28, (index) => times(countOn(index), () => at(24 * (6 + index)))).flat(),
+        times(28, (index) => times(countOn(index), () => atHour(24 * (6 + index)))).flat(),
       ),
     );
 
@@ -169,8 +169,8 @@ describe('a rate', () => {
   });
 
   it('is given per working day only if the work happens on at least five in six working days', () => {
-    const without = (...free: number[]) =>
-      rateOf((index) => (index % 7 < 5 && !free.includes(index) ? 20 : 0));
+    const without = (...idleDays: number[]) =>
+      rateOf((index) => (index % 7 < 5 && !idleDays.includes(index) ? 20 : 0));
     assert.equal(without(2, 9, 16), 'about 17 each working day');
     assert.doesNotMatch(without(2, 9, 16, 23), /working/);
   });
@@ -195,7 +195,7 @@ describe('a rate', () => {
 
   it('is less than once a year if the work is much rarer than that', () => {
     const every = (days: number): string =>
-      formatRate(Float64Array.from(times(30, (index) => at(24 * days * index))));
+      formatRate(Float64Array.from(times(30, (index) => atHour(24 * days * index))));
     assert.deepEqual([400, 450, 900].map(every), [
       'about once a year',
       'less than once a year',

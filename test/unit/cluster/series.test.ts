@@ -3,15 +3,15 @@ import { Activity } from '../../../src/cluster/findings/activity/activity';
 import { countDays, splitRuns, isMajority, longestPause } from '../../../src/cluster/series';
 import { atOnce } from '../../../src/log/collections/slices';
 import { dayUsecs, hourUsecs } from '../../../src/log/time/units';
-import { at, quietContext, row } from './findings/madeUpFindings';
+import { atHour, quietContext, row } from './findings/madeUpFindings';
 import {
   daily,
-  judge,
+  auditScenario,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
 } from './findings/scenarios/scenario';
 import { actsAt } from './findings/madeUpStages';
 
@@ -39,7 +39,10 @@ describe('a series of times', () => {
     });
 
   it('measures a pause from the end of an entry that has a duration', () => {
-    assert.equal(splitRuns([{ time: at(0), last: at(5) }, { time: at(6) }], hourUsecs).length, 1);
+    assert.equal(
+      splitRuns([{ time: atHour(0), last: atHour(5) }, { time: atHour(6) }], hourUsecs).length,
+      1,
+    );
   });
 
   it('counts work past midnight as one day, for up to six hours', () => {
@@ -49,10 +52,10 @@ describe('a series of times', () => {
         [0, 24],
         [23, 28.9],
         [23, 29],
-      ].map((hours) => countDays(hours.map(at))),
+      ].map((hours) => countDays(hours.map(atHour))),
       [1, 2, 1, 2],
     );
-    assert.equal(countDays([0, 24, 48].map(at), 2), 2);
+    assert.equal(countDays([0, 24, 48].map(atHour), 2), 2);
   });
 
   it('finds its longest pause wherever that is', () => {
@@ -65,20 +68,23 @@ describe('a series of times', () => {
 
   it('counts the start of a range and of a day, but not the end', () => {
     const acts = actsAt([0, 23.9, 24, 72]);
-    assert.equal(acts.countBetween(at(0), at(24)), 2);
+    assert.equal(acts.countBetween(atHour(0), atHour(24)), 2);
     assert.deepEqual(
       acts.perDay.map((one) => [one.day, one.count]),
       [
-        [at(0), 2],
-        [at(24), 1],
-        [at(72), 1],
+        [atHour(0), 2],
+        [atHour(24), 1],
+        [atHour(72), 1],
       ],
     );
   });
 
   it('stays in order when the activities of several accounts are merged', () => {
     const merged = atOnce(Activity.merge([actsAt([2, 5]), actsAt([1, 6]), actsAt([3, 4])], 'team'));
-    assert.deepEqual([merged.subject, ...merged.times], ['team', ...[1, 2, 3, 4, 5, 6].map(at)]);
+    assert.deepEqual(
+      [merged.subject, ...merged.times],
+      ['team', ...[1, 2, 3, 4, 5, 6].map(atHour)],
+    );
     assert.equal(atOnce(Activity.merge([actsAt([1])], 'team')).subject, 'team');
   });
 });
@@ -87,7 +93,7 @@ describe('routine work', () => {
   it('needs three days, the first and last of them a week apart', () => {
     const all = [[23, 48, 168], [0, 48, 167], [0, 168], []];
     assert.deepEqual(
-      all.map((hours) => quietContext().isRegular(hours.map(at))),
+      all.map((hours) => quietContext().isRegular(hours.map(atHour))),
       [true, false, false, false],
     );
   });
@@ -113,9 +119,9 @@ describe('routine work', () => {
   });
 
   it('is listed with the most sensitive work first', () => {
-    const { routine } = judge((cluster) =>
+    const { routine } = auditScenario((cluster) =>
       daily(cluster, 8, () => {
-        visit(cluster, 'signing_app', (client) => client.changePassword('signing_app'));
+        asUser(cluster, 'signing_app', (client) => client.changePassword('signing_app'));
         makeKeys(cluster, 1);
       }),
     );
@@ -129,7 +135,7 @@ describe('routine work', () => {
 describe('the time up to which the absence of events is judged', () => {
   it('is the end of the log, an hour before a log group was read, or the end of the period', () => {
     const { events } = play(() => undefined);
-    const { end } = verdictOn(events).facts;
+    const { end } = auditEvents(events).facts;
     const scopes = [
       {},
       { readAt: end + hourUsecs / 2 },
@@ -137,7 +143,7 @@ describe('the time up to which the absence of events is judged', () => {
       { readAt: end + 5 * hourUsecs, to: end + 2 * hourUsecs },
     ];
     assert.deepEqual(
-      scopes.map((scope) => verdictOn(events, {}, scope).context.horizon - end),
+      scopes.map((scope) => auditEvents(events, {}, scope).context.horizon - end),
       [0, 0, 4 * hourUsecs, 2 * hourUsecs - 1],
     );
   });

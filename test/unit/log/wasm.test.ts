@@ -7,9 +7,9 @@ import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 
-type Reading = Generator<unknown, string, undefined>;
+type ReadSteps = Generator<unknown, string, undefined>;
 
-function* auditLog(seed: number): Reading {
+function* auditLog(seed: number): ReadSteps {
   const text = auditLogText(7000, seed);
   const prefix = `2026-03-12T03:12:07.140000+00:00 hsm-abcdefghij${seed} `;
   const { table } = yield* AuditLog.inSteps(
@@ -22,7 +22,7 @@ function* auditLog(seed: number): Reading {
   ).join();
 }
 
-function* records(seed: number): Reading {
+function* records(seed: number): ReadSteps {
   const logStreamName = `hsm-abcdefghij${seed}`;
   const messages = auditLogText(600, seed).trimEnd().split('\n\n');
   const text = messages
@@ -43,7 +43,7 @@ function* records(seed: number): Reading {
   return JSON.stringify(runs);
 }
 
-function* clientLog(seed: number): Reading {
+function* clientLog(seed: number): ReadSteps {
   const line = `2026-03-12T03:12:07.140Z INFO  [7] ThreadId(1) [cloudhsm_provider] ${'again '.repeat(seed)}\n`;
   const { form } = new ClientReader(line, 0);
   const matcher = new LineMatcher(form);
@@ -63,7 +63,7 @@ describe('logs that are read at the same time @slow', () => {
     'client logs': clientLog,
   }))
     it(`give the same ${name} as when read one by one, without another WebAssembly instance`, () => {
-      const alone = seeds.map((seed) => atOnce(read(seed)));
+      const expected = seeds.map((seed) => atOnce(read(seed)));
       const engine = Reflect.get(globalThis, 'WebAssembly') as { Instance(): void };
       const instances = mock.method(engine, 'Instance');
       const waiting = new Map(seeds.map(read).entries());
@@ -71,7 +71,7 @@ describe('logs that are read at the same time @slow', () => {
         for (const [at, reading] of waiting) {
           const step = reading.next();
           if (step.done !== true) continue;
-          assert.ok(step.value === alone[at], `log ${at} differs`);
+          assert.ok(step.value === expected[at], `log ${at} differs`);
           waiting.delete(at);
         }
       assert.equal(instances.mock.callCount(), 0);

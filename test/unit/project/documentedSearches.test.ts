@@ -12,21 +12,21 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { collectPages } from '../../../src/sources/model/listPage';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
-const captured = (text: string, pattern: RegExp): readonly string[] =>
+const captureAll = (text: string, pattern: RegExp): readonly string[] =>
   [...text.matchAll(pattern)].map((found) => found.slice(1).join(''));
-const codeIn = (text: string): readonly string[] => captured(text, /`([^`\n]+)`/g);
+const codeIn = (text: string): readonly string[] => captureAll(text, /`([^`\n]+)`/g);
 
 /** The values of `--where`, the first column of tables headed Search, and terms in sentences. */
 function searchesIn(page: string): readonly string[] {
   const text = read(page);
-  const tables = captured(text, /^\| Search +\|.*\n((?:\|.*\n)+)/gm);
+  const tables = captureAll(text, /^\| Search +\|.*\n((?:\|.*\n)+)/gm);
   const terms = codeIn(text).filter((code) => {
     const [, field = ''] = /^(?:failed )?-?([a-z]+):[^\s/]/.exec(code) ?? [];
     return searchFieldOf(field) !== undefined;
   });
   return [
-    ...captured(text, /^cloudhsm-logs .*--where[ =](?:'([^']+)'|(\S+))/gm),
-    ...tables.flatMap((table) => captured(table, /^\|([^|]*)/gm)).flatMap(codeIn),
+    ...captureAll(text, /^cloudhsm-logs .*--where[ =](?:'([^']+)'|(\S+))/gm),
+    ...tables.flatMap((table) => captureAll(table, /^\|([^|]*)/gm)).flatMap(codeIn),
     ...terms,
   ];
 }
@@ -36,7 +36,7 @@ const pages = ['README.md', ...readdirSync('docs').map((page) => `docs/${page}`)
 /** The walkthrough introduces a search with “type:”. */
 const ofWalkthrough = Object.entries(JSON.parse(read('package.nls.json')) as Record<string, string>)
   .filter(([key]) => key.startsWith('walkthrough.'))
-  .flatMap(([, text]) => captured(text, /\btype: (.+?)\.?$/gm));
+  .flatMap(([, text]) => captureAll(text, /\btype: (.+?)\.?$/gm));
 
 async function exploredSample(): Promise<ExplorerModel> {
   const source = new SampleSource();

@@ -43,7 +43,7 @@ function json(file: string): unknown {
 const { commands, configuration, keybindings, menus, walkthroughs } = (
   json('package.json') as Manifest
 ).contributes;
-const words = json('package.nls.json') as Readonly<Record<string, string>>;
+const strings = json('package.nls.json') as Readonly<Record<string, string>>;
 const hidden = (menus.commandPalette ?? [])
   .filter(({ when }) => when === 'false')
   .map(({ command }) => command);
@@ -60,13 +60,13 @@ describe('the commands of the extension', () => {
       // The type `CommandId` is derived from these keys.
       const key = command.replace('cloudhsm', 'command');
       assert.equal(title, `%${key}%`);
-      assert.match(words[key] ?? '', /^[A-Z]/, command);
+      assert.match(strings[key] ?? '', /^[A-Z]/, command);
     }
   });
 
   it('have distinct titles in the palette', () => {
     const shown = commands.filter(({ command }) => !hidden.includes(command));
-    const titles = shown.map(({ title }) => words[title.slice(1, -1)]);
+    const titles = shown.map(({ title }) => strings[title.slice(1, -1)]);
     assert.deepEqual([...new Set(titles)], titles);
   });
 
@@ -89,9 +89,9 @@ describe('the commands of the extension', () => {
 
   it('have one entry in the menu of files and folders, which names the extension', () => {
     const titles = menus['explorer/context']?.map(
-      ({ command = '' }) => words[command.replace('cloudhsm', 'command')],
+      ({ command = '' }) => strings[command.replace('cloudhsm', 'command')],
     );
-    assert.deepEqual(titles, [`Open in ${words['extension.displayName']}`]);
+    assert.deepEqual(titles, [`Open in ${strings['extension.displayName']}`]);
   });
 
   it('include exactly one menu item each for decoding a stream and a raw log', () => {
@@ -99,7 +99,7 @@ describe('the commands of the extension', () => {
       (menus[menu] ?? [])
         .filter(({ command = '' }) => /\.(?:explore|open(?:Stream)?Decoded)$/.test(command))
         .filter(({ when = kind }) => when.includes(kind))
-        .map(({ command = '' }) => words[command.replace('cloudhsm', 'command')]);
+        .map(({ command = '' }) => strings[command.replace('cloudhsm', 'command')]);
     assert.deepEqual(titlesIn('view/item/context', 'stream'), ['Open Stream Decoded']);
     for (const menu of ['editor/title', 'editor/context'])
       assert.deepEqual(titlesIn(menu, 'audit'), ['Open Log Decoded']);
@@ -157,7 +157,7 @@ describe('the commands of the extension', () => {
 
 describe('the texts of the manifest', () => {
   it('name no option of the command line', () => {
-    const naming = Object.values(words).filter((text) => /(?<![\w-])--[a-z]/.test(text));
+    const naming = Object.values(strings).filter((text) => /(?<![\w-])--[a-z]/.test(text));
     assert.deepEqual(naming, []);
   });
 });
@@ -170,7 +170,7 @@ describe('the walkthrough', () => {
     assert.ok(steps.length > 0);
     for (const { title, description, media } of steps) {
       for (const key of [title, description, media.altText]) {
-        assert.ok(words[key.slice(1, -1)], key);
+        assert.ok(strings[key.slice(1, -1)], key);
       }
       const images = typeof media.image === 'string' ? [media.image] : Object.values(media.image);
       for (const image of images) assert.ok(existsSync(image), image);
@@ -179,7 +179,7 @@ describe('the walkthrough', () => {
 
   it('uses only existing commands in its links and completion events', () => {
     for (const { description, completionEvents } of steps) {
-      const links = (words[description.slice(1, -1)] ?? '').matchAll(/\]\(command:([\w.]+)[?)]/g);
+      const links = (strings[description.slice(1, -1)] ?? '').matchAll(/\]\(command:([\w.]+)[?)]/g);
       const events = completionEvents.map((event) => event.replace('onCommand:', ''));
       for (const command of [...[...links].map(([, link = '']) => link), ...events]) {
         assert.ok(known.includes(command), command);

@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { createNodeDisk } from '../../../src/answers/input/disk';
 import { runProgram } from '../../../src/cli/program';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
-import { fillWithRecipes, readingTime, refusedClientLog } from '../../fixtures/manualScenes';
+import { fillWithRecipes, readingTimeMs, refusedClientLog } from '../../fixtures/manualScenes';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
 
@@ -50,22 +50,22 @@ function parse(command: string): readonly string[] {
 
 /** Runs a command in the folder, and returns what it prints on the terminal. */
 async function run(command: string, folder: string): Promise<string> {
-  const words = parse(command);
+  const args = parse(command);
   const pieces: Buffer[] = [];
-  let complaints = '';
+  let stderr = '';
   const home = process.cwd();
   process.chdir(folder);
   try {
-    const code = await runProgram(words, {
+    const code = await runProgram(args, {
       ...createNodeDisk(),
       isTerminal: true,
       width: 120,
-      now: () => readingTime,
+      now: () => readingTimeMs,
       write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
-      complain: (text) => (complaints += text),
+      complain: (text) => (stderr += text),
       onInterrupt: () => () => undefined,
     });
-    assert.equal(code, 0, `${command} exits with ${code}\n${complaints}`);
+    assert.equal(code, 0, `${command} exits with ${code}\n${stderr}`);
   } finally {
     process.chdir(home);
   }
@@ -86,14 +86,17 @@ function fits(shown: string, output: string): boolean {
 }
 
 /** Replaces each line that the output lacks with the most similar one, and keeps the elisions. */
-function updated(shown: string, output: string): string {
+function updateExample(shown: string, output: string): string {
   const lines = linesOf(output);
   if (!shown.includes('…')) return `${lines.join('\n')}\n`;
   const replace = (line: string): string => {
     if (line.trim() === '…' || lines.some((one) => fits(line, one))) return line;
     const words = line.trim().split(/ +/);
-    const shared = (one: string): number => words.filter((word) => one.includes(word)).length;
-    const [closest = ''] = lines.toSorted((one, other) => shared(other) - shared(one));
+    const countSharedWords = (one: string): number =>
+      words.filter((word) => one.includes(word)).length;
+    const [closest = ''] = lines.toSorted(
+      (one, other) => countSharedWords(other) - countSharedWords(one),
+    );
     if (!line.endsWith('…')) return closest;
     return `${(closest.match(/ *\S+/g) ?? []).slice(0, words.length - 1).join('')} …`;
   };
@@ -147,9 +150,9 @@ describe('the commands of the manual @slow', () => {
         let output = '';
         for (const command of commands) output = await run(command, folder.path);
         if (shown === undefined || fits(shown, output)) return;
-        const mended = updated(shown, output);
-        if (process.env.CLOUDHSM_TEST_UPDATE === '1' && fits(mended, output)) {
-          const example = whole.replace(`text\n${shown}`, () => `text\n${mended}`);
+        const corrected = updateExample(shown, output);
+        if (process.env.CLOUDHSM_TEST_UPDATE === '1' && fits(corrected, output)) {
+          const example = whole.replace(`text\n${shown}`, () => `text\n${corrected}`);
           writeFileSync(
             page,
             read(page).replace(whole, () => example),

@@ -4,29 +4,35 @@ import { chosenNames, isChosenFile } from '../../host/testChoice';
 
 describe('the choice of tests in VS Code', () => {
   const names = ['a view opens (1) @mark', 'a view closes', 'a tree @mark\nopens'];
-  const chosen = (environment: Record<string, string>): readonly string[] =>
+  const selectNames = (environment: Record<string, string>): readonly string[] =>
     names.filter((name) => chosenNames(environment).test(name));
 
   it('takes every test by default', () => {
-    assert.deepEqual(chosen({}), names);
+    assert.deepEqual(selectNames({}), names);
   });
 
   it('puts each test either among the marked or among the unmarked', () => {
-    assert.deepEqual(chosen({ CLOUDHSM_TEST_MARKED: '@mark' }), [names[0], names[2]]);
-    assert.deepEqual(chosen({ CLOUDHSM_TEST_UNMARKED: '@mark' }), [names[1]]);
+    assert.deepEqual(selectNames({ CLOUDHSM_TEST_MARKED: '@mark' }), [names[0], names[2]]);
+    assert.deepEqual(selectNames({ CLOUDHSM_TEST_UNMARKED: '@mark' }), [names[1]]);
   });
 
   it('narrows either by literal text', () => {
-    assert.deepEqual(chosen({ CLOUDHSM_TEST_GREP: 'opens (1)' }), [names[0]]);
-    assert.deepEqual(chosen({ CLOUDHSM_TEST_GREP: 'opens', CLOUDHSM_TEST_UNMARKED: '@mark' }), []);
+    assert.deepEqual(selectNames({ CLOUDHSM_TEST_GREP: 'opens (1)' }), [names[0]]);
+    assert.deepEqual(
+      selectNames({ CLOUDHSM_TEST_GREP: 'opens', CLOUDHSM_TEST_UNMARKED: '@mark' }),
+      [],
+    );
   });
 
   it('takes or leaves files by the start of their paths', () => {
     const files = ['editor/outline.test.js', 'editor/labels.test.js', 'proxy.test.js'];
-    const taken = (environment: Record<string, string>): readonly string[] =>
+    const selectFiles = (environment: Record<string, string>): readonly string[] =>
       files.filter((file) => isChosenFile(path.normalize(file), environment));
-    assert.deepEqual(taken({}), files);
-    assert.deepEqual(taken({ CLOUDHSM_TEST_ONLY: 'editor/labels.test.js,proxy' }), files.slice(1));
-    assert.deepEqual(taken({ CLOUDHSM_TEST_WITHOUT: 'editor' }), ['proxy.test.js']);
+    assert.deepEqual(selectFiles({}), files);
+    assert.deepEqual(
+      selectFiles({ CLOUDHSM_TEST_ONLY: 'editor/labels.test.js,proxy' }),
+      files.slice(1),
+    );
+    assert.deepEqual(selectFiles({ CLOUDHSM_TEST_WITHOUT: 'editor' }), ['proxy.test.js']);
   });
 });

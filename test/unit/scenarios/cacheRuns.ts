@@ -77,7 +77,7 @@ export class CacheRuns {
     }
     const { expired, deleted } = this.group;
     const archived = [...expired, ...deleted].filter((event) => this.everCached.includes(event));
-    assert.deepEqual(printed.sort(), [...this.group.holds(), ...archived].sort());
+    assert.deepEqual(printed.sort(), [...this.group.storedEvents(), ...archived].sort());
   }
 
   private async open({ disk, after }: CacheStep): Promise<ArchivedStreams> {

@@ -16,8 +16,8 @@ describe('damaged logs @slow', () => {
   });
 
   it('are generated identically from the same seed', () => {
-    const made = (seed: number): string => mutatedLog(seededRandom(seed), eventPool(3));
-    assert.equal(made(5), made(5));
-    assert.notEqual(made(5), made(6));
+    const generate = (seed: number): string => mutatedLog(seededRandom(seed), eventPool(3));
+    assert.equal(generate(5), generate(5));
+    assert.notEqual(generate(5), generate(6));
   });
 });

@@ -32,7 +32,7 @@ import { nodeCacheFiles } from '../../../src/sources/cache/cacheFiles';
 const cluster = clusterFromLogGroup('/aws/cloudhsm/cluster-abcdefghijk');
 const retention = fc.constantFrom(3, 7, 30, Infinity);
 
-const day = fc.record({
+const dayStep = fc.record({
   place: fc.nat(1),
   does: fc.constantFrom('works', 'works', 'works', 'idles', 'idles', 'loses events', 'is replaced'),
 });
@@ -40,7 +40,7 @@ const round = fc.record({
   /** Set just after the previous run. */
   retentionDays: fc.option(retention, { freq: 2, nil: undefined }),
   /** The job skips all but the last night. */
-  days: fc.oneof(fc.tuple(day), fc.array(day, { minLength: 2, maxLength: 12 })),
+  days: fc.oneof(fc.tuple(dayStep), fc.array(dayStep, { minLength: 2, maxLength: 12 })),
   tidiesUp: fc.boolean(),
 });
 const story = fc.record({
@@ -49,7 +49,7 @@ const story = fc.record({
   firstFailsAfter: fc.option(fc.integer({ min: 2, max: 8 }), { nil: undefined }),
   rounds: fc.array(round, { minLength: 2, maxLength: 7 }),
 });
-type Day = typeof day extends fc.Arbitrary<infer Value> ? Value : never;
+type DayStep = typeof dayStep extends fc.Arbitrary<infer Value> ? Value : never;
 
 interface ModelEvent {
   readonly time: number;
@@ -73,7 +73,7 @@ class Model {
     this.group.retentionInDays = Number.isFinite(days) ? days : undefined;
   }
 
-  passDay({ place, does }: Day): void {
+  passDay({ place, does }: DayStep): void {
     const name = (this.active[place] ??= this.addHsm());
     if (does === 'loses events') this.log(name, { isLost: true });
     if (does !== 'idles') for (const _ of [1, 2, 3]) this.log(name);
@@ -127,8 +127,8 @@ async function runJob({ endpoint, clock }: Model, folder: string) {
   const cached = new Set<string>();
   for await (const events of streams.events())
     for (const { stream, event } of events) cached.add(`${stream.name} ${event.timestamp}`);
-  const said = archiveNotes(streams.report).map(({ sentence }) => sentence);
-  return { cached, said, lapsed: streams.report.lapses.map(({ stream }) => stream) };
+  const notes = archiveNotes(streams.report).map(({ sentence }) => sentence);
+  return { cached, notes, lapsed: streams.report.lapses.map(({ stream }) => stream) };
 }
 
 /** Audits the cache without the service. */
@@ -143,8 +143,8 @@ async function auditCache(folder: string) {
     .filter(({ rule }) => rule.id === 'events-missing')
     .flatMap(({ plain }) => plain.rows.map(({ time }) => time / 1000));
   spill.close();
-  const said = notes.all.filter(({ sentence }) => !sentence.includes('was filled up to'));
-  return { gaps, said: said.map(({ sentence }) => sentence), faults: notes.faults };
+  const otherNotes = notes.all.filter(({ sentence }) => !sentence.includes('was filled up to'));
+  return { gaps, notes: otherNotes.map(({ sentence }) => sentence), faults: notes.faults };
 }
 
 describe('a log group whose events expire between runs', () => {
@@ -156,19 +156,24 @@ describe('a log group whose events expire between runs', () => {
   after(() => awsFiles.remove());
 
   /** @param firstKeptMs where the retention period began at the first run */
-  async function check(model: Model, folder: string, known: Set<string>, firstKept: number) {
-    const { cached, said, lapsed } = await runJob(model, folder);
+  async function check(
+    model: Model,
+    folder: string,
+    knownStreams: Set<string>,
+    firstKeptMs: number,
+  ) {
+    const { cached, notes, lapsed } = await runJob(model, folder);
     const audit = await auditCache(folder);
-    assert.deepEqual([audit.said.toSorted(), audit.faults], [said.toSorted(), []]);
-    if (model.lapses.length === 0) assert.deepEqual(said, []);
+    assert.deepEqual([audit.notes.toSorted(), audit.faults], [notes.toSorted(), []]);
+    if (model.lapses.length === 0) assert.deepEqual(notes, []);
     for (const [name, events] of model.hsms) {
       const isCached = ({ time }: ModelEvent) => cached.has(`${name} ${time}`);
       const isUnseen = (event: ModelEvent) => !event.isLost && !isCached(event);
       const unseen = events.filter(isUnseen);
       assert.ok(unseen.every(({ time }) => time < model.expiredBefore));
       // A stream that came and went between two runs leaves no trace.
-      if (known.has(name) && unseen.some(({ time }) => time > firstKept + hourMs))
-        assert.ok(lapsed.includes(name), `${name} is not among ${said.join()}`);
+      if (knownStreams.has(name) && unseen.some(({ time }) => time > firstKeptMs + hourMs))
+        assert.ok(lapsed.includes(name), `${name} is not among ${notes.join()}`);
       if (events.every(isCached) && events.at(-1)!.time > (model.lapses.at(-1)?.to ?? 0))
         assert.ok(!lapsed.includes(name), `${name} is complete`);
       const kept = events.filter(isCached);
@@ -183,47 +188,51 @@ describe('a log group whose events expire between runs', () => {
     }
   }
 
-  const isSaidOrFound = fc.asyncProperty(story, async ({ rounds, firstFailsAfter, ...start }) => {
-    const folder = await temporaryFolder('expiring');
-    const model: Model = new Model(
-      await startEndpoint({
-        clock: { now: () => model.clock.now(), sleep: () => Promise.resolve() },
-        pageLimits: { events: 4 },
-      }),
-    );
-    const { endpoint, clock } = model;
-    const known = new Set<string>();
-    const noteStreams = (): void => {
-      for (const name of endpoint.store.group(cluster.logGroup).streams.keys()) known.add(name);
-    };
-    try {
-      endpoint.store.createGroup(cluster.logGroup);
-      model.retain(start.retentionDays);
-      for (const place of [0, 1, 0, 1, 0, 0, 1, 0]) model.passDay({ place, does: 'works' });
-      const firstKept = model.expiredBefore;
-      let coveredUntil = firstFailsAfter === undefined ? clock.time : firstKept;
-      if (firstFailsAfter !== undefined)
-        endpoint.faults.add({ kind: 'expiredToken' }, { after: firstFailsAfter });
-      await runJob(model, folder.path).catch((error: unknown) => {
-        if (!(error instanceof HumanError)) throw error;
-      });
-      endpoint.faults.clear();
-      noteStreams();
-      for (const { retentionDays = model.retentionDays, days, tidiesUp } of rounds) {
-        const shorterMs = Math.min(retentionDays, model.retentionDays) * dayMs;
-        model.retain(retentionDays);
-        for (const one of days) model.passDay(one);
-        if (tidiesUp) model.tidyUp();
-        const lapse = { from: coveredUntil, to: clock.time - shorterMs };
-        if (lapse.from < lapse.to) model.lapses.push(lapse);
-        coveredUntil = clock.time;
+  const reportsEveryLoss = fc.asyncProperty(
+    story,
+    async ({ rounds, firstFailsAfter, ...start }) => {
+      const folder = await temporaryFolder('expiring');
+      const model: Model = new Model(
+        await startEndpoint({
+          clock: { now: () => model.clock.now(), sleep: () => Promise.resolve() },
+          pageLimits: { events: 4 },
+        }),
+      );
+      const { endpoint, clock } = model;
+      const knownStreams = new Set<string>();
+      const noteStreams = (): void => {
+        for (const name of endpoint.store.group(cluster.logGroup).streams.keys())
+          knownStreams.add(name);
+      };
+      try {
+        endpoint.store.createGroup(cluster.logGroup);
+        model.retain(start.retentionDays);
+        for (const place of [0, 1, 0, 1, 0, 0, 1, 0]) model.passDay({ place, does: 'works' });
+        const firstKeptMs = model.expiredBefore;
+        let coveredUntil = firstFailsAfter === undefined ? clock.time : firstKeptMs;
+        if (firstFailsAfter !== undefined)
+          endpoint.faults.add({ kind: 'expiredToken' }, { after: firstFailsAfter });
+        await runJob(model, folder.path).catch((error: unknown) => {
+          if (!(error instanceof HumanError)) throw error;
+        });
+        endpoint.faults.clear();
         noteStreams();
-        await check(model, folder.path, known, firstKept);
+        for (const { retentionDays = model.retentionDays, days, tidiesUp } of rounds) {
+          const shorterMs = Math.min(retentionDays, model.retentionDays) * dayMs;
+          model.retain(retentionDays);
+          for (const one of days) model.passDay(one);
+          if (tidiesUp) model.tidyUp();
+          const lapse = { from: coveredUntil, to: clock.time - shorterMs };
+          if (lapse.from < lapse.to) model.lapses.push(lapse);
+          coveredUntil = clock.time;
+          noteStreams();
+          await check(model, folder.path, knownStreams, firstKeptMs);
+        }
+      } finally {
+        await Promise.all([endpoint.stop(), folder.remove()]);
       }
-    } finally {
-      await Promise.all([endpoint.stop(), folder.remove()]);
-    }
-  });
+    },
+  );
 
   /** Runs a test on a new model and cache folder. */
   async function withModel(
@@ -254,7 +263,7 @@ describe('a log group whose events expire between runs', () => {
         await runJob(model, folder);
       }
       model.passDay({ place: 0, does: 'loses events' });
-      assert.deepEqual((await runJob(model, folder)).said, []);
+      assert.deepEqual((await runJob(model, folder)).notes, []);
       assert.equal((await auditCache(folder)).gaps.length, 1);
     }));
 
@@ -263,10 +272,10 @@ describe('a log group whose events expire between runs', () => {
       denyRetention(model);
       model.retain(3);
       for (const _ of [1, 2, 3, 4, 5, 6]) model.passDay({ place: 0, does: 'works' });
-      assert.match((await runJob(model, folder)).said.join(), /expired before they were cached/);
+      assert.match((await runJob(model, folder)).notes.join(), /expired before they were cached/);
       assert.deepEqual((await auditCache(folder)).gaps, []);
     }));
 
   it('has each missing event reported, either as expired or as a finding @slow', () =>
-    fc.assert(isSaidOrFound, { numRuns: caseCount(25) }));
+    fc.assert(reportsEveryLoss, { numRuns: caseCount(25) }));
 });

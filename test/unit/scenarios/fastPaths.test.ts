@@ -19,7 +19,7 @@ import { textForms } from '../../fixtures/containers/textForms';
 import { documentedEvents, mixedForms, printedForms } from '../../fixtures/printedForms';
 
 /** Templates are learned from the first events, so only this many last ones are counted. */
-const counted = 300;
+const countedEvents = 300;
 const seed = 5;
 const stream = 'hsm-abcdefghij2';
 
@@ -44,7 +44,7 @@ const containers = [
   'an S3 export',
 ];
 
-function written(container: string, messages: readonly string[]): string {
+function writeContainer(container: string, messages: readonly string[]): string {
   const form = [...recordForms, ...textForms].find(({ title }) => title === container)!;
   const events = messages.map((message, at) => ({ message, stream, timestamp: 1.77e12 + 37 * at }));
   return form.write(events) as string;
@@ -56,7 +56,7 @@ function assertFew(slow: number, what: string): void {
 }
 
 /** Checks the output too, and returns how many of the last events needed the formatter. */
-function formattedEvents(text: string, format: OutputFormat): number {
+function countFormattedEvents(text: string, format: OutputFormat): number {
   const part = createRawPart(AuditLog.of(text), new TextBytes(text), text.length, { record: 0 });
   const batch = new EventBatch(part, { file: 'a.log', stream });
   const count = batch.table.length;
@@ -70,13 +70,13 @@ function formattedEvents(text: string, format: OutputFormat): number {
       return format.cells(event, own, origin);
     },
   });
-  const taken = (): string => Buffer.concat(writer.take()).toString();
-  const printed = (from: number, to: number): string =>
-    Array.from(writer.write(batch, from, to), taken).join('') + taken();
-  let output = printed(0, count - counted);
+  const takeOutput = (): string => Buffer.concat(writer.take()).toString();
+  const printRows = (from: number, to: number): string =>
+    Array.from(writer.write(batch, from, to), takeOutput).join('') + takeOutput();
+  let output = printRows(0, count - countedEvents);
   assert.ok(formatted > 0, 'The first events cannot have had a template.');
   formatted = 0;
-  output += printed(count - counted, count);
+  output += printRows(count - countedEvents, count);
   const expected = Array.from({ length: count }, (_, row) =>
     joinPrintedCells(formatEventCells(batch.eventText(row), batch.origin(row), format)),
   );
@@ -90,7 +90,7 @@ for (const [title, source, count] of sources) {
     before(() => (events = Array.from({ length: count }, () => source.next().value)));
 
     it('scan every event without the decoder, and parse only lines that are new', () => {
-      const text = written('raw text', events);
+      const text = writeContainer('raw text', events);
       const scanner = new Scanner();
       const parsedRuns = (): number => {
         const before = scanner.parsedRuns;
@@ -109,25 +109,25 @@ for (const [title, source, count] of sources) {
     });
 
     it('print JSON lines, CSV and tables from templates', () => {
-      const text = written('raw text', events);
+      const text = writeContainer('raw text', events);
       for (const format of [ndjsonFormat, csvFormat, new TableFormat({}, { isMerged: true })]) {
-        assertFew(formattedEvents(text, format), 'events needed the formatter');
+        assertFew(countFormattedEvents(text, format), 'events needed the formatter');
       }
     });
 
     it('print events with the prefix of an S3 export from templates', () => {
-      const formatted = formattedEvents(written('an S3 export', events), ndjsonFormat);
+      const formatted = countFormattedEvents(writeContainer('an S3 export', events), ndjsonFormat);
       assertFew(formatted, 'events needed the formatter');
     });
 
     it('read JSON, CSV, syslog and piped text with templates', () => {
       for (const container of containers) {
-        const text = written(container, events);
+        const text = writeContainer(container, events);
         let [read, parsed] = [0, 0];
         const unwrapper = createUnwrapper(
           detectContainer(text.slice(0, 1 << 16))!,
           {
-            event: () => (parsed += Number(read++ >= count - counted)),
+            event: () => (parsed += Number(read++ >= count - countedEvents)),
             run: ({ starts }) => (read += starts.length),
             note: () => undefined,
           },

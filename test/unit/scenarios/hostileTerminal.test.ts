@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { explainAwsError } from '../../../src/sources/cloudwatch/errors/awsErrors';
 import { HumanError } from '../../../src/sources/humanError';
-import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
+import { itKeepsTextInert, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts } from '../../fixtures/hostileTexts';
 import { runCommand } from '../cli/fakeIo';
 
 /** What a command line writes to a terminal. */
-async function printed(...words: readonly string[]): Promise<readonly string[]> {
+async function terminalLines(...args: readonly string[]): Promise<readonly string[]> {
   const { stdout, stderr } = await runCommand(
-    [...words, 'a.log'],
+    [...args, 'a.log'],
     { 'a.log': hostileLog },
     { isTerminal: true, width: 5000, hasColours: true },
   );
@@ -19,7 +19,7 @@ async function printed(...words: readonly string[]): Promise<readonly string[]> 
 }
 
 /** The error for an expired sign-in with a profile of this name. */
-function expired(profile: string): HumanError {
+function expiredLoginError(profile: string): HumanError {
   const thrown = Object.assign(
     new Error(
       'The SSO session associated with this profile has expired. To refresh this SSO session run aws sso login with the corresponding profile.',
@@ -35,14 +35,14 @@ function expired(profile: string): HumanError {
 }
 
 const surfaces: Readonly<Record<string, Surface>> = {
-  'the table of decode': { holds: 'all', longest: 2000, shown: () => printed('decode') },
-  'the output of check': { holds: 'none', shown: () => printed('check') },
-  'the output of summary': { holds: 'some', shown: () => printed('summary') },
+  'the table of decode': { holds: 'all', longest: 2000, texts: () => terminalLines('decode') },
+  'the output of check': { holds: 'none', texts: () => terminalLines('check') },
+  'the output of summary': { holds: 'some', texts: () => terminalLines('summary') },
   'the JSON and SARIF output of check': {
     holds: 'none',
-    async shown() {
-      const json = await printed('check', '--format', 'json');
-      const sarif = await printed('check', '--format', 'sarif');
+    async texts() {
+      const json = await terminalLines('check', '--format', 'json');
+      const sarif = await terminalLines('check', '--format', 'sarif');
       // Viewers of SARIF make links of it.
       for (const text of stringsIn(JSON.parse(sarif.join('\n')))) assert.doesNotMatch(text, /\]\(/);
       return [...json, ...sarif];
@@ -53,13 +53,13 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: (command) =>
       // One word, in which no shell of any system finds a quote, a variable or a command.
       assert.match(command, /^aws sso login --profile (?:\w[\w.@+-]*|"[^"\u201c-\u201f`$!%\\]*")$/),
-    shown: () => hostileTexts.map(({ text }) => expired(text).terminal ?? ''),
+    texts: () => hostileTexts.map(({ text }) => expiredLoginError(text).terminal ?? ''),
   },
   'an error message': {
     holds: 'some',
     longest: 1100,
-    shown: () => hostileTexts.map(({ text }) => expired(text).message),
+    texts: () => hostileTexts.map(({ text }) => expiredLoginError(text).message),
   },
 };
 
-describe('hostile text on a terminal is shown as plain text', () => isTextIn(surfaces));
+describe('hostile text on a terminal is shown as plain text', () => itKeepsTextInert(surfaces));

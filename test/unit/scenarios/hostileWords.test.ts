@@ -19,14 +19,14 @@ import { resultCsv, resultNdjson } from '../../../src/sources/insights/tableText
 import { incompleteSearchMessage } from '../../../src/sources/search/searchMessages';
 import { auditLog, auditText, loginOf } from '../../extension/auditTexts';
 import { clientRecord } from '../../fixtures/clientLines';
-import { searchedBy } from '../../fixtures/filters';
+import { filterToSearch } from '../../fixtures/filters';
 import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
-import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
-import { hostileLog, hostileTexts, inLine } from '../../fixtures/hostileTexts';
+import { itKeepsTextInert, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
+import { hostileLog, hostileTexts, toOneLine } from '../../fixtures/hostileTexts';
 import { queryResult } from '../../fixtures/queryResults';
 import { recordLogs, smallCluster } from '../../fixtures/cluster/clusterStory';
 import { keyList, userList, verboseKey } from '../../fixtures/listings';
-import { listedExplorer, shownInventory } from '../../fixtures/shownInventory';
+import { explorerWithListings, shownInventory } from '../../fixtures/shownInventory';
 import { shownFindings } from '../../fixtures/shownFindings';
 
 /** A result whose names and cells are all of the table. */
@@ -37,7 +37,7 @@ const table = { ...queryResult.table, columns: texts, rows: [texts], pointers: [
 const formula = /(?:^|,)"?[=+@-](?!\d)/;
 
 /** The lines of a decoded view of one log, without the header. */
-function decoded(text: string, missing?: string): readonly string[] {
+function decodedLines(text: string, missing?: string): readonly string[] {
   const log = { log: AuditLog.of(text), name: 'hsm-a', missing };
   const view = atOnce(
     buildDecodedView({ logs: [log], columns: defaultColumns, maxCharacters: 10_000_000 }),
@@ -46,7 +46,7 @@ function decoded(text: string, missing?: string): readonly string[] {
 }
 
 /** Every string of a value that a person sees: ids are for the extension. */
-function wordsIn(value: unknown): readonly string[] {
+function visibleStrings(value: unknown): readonly string[] {
   const shown = JSON.stringify(value, (name, member: unknown) => (name === 'id' ? '' : member));
   return stringsIn(JSON.parse(shown));
 }
@@ -54,7 +54,7 @@ function wordsIn(value: unknown): readonly string[] {
 const surfaces: Readonly<Record<string, Surface>> = {
   'the rows, overview and details of the explorer': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
       const logs = [hostileLog, ...texts.map(() => auditLog(loginOf('bob')))].map((text, index) => {
         const log = AuditLog.of(text);
@@ -70,14 +70,14 @@ const surfaces: Readonly<Record<string, Surface>> = {
       const lines = model.lines(0, model.overview.lines);
       const details = lines.map((_, line) => model.details(line));
       return [
-        ...wordsIn([model.overview, lines, details]),
+        ...visibleStrings([model.overview, lines, details]),
         ...model.copy([...lines.keys()]).split(/[\t\n]/),
       ];
     },
   },
   'the Findings view, with a finding for every login': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
       const log = AuditLog.of(hostileLog);
       atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
@@ -88,16 +88,16 @@ const surfaces: Readonly<Record<string, Surface>> = {
         ...({ table: 'logins', where: {}, level: index === 0 ? 'high' : 'low' } as const),
       }));
       const rulesFault = texts.join();
-      return [bundledRules, rules, ...rules.map((rule) => [rule])].flatMap((own) => {
-        atOnce(model.checkRules({ rules: own, exceptions: [] }));
-        return wordsIn(shownFindings(model, { rulesFault }));
+      return [bundledRules, rules, ...rules.map((rule) => [rule])].flatMap((ruleSet) => {
+        atOnce(model.checkRules({ rules: ruleSet, exceptions: [] }));
+        return visibleStrings(shownFindings(model, { rulesFault }));
       });
     },
   },
   'the saved searches that the explorer suggests': {
     holds: 'some',
     longest: 200,
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) =>
         new SavedSearches({ value: { [text]: text }, share: () => Promise.resolve() })
           .suggestions('')
@@ -106,11 +106,11 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
   'the incidents above the events, in their rows and in their details': {
     holds: 'some',
-    shown: () => {
+    texts: () => {
       const response = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;
       return texts.flatMap((text) => {
         const refusals = Array.from({ length: 12 }, (_, sequence) =>
-          loginOf(inLine(text), {
+          loginOf(toOneLine(text), {
             response,
             sequence,
             usecs: BigInt(1_773_285_127 + sequence) * 1_000_000n,
@@ -122,13 +122,13 @@ const surfaces: Readonly<Record<string, Surface>> = {
         atOnce(model.replay());
         const { findings } = atOnce(model.checkRules());
         assert.notEqual(findings[0]?.incident, undefined, text);
-        return wordsIn([findings, model.lines(0, 3), model.details(1)]);
+        return visibleStrings([findings, model.lines(0, 3), model.details(1)]);
       });
     },
   },
   'the Users and Keys views, with lists': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const log = AuditLog.of(hostileLog);
       const cluster = smallCluster();
       const handle = cluster.connect().logIn('payments_app').makeTokenKey();
@@ -140,17 +140,17 @@ const surfaces: Readonly<Record<string, Surface>> = {
         'users.json': userList(...texts.map((text) => ({ username: text, role: text }))),
       };
       return [[{ log, name: 'hsm-a' }], recordLogs(cluster.events)].flatMap((logs) => {
-        const model = listedExplorer(logs, listings);
+        const model = explorerWithListings(logs, listings);
         return (['users', 'keys'] as const).flatMap((kind) => {
           const { shown, lines } = shownInventory(model, kind);
-          return wordsIn([shown, lines]);
+          return visibleStrings([shown, lines]);
         });
       });
     },
   },
   'a view of several logs': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const view = atOnce(
         buildDecodedView({
           logs: hostileTexts.map(({ text }) => ({
@@ -170,13 +170,13 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the note at the top of a filtered view': {
     holds: 'some',
     longest: 1000,
-    shown: () =>
+    texts: () =>
       hostileTexts.flatMap(({ text }) => {
         const filter = { users: [text], opcodes: [text] };
         const view = atOnce(
           buildDecodedView({
             logs: [{ log: AuditLog.of(hostileLog), name: 'hsm-a' }],
-            search: searchedBy(filter),
+            search: filterToSearch(filter),
             columns: defaultColumns,
             maxCharacters: 10_000_000,
           }),
@@ -186,7 +186,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
   'the text of the health page': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const page = pageOf(
         hostileTexts.map(({ text }) =>
           sessionsOf(text, [
@@ -205,7 +205,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the points of the health page as CSV': {
     holds: 'all',
     also: (line) => assert.doesNotMatch(line, formula),
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) =>
         formatHealthCsv(pageOf([sessionsOf(text, [[0, 1]])]))
           .trimEnd()
@@ -214,21 +214,21 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
   'the timeline': {
     holds: 'all',
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) => {
         const response = { code: 163, verdict: 'error', text: 'x' } as const;
-        const event = loginOf('bob', { opcode: { name: inLine(text), code: 1 }, response });
-        const called = parseTrailEvent({ eventName: text, eventTime: '2026-03-02T08:41:07Z' });
+        const event = loginOf('bob', { opcode: { name: toOneLine(text), code: 1 }, response });
+        const trailEvent = parseTrailEvent({ eventName: text, eventTime: '2026-03-02T08:41:07Z' });
         const log = AuditLog.of(auditLog(event));
-        return stringsIn(buildTimelineEvents([{ stream: text, log }], [called]).timeline);
+        return stringsIn(buildTimelineEvents([{ stream: text, log }], [trailEvent]).timeline);
       }),
   },
   'the note on stray lines in a decoded view': {
     holds: 'some',
     longest: 200,
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) => {
-        const lines = decoded(`${text}\n\n${auditLog(auditText())}`);
+        const lines = decodedLines(`${text}\n\n${auditLog(auditText())}`);
         assert.equal(lines.length, 2, 'a line for what is no event, and one for the event');
         return lines.slice(0, 1);
       }),
@@ -236,25 +236,25 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the note on an incomplete search in a decoded view': {
     holds: 'all',
     longest: 2000,
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) => {
         const unread = [{ from: 0, to: 1 }];
         const failure = new HumanError(text);
         const missing = incompleteSearchMessage({ events: [], unread, failure, isCapped: false });
-        return decoded(auditLog(auditText()), missing);
+        return decodedLines(auditLog(auditText()), missing);
       }),
   },
   'the description of a search': {
     holds: 'some',
     longest: 500,
-    shown: () =>
+    texts: () =>
       texts.map((text) =>
-        formatSearchQuery({ filter: searchedBy({ users: [text] }), text, pattern: text }),
+        formatSearchQuery({ filter: filterToSearch({ users: [text] }), text, pattern: text }),
       ),
   },
   'the CloudTrail events': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const events = texts.map((text) =>
         parseTrailEvent({
           eventName: text,
@@ -275,7 +275,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
   'the rows of a query': {
     holds: 'all',
-    shown: () => {
+    texts: () => {
       const { text, rows } = renderQueryResult({ ...queryResult, table }, 'en');
       assert.equal(rows, 1);
       return text.trimEnd().split('\n');
@@ -284,7 +284,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the description of the query in its result': {
     holds: 'all',
     longest: 2100,
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) => {
         const query = { ...queryResult.query, logGroups: [text] };
         const unread = [{ range: query.range, reason: text }];
@@ -300,17 +300,17 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the rows of a query as CSV': {
     holds: 'all',
     also: (line) => assert.doesNotMatch(line, formula),
-    shown: () => resultCsv(table).trimEnd().split('\r\n'),
+    texts: () => resultCsv(table).trimEnd().split('\r\n'),
   },
   'the rows of a query as JSON lines': {
     holds: 'all',
     also: (line) => assert.doesNotThrow(() => JSON.parse(line)),
-    shown: () => resultNdjson(table).trimEnd().split('\n'),
+    texts: () => resultNdjson(table).trimEnd().split('\n'),
   },
   'the header of a query document': {
     holds: 'all',
     also: (line) => assert.match(line, /^#|^fields$|^$/),
-    shown: () =>
+    texts: () =>
       texts.flatMap((text) =>
         formatQueryDocument({
           connection: text.slice(0, 200),
@@ -323,4 +323,4 @@ const surfaces: Readonly<Record<string, Surface>> = {
   },
 };
 
-describe('hostile text in the views is shown as plain text', () => isTextIn(surfaces));
+describe('hostile text in the views is shown as plain text', () => itKeepsTextInert(surfaces));

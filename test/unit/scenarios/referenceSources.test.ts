@@ -177,17 +177,20 @@ describe('the sources of the reference tables', () => {
 
   it('are cited with a link that points into the named source', () => {
     // These have pages in several places.
-    const places: Partial<Record<FactSourceId, RegExp>> = {
+    const urlPatterns: Partial<Record<FactSourceId, RegExp>> = {
       'aws-reference': /\/cloudhsm-audit-log-reference\.(?:html|md)$/,
       'aws-client-sample': /^https:\/\/github\.com\/aws-samples\//,
       'public-code': /^https:\/\/github\.com\/[^/]+\/[^/]+$/,
       'client-log-reports': /^https:\/\/(?:github\.com|community\.letsencrypt\.org)\//,
     };
     for (const row of [...Object.values(tables).flat(), ...pkcs11Advice]) {
-      const own = factSources[row.source];
+      const source = factSources[row.source];
       for (const { title, url } of factSentences(row).citations ?? []) {
-        assert.equal(title, own.title);
-        assert.ok(places[row.source]?.test(url) ?? url.startsWith(own.url), `${row.name}: ${url}`);
+        assert.equal(title, source.title);
+        assert.ok(
+          urlPatterns[row.source]?.test(url) ?? url.startsWith(source.url),
+          `${row.name}: ${url}`,
+        );
       }
     }
   });

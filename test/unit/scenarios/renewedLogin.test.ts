@@ -10,13 +10,13 @@ import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { EagerClock } from '../../fixtures/eagerClock';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
 import { type ScratchCache, scratchCache } from '../sources/fetch/scratchCache';
-import { keptStreams, State } from '../vscode/streams/keptStreams';
+import { createStreamStore, FakeWorkspaceState } from '../vscode/streams/fakeStreamStore';
 
-const start = Date.UTC(2026, 2, 12);
-const second = 1000;
+const startMs = Date.UTC(2026, 2, 12);
+const secondMs = 1000;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 const stored = Array.from({ length: 300 }, (_, index) => ({
-  timestamp: start + index * second,
+  timestamp: startMs + index * secondMs,
   message: `event ${index}`,
 }));
 const messages = stored.map(({ message }) => message);
@@ -41,7 +41,7 @@ describe('when a login expires and is renewed', () => {
     files = await makeAwsFiles();
     await signInAs('AKIAFIRST');
     accepted = ['AKIAFIRST'];
-    clock = new EagerClock(start + 1000 * second);
+    clock = new EagerClock(startMs + 1000 * secondMs);
     endpoint = await startEndpoint({
       clock,
       accessKeyIds: accepted,
@@ -62,7 +62,7 @@ describe('when a login expires and is renewed', () => {
   it('a stream keeps its events and can then load older ones', async () => {
     const scratch: ScratchCache = await scratchCache(clock);
     try {
-      const kept = keptStreams(scratch.cache, new State(), clock);
+      const kept = createStreamStore(scratch.cache, new FakeWorkspaceState(), clock);
       const address = { connection: 'prod', logGroup: cluster.logGroup, stream: 'hsm-a' };
       const stream = new FetchedStream(
         address,
@@ -72,14 +72,14 @@ describe('when a login expires and is renewed', () => {
       );
       await stream.load();
       assert.equal(stream.eventCount, 100);
-      await kept.written();
+      await kept.waitForWrites();
       expire();
       await assert.rejects(stream.loadOlder(), (error) => asHumanError(error).nature === 'signIn');
       assert.equal(stream.eventCount, 100);
       await renew();
       while ((await stream.loadOlder()) > 0);
       assert.equal(stream.text, messages.map((message) => `${message}\n\n`).join(''));
-      await kept.written();
+      await kept.waitForWrites();
     } finally {
       await scratch.remove();
     }
@@ -87,16 +87,16 @@ describe('when a login expires and is renewed', () => {
 
   it('a tail waits and misses nothing', async () => {
     const stop = new AbortController();
-    const troubles: string[] = [];
+    const errorMessages: string[] = [];
     const events = tailEvents({
       source,
       cluster,
-      since: () => start,
+      since: () => startMs,
       clock,
       signal: stop.signal,
       onState: ({ trouble }) => {
         if (trouble === undefined) return;
-        troubles.push(trouble.message);
+        errorMessages.push(trouble.message);
         void renew();
       },
     });
@@ -111,15 +111,18 @@ describe('when a login expires and is renewed', () => {
       if (seen.includes('late')) stop.abort();
     }
     assert.deepEqual(seen, [...messages, 'late']);
-    assert.match(troubles[0] ?? '', /^AWS does not accept the access key of connection "prod"/);
+    assert.match(
+      errorMessages[0] ?? '',
+      /^AWS does not accept the access key of connection "prod"/,
+    );
   });
 
   it('a search reports what it missed, and finds everything the next time', async () => {
-    const range = { from: start, to: start + 300 * second };
-    const asked = { cluster, query: { text: 'event' }, range };
+    const range = { from: startMs, to: startMs + 300 * secondMs };
+    const request = { cluster, query: { text: 'event' }, range };
     const { signal } = new AbortController();
-    const surroundings = { clock, random: () => 0, signal };
-    const first = await searchLogs(source, asked, { ...surroundings, onProgress: expire });
+    const context = { clock, random: () => 0, signal };
+    const first = await searchLogs(source, request, { ...context, onProgress: expire });
     assert.equal(first.failure?.nature, 'signIn');
     assert.ok(first.unread.length > 0);
     assert.ok(
@@ -130,7 +133,7 @@ describe('when a login expires and is renewed', () => {
       ),
     );
     await renew();
-    const { events, failure } = await searchLogs(source, asked, surroundings);
+    const { events, failure } = await searchLogs(source, request, context);
     assert.equal(failure, undefined);
     assert.deepEqual(
       events.map(({ message }) => message),
@@ -142,12 +145,12 @@ describe('when a login expires and is renewed', () => {
     const query = {
       logGroups: [cluster.logGroup],
       text: 'fields @message | sort @timestamp',
-      range: { from: start, to: start + 300 * second },
+      range: { from: startMs, to: startMs + 300 * secondMs },
       limit: 10_000,
     };
     const { signal } = new AbortController();
-    const surroundings: RunContext = { clock, random: () => 0, signal, loginTimeout: 60_000 };
-    const running = runInsights(source.insights, query, surroundings);
+    const context: RunContext = { clock, random: () => 0, signal, loginTimeout: 60_000 };
+    const running = runInsights(source.insights, query, context);
     let step = await running.next();
     expire();
     for (; step.done !== true; step = await running.next()) {

@@ -24,7 +24,7 @@ import { CacheRuns, cacheStep } from './cacheRuns';
 
 const { cluster } = stream;
 const region = 'us-east-1';
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 
 const userStep = fc.oneof(
   fc.record({
@@ -35,7 +35,10 @@ const userStep = fc.oneof(
   }),
   fc.record({ user: fc.constant('reload') }),
   { arbitrary: cacheStep, weight: 4 },
-  fc.record({ user: fc.constant('fetch'), back: fc.constantFrom(hour, 72 * hour, 9000 * hour) }),
+  fc.record({
+    user: fc.constant('fetch'),
+    back: fc.constantFrom(hourMs, 72 * hourMs, 9000 * hourMs),
+  }),
   fc.record({ user: fc.constant('live'), isPushed: fc.boolean(), meanwhile: appendStep }),
 );
 type UserStep = typeof userStep extends fc.Arbitrary<infer Step> ? Step : never;
@@ -43,9 +46,9 @@ type UserStep = typeof userStep extends fc.Arbitrary<infer Step> ? Step : never;
 const story = fc.record({
   streams: fc.constantFrom(1, 3, streamNames.length),
   pageEvents: fc.constantFrom(3, 1000),
-  pageSpanMs: fc.constantFrom(undefined, 72 * hour),
+  pageSpanMs: fc.constantFrom(undefined, 72 * hourMs),
   hasEndlessTokens: fc.boolean(),
-  listLagMs: fc.constantFrom(0, hour, Infinity),
+  listLagMs: fc.constantFrom(0, hourMs, Infinity),
   isSearchDenied: fc.boolean(),
   rounds: fc.array(fc.tuple(fc.array(serviceStep, { maxLength: 5 }), userStep), {
     minLength: 2,
@@ -100,18 +103,19 @@ class User {
       case 'live':
         await this.live(step);
     }
-    assert.deepEqual(this.unexpired(this.shown), this.group.holds());
-    assert.deepEqual(this.tab.shown.unread, []);
-    if (this.shown.length > this.group.holds().length) assert.match(this.tab.notes, /expired/);
+    assert.deepEqual(this.withoutExpired(this.shown), this.group.storedEvents());
+    assert.deepEqual(this.tab.loaded.unread, []);
+    if (this.shown.length > this.group.storedEvents().length)
+      assert.match(this.tab.notes, /expired/);
   }
 
   private get shown(): string[] {
-    return this.tab.shown.logs.flatMap(({ origin, log }) =>
+    return this.tab.loaded.logs.flatMap(({ origin, log }) =>
       eventsIn(log.text).map((message) => `${origin} ${message}`),
     );
   }
 
-  private unexpired(events: readonly string[]): string[] {
+  private withoutExpired(events: readonly string[]): string[] {
     const { expired } = this.group;
     return events.filter((event) => !expired.includes(event)).sort();
   }
@@ -138,7 +142,8 @@ class User {
     try {
       await tab.read();
       group.apply(meanwhile);
-      const hasAll = (): boolean => this.unexpired(this.shown).length >= group.holds().length;
+      const hasAll = (): boolean =>
+        this.withoutExpired(this.shown).length >= group.storedEvents().length;
       await Promise.race([following, until('the new events', hasAll)]);
     } finally {
       off.abort();
@@ -147,10 +152,10 @@ class User {
   }
 
   private async fetch(since: number): Promise<void> {
-    const words = ['fetch', cluster.logGroup, '--since', new Date(since).toISOString()];
+    const args = ['fetch', cluster.logGroup, '--since', new Date(since).toISOString()];
     const connection = ['--region', region, '--endpoint', this.endpoint.url];
-    const { code, stdout, stderr } = await runCommand([...words, ...connection], {});
-    const expected = this.group.holds(since).map((event) => event.replace(/^\S+ /, ''));
+    const { code, stdout, stderr } = await runCommand([...args, ...connection], {});
+    const expected = this.group.storedEvents(since).map((event) => event.replace(/^\S+ /, ''));
     if (code === 0) assert.deepEqual(eventsIn(stdout).sort(), expected.sort());
     else assert.match(stderr, /throttl|limit|too many/i);
   }
@@ -169,7 +174,7 @@ describe('a log group that changes', () => {
   after(() => awsFiles.remove());
   useShortBackoff();
 
-  const isShownWhole = fc.asyncProperty(story, async ({ rounds, ...service }) => {
+  const showsEveryEvent = fc.asyncProperty(story, async ({ rounds, ...service }) => {
     const clock = new StoryClock(Date.UTC(2024, 5, 1));
     const endpoint = await startEndpoint({
       clock: {
@@ -212,6 +217,6 @@ describe('a log group that changes', () => {
     done += numRuns
   ) {
     it(`is shown without losing an event in random runs ${done + 1} to ${done + numRuns} @slow`, () =>
-      fc.assert(isShownWhole, { numRuns, seed: seed + done }));
+      fc.assert(showsEveryEvent, { numRuns, seed: seed + done }));
   }
 });

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
-import { script, type Part } from './script';
+import { importScript, type Part } from './importScript';
 
 async function partsFor(...tests: string[]): Promise<Map<string, Part>> {
-  const { fileParts } = await script<{ fileParts: (tests: string[]) => Part[] }>('fileParts.mjs');
+  const { fileParts } = await importScript<{ fileParts: (tests: string[]) => Part[] }>(
+    'fileParts.mjs',
+  );
   return new Map(fileParts(tests).map((part) => [part.name, part]));
 }
 
@@ -11,7 +13,7 @@ describe('the parts of npm test for given test files', () => {
     const parts = await partsFor('test/unit/a.test.ts', 'test/grammar/b.test.ts');
     assert.deepEqual([...parts.keys()], ['assembly', 'compile', 'files']);
     assert.deepEqual(
-      parts.get('files')?.run.filter((word) => word.includes('.test.')),
+      parts.get('files')?.run.filter((arg) => arg.includes('.test.')),
       ['out/test/unit/a.test.js', 'out/test/grammar/b.test.js'],
     );
   });

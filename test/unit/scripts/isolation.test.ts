@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
-import { script } from './script';
+import { importScript } from './importScript';
 
 type Environment = NodeJS.ProcessEnv;
 
-async function environmentOfTests(developers: Environment): Promise<Environment> {
-  const { isolated } = await script<{ isolated: (own: Environment, home: string) => Environment }>(
-    'isolation.mjs',
-  );
-  return isolated(developers, 'empty');
+async function environmentOfTests(developerEnv: Environment): Promise<Environment> {
+  const { isolated } = await importScript<{
+    isolated: (env: Environment, home: string) => Environment;
+  }>('isolation.mjs');
+  return isolated(developerEnv, 'empty');
 }
 
 describe('the environment of the tests', () => {
@@ -25,23 +25,28 @@ describe('the environment of the tests', () => {
       'no_proxy',
       'NODE_USE_ENV_PROXY',
     ];
-    const seen = await environmentOfTests(Object.fromEntries(names.map((name) => [name, 'own'])));
+    const environment = await environmentOfTests(
+      Object.fromEntries(names.map((name) => [name, 'own'])),
+    );
     assert.deepEqual(
-      names.filter((name) => seen[name] === 'own'),
+      names.filter((name) => environment[name] === 'own'),
       [],
     );
-    assert.equal(seen.AWS_SHARED_CREDENTIALS_FILE, path.join('empty', '.aws', 'credentials'));
-    assert.equal(seen.AWS_EC2_METADATA_DISABLED, 'true');
+    assert.equal(
+      environment.AWS_SHARED_CREDENTIALS_FILE,
+      path.join('empty', '.aws', 'credentials'),
+    );
+    assert.equal(environment.AWS_EC2_METADATA_DISABLED, 'true');
   });
 
   it('keeps everything else, and passes the proxy and user configuration on to npm', async () => {
-    const seen = await environmentOfTests({
+    const environment = await environmentOfTests({
       TZ: 'a',
       HTTPS_PROXY: 'b',
       npm_config_userconfig: 'c',
     });
     assert.deepEqual(
-      [seen.TZ, seen.npm_config_https_proxy, seen.npm_config_userconfig],
+      [environment.TZ, environment.npm_config_https_proxy, environment.npm_config_userconfig],
       ['a', 'b', 'c'],
     );
   });

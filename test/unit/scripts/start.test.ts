@@ -4,8 +4,8 @@ import * as path from 'node:path';
 import { projectRoot } from '../../host/projectPaths';
 
 /** The exit code and the first line of `npm start -- …`, typed in docs/. */
-function refusal(...words: readonly string[]) {
-  const { status, stderr } = spawnSync(process.execPath, ['scripts/start.mjs', ...words], {
+function runStart(...args: readonly string[]) {
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/start.mjs', ...args], {
     cwd: projectRoot,
     env: { ...process.env, INIT_CWD: path.join(projectRoot, 'docs') },
     encoding: 'utf8',
@@ -17,17 +17,17 @@ describe('the folder of npm start', () => {
   const inDocs = (name: string): string => path.join(projectRoot, 'docs', name);
 
   it('must exist, relative to where the command was typed', () => {
-    assert.deepEqual(refusal('logs'), [2, `The folder ${inDocs('logs')} does not exist.`]);
+    assert.deepEqual(runStart('logs'), [2, `The folder ${inDocs('logs')} does not exist.`]);
   });
 
   it('cannot be a file', () => {
-    assert.deepEqual(refusal('checks.md'), [
+    assert.deepEqual(runStart('checks.md'), [
       2,
       `${inDocs('checks.md')} is a file. Name the folder that holds it.`,
     ]);
   });
 
   it('must be the only folder given', () => {
-    assert.deepEqual(refusal('.', '..'), [2, 'Name one folder, not 2.']);
+    assert.deepEqual(runStart('.', '..'), [2, 'Name one folder, not 2.']);
   });
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { script } from './script';
+import { importScript } from './importScript';
 
 interface TestReport {
   readonly progressLine: (running: readonly object[], ms: number) => string;
@@ -8,7 +8,7 @@ interface TestReport {
 
 describe('what npm test prints', () => {
   it('shows how far each running part is, and its failures so far', async () => {
-    const { progressLine } = await script<TestReport>('testReport.mjs');
+    const { progressLine } = await importScript<TestReport>('testReport.mjs');
     const counts = { total: 9, passed: 3, failures: [{}], skips: [{}] };
     assert.equal(
       progressLine([{ name: 'unit', counts }, { name: 'lint' }], 30_000),
@@ -17,7 +17,7 @@ describe('what npm test prints', () => {
   });
 
   it('says what was skipped and why, and ends with the totals', async () => {
-    const { summary } = await script<TestReport>('testReport.mjs');
+    const { summary } = await importScript<TestReport>('testReport.mjs');
     const skips = ['first', 'second'].map((name) => ({ name, reason: 'zsh is not installed' }));
     const result = { part: { name: 'unit' }, ms: 0, passed: 3, failed: 0, skipped: 2, skips };
     const { log } = console;

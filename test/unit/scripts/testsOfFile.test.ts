@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
-import { script } from './script';
+import { importScript } from './importScript';
 
-interface Found {
+interface FoundTests {
   readonly tests: readonly string[];
   readonly note?: string;
 }
@@ -34,11 +34,11 @@ const project = {
     "import { a } from '../../../src/log/shared';\nimport { logs } from '../../fixtures/logs';",
   'test/unit/scripts/pack.test.ts': '',
 };
-const ofRead = ['test/unit/log/read.damage.test.ts', 'test/unit/log/read.test.ts'];
+const readTests = ['test/unit/log/read.damage.test.ts', 'test/unit/log/read.test.ts'];
 
 describe('the tests of a file', () => {
   let root: TemporaryFolder;
-  let testsOf: (file: string) => Found;
+  let testsOf: (file: string) => FoundTests;
 
   before(async () => {
     root = await temporaryFolder('cloudhsm-project');
@@ -46,16 +46,16 @@ describe('the tests of a file', () => {
       mkdirSync(path.dirname(path.join(root.path, name)), { recursive: true });
       writeFileSync(path.join(root.path, name), text);
     }
-    const { testsOfFile } = await script<{ testsOfFile: (root: string, file: string) => Found }>(
-      'testsOfFile.mjs',
-    );
+    const { testsOfFile } = await importScript<{
+      testsOfFile: (root: string, file: string) => FoundTests;
+    }>('testsOfFile.mjs');
     testsOf = (file) => testsOfFile(root.path, path.resolve(root.path, file));
   });
   after(() => root.remove());
 
   for (const [what, file, tests] of [
-    ['a source file are those with its name', 'src/log/read.ts', ofRead],
-    ['a test file are that file alone', ofRead[1]!, [ofRead[1]]],
+    ['a source file are those with its name', 'src/log/read.ts', readTests],
+    ['a test file are that file alone', readTests[1]!, [readTests[1]]],
     [
       'editor code include extension tests',
       'src/vscode/hover.ts',
@@ -71,7 +71,7 @@ describe('the tests of a file', () => {
     [
       'a source folder are those in the matching test folder',
       'src/log/',
-      [...ofRead, 'test/unit/log/readAll.test.ts'],
+      [...readTests, 'test/unit/log/readAll.test.ts'],
     ],
     [
       'a test folder are all the tests in it',
@@ -83,8 +83,12 @@ describe('the tests of a file', () => {
   }
 
   for (const [what, file, tests] of [
-    ['the tests of the source that imports it', 'src/log/cut.ts', ofRead],
-    ['the tests of its importers, through several sources and a cycle', 'src/log/deep.ts', ofRead],
+    ['the tests of the source that imports it', 'src/log/cut.ts', readTests],
+    [
+      'the tests of its importers, through several sources and a cycle',
+      'src/log/deep.ts',
+      readTests,
+    ],
     [
       'the tests of the source that imports it dynamically',
       'src/log/late.ts',

@@ -6,15 +6,15 @@ import { EagerClock } from '../../fixtures/eagerClock';
 describe('a reader whose requests fail', () => {
   const busy = new HumanError('Busy.', 'retry', { nature: 'passing' });
   const { signal } = new AbortController();
-  let told: string[];
+  let reported: string[];
   let retries: Retries;
 
   beforeEach(() => {
-    told = [];
+    reported = [];
     retries = new Retries(
       new EagerClock(0),
       () => 0,
-      ({ message }) => told.push(message),
+      ({ message }) => reported.push(message),
     );
   });
 
@@ -24,21 +24,21 @@ describe('a reader whose requests fail', () => {
 
   it('ignores a brief failure and reports a lasting one once', async () => {
     await fail(2);
-    assert.deepEqual(told, []);
+    assert.deepEqual(reported, []);
     await fail(4);
-    assert.deepEqual(told, ['Busy.']);
+    assert.deepEqual(reported, ['Busy.']);
     retries.succeeded();
     await fail(3);
-    assert.deepEqual(told, ['Busy.', 'Busy.']);
+    assert.deepEqual(reported, ['Busy.', 'Busy.']);
   });
 
   it('keeps retrying for at least a minute, however short the random pauses are', async () => {
-    const own = new EagerClock(0);
+    const clock = new EagerClock(0);
     await assert.rejects(
-      new Retries(own, () => 0).run(() => Promise.reject(busy)),
+      new Retries(clock, () => 0).run(() => Promise.reject(busy)),
       busy,
     );
-    assert.ok(own.now() >= 60_000);
+    assert.ok(clock.now() >= 60_000);
   });
 
   it('gives up after 100 expired page tokens, even if pages succeed between them', async () => {

@@ -28,7 +28,8 @@ describe('the cluster of the active tab', () => {
     }),
     { isAlone: true },
   );
-  const shown = (hasText: string) => window().page.locator('.tab.active', { hasText }).waitFor();
+  const waitForActiveTab = (hasText: string) =>
+    window().page.locator('.tab.active', { hasText }).waitFor();
 
   /** Waits for both clusters, and chooses the first row. */
   async function pickFirst(wanted: string): Promise<void> {
@@ -43,23 +44,23 @@ describe('the cluster of the active tab', () => {
   it('is listed first in pickers when the tab shows its health, a raw stream or decoded text', async () => {
     await window().runCommand('CloudHSM: Show Health');
     await window().pick('cluster-b');
-    await shown('Health of cluster-b');
+    await waitForActiveTab('Health of cluster-b');
     await window().runCommand('CloudHSM: Open Stream as Raw Text');
     await pickFirst('cluster-b');
     await window().pick('hsm-a');
-    await window().editorShown('hsm-a');
+    await window().waitForEditor('hsm-a');
     await window().runCommand('CloudHSM: Open Stream Decoded');
     await pickFirst('cluster-b');
     await window().pick('hsm-a');
     await new ExplorerPage(window).row('Logged in').waitFor();
     await window().runCommand('CloudHSM: Show as Text');
-    await window().editorShown('.hsmdecoded');
+    await window().waitForEditor('.hsmdecoded');
     await window().runCommand('CloudHSM: Show Health');
     await pickFirst('cluster-b');
-    await shown('Health of cluster-b');
+    await waitForActiveTab('Health of cluster-b');
     await window().runCommand('CloudHSM: Why Are There No Logs?');
     await pickFirst('cluster-b');
-    await shown('cluster-b logs');
+    await waitForActiveTab('cluster-b logs');
   });
 
   it('is listed first in pickers, as is its connection, when the tab shows its CloudTrail events', async () => {
@@ -67,7 +68,7 @@ describe('the cluster of the active tab', () => {
     await window().pick('prod');
     await until('the clusters are listed', async () => (await window().pickRows()).length > 2);
     await window().pick('cluster-b');
-    await shown('cluster-b CloudTrail');
+    await waitForActiveTab('cluster-b CloudTrail');
     await window().runCommand('CloudHSM: Open CloudTrail Events');
     await until('the connections are listed', async () =>
       (await window().pickRows()).includes('prod'),

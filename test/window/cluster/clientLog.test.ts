@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { connecting, clientRecord } from '../../fixtures/clientLines';
+import { connectingLine, clientRecord } from '../../fixtures/clientLines';
 import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 
 /** What the sample's payments application logs while its logins fail. */
@@ -15,7 +15,7 @@ function clientLog(): string {
     const time = new Date(Date.parse('2026-04-17T18:39:56.1Z') - retry * 7000).toISOString();
     const module = 'cloudhsm_pkcs11::session::C_Login';
     lines.push(
-      connecting('10.0.2.31', { time, thread: 1 }),
+      connectingLine('10.0.2.31', { time, thread: 1 }),
       clientRecord({ time, module, message: 'Incorrect authentication credentials' }),
       clientRecord({ time, module, message: 'C_Login failed, returning 0x000000a0' }),
     );
@@ -30,7 +30,7 @@ describe('a client log in the explorer', () => {
   }));
   const explorer = new ExplorerPage(window);
 
-  async function exported(format: string, name: string): Promise<string[]> {
+  async function exportLines(format: string, name: string): Promise<string[]> {
     const file = path.join(window().folder!, name);
     await window().runCommand('CloudHSM: Export Events…');
     await window().pick(format);
@@ -43,7 +43,7 @@ describe('a client log in the explorer', () => {
   async function explore(): Promise<void> {
     await window().openFile('cloudhsm-pkcs11.log');
     await window().page.getByRole('button', { name: 'Open Log Decoded' }).click();
-    await explorer.covered('124 client lines');
+    await explorer.waitForCoverage('124 client lines');
   }
 
   async function exploreBesideCluster(): Promise<void> {
@@ -51,13 +51,13 @@ describe('a client log in the explorer', () => {
     await explorer.page.getByRole('button', { name: 'Add the audit log…' }).click();
     await window().pick('A Cluster…');
     await window().pick('cluster-sampledemo2');
-    await explorer.covered(/\d events, 124 client lines/);
+    await explorer.waitForCoverage(/\d events, 124 client lines/);
   }
 
   it('opens from the text editor, with its passwords masked', async () => {
     await explore();
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
-    await picture(window(), 'client-alone');
+    await takePicture(window(), 'client-alone');
     await explorer.page.getByRole('tab', { name: 'Findings, 2 client failures' }).click();
     const now = explorer.findings.getByRole('region', { name: 'Unresolved when the log ends' });
     await now.getByText('HSM 10.0.2.31 could not be reached').waitFor();
@@ -66,7 +66,7 @@ describe('a client log in the explorer', () => {
   it('is exported with its passwords masked', async () => {
     await explore();
     assert.deepEqual(
-      await exported('Raw text', 'alone.log'),
+      await exportLines('Raw text', 'alone.log'),
       clientLog().replace('hunter22', '****').split('\n'),
     );
   });
@@ -83,7 +83,7 @@ describe('a client log in the explorer', () => {
         () => false,
       );
     });
-    await picture(window(), 'client-cluster');
+    await takePicture(window(), 'client-cluster');
 
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().page.getByRole('button', { name: 'Ln 123, Col 1' }).waitFor();
@@ -96,7 +96,7 @@ describe('a client log in the explorer', () => {
     await window().page.getByPlaceholder('Choose a cluster').waitFor();
     await explorer.search.focus();
     await window().pick('cluster-sampledemo2');
-    await explorer.covered(/\d events, 124 client lines/);
+    await explorer.waitForCoverage(/\d events, 124 client lines/);
   });
 
   it('opens beside the audit log through a quick fix on one of its lines', async () => {
@@ -104,19 +104,19 @@ describe('a client log in the explorer', () => {
     await window().goToLine(122);
     await window().runCommand('Quick Fix...');
     await window().page.locator('.action-widget').getByText('Show Beside the Audit Log…').waitFor();
-    await picture(window(), 'client-action');
+    await takePicture(window(), 'client-action');
     await window().page.keyboard.press('Enter');
     await window().pick('A Cluster…');
     await window().pick('cluster-sampledemo2');
     await explorer.page.getByText('Show its events').waitFor();
-    await picture(window(), 'client-address');
+    await takePicture(window(), 'client-address');
   });
 
   it('is exported together with the matching audit events, in time order', async () => {
     await exploreBesideCluster();
     await explorer.search.fill('is:failed since:2026-04-17T18:00Z');
-    await explorer.covered('82 of 124 client lines');
-    const rows = (await exported('CSV', 'both.csv')).slice(1).map((row) => row.split(','));
+    await explorer.waitForCoverage('82 of 124 client lines');
+    const rows = (await exportLines('CSV', 'both.csv')).slice(1).map((row) => row.split(','));
     assert.equal(rows.filter(([kind]) => kind === 'client').length, 82);
     assert.ok(rows.length > 82);
     const times = rows.map(([, time]) => time);
@@ -127,18 +127,18 @@ describe('a client log in the explorer', () => {
     const file = path.join(window().folder!, 'rotated.log');
     await window().openFile('rotated.log');
     await window().page.getByRole('button', { name: 'Open Log Decoded' }).click();
-    await explorer.covered('2,480 client lines');
+    await explorer.waitForCoverage('2,480 client lines');
     rmSync(file);
     await explorer.search.fill('returning 4711');
     await explorer.page.getByRole('button', { name: 'Try Again' }).waitFor();
     writeFileSync(file, clientLog());
-    await explorer.covered('41 of 124 client lines');
+    await explorer.waitForCoverage('41 of 124 client lines');
 
     writeFileSync(path.join(window().folder!, 'rotated.log'), gzipSync(`${clientLog()}\ndone`));
-    await explorer.covered('41 of 125 client lines');
+    await explorer.waitForCoverage('41 of 125 client lines');
     await explorer.row('Incorrect authentication').locator('.time').click();
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().notification('This file is compressed');
-    await picture(window(), 'client-compressed');
+    await takePicture(window(), 'client-compressed');
   });
 });

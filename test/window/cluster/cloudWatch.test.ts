@@ -3,7 +3,7 @@ import type { Locator } from 'playwright-core';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { modifier, shortcuts } from '../shortcuts';
 import { editorAction, rowAction, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
@@ -11,7 +11,7 @@ import { useWindow } from '../useWindow';
 const cluster = 'cluster-sampledemo2';
 const busy = 'cluster-busy';
 const manyStreams = 120;
-const page = 60;
+const pageSize = 60;
 
 describe('a connection to CloudWatch Logs in the window', () => {
   const endpoints: Endpoint[] = [];
@@ -22,7 +22,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
 
   beforeEach(async () => {
     prod = `prod-${++tests}`;
-    endpoint = await start({ events: page });
+    endpoint = await start({ events: pageSize });
     await fillWithSample(endpoint, new SampleSource());
     for (let i = 0; i < manyStreams; i++) {
       const name = `hsm-${String(i).padStart(3, '0')}`;
@@ -60,7 +60,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await expand(prod, cluster);
     const stream = longestStream();
     await rowMenu(window(), stream, 'Open Stream as Raw Text');
-    await window().editorShown(stream);
+    await window().waitForEditor(stream);
   }
 
   it('makes no request until it is expanded, then lists its clusters and streams @journey', async () => {
@@ -108,7 +108,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     }
     await firstNumber().waitFor();
     await openOlderEvents();
-    await picture(window(), 'older-events');
+    await takePicture(window(), 'older-events');
     const shown = await window().lineTexts();
     assert.ok(shown.includes(first), `what was read is gone: ${shown.slice(0, 3).join(' | ')}`);
   });
@@ -133,7 +133,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     const tabs = await window().tabs();
     await rowMenu(window(), longestStream(), 'Open Stream as Raw Text');
     assert.match(await window().notification('Fetching'), /^Fetching the newest events of/);
-    await picture(window(), 'fetching');
+    await takePicture(window(), 'fetching');
     await page.locator('.notification-toast .monaco-button', { hasText: 'Cancel' }).click();
     await page.locator('.notification-toast').waitFor({ state: 'detached' });
     assert.deepEqual(await window().tabs(), tabs);
@@ -152,7 +152,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     for (const loaded of [50, 100]) {
       await scrollTo('Load more…');
       assert.equal(await count('Load more…'), loaded + 2);
-      if (loaded === 50) await picture(window(), 'load-more');
+      if (loaded === 50) await takePicture(window(), 'load-more');
       await (await window().treeRow('Load more…')).click();
       await page.locator(`.monaco-list-row[aria-level="3"][aria-setsize="${loaded}"]`).waitFor({
         state: 'detached',
@@ -181,13 +181,13 @@ describe('a connection to CloudWatch Logs in the window', () => {
   it('offers another region if it has no clusters, and tests the new region', async () => {
     await expand('no clusters');
     const offer = await window().treeRow('Change the region…');
-    await picture(window(), 'no-clusters');
+    await takePicture(window(), 'no-clusters');
     await offer.click();
     endpoints.at(-1)?.store.seed('/aws/cloudhsm/cluster-elsewhere', 'hsm-a', []);
     await window().pick('eu-west-1');
     await window().notification('The connection "no clusters" works.');
     await window().treeRow('cluster-elsewhere');
-    await picture(window(), 'other-region');
+    await takePicture(window(), 'other-region');
   });
 
   it('restores a stream after a window reload, and requests only new events', async () => {
@@ -195,13 +195,13 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await firstEvent();
     await openOlderEvents();
     const first = await firstEvent();
-    const read = (): number =>
+    const requestCount = (): number =>
       endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
-    const before = read();
+    const before = requestCount();
     await window().reload();
-    await window().editorShown(longestStream());
+    await window().waitForEditor(longestStream());
     assert.equal(await firstEvent(), first);
-    const forStream = read() - before;
+    const forStream = requestCount() - before;
     assert.ok(forStream <= 6, `${forStream} requests for a stream of which nothing is new`);
   });
 
@@ -213,12 +213,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
 
   /** Clicks the button while the first line is visible, and waits for older events above it. */
   async function openOlderEvents(): Promise<void> {
-    const told = window().page.locator('.statusbar-item', {
+    const statusMessage = window().page.locator('.statusbar-item', {
       hasText: /\d+ older events? came in above\./,
     });
     await editorAction(window(), 'Open Older Events');
     // The message shows for only a few seconds.
-    await Promise.all([told.waitFor(), firstNumber().waitFor({ state: 'hidden' })]);
+    await Promise.all([statusMessage.waitFor(), firstNumber().waitFor({ state: 'hidden' })]);
   }
 
   /** The `Time` line of the first event. */

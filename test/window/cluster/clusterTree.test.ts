@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
@@ -9,7 +9,7 @@ const silent = 'cluster-klmnopqrst2';
 const busy = 'cluster-uvwxyz23452';
 const logGroup = `/aws/cloudhsm/${id}`;
 const star = '.custom-view-tree-node-item-icon.codicon-star-full';
-const at = Date.UTC(2026, 2, 1, 3, 12);
+const eventTimeMs = Date.UTC(2026, 2, 1, 3, 12);
 
 describe('the tree of clusters in the window', () => {
   let endpoint: Endpoint;
@@ -18,13 +18,13 @@ describe('the tree of clusters in the window', () => {
     endpoint = await startEndpoint();
     const { store, surroundings } = endpoint;
     for (const hsm of ['hsm-live', 'hsm-gone']) {
-      store.seed(logGroup, hsm, [{ timestamp: at, message: 'Time: ' }]);
+      store.seed(logGroup, hsm, [{ timestamp: eventTimeMs, message: 'Time: ' }]);
     }
     store.group(logGroup).retentionInDays = 30;
     for (let index = 0; index < 120; index++) {
       const name = `hsm-${String(index).padStart(3, '0')}`;
       store.seed(`/aws/cloudhsm/${busy}`, name, [
-        { timestamp: at + index * 60_000, message: 'Time: ' },
+        { timestamp: eventTimeMs + index * 60_000, message: 'Time: ' },
       ]);
     }
     const cluster = {
@@ -54,7 +54,7 @@ describe('the tree of clusters in the window', () => {
   }));
 
   /** Waits until a row's description matches. */
-  async function described(label: string, wanted: RegExp): Promise<void> {
+  async function waitForDescription(label: string, wanted: RegExp): Promise<void> {
     const row = await window().treeRow(label);
     await row.locator('.label-description', { hasText: wanted }).waitFor();
   }
@@ -62,18 +62,18 @@ describe('the tree of clusters in the window', () => {
   it('shows the state of a cluster and its HSMs, and warns of events that expire', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
-    await described(id, /^DEGRADED · expires after 30 days · 2 HSMs/);
+    await waitForDescription(id, /^DEGRADED · expires after 30 days · 2 HSMs/);
     await window().expandTreeRow(id);
-    await described('hsm-live', /^Mar 1, 03:12 · us-east-1a$/);
-    await described('hsm-gone', /^ended · Mar 1, 03:12$/);
-    await described('hsm-new', /^no log stream yet$/);
-    await picture(window(), 'tree-facts');
+    await waitForDescription('hsm-live', /^Mar 1, 03:12 · us-east-1a$/);
+    await waitForDescription('hsm-gone', /^ended · Mar 1, 03:12$/);
+    await waitForDescription('hsm-new', /^no log stream yet$/);
+    await takePicture(window(), 'tree-facts');
   });
 
   it('says why a cluster has no log group, and offers the check', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
-    await described(silent, /^no logs · 1 HSM$/);
+    await waitForDescription(silent, /^no logs · 1 HSM$/);
     await window().expandTreeRow(silent);
     await window().treeRow('hsm-quiet');
     const rows = await window().treeRows();
@@ -90,10 +90,10 @@ describe('the tree of clusters in the window', () => {
         'hsm-quiet',
       ],
     );
-    await picture(window(), 'tree-no-logs');
+    await takePicture(window(), 'tree-no-logs');
     await (await window().treeRow('Check why')).click();
     await window().page.locator('.tab.active', { hasText: 'Preview' }).waitFor();
-    await picture(window(), 'tree-no-logs-check');
+    await takePicture(window(), 'tree-no-logs-check');
   });
 
   it('finds a stream on any page, and keeps that filter and a favourite through a refresh', async () => {
@@ -102,22 +102,24 @@ describe('the tree of clusters in the window', () => {
     await window().expandTreeRow(busy);
     await rowMenu(window(), busy, 'Filter by Name', 'Browse');
     await window().enter('hsm-00');
-    await described('Filter: hsm-00', /^10 found$/);
+    await waitForDescription('Filter: hsm-00', /^10 found$/);
     await window().treeRow('hsm-007');
-    await picture(window(), 'tree-filter');
+    await takePicture(window(), 'tree-filter');
 
     await rowMenu(window(), 'hsm-007', 'Add to Favourites');
     await (await window().treeRow('hsm-007')).locator(star).waitFor();
 
     // Stale rows stay visible until the new ones load.
     const { store, surroundings } = endpoint;
-    store.seed(`/aws/cloudhsm/${busy}`, 'hsm-00-new', [{ timestamp: at, message: 'Time: ' }]);
+    store.seed(`/aws/cloudhsm/${busy}`, 'hsm-00-new', [
+      { timestamp: eventTimeMs, message: 'Time: ' },
+    ]);
     surroundings.clusters.forEach((cluster, index) => {
       surroundings.clusters[index] = { ...cluster, State: 'UPDATE_IN_PROGRESS' };
     });
     await window().runCommand('CloudHSM: Refresh');
-    await described(id, /^UPDATE_IN_PROGRESS/);
-    await described('Filter: hsm-00', /^11 found$/);
+    await waitForDescription(id, /^UPDATE_IN_PROGRESS/);
+    await waitForDescription('Filter: hsm-00', /^11 found$/);
     await rowMenu(window(), 'Filter: hsm-00', 'Filter by Name');
     await window().enter('');
     await window().treeRow('hsm-119');
@@ -125,7 +127,7 @@ describe('the tree of clusters in the window', () => {
     const first = rows.findIndex(({ label }) => label === busy) + 1;
     const shown = rows.slice(first, first + 3).map(({ label }) => label);
     assert.deepEqual(shown, ['Health', 'hsm-007', 'hsm-119']);
-    await picture(window(), 'tree-favourites');
+    await takePicture(window(), 'tree-favourites');
 
     // Favourites last as long as the window, which the next test shares.
     await rowMenu(window(), 'hsm-007', 'Remove from Favourites');

@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { themeSetting } from '../../host/themeSetting';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -18,7 +18,7 @@ describe('the explorer of a cluster', () => {
   async function explore(search?: string): Promise<void> {
     await window().showSideBar('CloudHSM');
     await explorer.open(cluster);
-    await explorer.judged();
+    await explorer.waitForFindings();
     if (search !== undefined) await explorer.find(search);
   }
 
@@ -30,7 +30,7 @@ describe('the explorer of a cluster', () => {
 
   it('shows the top incident in a banner, and its events and details on a click @journey', async () => {
     await explore();
-    await explorer.explained();
+    await explorer.waitForReplay();
     const banners = explorer.page.locator('.banners p');
     await banners.first().waitFor();
     assert.match(
@@ -44,7 +44,7 @@ describe('the explorer of a cluster', () => {
     const row = (await explorer.page.locator('.rows .event').nth(7).boundingBox())!;
     assert.ok(row.y + row.height <= edge, '8 events are above the details');
     assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
-    await picture(window(), 'explorer-cluster');
+    await takePicture(window(), 'explorer-cluster');
     await explorer.row('probably locks').locator('.time').click();
     await explorer.page.getByText('fifth wrong password').waitFor();
     assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
@@ -52,25 +52,25 @@ describe('the explorer of a cluster', () => {
     await explorer.page.getByRole('button', { name: 'Back', exact: true }).waitFor();
     await explorer.row('wrong password').click();
     await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
-    await picture(window(), 'explorer-incident');
+    await takePicture(window(), 'explorer-incident');
   });
 
   it("filters, shows surrounding events and copies from a row's menu, by mouse or keyboard", async () => {
     const { page } = window();
-    const searched = (text: string) =>
+    const waitForSearch = (text: string) =>
       explorer.page.locator('.below', { hasText: new RegExp(`^${text}$`) }).waitFor();
     await explore('key:262155');
     await explorer.row('Exported').locator('.time').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy Link' }).waitFor();
-    await picture(window(), 'explorer-menu');
+    await takePicture(window(), 'explorer-menu');
     await menuItem(window(), 'Only This Opcode');
-    await searched('key:262155 opcode:CN_WRAP_KEY');
+    await waitForSearch('key:262155 opcode:CN_WRAP_KEY');
     await explorer.row('Exported').locator('.time').click();
     await page.keyboard.press('Shift+F10');
     await menuItem(window(), 'Show Surrounding Events');
-    await searched('since:\\S+ until:\\S+');
+    await waitForSearch('since:\\S+ until:\\S+');
     await explorer.row('Changed the password').waitFor();
-    await explorer.selected('Exported');
+    await explorer.waitForSelection('Exported');
     await explorer.page.locator('.grid:focus').press('ContextMenu');
     await menuItem(window(), /^Copy$/);
     await explorer.page.locator('.toast', { hasText: 'Copied' }).waitFor();
@@ -79,14 +79,14 @@ describe('the explorer of a cluster', () => {
       /20\d\d, [\d:.]+ UTC\tsigning_app \(inferred\)\tExported/,
     );
     await explorer.page.locator('.grid:focus').press('Escape');
-    await searched('key:262155 opcode:CN_WRAP_KEY');
+    await waitForSearch('key:262155 opcode:CN_WRAP_KEY');
   });
 
   it('copies a link that opens the same search and event', async () => {
     await explore('key:262155 opcode:CN_WRAP_KEY');
     await explorer.row('Exported').locator('.time').click({ button: 'right' });
     await menuItem(window(), 'Copy Link');
-    const link = await explorer.copiedLink();
+    const link = await explorer.waitForCopiedLink();
     await window().runCommand('View: Close All Editors');
     await explorer.openLink(link);
     await explorer.page.getByRole('heading', { name: /^Exported/ }).waitFor();
@@ -127,7 +127,7 @@ describe('the explorer of a cluster', () => {
     await findings.getByText('It needs 90 days of log').waitFor();
     await window().page.mouse.move(200, 600);
     await page.locator('.toast').waitFor({ state: 'hidden' });
-    await picture(window(), 'findings-dark');
+    await takePicture(window(), 'findings-dark');
     await window().runCommand('CloudHSM: Copy Event as JSON');
     await window().notification('Select an event in the Events tab first.');
     await window().runCommand('Notifications: Clear All Notifications');
@@ -150,7 +150,7 @@ describe('the explorer of a cluster', () => {
       // Without the focus, a selected row keeps its grey and coloured text.
       await page.locator('.details pre').focus();
       await assertAccessible(page);
-      await picture(window(), `events-${kind}`);
+      await takePicture(window(), `events-${kind}`);
       for (const name of [/^Users/, /^Keys/]) {
         await show(name);
         await page.getByRole('grid', { name }).press('Home');
@@ -160,7 +160,7 @@ describe('the explorer of a cluster', () => {
       await show(/^Findings/);
       await findings.locator('.steps .why').first().waitFor();
       await assertAccessible(page);
-      if (kind === 'light') await picture(window(), 'findings-light');
+      if (kind === 'light') await takePicture(window(), 'findings-light');
     }
   });
 
@@ -183,9 +183,9 @@ describe('the explorer of a cluster', () => {
     await keyboard.press('Tab');
     await stolen.locator('.steps .link:focus').waitFor();
     await stolen.getByRole('button', { name: /^Show \d+ events$/ }).press('Enter');
-    await explorer.covered(new RegExp(`^${count} of \\d+ events`));
+    await explorer.waitForCoverage(new RegExp(`^${count} of \\d+ events`));
     await explorer.row('Exported').waitFor();
-    await picture(window(), 'findings-events');
+    await takePicture(window(), 'findings-events');
     await keyboard.press('Escape');
     await page.getByRole('tab', { name: 'Findings, 11 incidents', selected: true }).waitFor();
     await stolen.locator('.disclosure:focus').waitFor();
@@ -210,11 +210,11 @@ describe('the explorer of a cluster', () => {
     await deleted.locator('.disclosure').click();
     await deleted.getByRole('button', { name: 'Copy link' }).click();
     await page.locator('.toast', { hasText: 'Copied' }).waitFor();
-    const link = await explorer.copiedLink();
+    const link = await explorer.waitForCopiedLink();
     await window().runCommand('View: Close All Editors');
     await explorer.openLink(link);
     await deleted.getByRole('button', { name: 'Show 2 events' }).click();
-    await explorer.covered(/^2 of \d+ events/);
+    await explorer.waitForCoverage(/^2 of \d+ events/);
     await editorAction(window(), 'Show as Text');
     await window().line('Only these events are shown: incident:');
     assert.equal((await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length, 2);
@@ -230,7 +230,7 @@ describe('the explorer of a cluster', () => {
     await row.getByRole('gridcell', { name: 'signing_app', exact: true }).first().waitFor();
     await row.getByRole('gridcell', { name: '2 of 2 HSMs' }).waitFor();
     await explorer.page.getByRole('tab', { name: 'Keys, 6 persistent keys' }).waitFor();
-    await picture(window(), 'keys-dark');
+    await takePicture(window(), 'keys-dark');
     await explorer.search.fill('acq*');
     await row.waitFor({ state: 'detached' });
     await explorer.entry('acquirer-kek').click();
@@ -246,7 +246,7 @@ describe('the explorer of a cluster', () => {
     await page.getByRole('tab', { name: 'Users, 6 users' }).click();
     await explorer.entry(/backup_officer\s*Admin/).waitFor();
     assert.equal(await page.getByRole('gridcell', { name: 'Off', exact: true }).count(), 5);
-    await picture(window(), 'users-dark');
+    await takePicture(window(), 'users-dark');
     await page.getByRole('button', { name: 'Name', exact: true }).click();
     await page.getByRole('button', { name: 'A time…' }).click();
     await window().enter('2026-03-20 12:00');
@@ -267,11 +267,11 @@ describe('the explorer of a cluster', () => {
     await explore('user:payments_app');
     await explorer.row('Login failed').waitFor();
     await explorer.row('Login failed').click();
-    await explorer.selected('since 18:32:07');
+    await explorer.waitForSelection('since 18:32:07');
     await window().page.keyboard.press('Control+Alt+W');
-    await explorer.selected('probably locks the user');
+    await explorer.waitForSelection('probably locks the user');
     await window().page.keyboard.press('Control+Alt+Shift+W');
-    await explorer.selected('since 18:32:07');
+    await explorer.waitForSelection('since 18:32:07');
     await window().page.keyboard.press('Control+Alt+F');
     await explorer.page.locator('input:focus').waitFor();
   });
@@ -299,7 +299,7 @@ describe('the explorer of a cluster', () => {
     await explorer.page.locator('.banners', { hasText: 'Key release-signing 262155:' }).waitFor();
     await explorer.row('wrapping key').locator('.time').click();
     await explorer.page.getByRole('heading', { name: /release-signing 262155/ }).waitFor();
-    await picture(window(), 'explorer-label');
+    await takePicture(window(), 'explorer-label');
   });
 
   it('shows the life of a key after a click on its number', async () => {
@@ -311,7 +311,7 @@ describe('the explorer of a cluster', () => {
     await explorer.row('Created key').waitFor();
     assert.match(await explorer.search.inputValue(), /^key:262152$/);
     await explorer.row('c2pm was restored from a backup').waitFor();
-    await picture(window(), 'explorer-key');
+    await takePicture(window(), 'explorer-key');
   });
 
   it('marks an inferred sender as inferred, and reports that no events are missing', async () => {
@@ -340,7 +340,7 @@ describe('the explorer of a cluster', () => {
     await explore('key:262152');
     await explorer.row('Exported').locator('.time').click();
     await window().page.keyboard.press('F12');
-    await explorer.selected('Created key');
+    await explorer.waitForSelection('Created key');
   });
 
   it('opens exactly the shown events with Show as Text, and returns to the selected one', async () => {
@@ -348,28 +348,28 @@ describe('the explorer of a cluster', () => {
     const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
     await editorAction(window(), 'Show as Text');
     await window().line('Only these events are shown: key:262152');
-    await picture(window(), 'explorer-as-text');
+    await takePicture(window(), 'explorer-as-text');
     assert.equal(
       (await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length,
       count,
     );
     await editorAction(window(), 'Open Log Decoded');
-    await explorer.selected('Created key');
+    await explorer.waitForSelection('Created key');
   });
 
   it('goes to the raw text of an event and back, and offers its palette commands in both', async () => {
     await selectCreation();
-    const offered = async (): Promise<void> => {
+    const assertCommandsOffered = async (): Promise<void> => {
       for (const title of ['CloudHSM: Refresh', 'CloudHSM: Go to Next Failure'])
         assert.ok((await window().offeredCommands(title)).includes(title), title);
     };
-    await offered();
+    await assertCommandsOffered();
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().line('CN_GENERATE_KEY');
-    await picture(window(), 'explorer-event-text');
-    await offered();
+    await takePicture(window(), 'explorer-event-text');
+    await assertCommandsOffered();
     await editorAction(window(), 'Open Log Decoded');
-    await explorer.selected('Created key');
+    await explorer.waitForSelection('Created key');
     assert.equal(await explorer.search.inputValue(), 'key:262152');
   });
 });

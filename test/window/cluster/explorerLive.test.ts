@@ -2,14 +2,14 @@ import * as assert from 'node:assert/strict';
 import { eventText } from '../../fixtures/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { rowAction, editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { until } from '../../host/until';
 
 const cluster = 'cluster-abcdefghij2';
 const logGroup = `/aws/cloudhsm/${cluster}`;
-const begin = Date.now() - 3_600_000;
+const startMs = Date.now() - 3_600_000;
 
 describe('the explorer of a cluster in CloudWatch', () => {
   let endpoint: Endpoint;
@@ -22,7 +22,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
       eventID: 'deletion',
       eventName: 'DeleteLogStream',
       eventSource: 'logs.amazonaws.com',
-      eventTime: new Date(begin + 600_000).toISOString(),
+      eventTime: new Date(startMs + 600_000).toISOString(),
       userIdentity: { userName: 'mallory' },
       requestParameters: { logGroupName: logGroup, logStreamName: 'hsm-b6jx3rfdhyu' },
     });
@@ -38,7 +38,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
   }));
   const explorer = new ExplorerPage(window);
 
-  function send(sequence: number, timestamp = begin + sequence * 60_000): void {
+  function send(sequence: number, timestamp = startMs + sequence * 60_000): void {
     const message = failedLogin(sequence, timestamp);
     endpoint.store.seed(logGroup, 'hsm-a4tzqk7wnme', [{ timestamp, message }]);
   }
@@ -68,36 +68,36 @@ describe('the explorer of a cluster in CloudWatch', () => {
     send(21);
     await showCluster();
     await (isLive ? rowAction(window(), cluster, 'Show Live Events') : explorer.open(cluster));
-    await explorer.covered(/^40 events/);
-    await sessions(isLive ? 1 : 0);
+    await explorer.waitForCoverage(/^40 events/);
+    await waitForLiveSessions(isLive ? 1 : 0);
   }
 
   async function linkToAnEvent(): Promise<string> {
     await explore();
     await explorer.row('Login failed').locator('.time').click({ button: 'right' });
     await menuItem(window(), 'Copy Link');
-    return explorer.copiedLink();
+    return explorer.waitForCopiedLink();
   }
 
   it('reports a gap, goes to it, and fetches the missing events', async () => {
     await showCluster();
     await explorer.open(cluster);
-    await explorer.covered('38 events');
+    await explorer.waitForCoverage('38 events');
     await explorer.page.getByRole('button', { name: '2 missing' }).click();
-    await explorer.selected('Gap ends: 2 events missing');
-    await picture(window(), 'explorer-gap');
+    await explorer.waitForSelection('Gap ends: 2 events missing');
+    await takePicture(window(), 'explorer-gap');
     send(20);
     send(21);
     await explorer.page.locator('.coverage').getByRole('button', { name: 'Fetch again' }).click();
-    await explorer.covered('40 events');
-    await explorer.covered('None missing');
+    await explorer.waitForCoverage('40 events');
+    await explorer.waitForCoverage('None missing');
     await explorer.page.locator('.banners', { hasText: 'app was refused 40 times' }).waitFor();
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     await explorer.findings.getByText('mallory deleted the log stream').first().waitFor();
-    await picture(window(), 'explorer-deleted-stream');
+    await takePicture(window(), 'explorer-deleted-stream');
   });
 
-  const sessions = (count: number): Promise<void> =>
+  const waitForLiveSessions = (count: number): Promise<void> =>
     until(`${count} live tails are open`, () => endpoint.live.count === count);
 
   it('does not let a link add a connection or start a live tail', async () => {
@@ -109,7 +109,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
       `${link.replace('=prod', '=theirs').replace(/event=\d/, 'event=9')}&live=on`,
     );
     await window().pick('prod');
-    await explorer.covered('The linked event was not found');
+    await explorer.waitForCoverage('The linked event was not found');
     assert.equal(endpoint.live.count, 0);
   });
 
@@ -117,7 +117,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     const busy = '/aws/cloudhsm/cluster-busybusybu2';
     // One event a day, padded so that the newest ones use up what is fetched without asking.
     const events = Array.from({ length: 240 }, (_, day) => {
-      const timestamp = begin - (240 - day) * 86_400_000;
+      const timestamp = startMs - (240 - day) * 86_400_000;
       return { timestamp, message: failedLogin(day, timestamp) + ' '.repeat(200_000) };
     });
     endpoint.store.seed(busy, 'hsm-a4tzqk7wnme', events);
@@ -125,74 +125,74 @@ describe('the explorer of a cluster in CloudWatch', () => {
     const link = await linkToAnEvent();
     await explorer.openLink(link.replace(logGroup, busy).replace(/event=[^&]*/, `event=${event}`));
     await explorer.page.locator('.details pre', { hasText: /Sequence No : 0x1\n/ }).waitFor();
-    await explorer.covered('Read more');
+    await explorer.waitForCoverage('Read more');
     // The rules run last, and must not scroll the table away.
-    await explorer.judged();
-    await explorer.selected('Login failed');
-    await picture(window(), 'explorer-old-link');
+    await explorer.waitForFindings();
+    await explorer.waitForSelection('Login failed');
+    await takePicture(window(), 'explorer-old-link');
     await window().runCommand('View: Close Editor');
-    await explorer.covered('40 events');
+    await explorer.waitForCoverage('40 events');
   });
 
   it('shows live failures as they arrive, with their incident and a note on AWS’s charges', async () => {
     await explore({ isLive: true });
-    await explorer.covered('AWS charges for each minute');
+    await explorer.waitForCoverage('AWS charges for each minute');
     send(40, Date.now());
-    await explorer.covered('41 events');
+    await explorer.waitForCoverage('41 events');
     await explorer.page
       .getByTitle(/app was refused \d+ times/)
       .first()
       .waitFor();
-    await picture(window(), 'explorer-live');
+    await takePicture(window(), 'explorer-live');
   });
 
   it('keeps its rows while paused, and counts the waiting events', async () => {
     await explore({ isLive: true });
     await explorer.row('Login failed').locator('.time').click();
     await window().page.keyboard.press('Control+Alt+P');
-    await explorer.covered('Paused');
+    await explorer.waitForCoverage('Paused');
     send(40, Date.now());
-    await explorer.covered(/^40 events.*Events waiting: 1/);
-    await picture(window(), 'explorer-paused');
+    await explorer.waitForCoverage(/^40 events.*Events waiting: 1/);
+    await takePicture(window(), 'explorer-paused');
     await window().page.keyboard.press('Control+Alt+P');
-    await explorer.covered('41 events');
+    await explorer.waitForCoverage('41 events');
   });
 
   it('polls instead of using Live Tail after a window reload, until Resume is clicked', async () => {
     await explore({ isLive: true });
     await window().reload();
-    await explorer.covered('Polling');
+    await explorer.waitForCoverage('Polling');
     send(40, Date.now());
-    await explorer.covered('41 events');
-    await sessions(0);
+    await explorer.waitForCoverage('41 events');
+    await waitForLiveSessions(0);
     await explorer.page.getByRole('button', { name: 'Resume' }).click();
-    await sessions(1);
+    await waitForLiveSessions(1);
     await explorer.page.getByRole('button', { name: 'Live' }).click();
-    await sessions(0);
+    await waitForLiveSessions(0);
   });
 
   it('shows a read error above its rows, and continues once that is fixed', async () => {
     await explore();
-    const mend = endpoint.faults.add({ kind: 'accessDenied' });
+    const clearFault = endpoint.faults.add({ kind: 'accessDenied' });
     await editorAction(window(), 'Reload Events');
-    await explorer.covered(/^40 events.*do not allow/);
-    await picture(window(), 'explorer-denied');
-    mend();
+    await explorer.waitForCoverage(/^40 events.*do not allow/);
+    await takePicture(window(), 'explorer-denied');
+    clearFault();
     send(40, Date.now());
     await editorAction(window(), 'Reload Events');
-    await explorer.covered(/^41 events(?!.*do not allow)/);
+    await explorer.waitForCoverage(/^41 events(?!.*do not allow)/);
   });
 
   it('shows a live session in the status bar while its tab is hidden, and ends it with the tab', async () => {
     await explore();
     await explorer.page.getByRole('button', { name: 'Live' }).click();
-    await sessions(1);
+    await waitForLiveSessions(1);
     await editorAction(window(), 'Show as Text');
     await window()
       .page.locator('.statusbar-item', { hasText: `Live: ${cluster}` })
       .waitFor();
     await window().runCommand('View: Close All Editors');
-    await sessions(0);
+    await waitForLiveSessions(0);
     assert.deepEqual(await window().notifications(), []);
   });
 });

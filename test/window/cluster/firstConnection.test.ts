@@ -6,7 +6,7 @@ import { type TemporaryFolder, temporaryFolder } from '../../host/temporaryFolde
 import { until } from '../../host/until';
 import { companion } from '../companionRequest';
 import { openWindow } from '../openWindow';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { changeSettings } from '../userSettings';
 import type { VSCodeWindow } from '../vscodeWindow';
 
@@ -47,7 +47,7 @@ describe('connecting to AWS in the sidebar', () => {
   const clickRow = async (label: string) => (await window.treeRow(label)).click();
   const clickButton = (name: string) =>
     window.page.getByRole('button', { name, exact: true }).click();
-  const shown = (text: string) =>
+  const waitForText = (text: string) =>
     window.page.getByText(text).filter({ visible: true }).first().waitFor();
   const seed = (region: string, cluster: string) =>
     endpoint.storeIn(region).seed(`/aws/cloudhsm/${cluster}`, 'hsm-a', []);
@@ -74,25 +74,27 @@ describe('connecting to AWS in the sidebar', () => {
     ]);
     await clickRow('Connect to AWS…');
     await window.pick('prod');
-    await shown('Look in all regions…');
-    await picture(window, 'regions-offer');
+    await waitForText('Look in all regions…');
+    await takePicture(window, 'regions-offer');
     await window.pick('Look in all regions…');
-    await shown(`a DescribeLogGroups request for /aws/cloudhsm/ to ${endpoint.url}`);
-    await picture(window, 'regions-question');
+    await waitForText(`a DescribeLogGroups request for /aws/cloudhsm/ to ${endpoint.url}`);
+    await takePicture(window, 'regions-question');
     assert.equal(endpoint.requests.length, 0);
     await clickButton('Look in All Regions');
     await tick('eu-west-1');
     await tick('us-west-2');
-    await shown('Checked 30 of 34 regions · 1 rejected the keys · 1 denied · 1 did not answer');
-    await picture(window, 'regions-found');
+    await waitForText(
+      'Checked 30 of 34 regions · 1 rejected the keys · 1 denied · 1 did not answer',
+    );
+    await takePicture(window, 'regions-found');
     await clickButton('Cancel');
-    await shown('1 did not answer · 1 cancelled');
+    await waitForText('1 did not answer · 1 cancelled');
     assert.equal(new Set(endpoint.requests.map(({ region }) => region)).size, 34);
     assert.ok(endpoint.requests.every(({ operation }) => operation === 'DescribeLogGroups'));
     await clickButton('OK');
     await window.treeRow('cluster-ireland');
     await window.treeRow('cluster-oregon');
-    await picture(window, 'regions-added');
+    await takePicture(window, 'regions-added');
     assert.deepEqual(await topRows(), [
       ['prod@eu-west-1', true],
       ['prod@us-west-2', true],
@@ -110,14 +112,14 @@ describe('connecting to AWS in the sidebar', () => {
     const search = async (outcome: string) => {
       await clickRow('Look in all regions…');
       await clickButton('Look in All Regions');
-      await shown(outcome);
+      await waitForText(outcome);
     };
     await search('No clusters in the regions that were checked');
     await window.page.keyboard.press('Escape');
     endpoint.faults.add({ kind: 'unrecognizedClient' }, { next: 2 });
     await search('No region could be checked');
-    await shown('Checked 0 of 2 regions · 2 rejected the keys');
-    await picture(window, 'regions-unchecked');
+    await waitForText('Checked 0 of 2 regions · 2 rejected the keys');
+    await takePicture(window, 'regions-unchecked');
     await window.page.keyboard.press('Escape');
     seed('us-gov-east-1', 'cluster-east');
     await search('cluster-east');
@@ -155,7 +157,7 @@ describe('connecting to AWS in the sidebar', () => {
     await clickRow('Connect to AWS…');
     await window.pick('prod');
     await window.pick('us-east-1');
-    await shown('The name to show in the sidebar');
+    await waitForText('The name to show in the sidebar');
     await window.page.keyboard.press('Enter');
     const failure = await window.treeRow('Keys expired');
     endpoint.faults.clear();
@@ -175,7 +177,7 @@ describe('connecting to AWS in the sidebar', () => {
     );
     await clickRow('Unhealthy');
     await window.page.locator('.tab.active', { hasText: 'Health of cluster-troubled' }).waitFor();
-    await picture(window, 'health-rows');
+    await takePicture(window, 'health-rows');
   });
 
   it('shows each connection error and its remedy in rows that are not cut off', async () => {
@@ -213,7 +215,7 @@ describe('connecting to AWS in the sidebar', () => {
     for (const { name } of connections) await window.expandTreeRow(name);
     await window.expandTreeRow('cluster-a');
     await window.page.mouse.move(1, 1);
-    await picture(window, 'causes');
+    await takePicture(window, 'causes');
     const rows = (await window.treeRows()).filter(
       ({ level, label }) => level > 1 && label !== endpoint.url,
     );

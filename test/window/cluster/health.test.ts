@@ -7,7 +7,7 @@ import { sampleNow } from '../../../src/sources/sample/sampleHealth';
 import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineScale';
 import { assertAccessible } from '../accessibility';
 import type { PaintedCanvas } from '../paintedCanvas';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { rowAction, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -24,7 +24,7 @@ describe('the health of a cluster in the window', () => {
   }
 
   /** The screen reader text for the focused position. */
-  async function said(widget: Locator): Promise<string> {
+  async function ariaValueText(widget: Locator): Promise<string> {
     return (await widget.getAttribute('aria-valuetext')) ?? '';
   }
 
@@ -52,7 +52,7 @@ describe('the health of a cluster in the window', () => {
     const first = rows.findIndex(({ label }) => label === 'Health') + 1;
     assert.equal(rows[first]?.description, 'payments-hsm-no-clients');
     assert.equal(rows[first + 1]?.label, 'hsm-a4tzqk7wnme');
-    await picture(window(), 'health-tree');
+    await takePicture(window(), 'health-tree');
 
     // The next test shares the sample's rows.
     const alarm = await window().treeRow('In alarm');
@@ -60,7 +60,7 @@ describe('the health of a cluster in the window', () => {
     await view()
       .locator('.footnotes p', { hasText: 'payments-hsm-unhealthy: OK' })
       .scrollIntoViewIfNeeded();
-    await picture(window(), 'health-footnotes');
+    await takePicture(window(), 'health-footnotes');
     await (await window().treeRow('Health')).locator('.monaco-tl-twistie').click();
     await alarm.waitFor({ state: 'detached' });
   });
@@ -83,7 +83,7 @@ describe('the health of a cluster in the window', () => {
       await view().locator('[data-metric="HsmTemperature"] .marks').innerText(),
       /warning at 90 · limit 110/,
     );
-    await picture(window(), 'health-day');
+    await takePicture(window(), 'health-day');
   });
 
   it('shows the values under the mouse and at the keyboard cursor', async () => {
@@ -93,17 +93,17 @@ describe('the health of a cluster in the window', () => {
     await plot.hover({ position: { x: 200, y: 60 } });
     await tip.waitFor();
     assert.match(await tip.innerText(), /UTC\nhsm-\w+: \d+(\.\d)? °C/);
-    await picture(window(), 'health-hover');
+    await takePicture(window(), 'health-hover');
     await plot.focus();
     await window().page.keyboard.press('End');
     await window().page.keyboard.press('ArrowLeft');
-    assert.match(await said(plot), /UTC, hsm-\w+: \d+(\.\d)? °C/);
+    assert.match(await ariaValueText(plot), /UTC, hsm-\w+: \d+(\.\d)? °C/);
   });
 
   it('shows a month, the HSM that failed in it and the alarm, accessibly in a dark theme', async () => {
     await showMonth();
     await view().locator('.timeline canvas').waitFor();
-    await picture(window(), 'health-month');
+    await takePicture(window(), 'health-month');
     await assertAccessible(view());
   });
 
@@ -112,11 +112,11 @@ describe('the health of a cluster in the window', () => {
     const timeline = view().locator('.timeline canvas');
     await timeline.focus();
     await window().page.keyboard.press('Home');
-    const first = await said(timeline);
+    const first = await ariaValueText(timeline);
     assert.match(first, /^March \d\d, 2026, .* UTC, CN_\w+/);
     const [, hsm = ''] = /(hsm-\w+)/.exec(first) ?? [];
     await window().page.keyboard.press('Enter');
-    await window().editorShown(hsm);
+    await window().waitForEditor(hsm);
     const [, time = ''] = / (\d\d:\d\d:\d\d)/.exec(first) ?? [];
     await window().line(time);
     await window().page.locator('.tab', { hasText: 'Health of' }).click();
@@ -133,7 +133,7 @@ describe('the health of a cluster in the window', () => {
     await mouse.down();
     await mouse.move(box.x + box.width * 0.32, box.y + 30, { steps: 4 });
     await mouse.up();
-    await picture(window(), 'health-range');
+    await takePicture(window(), 'health-range');
     await view().locator('button', { hasText: 'Open events' }).click();
     await window()
       .page.locator('.tab.active', { hasText: /^cluster-sampledemo2$/ })
@@ -146,7 +146,7 @@ describe('the health of a cluster in the window', () => {
       .locator('.coverage', { hasText: /^[1-9]\d* of \d+ events/ })
       .waitFor();
     assert.ok((await window().tabs()).some((name) => name.includes('CloudTrail (from 2026-03-2')));
-    await picture(window(), 'health-range-events');
+    await takePicture(window(), 'health-range-events');
   });
 
   it('opens a clicked timeline event in its stream', async () => {
@@ -156,7 +156,7 @@ describe('the health of a cluster in the window', () => {
     assert.ok(box);
     await timeline.focus();
     await window().page.keyboard.press('End');
-    const last = await said(timeline);
+    const last = await ariaValueText(timeline);
     const [, day = '', time = '', lane = ''] = /^(.+?) ([\d:.]+) UTC, .* · (\w+)$/.exec(last) ?? [];
     const shown = { from: sampleNow - spanLengthMs.month, to: sampleNow };
     const x = new TimelineScale(box.width, shown).xOf(Date.parse(`${day} ${time} UTC`));
@@ -167,7 +167,7 @@ describe('the health of a cluster in the window', () => {
     await timeline.click({ position: { x, y } });
     const [, hsm = ''] = /(hsm-\w+)/.exec(tip) ?? [];
     const [, clicked = ''] = / (\d\d:\d\d:\d\d)/.exec(tip) ?? [];
-    await window().editorShown(hsm);
+    await window().waitForEditor(hsm);
     await window().line(clicked);
   });
 
@@ -216,7 +216,7 @@ describe('the health of a cluster in the window', () => {
   it('repaints the timeline when the theme changes', async () => {
     await showMonth();
     /** The theme's event colour, and whether the canvas uses it. */
-    const painted = (): Promise<{ readonly isThere: boolean; readonly colour: string }> =>
+    const readPaint = (): Promise<{ readonly isThere: boolean; readonly colour: string }> =>
       view()
         .locator('.timeline canvas')
         .evaluate((element) => {
@@ -233,29 +233,29 @@ describe('the health of a cluster in the window', () => {
           }
           return { isThere, colour };
         });
-    const dark = await painted();
+    const dark = await readPaint();
     assert.ok(dark.isThere);
     await changeSettings(window(), {
       'workbench.colorTheme': themeSetting('Light High Contrast'),
     });
-    let light = await painted();
+    let light = await readPaint();
     for (let left = 50; left > 0 && (!light.isThere || light.colour === dark.colour); left--) {
       await window().page.waitForTimeout(100);
-      light = await painted();
+      light = await readPaint();
     }
     assert.notEqual(light.colour, dark.colour);
     assert.ok(light.isThere, `nothing is painted in ${light.colour}`);
-    await picture(window(), 'health-light-high-contrast');
+    await takePicture(window(), 'health-light-high-contrast');
   });
 
   it('opens the cluster’s CloudTrail events, with rejected calls marked', async () => {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Open CloudTrail Events', 'Browse');
-    await window().editorShown('CloudTrail.hsmtrail');
+    await window().waitForEditor('CloudTrail.hsmtrail');
     await window().line('REJECTED');
     const hover = await window().hover('REJECTED');
     assert.match(hover, /Rejected · CloudHsmAccessDeniedException/);
-    await picture(window(), 'trail');
+    await takePicture(window(), 'trail');
   });
 
   it('writes the recommended alarms of a cluster into a document', async () => {
@@ -264,7 +264,7 @@ describe('the health of a cluster in the window', () => {
     await window().pick('CloudFormation');
     await window().line('# Recommended alarms for cluster-sampledemo2');
     await window().line('AWSTemplateFormatVersion: "2010-09-09"');
-    await picture(window(), 'alarms');
+    await takePicture(window(), 'alarms');
   });
 
   it('reports step by step why there are no logs', async () => {
@@ -279,6 +279,6 @@ describe('the health of a cluster in the window', () => {
       steps.join(),
     );
     assert.match(steps[0] ?? '', /^1\. The cluster exists and is activated: ✓ passed/);
-    await picture(window(), 'log-check');
+    await takePicture(window(), 'log-check');
   });
 });

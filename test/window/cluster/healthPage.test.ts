@@ -96,7 +96,7 @@ describe("the health view's page in a browser of its own", function () {
   }
 
   /** The URL of the next image the page sends. */
-  async function savedPicture(): Promise<string> {
+  async function savePicture(): Promise<string> {
     const before = (await view.sent()).length;
     await press('Save as PNG');
     await view.page.waitForFunction(
@@ -129,12 +129,12 @@ describe("the health view's page in a browser of its own", function () {
     await showTab('Table');
     await view.send({ type: 'page', page: busy });
     await recolour('#ff00ff');
-    const beside = await savedPicture();
+    const beside = await savePicture();
     assert.equal(await view.page.locator('.chart canvas').first().isVisible(), false);
     await showTab('Charts');
-    assert.equal(beside, await savedPicture());
+    assert.equal(beside, await savePicture());
     await recolour('#00ff00');
-    assert.notEqual(beside, await savedPicture(), 'the charts are in it');
+    assert.notEqual(beside, await savePicture(), 'the charts are in it');
   });
 
   /** Counts pixels of a colour in a chart's top fifth and in the rest. */
@@ -170,9 +170,9 @@ describe("the health view's page in a browser of its own", function () {
     await page.getByRole('button', { name: 'Show all' }).waitFor();
     await page.keyboard.press('m');
     await press('Open events');
-    const opened = (await view.sent()).at(-1);
-    assert.ok(opened?.type === 'openRange');
-    assert.ok(opened.to - opened.from < quiet.to - quiet.from);
+    const message = (await view.sent()).at(-1);
+    assert.ok(message?.type === 'openRange');
+    assert.ok(message.to - message.from < quiet.to - quiet.from);
     await press('Show all');
     await page.getByRole('button', { name: 'Show all' }).waitFor({ state: 'hidden' });
   });
@@ -212,9 +212,9 @@ describe("the health view's page in a browser of its own", function () {
     assert.ok(top + below > 400, `a line across, not ${top + below} pixels`);
     const [advised, advisedBelow] = await pixels([0xcc, 0xa7, 0x00]);
     assert.ok(advised + advisedBelow > 300, 'the line at the same value is still there');
-    const without = await savedPicture();
+    const without = await savePicture();
     await view.send({ type: 'page', page: pageOf([points]) });
-    const [plain, named] = [await savedPicture(), without];
+    const [plain, named] = [await savePicture(), without];
     assert.notEqual(plain, named);
     await showTab('Table');
     assert.equal(await view.page.locator('.tables caption', { hasText: /^Alarms$/ }).count(), 0);
@@ -255,13 +255,13 @@ describe("the health view's page in a browser of its own", function () {
   it('keeps its zoom after a reload while that range still exists', async () => {
     const { page } = view;
     const showAll = page.getByRole('button', { name: 'Show all' });
-    const shown = async (): Promise<number> => {
+    const shownSpanMs = async (): Promise<number> => {
       await page.locator('.timeline canvas').press('m');
       await press('Open events');
-      const opened = (await view.sent()).at(-1);
-      assert.ok(opened?.type === 'openRange');
+      const message = (await view.sent()).at(-1);
+      assert.ok(message?.type === 'openRange');
       await page.locator('.timeline canvas').press('Escape');
-      return opened.to - opened.from;
+      return message.to - message.from;
     };
     const read = async (moved: Partial<HealthPage>): Promise<void> => {
       await view.send({ type: 'page', page: { ...quiet, ...moved } });
@@ -269,9 +269,9 @@ describe("the health view's page in a browser of its own", function () {
     };
     await read({});
     await page.locator('.timeline canvas').press('+');
-    const part = await shown();
+    const part = await shownSpanMs();
     await read({ from: quiet.from + 1000, to: quiet.to + 1000 });
-    assert.equal(await shown(), part);
+    assert.equal(await shownSpanMs(), part);
     await showAll.waitFor();
     await read({ from: quiet.to - 1000, to: 2 * quiet.to });
     await showAll.waitFor({ state: 'hidden' });
@@ -428,7 +428,7 @@ describe("the health view's page in a browser of its own", function () {
   it('includes empty charts, dashed lines and notes in the saved picture', async () => {
     const hsms = Array.from({ length: 8 }, (_, index) => sessionsOf(`hsm-${index}`, [[index, 3]]));
     await view.send({ type: 'page', page: pageOf(hsms) });
-    const { width, height, colours } = await readPicture(await savedPicture());
+    const { width, height, colours } = await readPicture(await savePicture());
     assert.ok(height > 10 * 120, `ten charts, nine of them without a point, not ${height} pixels`);
     assert.ok(width > 800);
     // The eighth line has the colour of the first and is dashed.
@@ -441,7 +441,7 @@ describe("the health view's page in a browser of its own", function () {
       type: 'page',
       page: pageOf(hsms, { notes: ['Temperature may not be read. '.repeat(9)] }),
     });
-    const noted = await readPicture(await savedPicture());
+    const noted = await readPicture(await savePicture());
     assert.equal(noted.height - height, 2 * 22, 'two lines of words');
   });
 

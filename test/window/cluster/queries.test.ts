@@ -3,7 +3,7 @@ import { EventEmitter, once } from 'node:events';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
@@ -13,10 +13,10 @@ const cluster = 'cluster-sampledemo2';
 describe('a query with Logs Insights in the window', () => {
   let endpoint: Endpoint;
   /** Emits each request under its operation name. */
-  const asked = new EventEmitter();
+  const requests = new EventEmitter();
 
   beforeEach(async () => {
-    endpoint = await startEndpoint({ onRequest: ({ operation }) => asked.emit(operation) });
+    endpoint = await startEndpoint({ onRequest: ({ operation }) => requests.emit(operation) });
     await fillWithSample(endpoint, new SampleSource());
   });
   afterEach(() => endpoint.stop());
@@ -35,7 +35,7 @@ describe('a query with Logs Insights in the window', () => {
     await rowMenu(window(), cluster, 'Query with Logs Insights', 'Browse');
     const { page } = window();
     await page.locator('.quick-input-title', { hasText: `Query ${cluster}` }).waitFor();
-    await picture(window(), 'query-library');
+    await takePicture(window(), 'query-library');
     await page.locator('.quick-input-box input').fill('failed logins');
     await page.keyboard.press('Enter');
     await window().line('# connection: prod');
@@ -45,7 +45,7 @@ describe('a query with Logs Insights in the window', () => {
 
   it('is chosen from the library, and opens as a document with a Run Query lens', async () => {
     await openQuery();
-    await picture(window(), 'query-document');
+    await takePicture(window(), 'query-document');
   });
 
   it('runs over a changed range, and shows a result table with the cost of the scan @journey @mac', async () => {
@@ -57,12 +57,12 @@ describe('a query with Logs Insights in the window', () => {
     await page.keyboard.press('Enter');
     await window().line('# range: 2026-03-01T00:00:00Z to 2026-06-01T23:59:59.999Z');
     await page.keyboard.press(shortcuts.runQuery);
-    await window().editorShown('.hsmresult');
+    await window().waitForEditor('.hsmresult');
     await window().line('userName');
     const lines = await window().lineTexts();
     assert.ok(lines.some((line) => /^! Scanned .*: less than \$0\.01/.test(line)));
     assert.ok(lines.some((line) => /^\w+ +\d+ +2026-/.test(line)));
-    await picture(window(), 'query-result');
+    await takePicture(window(), 'query-result');
   });
 
   it('is stopped at the service if the window reloads while it runs', async () => {
@@ -71,10 +71,10 @@ describe('a query with Logs Insights in the window', () => {
       { operation: 'GetQueryResults' },
     );
     await openQuery();
-    const isLookedAt = once(asked, 'GetQueryResults');
+    const isPolled = once(requests, 'GetQueryResults');
     await window().page.keyboard.press(shortcuts.runQuery);
-    await isLookedAt;
-    const isStopped = once(asked, 'StopQuery');
+    await isPolled;
+    const isStopped = once(requests, 'StopQuery');
     // VS Code backs up an untitled tab a second or two after a change, and gives no sign of it.
     await window().page.waitForTimeout(3000);
     await window().reload();

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { ExplorerPage } from '../explorerPage';
 import { plainText } from '../pageText';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { colourOf } from '../colours';
 import { shortcuts } from '../shortcuts';
 import { rowMenu } from '../treeActions';
@@ -36,7 +36,7 @@ describe('the sample cluster in the window', () => {
     await window().page.locator('.monaco-list-row[aria-level="3"]').first().waitFor();
     const [health, ...streams] = (await window().treeRows()).filter(({ level }) => level === 3);
     assert.equal(health?.label, 'Health');
-    await picture(window(), 'sidebar');
+    await takePicture(window(), 'sidebar');
     assert.equal(streams.length, 4);
     const hsms = streams.filter(({ label }) => label.startsWith('hsm-'));
     for (const { description } of hsms)
@@ -57,16 +57,16 @@ describe('the sample cluster in the window', () => {
     assert.notEqual(colourOf(tokens, opcode), colourOf(tokens, 'Opcode'));
     const ruler = window().page.locator('.editor-group-container.active .line-numbers').first();
     assert.ok(Number(await ruler.innerText()) > 100, 'the first line on the screen');
-    await picture(window(), 'stream-raw');
+    await takePicture(window(), 'stream-raw');
   });
 
   it('opens a stream decoded @journey', async () => {
     await openDecoded();
-    await window().lastLine(new RegExp(`^20\\d\\d-\\S+Z .* ${hsm} +0x`));
+    await window().waitForLastLine(new RegExp(`^20\\d\\d-\\S+Z .* ${hsm} +0x`));
     await window()
       .page.locator('.editor-actions .action-label[aria-label^="Open Older Events"]')
       .waitFor();
-    await picture(window(), 'stream-decoded');
+    await takePicture(window(), 'stream-decoded');
   });
 
   it('explains a cell of the decoded view', async () => {
@@ -78,7 +78,7 @@ describe('the sample cluster in the window', () => {
     const [, , meaning = '', , , opcode = ''] = line.split(/\s{2,}/);
     const hover = await window().hover(meaning);
     assert.match(hover, new RegExp(`\\b${opcode}\\b`));
-    await picture(window(), 'decoded-hover');
+    await takePicture(window(), 'decoded-hover');
     await window().page.keyboard.press('Escape');
   });
 
@@ -88,10 +88,10 @@ describe('the sample cluster in the window', () => {
     const decoded = await lineAtCursor();
     const sequence = /0x[0-9a-f]+/.exec(decoded)?.[0] ?? '';
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
-    await window().editorShown(`${hsm}.hsmaudit`);
+    await window().waitForEditor(`${hsm}.hsmaudit`);
     assert.match(await lineAtCursor(), /^Time: /);
     await window().line(`Sequence No : ${sequence}`);
-    await picture(window(), 'raw-event');
+    await takePicture(window(), 'raw-event');
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
     const explorer = new ExplorerPage(window);
     await explorer.page.locator('.details', { hasText: decoded.slice(11, 17) }).waitFor();
@@ -100,12 +100,12 @@ describe('the sample cluster in the window', () => {
 
     await window().runCommand('View: Keep Editor');
     await rowMenu(window(), hsm, 'Open Stream as Raw Text');
-    await window().editorShown(`${hsm}.hsmaudit`);
+    await window().waitForEditor(`${hsm}.hsmaudit`);
     const tabs = await window().tabs();
     assert.equal(tabs.length, 3, tabs.join());
     const { page } = window();
     await window().reload();
-    await window().editorShown(`${hsm}.hsmaudit`);
+    await window().waitForEditor(`${hsm}.hsmaudit`);
     assert.deepEqual(await window().tabs(), tabs);
     const tokens = await window().tokens('Sequence No');
     assert.ok(new Set(tokens.map(({ color }) => color)).size > 1, 'it has one colour');
@@ -116,11 +116,11 @@ describe('the sample cluster in the window', () => {
       .page.locator('.monaco-editor-overlaymessage', { hasText: 'Save As makes a copy.' })
       .waitFor();
     assert.equal(await page.locator('.tab.dirty').count(), 0);
-    await picture(window(), 'reloaded');
+    await takePicture(window(), 'reloaded');
     await window()
       .page.locator('.tab', { hasText: `${hsm}.hsmdecoded` })
       .click();
-    await window().editorShown(`${hsm}.hsmdecoded`);
+    await window().waitForEditor(`${hsm}.hsmdecoded`);
     await window().line('CN_');
   });
 
@@ -130,13 +130,13 @@ describe('the sample cluster in the window', () => {
     await rowMenu(window(), cluster, 'Share with Assistants…', 'Copy and Share');
     const dialog = page.locator('.monaco-dialog-box', { hasText: 'sent to the provider' });
     await dialog.waitFor();
-    await picture(window(), 'share-with-assistants');
+    await takePicture(window(), 'share-with-assistants');
     await dialog.getByRole('button', { name: 'Share' }).click();
     const message = await window().notification(/can now ask|mcp\.json/);
     if (message.includes('mcp.json')) {
       await page.getByRole('button', { name: 'Copy for VS Code' }).click();
       await window().runCommand('File: New Untitled Text File');
-      await window().editorShown('Untitled');
+      await window().waitForEditor('Untitled');
       await page.keyboard.press(shortcuts.paste);
       await window().line('"--sample"');
       await window().runCommand('View: Revert and Close Editor');
@@ -161,10 +161,10 @@ describe('the sample cluster in the window', () => {
     await changeSettings(window(), { 'cloudhsm.showSample': false });
     await welcome.waitFor();
     assert.match(await welcome.innerText(), /Browse the audit logs of your HSMs/);
-    await picture(window(), 'welcome');
+    await takePicture(window(), 'welcome');
     await welcome.locator('a.monaco-button', { hasText: 'Add AWS Connection' }).click();
     assert.ok((await window().pickRows()).includes('Default credentials'));
-    await picture(window(), 'add-connection');
+    await takePicture(window(), 'add-connection');
     await window().page.keyboard.press('Escape');
     await changeSettings(window(), {});
     await window().treeRow('Sample cluster');
@@ -175,7 +175,7 @@ describe('the sample cluster in the window', () => {
     await window().pick('Read AWS CloudHSM logs');
     const { page } = window();
     await page.getByText('Explore the sample cluster').first().waitFor();
-    await picture(window(), 'walkthrough');
+    await takePicture(window(), 'walkthrough');
     await window().showSideBar('Explorer');
     await page.getByText('Open the Sample Cluster').first().click();
     await window().treeRow('Sample cluster');
@@ -189,14 +189,14 @@ describe('the sample cluster in the window', () => {
   async function openRaw(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), hsm, 'Open Stream as Raw Text');
-    await window().editorShown(hsm);
+    await window().waitForEditor(hsm);
   }
 
   async function openDecoded(): Promise<void> {
     await openRaw();
     await window().goToLine(2);
     await openDecodedText(window());
-    await window().editorShown(`${hsm}.hsmdecoded`);
+    await window().waitForEditor(`${hsm}.hsmdecoded`);
   }
 
   async function lineAtCursor(): Promise<string> {

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { themeSetting } from '../../host/themeSetting';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -13,7 +13,7 @@ describe('a search in the window', () => {
   async function openSample(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await explorer.open('cluster-sampledemo2');
-    await explorer.judged();
+    await explorer.waitForFindings();
   }
 
   it('names a term that excludes nothing, and runs the correction on a click', async () => {
@@ -23,10 +23,10 @@ describe('a search in the window', () => {
     await diagnosis.getByText('read as “failed (login or logout)').waitFor();
     assert.match(await diagnosis.innerText(), /“user:payment_app”, so that excludes nothing/);
     assert.deepEqual(await explorer.page.locator('.below .operator').allInnerTexts(), ['or', '-']);
-    await picture(window(), 'search-beside-results');
+    await takePicture(window(), 'search-beside-results');
     await assertAccessible(explorer.page);
     await diagnosis.getByRole('button', { name: /-user:payments_app$/ }).click();
-    await explorer.covered(/^12 of 900 /);
+    await explorer.waitForCoverage(/^12 of 900 /);
     assert.equal(await explorer.search.inputValue(), 'failed login or logout -user:payments_app');
   });
 
@@ -37,8 +37,8 @@ describe('a search in the window', () => {
     const empty = explorer.page.locator('.empty', { hasText: 'looks like a regular expression' });
     await empty.waitFor();
     assert.ok(await explorer.page.locator('.diagnosis').isHidden());
-    await picture(window(), 'search-empty-light');
+    await takePicture(window(), 'search-empty-light');
     await empty.getByRole('button', { name: 'CN_LOGIN|CN_LOGOUT' }).click();
-    await explorer.covered(/^287 of 900 /);
+    await explorer.waitForCoverage(/^287 of 900 /);
   });
 });

@@ -7,7 +7,7 @@ import { documentedPage } from '../../fixtures/printedForms';
 import { until } from '../../host/until';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { editorAction, menuItem, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
@@ -26,12 +26,12 @@ const fileEntries = labEntries(Date.UTC(2026, 0, 1));
 describe('the tab of a stream', () => {
   let endpoint: Endpoint;
   /** Requests for this stream get no answer. */
-  let stalled: string | undefined;
+  let stalledStream: string | undefined;
   beforeEach(async () => {
-    stalled = undefined;
+    stalledStream = undefined;
     endpoint = await startEndpoint({
       onRequest: ({ input }) => {
-        if (stalled !== undefined && JSON.stringify(input).includes(stalled))
+        if (stalledStream !== undefined && JSON.stringify(input).includes(stalledStream))
           endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 }, { next: 1 });
       },
     });
@@ -76,13 +76,13 @@ describe('the tab of a stream', () => {
 
   async function open(stream: string, count: string): Promise<void> {
     await click(stream);
-    await explorer.covered(new RegExp(`^${count} events`));
-    await explorer.covered(/None missing|May be an excerpt/);
+    await explorer.waitForCoverage(new RegExp(`^${count} events`));
+    await explorer.waitForCoverage(/None missing|May be an excerpt/);
     await explorer.row('Logged').waitFor();
   }
 
   /** Accepts the file that the dialog proposes, and reads it. */
-  async function saved(extension: string): Promise<string> {
+  async function saveProposedFile(extension: string): Promise<string> {
     const input = window().page.locator('.quick-input-widget input[type="text"]');
     await until('a file is proposed', async () => (await input.inputValue()).endsWith(extension));
     const file = await input.inputValue();
@@ -101,7 +101,7 @@ describe('the tab of a stream', () => {
 
   async function assertExports(entries: Entries, stream = ''): Promise<void> {
     await window().pick('Raw text');
-    assertHolds(await saved(`${stream}-events.log`), entries);
+    assertHolds(await saveProposedFile(`${stream}-events.log`), entries);
   }
 
   function seedTwoStreams(): Entries {
@@ -117,11 +117,11 @@ describe('the tab of a stream', () => {
     assert.equal(await explorer.page.getByText('HSM', { exact: true }).count(), 0);
     await assertAccessible(explorer.page);
     await explorer.find('logout');
-    await explorer.covered(/^3 of 6 events/);
+    await explorer.waitForCoverage(/^3 of 6 events/);
     await window().runCommand('CloudHSM: Export Events…');
     await assertExports(entries.filter(({ message }) => message.includes('CN_LOGOUT')));
     await window().reload();
-    await explorer.covered(/^3 of 6 events/);
+    await explorer.waitForCoverage(/^3 of 6 events/);
     assert.equal(await explorer.search.inputValue(), 'logout');
 
     await explorer.scope.getByRole('button', { name: 'Show the whole cluster' }).click();
@@ -129,7 +129,7 @@ describe('the tab of a stream', () => {
       'only the tab of the cluster is open',
       async () => (await window().tabs()).join() === cluster,
     );
-    await explorer.covered(/^8 of 16 events/);
+    await explorer.waitForCoverage(/^8 of 16 events/);
     assert.equal(await explorer.search.inputValue(), 'logout');
     assert.equal(await explorer.scope.isVisible(), false);
   });
@@ -142,18 +142,18 @@ describe('the tab of a stream', () => {
     await window().enter('Logouts');
     await explorer.row('Logged out').locator('.time').click({ button: 'right' });
     await menuItem(window(), 'Copy Link');
-    const link = await explorer.copiedLink();
+    const link = await explorer.waitForCopiedLink();
     await window().runCommand('View: Close All Editors');
     await explorer.openLink(link);
-    await explorer.covered(/^3 of 6 events/);
+    await explorer.waitForCoverage(/^3 of 6 events/);
     assert.deepEqual(await window().tabs(), [labHsm(1)]);
     assert.equal(await explorer.search.inputValue(), 'logout');
 
     await explorer.open(cluster);
-    await explorer.covered(/^16 events/);
+    await explorer.waitForCoverage(/^16 events/);
     await explorer.search.fill('Logouts');
     await explorer.page.getByRole('option', { name: /Logouts.*saved/ }).click();
-    await explorer.covered(/^3 of 16 events/);
+    await explorer.waitForCoverage(/^3 of 16 events/);
   });
 
   it('shows a finding about the whole cluster in Findings, but not in its banner', async () => {
@@ -180,19 +180,19 @@ describe('the tab of a stream', () => {
     await explorer.page.getByRole('button', { name: 'Live' }).click();
     await until('the live tail is open', () => endpoint.live.count === 1);
     seed(labHsm(1), entries.slice(8));
-    await explorer.covered(/^10 events/);
+    await explorer.waitForCoverage(/^10 events/);
     await explorer.row(/^New since .*\d\d:\d\d$/).waitFor();
     const rows = await explorer.page.locator('.rows .row:not(.day)').allInnerTexts();
     assert.match(rows.join('|'), /^[^|×]*Logged out\|[^|×]*Logged in\|New since[^|]*\|[^|]*4×/);
     await assertAccessible(explorer.page);
-    await picture(window(), 'stream-live');
+    await takePicture(window(), 'stream-live');
   });
 
   it('shows events like those that AWS documents, and saves them from the palette', async () => {
     const entries = documentedEntries();
     seed(labHsm(1), entries);
     await open(labHsm(1), '29');
-    await picture(window(), 'stream-documented');
+    await takePicture(window(), 'stream-documented');
     await window().runCommand('File: Save As...');
     await assertExports(entries, labHsm(1));
   });
@@ -202,7 +202,7 @@ describe('the tab of a stream', () => {
     for (const number of [2, 3]) seed(labHsm(number), labEntries(daysAgo(1) + number, 60_000));
     listHsms(labHsm(2), labHsm(3));
     await open(labHsm(1), '6');
-    await picture(window(), 'stream-retired');
+    await takePicture(window(), 'stream-retired');
     await explorer.search.press(shortcuts.saveAs);
     await assertExports(entries);
   });
@@ -214,7 +214,7 @@ describe('the tab of a stream', () => {
     listHsms(labHsm(0));
     await open(labHsm(15), '6');
     assert.equal(await explorer.page.locator('.chart g:has(.span)').count(), 0);
-    await picture(window(), 'stream-of-many');
+    await takePicture(window(), 'stream-of-many');
     await window().runCommand('File: Save As...');
     await assertExports(streams[15]!);
   });
@@ -224,15 +224,15 @@ describe('the tab of a stream', () => {
     seed(labHsm(2), labEntries(daysAgo(0.01), 400));
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
     await open(labHsm(2), '400');
-    await explorer.covered(/None missing.*cloudhsm:DescribeClusters/);
-    await picture(window(), 'stream-denied');
+    await explorer.waitForCoverage(/None missing.*cloudhsm:DescribeClusters/);
+    await takePicture(window(), 'stream-denied');
     assert.equal(await explorer.page.locator('.banners .high, .coverage .isWarning').count(), 0);
   });
 
   it('exports before the other streams are read, unless the format names senders', async () => {
     const entries = seed(labHsm(1), labEntries(daysAgo(1), 3000));
     seed(labHsm(2), labEntries(daysAgo(2)));
-    stalled = labHsm(2);
+    stalledStream = labHsm(2);
     await click(labHsm(1));
     await explorer.row('Logged').waitFor();
     await window().runCommand('CloudHSM: Export Events…');
@@ -240,15 +240,15 @@ describe('the tab of a stream', () => {
     await window().runCommand('CloudHSM: Export Events…');
     await window().pick('CSV');
     await window().notification('Reading the rest of the cluster');
-    stalled = undefined;
+    stalledStream = undefined;
     await editorAction(window(), 'Reload Events');
-    assert.equal((await saved('.csv')).trim().split('\r\n').length, 1 + entries.length);
+    assert.equal((await saveProposedFile('.csv')).trim().split('\r\n').length, 1 + entries.length);
   });
 
   it('exports the matches with Save As if the stream is a file', async () => {
     await window().openFile('lab.hsmaudit');
     await editorAction(window(), 'Open Log Decoded');
-    await explorer.explained();
+    await explorer.waitForReplay();
     await explorer.find('opcode:CN_LOGOUT');
     await window().runCommand('File: Save As...');
     await assertExports(
@@ -264,7 +264,7 @@ describe('the tab of a stream', () => {
     await open(name, '6');
     const item = (label: RegExp) => window().page.getByRole('menuitem', { name: label });
     await until('the menu has caught up with the active tab', async () => {
-      await window().closeQuestions();
+      await window().closePrompts();
       await window().page.locator('.tab.active').click();
       await item(/^Application Menu/).click();
       await item(/^File$/).hover();
@@ -276,16 +276,16 @@ describe('the tab of a stream', () => {
     await editorAction(window(), 'Show as Text');
     await window().line('CN_LOGOUT');
     await window().page.keyboard.press(shortcuts.saveAs);
-    assert.equal((await saved('.hsmdecoded')).match(/CN_LOG/g)?.length, 6);
+    assert.equal((await saveProposedFile('.hsmdecoded')).match(/CN_LOG/g)?.length, 6);
 
     await rowMenu(window(), name, 'Open Stream as Raw Text');
     await window().line('Sequence No');
     await window().runCommand('File: Save As...');
-    assertHolds(await saved('.hsmaudit'), entries);
+    assertHolds(await saveProposedFile('.hsmaudit'), entries);
 
     await window().openFile('notes.txt');
     await window().runCommand('File: Save As...');
     await window().saveAs('notes.txt', path.join(window().folder!, 'other.txt'));
-    await window().editorShown('other.txt');
+    await window().waitForEditor('other.txt');
   });
 });

@@ -37,6 +37,6 @@ describe('the tree of clusters while it reloads', () => {
     await window().runCommand('CloudHSM: Refresh');
     await until('the clusters are listed again', () => listings() > before);
     await rowMenu(window(), stream, 'Open Stream as Raw Text');
-    await window().editorShown(stream);
+    await window().waitForEditor(stream);
   });
 });

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, auditText } from '../../extension/auditTexts';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 
@@ -12,22 +12,24 @@ fields @message
 `;
 
 describe('an untrusted folder', () => {
-  let own: Endpoint;
-  let planted: Endpoint;
+  let userEndpoint: Endpoint;
+  let plantedEndpoint: Endpoint;
 
   before(async () => {
-    own = await startEndpoint();
-    planted = await startEndpoint();
-    own.store.seed('/aws/cloudhsm/cluster-own', 'hsm-a', [
+    userEndpoint = await startEndpoint();
+    plantedEndpoint = await startEndpoint();
+    userEndpoint.store.seed('/aws/cloudhsm/cluster-own', 'hsm-a', [
       { timestamp: Date.now() - 60_000, message: auditText() },
     ]);
   });
-  after(() => Promise.all([own.stop(), planted.stop()]));
+  after(() => Promise.all([userEndpoint.stop(), plantedEndpoint.stop()]));
 
   const needs = () => ({
     files: {
       '.vscode/settings.json': JSON.stringify({
-        'cloudhsm.connections': [{ name: 'planted', region: 'us-east-1', endpoint: planted.url }],
+        'cloudhsm.connections': [
+          { name: 'planted', region: 'us-east-1', endpoint: plantedEndpoint.url },
+        ],
         'cloudhsm.check.rules': { '*': 'off' },
         'cloudhsm.insights.askAbove': 1_000_000,
         // Harmless, so it applies. This proves the file was read.
@@ -42,7 +44,7 @@ describe('an untrusted folder', () => {
     },
     settings: {
       'cloudhsm.showSample': false,
-      'cloudhsm.connections': [{ name: 'own', region: 'us-east-1', endpoint: own.url }],
+      'cloudhsm.connections': [{ name: 'own', region: 'us-east-1', endpoint: userEndpoint.url }],
       'cloudhsm.insights.askAbove': 0,
       'security.workspace.trust.enabled': true,
       'security.workspace.trust.startupPrompt': 'never',
@@ -61,7 +63,7 @@ describe('an untrusted folder', () => {
     });
     await problem.first().waitFor();
     await page.locator('.markers-panel-container').getByText('key-exported').first().waitFor();
-    await picture(window(), 'restricted-mode');
+    await takePicture(window(), 'restricted-mode');
   });
 
   it('cannot add a connection or change the user’s connections', async () => {
@@ -73,7 +75,7 @@ describe('an untrusted folder', () => {
       rows.filter(({ level }) => level === 1).map(({ label }) => label),
       ['own'],
     );
-    assert.deepEqual(planted.requests, []);
+    assert.deepEqual(plantedEndpoint.requests, []);
   });
 
   it('cannot be shared with assistants', async () => {
@@ -83,7 +85,7 @@ describe('an untrusted folder', () => {
     const { page } = window();
     await page.getByRole('menuitem', { name: 'Copy and Share' }).hover();
     await page.getByRole('menuitem', { name: 'Share with Assistants…', disabled: true }).waitFor();
-    await window().closeQuestions();
+    await window().closePrompts();
   });
 
   it('cannot run a query without confirmation', async () => {
@@ -91,8 +93,8 @@ describe('an untrusted folder', () => {
     await window().line('fields @message');
     await window().page.keyboard.press(shortcuts.runQuery);
     await window().page.locator('.monaco-dialog-box').waitFor();
-    await picture(window(), 'restricted-mode-query');
+    await takePicture(window(), 'restricted-mode-query');
     await window().page.keyboard.press('Escape');
-    assert.ok(!own.requests.some(({ operation }) => operation === 'StartQuery'));
+    assert.ok(!userEndpoint.requests.some(({ operation }) => operation === 'StartQuery'));
   });
 });

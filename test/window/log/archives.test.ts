@@ -1,13 +1,13 @@
-import { auditLog, auditText, loginOf, someTime } from '../../extension/auditTexts';
+import { auditLog, auditText, loginOf, someTimeUsecs } from '../../extension/auditTexts';
 import { zipOf } from '../../fixtures/archives';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
 const log = auditLog(
   auditText({}),
-  loginOf('night_batch', { sequence: 1, usecs: someTime + 5_000_000n }),
+  loginOf('night_batch', { sequence: 1, usecs: someTimeUsecs + 5_000_000n }),
 );
 
 describe('an archive in the workspace', () => {
@@ -24,7 +24,7 @@ describe('an archive in the workspace', () => {
   it('opens in the explorer from its menu, although a part is encrypted', async () => {
     await window().showSideBar('Explorer');
     await rowMenu(window(), 'sent.zip', 'Open in CloudHSM Log Explorer');
-    await new ExplorerPage(window).covered('2 events');
-    await picture(window(), 'archive');
+    await new ExplorerPage(window).waitForCoverage('2 events');
+    await takePicture(window(), 'archive');
   });
 });

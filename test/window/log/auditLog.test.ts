@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { auditLog, auditText, hostileNames, loginOf } from '../../extension/auditTexts';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { colourOf, contrast, editorBackground } from '../colours';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -28,7 +28,7 @@ const themes: Readonly<Record<Theme, string>> = {
 };
 
 /** The WCAG minimum contrast for text. */
-const readable = 4.5;
+const minContrast = 4.5;
 
 /** Hostile names, joined up to the length that a hover shows. */
 const hostileUsers = hostileNames.reduce<readonly string[]>((users, name) => {
@@ -79,7 +79,7 @@ describe('an audit log in the editor', () => {
       (await link.getAttribute('data-href')) ?? '',
       /^https:\/\/docs\.aws\.amazon\.com\//,
     );
-    await picture(window(), 'hover-opcode');
+    await takePicture(window(), 'hover-opcode');
     await window().page.keyboard.press('Escape');
   });
 
@@ -94,7 +94,7 @@ describe('an audit log in the editor', () => {
     });
     assert.match((await source.getAttribute('data-href')) ?? '', /^https:\/\/docs\.aws\./);
     assert.match((await source.getAttribute('title')) ?? '', /Azure gives a second cause/);
-    await picture(window(), 'hover-response');
+    await takePicture(window(), 'hover-response');
     await window().page.keyboard.press('Escape');
   });
 
@@ -108,13 +108,16 @@ describe('an audit log in the editor', () => {
       const failed = colourOf(await window().tokens('RET_USER_LOGIN'), 'RET_USER_LOGIN_FAILURE');
       const opcode = colourOf(await window().tokens('CN_WRAP_KEY'), 'CN_WRAP_KEY');
       const label = colourOf(await window().tokens('CN_WRAP_KEY'), 'Opcode');
-      await picture(window(), `log-${theme.toLowerCase().replaceAll(' ', '-')}`);
+      await takePicture(window(), `log-${theme.toLowerCase().replaceAll(' ', '-')}`);
       assert.notEqual(success, failed);
       assert.notEqual(opcode, label);
-      const behind = await editorBackground(window());
+      const background = await editorBackground(window());
       for (const [name, colour] of Object.entries({ success, failed, opcode, label })) {
-        const ratio = contrast(colour, behind);
-        assert.ok(ratio >= readable, `${name}: ${colour} on ${behind} is ${ratio.toFixed(1)}`);
+        const ratio = contrast(colour, background);
+        assert.ok(
+          ratio >= minContrast,
+          `${name}: ${colour} on ${background} is ${ratio.toFixed(1)}`,
+        );
       }
     });
   }
@@ -132,7 +135,7 @@ describe('an audit log in the editor', () => {
       assert.equal(await contents.locator('strong').count(), 1);
       const links = contents.locator('a[data-href], a[href]');
       assert.deepEqual(await links.allTextContents(), ['Interpreting audit logs']);
-      if (index === 0) await picture(window(), 'hover-hostile');
+      if (index === 0) await takePicture(window(), 'hover-hostile');
       await page.keyboard.press('Escape');
       await page.mouse.move(5, 5);
       await contents.first().waitFor({ state: 'hidden' });
@@ -164,6 +167,6 @@ describe('an audit log in the editor', () => {
     assert.match(hover, /export · CN_WRAP_KEY/);
     const box = await page.locator('.monaco-hover:not(.hidden)').first().boundingBox();
     assert.ok(box && box.x >= 0 && box.x + box.width <= 700, 'the hover is cut off');
-    await picture(window(), 'narrow');
+    await takePicture(window(), 'narrow');
   });
 });

@@ -2,7 +2,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { projectRoot } from '../../host/projectPaths';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
@@ -26,8 +26,8 @@ describe('a cache in the workspace', () => {
     await window().showSideBar('Explorer');
     await rowMenu(window(), 'nightly', 'Open in CloudHSM Log Explorer');
     const page = new ExplorerPage(window);
-    await page.covered('11 events');
+    await page.waitForCoverage('11 events');
     await page.page.getByRole('main').getByText('filled up to 2024-03-12').waitFor();
-    await picture(window(), 'cache');
+    await takePicture(window(), 'cache');
   });
 });

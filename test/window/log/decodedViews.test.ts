@@ -4,7 +4,7 @@ import { themeSetting, type Theme } from '../../host/themeSetting';
 import { listedItems } from '../../fixtures/listedItems';
 import { ExplorerPage } from '../explorerPage';
 import { boxOfText, plainText } from '../pageText';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { editorAction, menuItem } from '../treeActions';
 import { openDecodedText } from '../decodedText';
 import { useWindow } from '../useWindow';
@@ -27,7 +27,7 @@ async function sampleFiles(): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(files.sort(([one], [other]) => one.localeCompare(other)));
 }
 
-const usual = { width: 1280, height: 800 };
+const usualSize = { width: 1280, height: 800 };
 
 /** Runs in the page: whether any editor line has a coloured failure bar. */
 const failureBar = `[...document.querySelectorAll('.view-overlays .cdr')].some((line) => {
@@ -40,13 +40,13 @@ describe('decoded views in a window of usual width', () => {
   const window = useWindow(async () => {
     const logs = await sampleFiles();
     files = Object.keys(logs);
-    return { files: logs, size: usual };
+    return { files: logs, size: usualSize };
   });
 
   async function openDecoded(): Promise<void> {
     await window().openFile(files[0]!);
     await openDecodedText(window());
-    await window().editorShown('.hsmdecoded');
+    await window().waitForEditor('.hsmdecoded');
   }
 
   it('show time, outcome and meaning beside the sidebar, without scrolling', async () => {
@@ -57,7 +57,7 @@ describe('decoded views in a window of usual width', () => {
     assert.match(plainText(await header.innerText()), /^Time \(UTC\) +Outcome +Meaning +By /);
     const next = await boxOfText(header, 'By');
     assert.ok(next && next.x < editor.x + editor.width, `the meaning ends at ${next?.x} px`);
-    await picture(window(), 'decoded-usual');
+    await takePicture(window(), 'decoded-usual');
   });
 
   it('count what is selected in the status bar', async () => {
@@ -75,20 +75,20 @@ describe('decoded views in a window of usual width', () => {
     const { page } = window();
     await editorAction(window(), 'More Actions');
     await menuItem(window(), 'Explore All Open Logs');
-    await new ExplorerPage(window).covered('Both HSMs');
+    await new ExplorerPage(window).waitForCoverage('Both HSMs');
     await editorAction(window(), 'Show as Text');
-    await window().editorShown('.hsmdecoded');
+    await window().waitForEditor('.hsmdecoded');
     await window().goToLine(1);
     await window().line('Same action (inferred)');
     await window().goToLine(16);
-    await picture(window(), 'merged');
+    await takePicture(window(), 'merged');
     await window().runCommand('View: Toggle Primary Side Bar Visibility');
     await page.keyboard.press('End');
     const copy = await window().line('login of ');
     assert.match(plainText(await copy.innerText()), /\+\d+\.\d ms/);
-    await picture(window(), 'merged-end');
+    await takePicture(window(), 'merged-end');
     assert.match(await window().hover('login of '), /Inferred: matching events/);
-    await picture(window(), 'merged-hover');
+    await takePicture(window(), 'merged-hover');
   });
 
   for (const theme of ['Light Modern', 'Dark High Contrast'] as Theme[]) {
@@ -100,7 +100,7 @@ describe('decoded views in a window of usual width', () => {
       await window().page.keyboard.press('Control+Alt+W');
       // A theme that omits a colour could hide the failure bar.
       await window().page.waitForFunction(failureBar);
-      await picture(window(), `decoded-${theme.toLowerCase().replaceAll(' ', '-')}`);
+      await takePicture(window(), `decoded-${theme.toLowerCase().replaceAll(' ', '-')}`);
     });
   }
 });

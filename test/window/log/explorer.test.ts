@@ -4,10 +4,10 @@ import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { loginOf } from '../../extension/auditTexts';
 import { keyList, plainKey } from '../../fixtures/listings';
-import { tellStory } from '../../fixtures/sample/story';
+import { generateSampleStreams } from '../../fixtures/sample/story';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
@@ -16,7 +16,7 @@ import { changeSettings } from '../userSettings';
 /** The sample logs as exported: one file per HSM. */
 function sampleFiles(): Record<string, string> {
   return Object.fromEntries(
-    tellStory(1).map(({ name, events }) => [
+    generateSampleStreams(1).map(({ name, events }) => [
       `exported/${name}.log`,
       events.map(({ message }) => `${message}\n\n`).join(''),
     ]),
@@ -40,7 +40,7 @@ describe('the explorer in the window', () => {
 
   async function exploreFolder(): Promise<void> {
     await rowMenu(window(), 'exported', 'Open in CloudHSM Log Explorer');
-    await explorer.judged();
+    await explorer.waitForFindings();
   }
 
   it('opens from a raw log, shows appended events, and toggles back with one shortcut @mac', async () => {
@@ -49,24 +49,24 @@ describe('the explorer in the window', () => {
     await window().line('Time');
     await window().page.getByText('Open log decoded').click();
     await explorer.row('Logged in').waitFor();
-    await picture(window(), 'explorer-file');
-    await explorer.explained();
+    await takePicture(window(), 'explorer-file');
+    await explorer.waitForReplay();
     const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
     await appendFile(
       path.join(window().folder ?? '', name),
       `${loginOf('newcomer', { sequence: count, usecs: 1_776_500_000_000_000n })}\n\n`,
     );
-    await explorer.covered(`${count + 1} events`);
+    await explorer.waitForCoverage(`${count + 1} events`);
     await explorer.row('newcomer').locator('.time').click();
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await window().line('newcomer');
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
-    await explorer.selected('newcomer');
+    await explorer.waitForSelection('newcomer');
   });
 
   it('shows all logs of a folder as one', async () => {
     await exploreFolder();
-    await explorer.explained();
+    await explorer.waitForReplay();
     assert.match(
       await explorer.page.locator('.coverage').innerText(),
       /^\d+ events\s+All 3 HSMs \(1 deleted\)/,
@@ -74,7 +74,7 @@ describe('the explorer in the window', () => {
     await explorer.page
       .locator('.banners', { hasText: 'payments_app was refused 68 times, after' })
       .waitFor();
-    await picture(window(), 'explorer-folder');
+    await takePicture(window(), 'explorer-folder');
     // The banner has room for one incident, and an outage that is still going on comes first.
     await explorer.page.getByRole('button', { name: /^and \d+ more$/ }).click();
     const attention = explorer.findings.getByRole('region', { name: 'Needs attention' });
@@ -159,7 +159,7 @@ describe('the explorer in the window', () => {
     await picker.getByText('4 Selected').waitFor();
     for (const other of ['first time', 'reset the password', 'unusual hour'])
       await picker.locator('.monaco-list-row .label-name', { hasText: other }).click();
-    await picture(window(), 'findings-normal');
+    await takePicture(window(), 'findings-normal');
     await picker.getByRole('button', { name: 'OK' }).click();
     await answer('Why is this expected?', 'Escrow');
     await picker.getByText('Closes 0 incidents, silences part of 1 more, and leaves').waitFor();
@@ -205,14 +205,14 @@ describe('the explorer in the window', () => {
       .page.getByText(/logged in after 7 refusals.* What did the review find/)
       .first()
       .waitFor();
-    await picture(window(), 'findings-review');
+    await takePicture(window(), 'findings-review');
     await window().enter('Ticket 4711');
     await window().page.getByText('Who reviewed it?').first().waitFor();
     await window().enter('Security');
     await findings.getByRole('button', { name: /^Reviewed\s*1 incident/ }).click();
     await findings.locator('.reviewed dd', { hasText: /Ticket 4711 \(Security, 20/ }).waitFor();
     assert.match(await readFile(rules, 'utf8'), /"incident": "20260312-031207-\w+"/);
-    await picture(window(), 'findings-reviewed');
+    await takePicture(window(), 'findings-reviewed');
     assert.equal(await rulesTab.count(), 0);
     await guessed.getByRole('button', { name: 'Reopen…' }).click();
     await window()
@@ -222,9 +222,9 @@ describe('the explorer in the window', () => {
     await guessed.getByRole('button', { name: 'Mark as reviewed…' }).waitFor();
     await writeFile(rules, '{\n  "rules": 5\n}\n');
     await findings.getByText(/Only the built-in rules apply.* Correct line 2/).waitFor();
-    await picture(window(), 'findings-broken-rules');
+    await takePicture(window(), 'findings-broken-rules');
     await findings.getByRole('button', { name: 'Open the rules file' }).click();
-    await window().editorShown('cloudhsm-rules.json');
+    await window().waitForEditor('cloudhsm-rules.json');
     await rulesTab.click({ button: 'middle' });
     await rm(rules);
     // The page was unloaded while the file covered it.
@@ -239,7 +239,7 @@ describe('the explorer in the window', () => {
     const guessed = findings.locator('.incident', { hasText: 'logged in after 7 refusals' });
     await findings.getByRole('button', { name: /logged in after 7 refusals/ }).click();
     await guessed.getByRole('button', { name: 'Copy link' }).click();
-    const link = await explorer.copiedLink();
+    const link = await explorer.waitForCopiedLink();
     assert.match(link, /\?files=exported&search=incident:[\w-]+$/);
     await explorer.openLink(link);
     await guessed.and(page.locator('.isChosen')).waitFor();
@@ -252,8 +252,8 @@ describe('the explorer in the window', () => {
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await window().line('CN_WRAP_KEY');
     await window().page.keyboard.press(shortcuts.rawOrDecoded);
-    await explorer.selected('Exported');
-    await explorer.covered('All 3 HSMs');
+    await explorer.waitForSelection('Exported');
+    await explorer.waitForCoverage('All 3 HSMs');
     assert.equal(await explorer.search.inputValue(), 'key:262155');
   });
 
@@ -275,7 +275,7 @@ describe('the explorer in the window', () => {
     await page.getByRole('grid', { name: 'Keys' }).press('End');
     await explorer.entry('dek-16665').waitFor();
     assert.ok((await page.locator('.entry').count()) < 60, 'only the visible rows are drawn');
-    await picture(window(), 'keys-many');
+    await takePicture(window(), 'keys-many');
     await explorer.search.fill('key:dek-1234');
     await explorer.entry('dek-1234 263387').waitFor();
     await explorer.search.fill('');
@@ -291,13 +291,13 @@ describe('the explorer in the window', () => {
     await changeSettings(window(), { 'cloudhsm.decoded.columns': ['time', 'sequence'] });
     await explorer.page.getByRole('columnheader', { name: 'Sequence' }).waitFor();
     await explorer.row(/0x[0-9a-f]+$/).waitFor();
-    await picture(window(), 'explorer-columns');
+    await takePicture(window(), 'explorer-columns');
   });
 
   it('reports an unreadable event in a file that only begins like a log', async () => {
     await rowMenu(window(), 'soon.txt', 'Open in CloudHSM Log Explorer');
     await explorer.row('Event without an opcode').waitFor();
-    await explorer.covered('could not be understood');
-    await picture(window(), 'explorer-soon');
+    await explorer.waitForCoverage('could not be understood');
+    await takePicture(window(), 'explorer-soon');
   });
 });

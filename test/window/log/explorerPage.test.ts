@@ -52,7 +52,7 @@ describe("the explorer's page in a browser of its own", () => {
   }
 
   /** Waits for the page's latest message of this type. */
-  async function sent<Type extends FromPage['type']>(
+  async function waitForMessage<Type extends FromPage['type']>(
     type: Type,
     wanted: Omit<Extract<FromPage, { type: Type }>, 'type'>,
   ): Promise<void> {
@@ -95,7 +95,7 @@ describe("the explorer's page in a browser of its own", () => {
     await grid.press('End');
     await grid.press('ArrowUp');
     await show({ lines: 5000 });
-    await sent('select', { version: 1, line: 4998 });
+    await waitForMessage('select', { version: 1, line: 4998 });
     assert.equal(await grid.getAttribute('aria-rowcount'), '5001');
   });
 
@@ -112,9 +112,9 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await grid.getAttribute('aria-rowcount'), String(lines + 1));
     await grid.focus();
     await page.keyboard.press('End');
-    await sent('select', { version: 1, line: lines - 1 });
+    await waitForMessage('select', { version: 1, line: lines - 1 });
     const first = 3_199_872;
-    await sent('lines', { version: 1, first, count: lines - first });
+    await waitForMessage('lines', { version: 1, first, count: lines - first });
     const last = Array.from({ length: lines - first }, (_, at) =>
       eventLine('03:00:00', 'app', `event ${first + at}`),
     );
@@ -133,7 +133,7 @@ describe("the explorer's page in a browser of its own", () => {
     await open();
     await show({ search: 'user:payments_app failed' });
     await page.getByRole('treegrid').focus();
-    const heard = (): Promise<string | null> =>
+    const activeRowLabel = (): Promise<string | null> =>
       page.getByRole('treegrid').evaluate((grid) => {
         const { document } = globalThis as unknown as {
           document: { getElementById(id: string): { getAttribute(name: string): string } | null };
@@ -144,37 +144,37 @@ describe("the explorer's page in a browser of its own", () => {
         return document.getElementById(id)?.getAttribute('aria-label') ?? null;
       });
     await page.keyboard.press('ArrowDown');
-    await sent('select', { version: 1, line: 1 });
+    await waitForMessage('select', { version: 1, line: 1 });
     await page.waitForTimeout(50);
-    assert.equal(await heard(), '03:14:13, payments_app, Login failed · wrong password');
+    assert.equal(await activeRowLabel(), '03:14:13, payments_app, Login failed · wrong password');
     await page.keyboard.press('ArrowRight');
-    await sent('fold', { version: 1, line: 1, isOpen: true });
+    await waitForMessage('fold', { version: 1, line: 1, isOpen: true });
     await page.keyboard.press('Shift+ArrowDown');
     await page.keyboard.press(shortcuts.copy);
-    await sent('copy', { version: 1, first: 1, end: 3 });
+    await waitForMessage('copy', { version: 1, first: 1, end: 3 });
     await view.send({ type: 'details', details: incidentDetails });
     await page.keyboard.press('Enter');
     await page.locator('pre:focus').waitFor();
     await page.keyboard.press('Escape');
     await page.locator('.grid:focus').waitFor();
     await page.keyboard.press('Escape');
-    await sent('search', { text: 'user:payments_app' });
+    await waitForMessage('search', { text: 'user:payments_app' });
   });
 
   it('filters by a clicked value, or excludes it with Alt', async () => {
     await open();
     await show();
     await page.getByRole('button', { name: 'signing_app 6' }).click();
-    await sent('term', { term: 'by:signing_app', not: false });
+    await waitForMessage('term', { term: 'by:signing_app', not: false });
     await page.getByRole('button', { name: 'signing_app 6' }).click({ modifiers: ['Alt'] });
-    await sent('term', { term: 'by:signing_app', not: true });
+    await waitForMessage('term', { term: 'by:signing_app', not: true });
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Alt+Enter');
-    await sent('term', { term: 'by:security_officer', not: true });
+    await waitForMessage('term', { term: 'by:security_officer', not: true });
     await row('Changed the password').getByText('payments_app').click();
-    await sent('search', { text: 'user:payments_app' });
+    await waitForMessage('search', { text: 'user:payments_app' });
     await page.getByRole('button', { name: 'Show events' }).click();
-    await sent('search', { text: 'user:payments_app is:failed' });
+    await waitForMessage('search', { text: 'user:payments_app is:failed' });
     await page.getByRole('button', { name: '5 more' }).click();
     assert.equal(await page.getByRole('combobox').inputValue(), 'by:');
   });
@@ -191,24 +191,24 @@ describe("the explorer's page in a browser of its own", () => {
     await page.mouse.down();
     await page.mouse.move(x(37), box.y + 20, { steps: 3 });
     await page.mouse.up();
-    await sent('range', { from: from + 36 * bar, to: from + 38 * bar });
+    await waitForMessage('range', { from: from + 36 * bar, to: from + 38 * bar });
     await page.mouse.move(1, 1);
     await chart.focus();
     await page.keyboard.press('End');
     assert.equal(await chart.getAttribute('aria-valuetext'), '03:00, 84 events, 79 failed');
     await page.keyboard.press('Shift+ArrowLeft');
     await page.keyboard.press('Enter');
-    await sent('range', { from: from + 94 * bar, to });
+    await waitForMessage('range', { from: from + 94 * bar, to });
   });
 
   it('requests suggestions on a click in the search box, but not when the search is cleared', async () => {
     await open();
     await show({ search: 'key:524400' });
     await page.getByRole('button', { name: explorerStrings().clearSearch }).click();
-    await sent('search', { text: '' });
+    await waitForMessage('search', { text: '' });
     assert.equal(await page.evaluate("sent.some(({ type }) => type === 'suggest')"), false);
     await page.getByRole('combobox').click();
-    await sent('suggest', { text: '', caret: 0 });
+    await waitForMessage('suggest', { text: '', caret: 0 });
   });
 
   it('does not cut off a failed action or squeeze the headline at a width of 440 pixels', async () => {
@@ -245,7 +245,7 @@ describe("the explorer's page in a browser of its own", () => {
     await show();
     await page.keyboard.press('/');
     await page.keyboard.type('failed pay');
-    await sent('search', { text: 'failed pay', caret: 10 });
+    await waitForMessage('search', { text: 'failed pay', caret: 10 });
     await view.send({
       type: 'suggestions',
       text: 'failed pay',
@@ -265,7 +265,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await search.inputValue(), 'failed pay');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await sent('search', { text: 'failed user:payments_app' });
+    await waitForMessage('search', { text: 'failed user:payments_app' });
     assert.equal(await page.getByRole('listbox').isVisible(), false);
     await page.keyboard.press('Enter');
     await page.locator('.grid:focus').waitFor();
@@ -302,7 +302,7 @@ describe("the explorer's page in a browser of its own", () => {
     await row('event 100').waitFor();
     await page.getByRole('button', { name: '3 new' }).click();
     await row('event 0').first().waitFor();
-    await sent('top', { version: 2, line: undefined });
+    await waitForMessage('top', { version: 2, line: undefined });
   });
 
   it('reports its scroll position before it selects a revealed row that is not loaded yet', async () => {
@@ -319,7 +319,7 @@ describe("the explorer's page in a browser of its own", () => {
     const file = path.join(projectRoot, 'test', 'fixtures', 'released', 'explorerState.json');
     const state = JSON.parse(await readFile(file, 'utf8')) as PageState;
     await open({ state });
-    await sent('ready', { state });
+    await waitForMessage('ready', { state });
     await show({ search: 'is:failed' });
     assert.equal(await page.getByRole('tab', { selected: true }).textContent(), 'Events');
     await page.getByRole('treegrid').focus();
@@ -341,7 +341,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal((await size())?.height, 300);
     await edge.press('ArrowDown');
     await page.getByRole('button', { name: 'Close the Details' }).press('Enter');
-    await sent('closeDetails', {});
+    await waitForMessage('closeDetails', {});
     await page.locator('.grid:focus').waitFor();
     await view.send({ type: 'details', details: undefined });
     const state = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
@@ -350,7 +350,7 @@ describe("the explorer's page in a browser of its own", () => {
     await open({ state });
     await show({}, incidentLines, { selected: 1 });
     await page.getByRole('treegrid').press('Enter');
-    await sent('select', { version: 1, line: 1 });
+    await waitForMessage('select', { version: 1, line: 1 });
     await view.send({ type: 'details', details: incidentDetails });
     await page.locator('pre:focus').waitFor();
     assert.equal((await size())?.height, 278);
@@ -372,7 +372,7 @@ describe("the explorer's page in a browser of its own", () => {
         .getByText(name === 'bob' ? name : '03:00')
         .click({ button: 'right' });
       await view.send({ type: 'rowMenu', item: { kind: 'not', field: 'user' } });
-      await sent('filter', { term: `user:${name}`, state: 'not' });
+      await waitForMessage('filter', { term: `user:${name}`, state: 'not' });
     }
     const context = await page.getByRole('treegrid').getAttribute('data-vscode-context');
     assert.match(context ?? '', /"cloudhsmItems":"user hsm opcode around link"/);
@@ -390,7 +390,7 @@ describe("the explorer's page in a browser of its own", () => {
     const { x, y } = (await row('Exported').getByRole('button').boundingBox())!;
     const withLabel = await page.screenshot({ clip: { x, y, width: 80, height: 16 } });
     await page.mouse.click(x + 60, y + 8);
-    await sent('search', { text: 'key:262153' });
+    await waitForMessage('search', { text: 'key:262153' });
     await page.mouse.move(0, 0);
     await page.evaluate(
       "document.querySelector('.selected .what .link').textContent = 'payments-wrap-payments'",
@@ -404,7 +404,7 @@ describe("the explorer's page in a browser of its own", () => {
     const badge = { count: '3', label: '3 incidents to review', isAlert: true };
     await view.send({ type: 'badge', view: 'findings', badge });
     await page.getByRole('tab', { name: 'Events' }).press('ArrowRight');
-    await sent('showView', { view: 'findings' });
+    await waitForMessage('showView', { view: 'findings' });
     await page.getByRole('tabpanel', { name: 'Findings, 3 incidents to review' }).waitFor();
     const sum = { count: '5', label: '3 incidents to review, 2 client failures' };
     await view.send({ type: 'badge', view: 'findings', badge: sum });
@@ -416,7 +416,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.getByRole('tab', { name: 'Findings', selected: true }).press('Home');
     await show();
     await page.getByRole('button', { name: 'and 1 more' }).press('Enter');
-    await sent('showView', { view: 'findings' });
+    await waitForMessage('showView', { view: 'findings' });
     await view.send({ type: 'showView', view: 'events' });
     await page.locator('.grid:focus').waitFor();
   });
@@ -433,7 +433,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.evaluate('AbortSignal.timeout = () => undefined');
     await page.getByRole('button', { name: 'Filters' }).focus();
     await view.send({ type: 'echo' });
-    await sent('echo', {});
+    await waitForMessage('echo', {});
     for (const key of ['Enter', 'Space']) {
       await page.keyboard.press(key);
       assert.equal(await page.locator('.facets').isVisible(), false, key);
@@ -450,7 +450,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await facet.isVisible(), false);
     await page.getByRole('button', { name: 'Filters' }).click();
     await facet.click();
-    await sent('term', { term: 'by:signing_app', not: false });
+    await waitForMessage('term', { term: 'by:signing_app', not: false });
     await page.keyboard.press('Escape');
     assert.equal(await facet.isVisible(), false);
   });
@@ -494,8 +494,10 @@ describe("the explorer's page in a browser of its own", () => {
       await view.send({ type: 'badge', view: 'findings', badge: { count: '1', label: text } });
       await row(mark).waitFor();
     }
-    const made = await page.locator('img, script:not(:first-of-type), iframe, a, b').count();
-    assert.equal(made, 0);
+    const injectedElements = await page
+      .locator('img, script:not(:first-of-type), iframe, a, b')
+      .count();
+    assert.equal(injectedElements, 0);
   });
 
   it('says in the Findings view why no events could be read, with the remedy', async () => {
@@ -510,7 +512,7 @@ describe("the explorer's page in a browser of its own", () => {
     const actions = [{ id: 'remedy', label: 'Sign In' }];
     await show({ empty: { content: [{ text: 'The session has expired.' }], actions } }, []);
     await page.locator('.notice', { hasText: 'expired' }).getByRole('button').click();
-    await sent('action', { id: 'remedy' });
+    await waitForMessage('action', { id: 'remedy' });
   });
 
   it('expands every incident of a wide Findings view, and shows hostile text there as text', async () => {
@@ -576,12 +578,12 @@ describe("the explorer's page in a browser of its own", () => {
   it('keeps a comma on the line of the name before it, at every width', async () => {
     await open();
     await show({}, incidentLines, { selected: 1 });
-    const words = [
+    const paragraph = [
       { text: 'Ask ' },
       { text: 'admin', term: 'user:admin' },
       { text: ', then wait.' },
     ];
-    await view.send({ type: 'details', details: { ...incidentDetails, paragraphs: [words] } });
+    await view.send({ type: 'details', details: { ...incidentDetails, paragraphs: [paragraph] } });
     const lines = await page.evaluate<string[]>(`{
       const paragraph = document.querySelector('.meaning p');
       const name = paragraph.querySelector('button');

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import type { FrameLocator } from 'playwright-core';
 import { skip } from '../../host/skips';
 import { testEnvironment } from '../../host/testEnvironment';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 
 describe('the manual and the page of the installed extension', () => {
@@ -24,10 +24,10 @@ describe('the manual and the page of the installed extension', () => {
   it('opens the manual with its pictures, and follows a link to another page', async () => {
     await window().runCommand('CloudHSM: Open the Manual');
     await assertShown('CloudHSM Log Explorer');
-    await picture(window(), 'manual');
+    await takePicture(window(), 'manual');
     await page().getByRole('link', { name: 'Queries', exact: true }).click();
     await assertShown('Queries');
-    await picture(window(), 'manual-page');
+    await takePicture(window(), 'manual-page');
   });
 
   it('starts with highlighting and hovers, names the manual, and has no picture or relative link', async function () {
@@ -39,7 +39,7 @@ describe('the manual and the page of the installed extension', () => {
       .first()
       .click();
     assert.equal(await page().locator('h2').first().textContent(), 'Highlighting and hovers');
-    await picture(window(), 'extension-page');
+    await takePicture(window(), 'extension-page');
 
     assert.equal(await page().locator('img').count(), 0);
     assert.equal(await page().locator('a:not(#scroll-to-top, [href^="https:"])').count(), 0);

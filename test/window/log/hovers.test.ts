@@ -5,7 +5,7 @@ import { guideEvents, guideLog } from '../../fixtures/guideEvents';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -45,7 +45,7 @@ describe('the hovers of the events that AWS documents', () => {
   async function paste(): Promise<void> {
     await window().page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(guideLog())})`);
     await window().runCommand('File: New Untitled Text File');
-    await window().editorShown('Untitled');
+    await window().waitForEditor('Untitled');
     await window().page.keyboard.press(shortcuts.paste);
   }
 
@@ -60,9 +60,9 @@ describe('the hovers of the events that AWS documents', () => {
   }
 
   async function hoverInEditor(name: string): Promise<void> {
-    for (const [text, says] of Object.entries(expected)) {
-      assert.match(await hoverFrom(lines.refusal, text), new RegExp(says, 'm'));
-      await picture(window(), `${name}-${text}`);
+    for (const [text, pattern] of Object.entries(expected)) {
+      assert.match(await hoverFrom(lines.refusal, text), new RegExp(pattern, 'm'));
+      await takePicture(window(), `${name}-${text}`);
     }
   }
 
@@ -71,7 +71,7 @@ describe('the hovers of the events that AWS documents', () => {
     await window().expandTreeRow('prod');
     await window().expandTreeRow(cluster);
     await explorer.open(stream);
-    await explorer.covered(/missing|May be an excerpt/);
+    await explorer.waitForCoverage(/missing|May be an excerpt/);
     await explorer.row(row).locator('.time').click();
     await explorer.page.getByRole('heading', { name: row }).waitFor();
   }
@@ -87,17 +87,17 @@ describe('the hovers of the events that AWS documents', () => {
       await window().openFile('audit.log');
       await hoverInEditor(`${name}-file`);
       assert.match(await hoverFrom(lines.exported, 'CN_WRAP_KEY'), /testuser \(inferred from/);
-      await picture(window(), `${name}-export`);
+      await takePicture(window(), `${name}-export`);
       await paste();
       await hoverInEditor(`${name}-pasted`);
       await window().runCommand('View: Revert and Close Editor');
       await openStream('wrong password');
-      for (const [text, says] of Object.entries(expected)) {
+      for (const [text, pattern] of Object.entries(expected)) {
         await window().page.mouse.move(1, 1);
         await card().waitFor({ state: 'hidden' });
         await explorer.page.locator('.details pre').getByText(text).hover();
-        assert.match(await card().innerText(), says);
-        await picture(window(), `${name}-stream-${text}`);
+        assert.match(await card().innerText(), pattern);
+        await takePicture(window(), `${name}-stream-${text}`);
       }
       await assertAccessible(explorer.page);
     });
@@ -108,7 +108,7 @@ describe('the hovers of the events that AWS documents', () => {
       await open();
       for (const line of [lines.created, lines.copiedIn]) {
         await hoverFrom(lines.handle, '262152');
-        await picture(window(), `hovers-key-${open === paste ? 'pasted' : 'file'}`);
+        await takePicture(window(), `hovers-key-${open === paste ? 'pasted' : 'file'}`);
         await window()
           .page.locator('.monaco-hover a', { hasText: `line ${line}` })
           .click();
@@ -129,7 +129,7 @@ describe('the hovers of the events that AWS documents', () => {
     await card().waitFor({ state: 'hidden' });
     for (let field = 0; field < 5; field++) await keyboard.press('ArrowDown');
     await card().getByText('the login at 19:42:22').waitFor();
-    await picture(window(), 'hovers-keyboard');
+    await takePicture(window(), 'hovers-keyboard');
     await keyboard.press('Tab');
     await keyboard.press('Enter');
     await explorer.page.locator('.details pre', { hasText: '19:42:22.695884' }).waitFor();
@@ -144,7 +144,7 @@ describe('the hovers of the events that AWS documents', () => {
     ]) {
       await window().page.setViewportSize(size);
       await parts.first().hover();
-      await picture(window(), `details-${size.width}`);
+      await takePicture(window(), `details-${size.width}`);
       assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
     }
     const values = ['CN_LOGIN', 'CN_MGMT_CMD', 'testuser'].map((text) =>
@@ -154,7 +154,7 @@ describe('the hovers of the events that AWS documents', () => {
     await window().page.setViewportSize({ width: 800, height: 800 });
     await parts.last().getByText('RET_USER').hover();
     const box = (await card().boundingBox())!;
-    await picture(window(), 'hovers-narrow');
+    await takePicture(window(), 'hovers-narrow');
     assert.ok(box.x + box.width <= 800, 'the hover is cut off');
   });
 });

@@ -3,10 +3,16 @@ import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { auditLogText } from '../../bench/fixtures/auditLog';
-import { auditLog, auditText, hostileNames, loginOf, someTime } from '../../extension/auditTexts';
+import {
+  auditLog,
+  auditText,
+  hostileNames,
+  loginOf,
+  someTimeUsecs,
+} from '../../extension/auditTexts';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { plainText } from '../pageText';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -14,21 +20,21 @@ import { until } from '../../host/until';
 
 const failure = { code: 163, verdict: 'error' as const, text: 'RET_USER_LOGIN_FAILURE' };
 const key = { kind: 'keys', secret: 262_152, public: 0 } as const;
-const second = 1_000_000n;
+const secondUsecs = 1_000_000n;
 
 const log = auditLog(
   auditText(),
   auditText({
     sequence: 1,
-    usecs: someTime + 2n * second,
+    usecs: someTimeUsecs + 2n * secondUsecs,
     opcode: { name: 'CN_GENERATE_KEY', code: 0x17 },
     logType: { name: 'MGMT_KEY_DETAILS_LOG', code: 1 },
     details: key,
   }),
-  auditText({ sequence: 2, usecs: someTime + 60n * second, response: failure }),
+  auditText({ sequence: 2, usecs: someTimeUsecs + 60n * secondUsecs, response: failure }),
   auditText({
     sequence: 9,
-    usecs: someTime + 3600n * second,
+    usecs: someTimeUsecs + 3600n * secondUsecs,
     opcode: { name: 'CN_WRAP_KEY', code: 0x1a },
     logType: { name: 'MGMT_KEY_DETAILS_LOG', code: 1 },
     details: key,
@@ -54,7 +60,7 @@ const shift = auditLog(
   ).map(([sequence, name, code, about, response]) =>
     auditText({
       sequence,
-      usecs: someTime + BigInt(sequence) * 47n * second,
+      usecs: someTimeUsecs + BigInt(sequence) * 47n * secondUsecs,
       opcode: { name, code },
       ...(response === undefined ? {} : { response }),
       ...(about === key
@@ -93,7 +99,7 @@ describe('reading an audit log with the tools of the editor', () => {
     },
   }));
 
-  async function eventInBreadcrumbs(name: string): Promise<void> {
+  async function waitForBreadcrumb(name: string): Promise<void> {
     const shown = window().page.locator('.breadcrumbs-control', { hasText: name });
     await shown.first().waitFor();
   }
@@ -101,7 +107,7 @@ describe('reading an audit log with the tools of the editor', () => {
   it('lists the events in Go to Symbol, and hostile names as text', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
-    await eventInBreadcrumbs('CN_LOGIN'); // wait for symbols
+    await waitForBreadcrumb('CN_LOGIN'); // wait for symbols
     await page.keyboard.press(shortcuts.goToSymbol);
     const rows = await window().pickRows();
     assert.ok(
@@ -112,7 +118,7 @@ describe('reading an audit log with the tools of the editor', () => {
       rows.some((row) => row.includes('03:13:07.140 CN_LOGIN failed')),
       rows.join('\n'),
     );
-    await picture(window(), 'symbols');
+    await takePicture(window(), 'symbols');
     await page.keyboard.press('Escape');
     await window().openFile('opcodes.hsmaudit');
     await page.keyboard.press(shortcuts.goToSymbol);
@@ -126,13 +132,13 @@ describe('reading an audit log with the tools of the editor', () => {
   it('shows the event at the cursor in the breadcrumbs', async () => {
     await window().openFile('way.hsmaudit');
     await window().goToLine(14);
-    await eventInBreadcrumbs('CN_GENERATE_KEY');
+    await waitForBreadcrumb('CN_GENERATE_KEY');
     // Sticky scroll appears only after scrolling.
     await window().page.keyboard.press(shortcuts.scrollLineDown);
     await window().page.keyboard.press(shortcuts.scrollLineDown);
     const sticky = window().page.locator('.sticky-widget .sticky-line-content');
     await sticky.filter({ hasText: /Time/ }).first().waitFor();
-    await picture(window(), 'sticky');
+    await takePicture(window(), 'sticky');
   });
 
   it('shows only the top event’s time in sticky scroll, in a grouped log', async () => {
@@ -165,7 +171,7 @@ describe('reading an audit log with the tools of the editor', () => {
     const rows = (await list.allTextContents()).map(plainText).join('\n');
     assert.match(rows, /CN_GENERATE_KEY/);
     assert.match(rows, /CN_WRAP_KEY/);
-    await picture(window(), 'references');
+    await takePicture(window(), 'references');
     await page.keyboard.press('Escape');
   });
 
@@ -183,13 +189,13 @@ describe('reading an audit log with the tools of the editor', () => {
     const panel = page.locator('.markers-panel-container');
     const problem = panel.locator('.monaco-list-row', { hasText: 'sequence-gap' });
     await problem.first().waitFor();
-    const words = plainText(await problem.first().textContent());
-    assert.match(words, /CloudHSM/);
+    const problemText = plainText(await problem.first().textContent());
+    assert.match(problemText, /CloudHSM/);
     const link = problem.first().locator('a', { hasText: 'sequence-gap' });
     assert.match((await link.getAttribute('href')) ?? '', /^https:\/\/docs\.aws\.amazon\.com\//);
     const before = panel.locator('.monaco-list-row', { hasText: 'Compared with this event' });
     assert.match(plainText(await before.first().textContent()), /03:13:07\.140 CN_LOGIN failed/);
-    await picture(window(), 'problems');
+    await takePicture(window(), 'problems');
   });
 
   it('lists the events in the outline, and a gap in Problems @journey @mac', async () => {
@@ -209,23 +215,27 @@ describe('reading an audit log with the tools of the editor', () => {
     const problems = page.locator('.markers-panel-container .monaco-list-row');
     await problems.filter({ hasText: 'are not here' }).first().waitFor();
     await problems.filter({ hasText: 'shift.hsmaudit' }).first().waitFor();
-    await picture(window(), 'outline');
+    await takePicture(window(), 'outline');
     await files.click();
   });
 
   /** Types into a command's input box and waits for the message below it. */
-  async function typed(command: string, text: string, says: string): Promise<Locator> {
+  async function typeIntoPrompt(
+    command: string,
+    text: string,
+    expectedMessage: string,
+  ): Promise<Locator> {
     await window().openFile('way.hsmaudit');
     await window().runCommand(command);
     const input = window().page.locator('.quick-input-widget input[type="text"]').first();
     await input.fill(text);
-    const message = window().page.locator('.quick-input-message', { hasText: says });
+    const message = window().page.locator('.quick-input-message', { hasText: expectedMessage });
     await message.waitFor();
     return input;
   }
 
   /** Waits until the cursor is at the start of the event. */
-  async function isAtEvent(time: string): Promise<void> {
+  async function waitForCursorAt(time: string): Promise<void> {
     const start = log.split('\n').findIndex((line) => line.includes(time)) + 1;
     await window()
       .page.locator('.active-line-number')
@@ -235,25 +245,25 @@ describe('reading an audit log with the tools of the editor', () => {
   }
 
   it('previews the next event for a typed time, and goes to it', async () => {
-    await typed(
+    await typeIntoPrompt(
       'CloudHSM: Go to Event by Time…',
       '04:00',
       'the next event is at 2026-03-12T04:12:07',
     );
-    await picture(window(), 'go-to-time');
+    await takePicture(window(), 'go-to-time');
     await window().page.keyboard.press('Enter');
-    await isAtEvent('04:12:07');
+    await waitForCursorAt('04:12:07');
   });
 
   it('goes to a sequence number, and reports one that no event has', async () => {
-    const input = await typed(
+    const input = await typeIntoPrompt(
       'CloudHSM: Go to Event by Sequence Number…',
       '0x77',
       'No event that is shown here has this',
     );
     await input.fill('9');
     await window().page.keyboard.press('Enter');
-    await isAtEvent('04:12:07');
+    await waitForCursorAt('04:12:07');
   });
 
   it('exports the events as CSV to the chosen file, and reports how many', async () => {
@@ -264,7 +274,7 @@ describe('reading an audit log with the tools of the editor', () => {
     const input = page.locator('.quick-input-widget input[type="text"]').first();
     // The input still shows the format picker until the file dialog opens.
     await page.locator('.quick-input-title', { hasText: 'Export events' }).waitFor();
-    await picture(window(), 'export');
+    await takePicture(window(), 'export');
     const file = path.join(folder ?? '', 'way-events.csv');
     // The dialog selects the proposed name a moment after it opens, which can spoil what is typed.
     while ((await input.inputValue()) !== file) await input.fill(file);
@@ -280,13 +290,13 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().openFile('way.hsmaudit');
     await window().goToLine(1);
     await page.keyboard.press('Control+Alt+W');
-    await isAtEvent('03:13:07');
+    await waitForCursorAt('03:13:07');
     await page.keyboard.press(shortcuts.selectAll);
     const status = page.locator('.statusbar-item', { hasText: '4 events' });
     await status.waitFor();
     assert.match(plainText(await status.textContent()), /4 events, over 1 h 0 min, 1 failure/);
     assert.match((await status.locator('a').getAttribute('aria-label')) ?? '', /In the selection/);
-    await picture(window(), 'selection');
+    await takePicture(window(), 'selection');
   });
 
   for (const theme of themes) {
@@ -298,7 +308,7 @@ describe('reading an audit log with the tools of the editor', () => {
       await window().line('Generate symmetric key');
       await window().line('+2.0 s');
       await window().line('the password was wrong'); // VS Code would otherwise truncate it here
-      await picture(window(), `hints-${theme.toLowerCase().replaceAll(' ', '-')}`);
+      await takePicture(window(), `hints-${theme.toLowerCase().replaceAll(' ', '-')}`);
       await changeSettings(window(), colours);
       await window()
         .lines()
@@ -324,7 +334,7 @@ describe('reading an audit log with the tools of the editor', () => {
       };
       const small = await colours('small.hsmaudit');
       const large = await colours('large.hsmaudit');
-      await picture(window(), `large-${theme.toLowerCase().replaceAll(' ', '-')}`);
+      await takePicture(window(), `large-${theme.toLowerCase().replaceAll(' ', '-')}`);
       assert.deepEqual([...large], [...small]);
     });
   }

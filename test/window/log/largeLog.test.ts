@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { auditLogOfSize } from '../../bench/fixtures/auditLog';
 import { busyHsm, writeBusyYear } from '../../bench/fixtures/busyYear';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
@@ -19,42 +19,45 @@ describe('a log too large for VS Code to pass to extensions', () => {
   it('gets a notification, and a status bar item that opens the explorer', async () => {
     writeFileSync(path.join(window().folder ?? '', 'large.log'), auditLogOfSize(bytes, 7).text);
     // The notification may be gone before the text is shown.
-    const [said] = await Promise.all([
+    const [notification] = await Promise.all([
       window().notification('is larger than 50 MB'),
       window().openFile('large.log'),
     ]);
-    assert.match(said, /^large\.log is larger/);
+    assert.match(notification, /^large\.log is larger/);
     const status = window().page.locator('.statusbar-item', { hasText: 'Large Audit Log' });
     await status.click();
-    await explorer.covered('53 MB');
+    await explorer.waitForCoverage('53 MB');
     await status.waitFor({ state: 'hidden' });
   });
 
   it('shows incidents, gaps, a key’s history and senders in the explorer at 1 GB', async () => {
     const name = `${busyHsm}.log`;
     const { events, key } = writeBusyYear(path.join(window().folder ?? '', name), 1e9);
-    const said = (text: RegExp) => explorer.page.locator('.banners p', { hasText: text }).waitFor();
+    const waitForBanner = (text: RegExp) =>
+      explorer.page.locator('.banners p', { hasText: text }).waitFor();
     await rowMenu(window(), name, 'Open in CloudHSM Log Explorer');
-    await explorer.covered(`${events.toLocaleString('en')} events`);
-    await explorer.covered('2 missing');
-    await said(/payments_app was refused 79 times/);
-    await picture(window(), 'explorer-large');
+    await explorer.waitForCoverage(`${events.toLocaleString('en')} events`);
+    await explorer.waitForCoverage('2 missing');
+    await waitForBanner(/payments_app was refused 79 times/);
+    await takePicture(window(), 'explorer-large');
     await explorer.search.fill('opcode:CN_WRAP_KEY');
     await explorer.search.press('Enter');
     await explorer
       .row('Exported')
       .getByRole('button', { name: String(key) })
       .click();
-    await said(/^Key \d+: created on April 2.* by payments_app, exported on July 31.*, deleted on/);
+    await waitForBanner(
+      /^Key \d+: created on April 2.* by payments_app, exported on July 31.*, deleted on/,
+    );
     await explorer
       .row(/archive_app.*Exported/)
       .locator('.time')
       .click();
     await explorer.page.getByRole('heading', { name: /^Exported/ }).waitFor();
-    await picture(window(), 'explorer-large-key');
+    await takePicture(window(), 'explorer-large-key');
     await explorer.page.getByRole('button', { name: /^the login at/ }).click();
-    await explorer.selected(/archive_app.*Logged in/);
+    await explorer.waitForSelection(/archive_app.*Logged in/);
     await window().page.keyboard.press('Escape');
-    await explorer.selected('Exported');
+    await explorer.waitForSelection('Exported');
   });
 });

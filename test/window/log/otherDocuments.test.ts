@@ -1,19 +1,19 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import { auditLog, auditText, loginOf, someTime } from '../../extension/auditTexts';
+import { auditLog, auditText, loginOf, someTimeUsecs } from '../../extension/auditTexts';
 import { subscriptionRecord } from '../../fixtures/containers/recordForms';
 import { themeSetting } from '../../host/themeSetting';
 import { until } from '../../host/until';
 import { colourOf } from '../colours';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { editorAction } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
 const messages = [
   auditText({ response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } }),
-  loginOf('night_batch', { sequence: 1, usecs: someTime + 5_000_000n }),
+  loginOf('night_batch', { sequence: 1, usecs: someTimeUsecs + 5_000_000n }),
 ];
 const log = auditLog(...messages);
 const events = messages.map((message) => ({ timestamp: 1_773_285_127_140, message }));
@@ -43,9 +43,9 @@ describe('events in files of other formats', () => {
     },
   }));
   const explorer = new ExplorerPage(window);
-  const language = (name: string) =>
+  const waitForLanguage = (name: string) =>
     window().page.locator('[id="status.editor.mode"]', { hasText: name }).waitFor();
-  const decoded = 'Open Log Decoded';
+  const decodeCommand = 'Open Log Decoded';
 
   for (const [file, name] of [
     ['page.json', 'JSON'],
@@ -55,17 +55,17 @@ describe('events in files of other formats', () => {
   ] as const) {
     it(`have hovers in ${file}, which stays ${name} and opens decoded with a click`, async () => {
       await window().openFile(file);
-      await window().page.getByRole('button', { name: decoded }).waitFor();
+      await window().page.getByRole('button', { name: decodeCommand }).waitFor();
       assert.match(await window().hover('CN_LOGIN'), /The login of \w+ failed: wrong password/);
-      await picture(window(), `embedded-${file}`);
-      await language(name);
+      await takePicture(window(), `embedded-${file}`);
+      await waitForLanguage(name);
       await window().page.keyboard.press('Escape');
       await window().pointAt('night_batch');
       await window().page.mouse.down();
       await window().page.mouse.up();
-      await editorAction(window(), decoded);
-      await explorer.covered('2 events');
-      await explorer.selected('night_batch');
+      await editorAction(window(), decodeCommand);
+      await explorer.waitForCoverage('2 events');
+      await explorer.waitForSelection('night_batch');
     });
   }
 
@@ -94,11 +94,11 @@ describe('events in files of other formats', () => {
         await window().openFile(file);
         await untilColoured('CN_LOGIN', opcode);
         await untilColoured('RET_USER', failure);
-        await picture(window(), `colours-${file}-${theme.toLowerCase().replaceAll(' ', '-')}`);
+        await takePicture(window(), `colours-${file}-${theme.toLowerCase().replaceAll(' ', '-')}`);
       }
       assert.notEqual(await colourOfWord('CN_WRAP_KEY'), opcode);
       assert.match(await window().hover('CN_WRAP_KEY'), /export/i);
-      await picture(window(), `name-${theme.toLowerCase().replaceAll(' ', '-')}`);
+      await takePicture(window(), `name-${theme.toLowerCase().replaceAll(' ', '-')}`);
     });
   }
 
@@ -121,27 +121,27 @@ describe('events in files of other formats', () => {
   for (const file of ['lambda.json', 'record.b64']) {
     it(`open decoded with a click although they are packed, in ${file}`, async () => {
       await window().openFile(file);
-      await editorAction(window(), decoded);
-      await explorer.covered('2 events');
+      await editorAction(window(), decodeCommand);
+      await explorer.waitForCoverage('2 events');
     });
   }
 
   it('get Open Log Decoded in the palette, unlike an unrelated file', async () => {
     for (const [file, name, entry] of [
-      ['claimed.log', 'CloudHSM Audit Log', decoded],
+      ['claimed.log', 'CloudHSM Audit Log', decodeCommand],
       ['other.json', 'JSON', 'Open Logs Decoded…'],
-      ['page.json', 'JSON', decoded],
+      ['page.json', 'JSON', decodeCommand],
     ] as const) {
       await window().openFile(file);
-      await language(name);
-      const state = entry === decoded ? 'visible' : 'hidden';
-      await window().page.getByRole('button', { name: decoded }).waitFor({ state });
+      await waitForLanguage(name);
+      const state = entry === decodeCommand ? 'visible' : 'hidden';
+      await window().page.getByRole('button', { name: decodeCommand }).waitFor({ state });
       const offered = await window().offeredCommands('CloudHSM: Open Log');
       assert.ok(offered.includes('CloudHSM: Open Logs Decoded…'), file);
-      assert.equal(offered.includes(`CloudHSM: ${decoded}`), entry === decoded, file);
+      assert.equal(offered.includes(`CloudHSM: ${decodeCommand}`), entry === decodeCommand, file);
     }
-    await window().runCommand(`CloudHSM: ${decoded}`);
-    await explorer.covered('2 events');
+    await window().runCommand(`CloudHSM: ${decodeCommand}`);
+    await explorer.waitForCoverage('2 events');
   });
 
   it('trigger an offer to decode a .gz file, unlike an unrelated .gz file', async () => {
@@ -149,28 +149,28 @@ describe('events in files of other formats', () => {
     for (const file of ['other.gz', '000000.gz']) await (await window().treeRow(file)).dblclick();
     await window().notification('000000.gz is a compressed CloudHSM audit log');
     assert.equal((await window().notifications()).length, 1);
-    await picture(window(), 'embedded-gz');
-    await editorAction(window(), decoded);
-    await explorer.covered('2 events');
+    await takePicture(window(), 'embedded-gz');
+    await editorAction(window(), decodeCommand);
+    await explorer.waitForCoverage('2 events');
   });
 
   it('are detected as a raw log even if another extension claims the file', async () => {
     for (const file of ['claimed.log', 'associated.log']) {
       await window().openFile(file);
-      await language('CloudHSM Audit Log');
+      await waitForLanguage('CloudHSM Audit Log');
       await window().closeAll();
     }
   });
 
   it('keep the language that the user chose, after a reload too', async () => {
     await window().openFile('chosen.log');
-    await language('CloudHSM Audit Log');
+    await waitForLanguage('CloudHSM Audit Log');
     await window().page.locator('[id="status.editor.mode"]').click();
     await window().pick('Rival Log');
-    await language('Rival Log');
+    await waitForLanguage('Rival Log');
     await window().reload();
     // Detection has run once the button is there.
-    await window().page.getByRole('button', { name: decoded }).waitFor();
-    await language('Rival Log');
+    await window().page.getByRole('button', { name: decodeCommand }).waitFor();
+    await waitForLanguage('Rival Log');
   });
 });

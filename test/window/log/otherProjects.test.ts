@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { auditLog, auditText } from '../../extension/auditTexts';
 import { trailRecords } from '../../fixtures/sample/trailStory';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { editorAction, menuItem, rowMenu } from '../treeActions';
 import { changeSettings } from '../userSettings';
 import { useWindow } from '../useWindow';
@@ -32,7 +32,7 @@ describe('the extension among other files', () => {
     const ours = window().page.getByRole('menuitem', { name: /Cloud|Decoded|Assistants/ });
     await ours.first().waitFor();
     assert.deepEqual(await ours.allInnerTexts(), [entry]);
-    await picture(window(), 'file-menu');
+    await takePicture(window(), 'file-menu');
     await menuItem(window(), 'Open With...');
     assert.doesNotMatch((await window().pickRows()).join(), /CloudHSM/);
   });
@@ -40,7 +40,7 @@ describe('the extension among other files', () => {
   it('opens CloudTrail files from the context menu', async () => {
     for (const name of ['calls.json', 'packed.json.gz']) {
       await rowMenu(window(), name, entry);
-      await window().editorShown('.hsmtrail');
+      await window().waitForEditor('.hsmtrail');
       await window().line('CreateCluster');
       await window().closeAll();
     }

@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { auditLog, loginOf, someTime } from '../../extension/auditTexts';
+import { auditLog, loginOf, someTimeUsecs } from '../../extension/auditTexts';
 import { skip } from '../../host/skips';
 import { testEnvironment } from '../../host/testEnvironment';
 import { until } from '../../host/until';
 import { colourOf } from '../colours';
 import { ExplorerPage } from '../explorerPage';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -17,7 +17,7 @@ const failedRows = [1, 20, 21, 22, 23, 24];
 const events = Array.from({ length: 40 }, (_, row) =>
   loginOf(row === 1 ? 'night_batch' : 'payments_app', {
     sequence: row,
-    usecs: someTime + BigInt(row) * 4_000_000n,
+    usecs: someTimeUsecs + BigInt(row) * 4_000_000n,
     ...(failedRows.includes(row) && { response: refusal }),
   }),
 );
@@ -42,7 +42,7 @@ describe('the failures of a raw log', () => {
     endpoint = await startEndpoint();
     const stored = events.map((message, row) => ({
       message,
-      timestamp: Number(someTime / 1000n) + row * 4000,
+      timestamp: Number(someTimeUsecs / 1000n) + row * 4000,
     }));
     endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij2', 'hsm-abcdefghij2', stored);
   });
@@ -56,7 +56,7 @@ describe('the failures of a raw log', () => {
   const window = useWindow(() => ({ files: { 'night.log': log }, settings: settings() }));
   const lens = (text: string): Locator =>
     window().page.locator('.codelens-decoration a:visible', { hasText: text }).first();
-  const isAtRow = (row: number): Promise<void> =>
+  const waitForCursorAtRow = (row: number): Promise<void> =>
     window()
       .page.locator('.statusbar-item', { hasText: `Ln ${lineOfRow(row)},` })
       .waitFor();
@@ -96,16 +96,16 @@ describe('the failures of a raw log', () => {
       await lens('40 events · 6 failed').waitFor();
       await untilFailureIs(red);
       await untilMarks(failedRows.length, red);
-      await picture(window(), name);
+      await takePicture(window(), name);
       await lens('6 failed').click();
-      await isAtRow(1);
+      await waitForCursorAtRow(1);
       await lens('6 failed').click();
-      await isAtRow(20);
+      await waitForCursorAtRow(20);
       await window().page.keyboard.press('Control+Alt+W');
-      await isAtRow(21);
+      await waitForCursorAtRow(21);
       const hover = await window().hover('RET_USER', lineOfRow(21) + responseLine);
       assert.match(hover, /^Wrong password[^]*What to do/);
-      await picture(window(), `${name}-hover`);
+      await takePicture(window(), `${name}-hover`);
     });
   }
 
@@ -136,7 +136,7 @@ describe('the failures of a raw log', () => {
     await untilFailureIs('rgb(0, 0, 0)');
     await lens('Open log decoded').click();
     const explorer = new ExplorerPage(window);
-    await explorer.covered('40 events');
+    await explorer.waitForCoverage('40 events');
     await explorer.row('night_batch').locator('.time').click();
     await explorer.page.locator('.details pre', { hasText: 'night_batch' }).waitFor();
     for (const [index, text] of Object.keys(colours).entries()) {
@@ -152,7 +152,7 @@ describe('the failures of a raw log', () => {
   it('are counted and marked in a pasted excerpt, and again after an edit', async () => {
     const { page } = window();
     await window().runCommand('File: New Untitled Text File');
-    await window().editorShown('Untitled');
+    await window().waitForEditor('Untitled');
     for (const [row, failed, count] of [
       [1, 1, '2 events · 1 failed'],
       [24, 2, '4 events · 2 failed'],
@@ -176,9 +176,9 @@ describe('the failures of a raw log', () => {
       .click({ delay: 200 });
     await lens('40 events · 6 failed').waitFor();
     await untilMarks(failedRows.length, darkRed);
-    await picture(window(), 'failures-stream');
+    await takePicture(window(), 'failures-stream');
     await lens('6 failed').click();
-    await isAtRow(1);
+    await waitForCursorAtRow(1);
   });
 
   it('are described in Problems, and the hover names their incident', async () => {
@@ -191,6 +191,6 @@ describe('the failures of a raw log', () => {
     await message.click();
     await window().goToLine(lineOfRow(25));
     assert.match(await window().hover('usecs', lineOfRow(25)), /Incident 1 \(\w+\): .* ID \d{8}-/);
-    await picture(window(), 'failures-problems');
+    await takePicture(window(), 'failures-problems');
   });
 });

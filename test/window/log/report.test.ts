@@ -5,7 +5,7 @@ import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { knownClusters } from '../../fixtures/workloads/knownClusters';
 import { launchBrowser } from '../../host/browser';
 import { runCommand } from '../../unit/cli/fakeIo';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 
 const [hsm] = clusterStory().hsms;
@@ -26,7 +26,7 @@ describe('the audit report in the editor', () => {
     await window().notification(
       `The report is in ${name}. Keep ${hsm?.name}-2026-03-checkpoint.json`,
     );
-    await picture(window(), 'report-written');
+    await takePicture(window(), 'report-written');
     await window()
       .page.locator('.notification-list-item')
       .getByText('Open', { exact: true })
@@ -35,7 +35,7 @@ describe('the audit report in the editor', () => {
       .page.frameLocator('iframe.webview.ready >> nth=-1')
       .frameLocator('iframe#active-frame');
     await page.locator('h1', { hasText: path.basename(window().folder!) }).waitFor();
-    await picture(window(), 'report');
+    await takePicture(window(), 'report');
     await page.locator('a[href="#e1"]').first().click();
     const event = page.locator('#e1');
     assert.match(await event.innerText(), /Opcode : CN_/);

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { themeSetting } from '../../host/themeSetting';
-import { picture } from '../pictures';
+import { takePicture } from '../pictures';
 import { openDecodedText } from '../decodedText';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -15,9 +15,9 @@ const text = events.map((event) => `${event.text}\n\n`).join('');
 function linesOf(part: string): readonly number[] {
   let line = 1;
   return events.flatMap((event) => {
-    const own = line;
+    const startLine = line;
     line += event.text.split('\n').length + 1;
-    return event.text.includes(part) ? [own] : [];
+    return event.text.includes(part) ? [startLine] : [];
   });
 }
 
@@ -42,7 +42,7 @@ describe('the inferred sender in the editor', () => {
     await hint.waitFor();
     const hover = await window().hover('CN_DELETE_USER');
     assert.match(hover, /security_officer \(inferred from the login on line \d+\) deleted/);
-    await picture(window(), 'who-hover');
+    await takePicture(window(), 'who-hover');
     await page.locator('.monaco-hover:not(.hidden) a', { hasText: /line \d+/ }).click();
     const line = await lineAfter(deletion + 4);
     assert.ok(linesOf('CN_LOGIN').includes(line), String(line));
@@ -55,13 +55,13 @@ describe('the inferred sender in the editor', () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile(file);
       await openDecodedText(window());
-      await window().editorShown('.hsmdecoded');
+      await window().waitForEditor('.hsmdecoded');
       const row = events.findIndex(({ opcode }) => opcode === 'CN_DELETE_USER');
       await window().goToLine(row + 2);
       await window().line('security_officer (inferred)');
       const hover = await window().hover('security_officer (inferred)');
       assert.match(hover, /logged in on the same connection/);
-      await picture(window(), `who-decoded-${theme.toLowerCase().replace(' ', '-')}`);
+      await takePicture(window(), `who-decoded-${theme.toLowerCase().replace(' ', '-')}`);
       await page.locator('.monaco-hover:not(.hidden) a', { hasText: /line \d+/ }).click();
       const line = await lineAfter(row + 2);
       assert.equal(events[line - 2]?.opcode, 'CN_LOGIN');

@@ -18,10 +18,10 @@ import {
 import type { DecodedView } from '../../../../src/answers/decoded/decodedView';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
-import { searchedBy, type StoredFilter } from '../../../fixtures/filters';
+import { filterToSearch, type StoredFilter } from '../../../fixtures/filters';
 import { caseCount } from '../../../host/caseCount';
 
-function view(
+function buildView(
   texts: readonly string[],
   { filter = {}, ...more }: Partial<DecodedViewRequest> & { filter?: StoredFilter } = {},
   previous?: DecodedView,
@@ -29,7 +29,7 @@ function view(
   const logs = texts.map((text, index) => ({ log: AuditLog.of(text), name: `hsm-${index}` }));
   const request = {
     logs,
-    search: searchedBy(filter),
+    search: filterToSearch(filter),
     columns: defaultColumns,
     maxCharacters: Infinity,
     ...more,
@@ -53,11 +53,11 @@ const filters = fc.constantFrom<StoredFilter>(
 const noise = fc.constantFrom('', '', 'no event\n\n', 'Response : 0:HSM');
 
 /** A view's content without its column widths, which an earlier view may have increased. */
-function said(of: DecodedView): readonly string[] {
+function linesWithoutPadding(of: DecodedView): readonly string[] {
   return of.text.split('\n').map((line) => line.replace(/ {2,}/g, '  '));
 }
 
-function assertPlaces(of: DecodedView): void {
+function assertLineMapping(of: DecodedView): void {
   const lines = of.text.split('\n');
   assert.equal(of.lineCount, lines.length - 1);
   of.parts.lineStarts.forEach((start, line) => {
@@ -76,7 +76,7 @@ describe('a decoded view of incomplete logs', () => {
   const text = 'Time: 12/19/17 21:01:16.962174, usecs:1513717276962174\nSequence No : 0x0\n';
   const log = AuditLog.of(text);
   const partial = (missing: string | undefined, older?: DecodedView): DecodedView =>
-    view([], { logs: ['a', 'b'].map((name) => ({ log, name, missing })) }, older);
+    buildView([], { logs: ['a', 'b'].map((name) => ({ log, name, missing })) }, older);
 
   it('says once, at the top, what is missing, even with a filter', () => {
     const lines = partial('Not searched: all.').text.split('\n');
@@ -84,7 +84,7 @@ describe('a decoded view of incomplete logs', () => {
     assert.match(lines[1] ?? '', /Not searched: all\./);
     const filter = { outcomes: ['failure'] } as const;
     const logs = [{ log, name: 'a', missing: 'Not searched: all.' }];
-    assert.match(view([], { logs, filter }).text, /Not searched: all\./);
+    assert.match(buildView([], { logs, filter }).text, /Not searched: all\./);
   });
 
   it('names the incomplete logs if others are complete', () => {
@@ -92,7 +92,7 @@ describe('a decoded view of incomplete logs', () => {
       { log, name: 'hsm-a', missing: 'Not searched: all.' },
       { log, name: 'hsm-b' },
     ];
-    assert.match(view([], { logs }).text.split('\n')[1] ?? '', /hsm-a: Not searched: all\./);
+    assert.match(buildView([], { logs }).text.split('\n')[1] ?? '', /hsm-a: Not searched: all\./);
   });
 
   it('drops the note once the logs are complete', () => {
@@ -112,11 +112,14 @@ describe('a decoded view of a log that grew', () => {
         noise,
         filters,
         (older, middle, newer, text, filter) => {
-          const before = view([middle.text + text], { filter });
+          const before = buildView([middle.text + text], { filter });
           const grown = older.text + middle.text + text + newer.text;
-          const now = view([grown], { filter }, before);
-          assert.deepEqual(said(now), said(view([grown], { filter })));
-          assertPlaces(now);
+          const now = buildView([grown], { filter }, before);
+          assert.deepEqual(
+            linesWithoutPadding(now),
+            linesWithoutPadding(buildView([grown], { filter })),
+          );
+          assertLineMapping(now);
         },
       ),
       { numRuns },
@@ -126,10 +129,13 @@ describe('a decoded view of a log that grew', () => {
   it('is the same as one built from scratch when one of several merged logs grew @slow', () => {
     fc.assert(
       fc.property(auditLogs, auditLogs, auditLogs, filters, (one, other, more, filter) => {
-        const before = view([one.text, other.text], { filter });
-        const now = view([one.text, other.text + more.text], { filter }, before);
-        assert.deepEqual(said(now), said(view([one.text, other.text + more.text], { filter })));
-        assertPlaces(now);
+        const before = buildView([one.text, other.text], { filter });
+        const now = buildView([one.text, other.text + more.text], { filter }, before);
+        assert.deepEqual(
+          linesWithoutPadding(now),
+          linesWithoutPadding(buildView([one.text, other.text + more.text], { filter })),
+        );
+        assertLineMapping(now);
       }),
       { numRuns },
     );
@@ -139,16 +145,16 @@ describe('a decoded view of a log that grew', () => {
     const event = (sequence: number) =>
       `Time: 03/12/26 03:12:07.140812\nSequence No : 0x${(sequence + 1000).toString(16)}\nOpcode : CN_LOGIN (0xd)\n\n`;
     const text = Array.from({ length: 500 }, (_, index) => event(index)).join('');
-    const before = view([text]);
+    const before = buildView([text]);
     const log = AuditLog.of(`${text}${event(500)}`);
-    const decoded: number[] = [];
-    const event0 = log.event.bind(log);
+    const decodedRows: number[] = [];
+    const originalEvent = log.event.bind(log);
     log.event = (row) => {
-      decoded.push(row);
-      return event0(row);
+      decodedRows.push(row);
+      return originalEvent(row);
     };
-    const now = view([], { logs: [{ log, name: 'hsm-0' }] }, before);
-    assert.deepEqual(decoded, [500]);
+    const now = buildView([], { logs: [{ log, name: 'hsm-0' }] }, before);
+    assert.deepEqual(decodedRows, [500]);
     assert.ok(now.text.startsWith(before.text));
     assert.equal(now.eventCount, 501);
   });
@@ -158,15 +164,15 @@ describe('a decoded view', () => {
   it('ends with the notes about its input file, even with a filter', () => {
     const log = AuditLog.of('Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n');
     const logs = [{ log, name: 'hsm-a', notes: ['line 9 is not an audit event: x', 'and more'] }];
-    const whole = view([], { logs }).text.split('\n');
+    const whole = buildView([], { logs }).text.split('\n');
     assert.deepEqual(whole.slice(-3), ['! line 9 is not an audit event: x', '! and more', '']);
-    assert.match(view([], { logs, filter: { opcodes: ['CN_LOGIN'] } }).text, /and more/);
+    assert.match(buildView([], { logs, filter: { opcodes: ['CN_LOGIN'] } }).text, /and more/);
   });
 
   it('leaves out what a filter hides, and says that it does', () => {
     const event = (opcode: string) =>
       `Time: 03/12/26 03:12:07.140812\nOpcode : ${opcode} (0x1)\n\n`;
-    const now = view([`${event('CN_LOGIN')}junk\n\n${event('CN_WRAP_KEY')}`], {
+    const now = buildView([`${event('CN_LOGIN')}junk\n\n${event('CN_WRAP_KEY')}`], {
       filter: { opcodes: ['CN_WRAP_KEY'] },
     });
     const lines = now.text.split('\n');
@@ -180,7 +186,7 @@ describe('a decoded view', () => {
   it('merges several logs by time, and shows each event’s HSM and copies', () => {
     const login = (usecs: number, sequence = 0) =>
       `Time: 03/12/26 03:12:07.140812, usecs:${1_773_285_127_000_000 + usecs}\nSequence No : 0x${sequence}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1004001\nResponse : 0:HSM Return: SUCCESS\nUser Name : bob\n\n`;
-    const now = view([login(27_400) + login(90_000_000, 1), login(0)]);
+    const now = buildView([login(27_400) + login(90_000_000, 1), login(0)]);
     const cells = now.text
       .split('\n')
       .slice(1, -1)
@@ -194,15 +200,15 @@ describe('a decoded view', () => {
       ['also on hsm-0', 'login of hsm-1, +27.4 ms', '-'],
     );
     assert.match(now.text, /^Time \(UTC\).*Same action \(inferred\)/);
-    assertPlaces(now);
+    assertLineMapping(now);
   });
 
   it('contains every event of several logs once @slow', () => {
     fc.assert(
       fc.property(auditLogs, auditLogs, (one, other) => {
-        const now = view([one.text, other.text]);
+        const now = buildView([one.text, other.text]);
         assert.equal(now.eventCount, one.events.length + other.events.length);
-        assertPlaces(now);
+        assertLineMapping(now);
       }),
     );
   });
@@ -210,11 +216,11 @@ describe('a decoded view', () => {
   it('ends with the number of omitted events if it would be too long @slow', () => {
     fc.assert(
       fc.property(auditLogs, fc.nat({ max: 2000 }), ({ text, events }, maxCharacters) => {
-        const now = view([text], { maxCharacters });
+        const now = buildView([text], { maxCharacters });
         assert.equal(now.omittedCount + now.eventCount, events.length);
-        const says = /\n! (\d+) more events do not fit/.exec(now.text)?.[1];
-        assert.equal(Number(says ?? 0), now.omittedCount);
-        assertPlaces(now);
+        const omittedText = /\n! (\d+) more events do not fit/.exec(now.text)?.[1];
+        assert.equal(Number(omittedText ?? 0), now.omittedCount);
+        assertLineMapping(now);
       }),
     );
   });
@@ -271,8 +277,8 @@ describe('the columns of a decoded view', () => {
       const { log } = unwrapDocument(JSON.stringify({ events }))!;
       return { logs: [{ log, name: undefined }], columns: ['time', 'hsm'] };
     };
-    const before = view([], request('hsm-aaaaaaaaaaa'));
-    const { text } = view([], request('hsm-bbbbbbbbbbb'), before);
+    const before = buildView([], request('hsm-aaaaaaaaaaa'));
+    const { text } = buildView([], request('hsm-bbbbbbbbbbb'), before);
     assert.equal(text, before.text.replaceAll('hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'));
   });
 });

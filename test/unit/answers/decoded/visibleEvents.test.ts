@@ -4,10 +4,10 @@ import { buildDecodedView } from '../../../../src/answers/decoded/viewBuilder';
 import { hasFailed, VisibleEvents } from '../../../../src/answers/decoded/visibleEvents';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { searchedBy, type StoredFilter } from '../../../fixtures/filters';
+import { filterToSearch, type StoredFilter } from '../../../fixtures/filters';
 
 /** Unix µs of the first event. */
-const start = 1_773_285_127_000_000;
+const startUsecs = 1_773_285_127_000_000;
 
 interface Login {
   readonly at: number;
@@ -21,7 +21,7 @@ interface Login {
 function log(...logins: readonly Login[]): AuditLog {
   const texts = logins.map(
     ({ at, user, sequence, reboot = 1, fails }) =>
-      `Time: 03/12/26 03:12:07.000000, usecs:${start + at * 1e6}\nSequence No : 0x${sequence.toString(16)}\nReboot counter : 0x${reboot.toString(16)}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x7014006\nResponse : ${fails ? '163:HSM Error: RET_USER_LOGIN_FAILURE' : '0:HSM Return: SUCCESS'}\nUser Name : ${user}\n\n`,
+      `Time: 03/12/26 03:12:07.000000, usecs:${startUsecs + at * 1e6}\nSequence No : 0x${sequence.toString(16)}\nReboot counter : 0x${reboot.toString(16)}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x7014006\nResponse : ${fails ? '163:HSM Error: RET_USER_LOGIN_FAILURE' : '0:HSM Return: SUCCESS'}\nUser Name : ${user}\n\n`,
   );
   return AuditLog.of(texts.join(''));
 }
@@ -31,7 +31,7 @@ function view(logs: readonly AuditLog[], filter: StoredFilter = {}): VisibleEven
     atOnce(
       buildDecodedView({
         logs: logs.map((one, index) => ({ log: one, name: `hsm-${index}` })),
-        search: searchedBy(filter),
+        search: filterToSearch(filter),
         columns: defaultColumns,
         maxCharacters: 1e6,
       }),
@@ -64,7 +64,7 @@ describe('the events that an editor shows', () => {
     const events = view([one], { users: ['bob'] });
     assert.equal(events.findNeighbour(0, 'next', hasFailed), 1);
     assert.deepEqual(events.at(1), { log: 0, row: 2, auditLog: one });
-    assert.equal(events.findByTime(start + 1), 1, 'the hidden event is nearer');
+    assert.equal(events.findByTime(startUsecs + 1), 1, 'the hidden event is nearer');
     assert.equal(events.findBySequence({ sequence: 1n, reboot: undefined }, 0), undefined);
   });
 
@@ -76,11 +76,11 @@ describe('the events that an editor shows', () => {
       if (at !== undefined) failures.push(at);
     }
     assert.deepEqual(failures, [1, 2, 4]);
-    assert.equal(events.findByTime(start + 1.5e6), 2, 'of the other log');
-    assert.equal(events.findByTime(start + 5e6), undefined);
+    assert.equal(events.findByTime(startUsecs + 1.5e6), 2, 'of the other log');
+    assert.equal(events.findByTime(startUsecs + 5e6), undefined);
     assert.deepEqual(events.findTimeEnds(), [0, 4]);
-    const ofBob = events.matchSubject({ kind: 'user', name: 'bob' }, 0);
-    assert.equal(events.findNeighbour(0, 'next', ofBob), 2);
+    const matchesBob = events.matchSubject({ kind: 'user', name: 'bob' }, 0);
+    assert.equal(events.findNeighbour(0, 'next', matchesBob), 2);
   });
 
   it('belong to a session only within its own log', () => {
@@ -91,11 +91,11 @@ describe('the events that an editor shows', () => {
 
   it('are found by sequence number, preferring the HSM and the boot at the cursor', () => {
     const events = view([one, other]);
-    const asked = { sequence: 1n, reboot: undefined };
-    assert.equal(events.findBySequence(asked, 0), 1);
-    assert.equal(events.findBySequence(asked, 2), 2);
-    assert.equal(events.findBySequence(asked, 3), 3, 'the later start of the other HSM');
-    assert.equal(events.findBySequence(asked, -1), 1);
+    const target = { sequence: 1n, reboot: undefined };
+    assert.equal(events.findBySequence(target, 0), 1);
+    assert.equal(events.findBySequence(target, 2), 2);
+    assert.equal(events.findBySequence(target, 3), 3, 'the later start of the other HSM');
+    assert.equal(events.findBySequence(target, -1), 1);
     assert.equal(events.findBySequence({ sequence: 1n, reboot: 2n }, 0), 3);
     assert.equal(events.findBySequence({ sequence: 9n, reboot: undefined }, 0), undefined);
   });

@@ -6,13 +6,13 @@ import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { auditLog, loginOf, someTime } from '../../../extension/auditTexts';
+import { auditLog, loginOf, someTimeUsecs } from '../../../extension/auditTexts';
 import { seededRandom } from '../../../fixtures/sample/random';
 import {
   clusterStory,
   recordLogs,
   smallCluster,
-  work,
+  simulateWork,
 } from '../../../fixtures/cluster/clusterStory';
 import {
   emptyExplorer,
@@ -23,7 +23,7 @@ import {
   shownTexts,
   textOf,
 } from '../../../fixtures/exploredCluster';
-import { slowlyFinds } from '../../../fixtures/slowSearch';
+import { matchesNaively } from '../../../fixtures/slowSearch';
 import { LogSet } from '../../../../src/answers/logSet/logSet';
 
 const searches = [
@@ -44,7 +44,7 @@ const searches = [
 describe('the explorer', () => {
   it('marks the parts of the table that have a failure @slow', () => {
     const long = clusterStory(3);
-    work(long, 2500);
+    simulateWork(long, 2500);
     for (const model of [exploredCluster(clusterStory(3)), exploredCluster(long)]) {
       const { lines, marks } = model.overview;
       const size = Math.ceil(lines / 100);
@@ -63,7 +63,7 @@ describe('the explorer', () => {
       cluster.pass(3000);
     }
     const model = exploredCluster(cluster);
-    const shown = (search: string) => {
+    const summariseSearch = (search: string) => {
       const { coverage } = atOnce(model.search(search));
       const days = linesOf(model).filter(({ kind }) => kind === 'day').length;
       return [
@@ -72,10 +72,10 @@ describe('the explorer', () => {
         coverage.notes.some(({ content }) => textOf(content).includes('are UTC')),
       ];
     };
-    assert.deepEqual(shown('is:failed since:08:00'), [1, 1, false]);
+    assert.deepEqual(summariseSearch('is:failed since:08:00'), [1, 1, false]);
     model.setZone('Pacific/Honolulu');
-    assert.deepEqual(shown('is:failed since:08:00'), [2, 2, true]);
-    assert.deepEqual(shown('is:failed since:2026-03-02T08:00Z'), [2, 2, false]);
+    assert.deepEqual(summariseSearch('is:failed since:08:00'), [2, 2, true]);
+    assert.deepEqual(summariseSearch('is:failed since:2026-03-02T08:00Z'), [2, 2, false]);
   });
 
   it('describes even a malformed event in its row @slow', () => {
@@ -108,9 +108,9 @@ describe('the explorer', () => {
       const search = parseSearch(text, clockOfNow(Number(cluster.now)));
       const expected = logs.flatMap(({ log, name }) =>
         Array.from({ length: log.length }, (_, row) => log.eventText(row)).filter(
-          (own, row) =>
-            slowlyFinds(search, log.event(row), own) ||
-            (text.includes('hsm:') && name.includes('bbbb') && own.includes('CN_LOGIN')),
+          (eventText, row) =>
+            matchesNaively(search, log.event(row), eventText) ||
+            (text.includes('hsm:') && name.includes('bbbb') && eventText.includes('CN_LOGIN')),
         ),
       );
       atOnce(model.search(text));
@@ -129,7 +129,7 @@ describe('the explorer', () => {
   it('labels a chart of any length with four to nine times', () => {
     const model = emptyExplorer(smallCluster());
     for (let seconds = 10; seconds < 10 * 365 * 86_400; seconds = Math.round(seconds * 1.5)) {
-      const times = [someTime, someTime + BigInt(seconds) * 1_000_000n];
+      const times = [someTimeUsecs, someTimeUsecs + BigInt(seconds) * 1_000_000n];
       const events = times.map((usecs, sequence) => loginOf('alice', { usecs, sequence }));
       atOnce(
         model.setLogs([{ name: 'a', log: AuditLog.of(auditLog(...events)) }].map(toExploredLog)),
@@ -271,12 +271,12 @@ describe('the explorer', () => {
   it('names the correct actor in each row @slow', () => {
     const cluster = clusterStory(5);
     const model = exploredCluster(cluster);
-    const known = new Map(cluster.events.flat().map(({ text, by }) => [text, by]));
+    const actorsByText = new Map(cluster.events.flat().map(({ text, by }) => [text, by]));
     const texts = shownTexts(model);
     const lines = eventLinesOf(model).filter(({ fold }) => fold !== 'open');
     lines.forEach(({ who }, index) => {
       const text = texts[index] ?? '';
-      assert.equal(textOf(who) || undefined, known.get(text), text);
+      assert.equal(textOf(who) || undefined, actorsByText.get(text), text);
     });
   });
 });
@@ -335,9 +335,9 @@ describe('a row of the explorer', () => {
     const model = exploredCluster(clusterStory());
     const { lines } = model.overview;
     const line = linesOf(model).findIndex((one) => one.kind === 'event' && one.fold === 'closed');
-    const opened = model.fold(line, true).lines - lines;
-    assert.ok(opened > 1);
-    const inner = model.lines(line + 1, opened);
+    const addedLines = model.fold(line, true).lines - lines;
+    assert.ok(addedLines > 1);
+    const inner = model.lines(line + 1, addedLines);
     assert.ok(inner.every((one) => one.kind === 'event' && one.fold === 'inner'));
     assert.equal(model.fold(line, false).lines, lines);
   });
@@ -352,20 +352,20 @@ describe('a row of the explorer', () => {
     const set = new LogSet(logs);
     for (const text of ['', 'failed', 'by:security_officer', '-user:admin key', '"CN_LOGIN"']) {
       atOnce(model.search(text));
-      const listed = (events: VisibleEvents) =>
+      const eventTexts = (events: VisibleEvents) =>
         Array.from({ length: events.length }, (_, at) => events.at(at)!)
           .map(({ auditLog, row }) => auditLog.eventText(row))
           .sort();
       const order = atOnce(set.timeline({ search: model.parse(text), duplicates: 'drop' }));
       assert.ok(order.length > 0, text);
       assert.deepEqual(
-        listed(
+        eventTexts(
           new VisibleEvents(
             logs.map(({ log }) => log),
             order,
           ),
         ),
-        listed(model.events(0).events),
+        eventTexts(model.events(0).events),
         text,
       );
     }
@@ -376,14 +376,14 @@ describe('a row of the explorer', () => {
     const failed = linesOf(model).flatMap((line, index) =>
       line.kind === 'event' && line.isFailed ? index : [],
     );
-    const met: number[] = [];
+    const visitedLines: number[] = [];
     for (let line = failed[0]; line !== undefined;) {
-      met.push(line);
+      visitedLines.push(line);
       const { events, at } = model.events(line);
       const next = events.at(events.findNeighbour(at, 'next', hasFailed) ?? -1);
       line = next && model.lineOf(eventIdOfRow(next.auditLog.table, next.row));
     }
-    assert.ok(met.length > 1);
-    assert.deepEqual(met, failed);
+    assert.ok(visitedLines.length > 1);
+    assert.deepEqual(visitedLines, failed);
   });
 });

@@ -23,7 +23,7 @@ function opcodesOf(model: ExplorerModel, rule: string): Record<string, number> {
 }
 
 /** Six exports amid other events, days after the login. */
-function theft(): ExplorerModel {
+function exploreTheft(): ExplorerModel {
   const cluster = smallCluster();
   cluster.pass(3 * 86_400);
   const client = cluster.connect().logIn('payments_app');
@@ -37,7 +37,7 @@ function theft(): ExplorerModel {
 
 describe('the search for an incident', () => {
   it('finds every export with its wrapping step, and none of the events in between', () => {
-    const { CN_WRAP_KEY: wraps, ...others } = opcodesOf(theft(), 'key-exported');
+    const { CN_WRAP_KEY: wraps, ...others } = opcodesOf(exploreTheft(), 'key-exported');
     assert.deepEqual([wraps, Object.values(others)], [6, [6]]);
   });
 
@@ -53,7 +53,7 @@ describe('the search for an incident', () => {
   });
 
   it('can be narrowed and excluded, and selects the same events for an export', () => {
-    const model = theft();
+    const model = exploreTheft();
     const { search } = model.facts.incidents.find(({ events }) => events.length === 12)!;
     const count = (text: string): number => atOnce(model.search(text)).coverage.shown;
     assert.equal(count(`${search} opcode:CN_WRAP_KEY`), 6);
@@ -66,7 +66,7 @@ describe('the search for an incident', () => {
   });
 
   it('finds nothing, and says so, once the incident no longer exists', () => {
-    const model = theft();
+    const model = exploreTheft();
     atOnce(model.search(model.facts.incidents[0]!.search));
     const { coverage, faults } = atOnce(model.checkRules({ ...readRules('{}'), rules: [] }));
     assert.equal(coverage.shown, 0);
@@ -74,7 +74,7 @@ describe('the search for an incident', () => {
   });
 
   it('treats a value that is not an id as a plain word', () => {
-    const [term] = theft().parse('incident:4711').terms;
+    const [term] = exploreTheft().parse('incident:4711').terms;
     assert.deepEqual(term?.wanted, { kind: 'word', word: 'incident:4711' });
   });
 });

@@ -122,10 +122,10 @@ describe('the explorer with a stream as its scope', () => {
   });
 
   it('suggests values with their counts in that stream', () => {
-    const suggested = (stream: string): string =>
+    const suggestionsFor = (stream: string): string =>
       JSON.stringify(explore([stream]).suggest('is:', 3).items);
-    assert.match(suggested(first), /is:failed","detail":"7/);
-    assert.doesNotMatch(suggested(second), /is:failed","detail":"7/);
+    assert.match(suggestionsFor(first), /is:failed","detail":"7/);
+    assert.doesNotMatch(suggestionsFor(second), /is:failed","detail":"7/);
   });
 });
 

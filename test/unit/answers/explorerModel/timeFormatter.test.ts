@@ -4,24 +4,25 @@ import { textOf } from '../../../fixtures/exploredCluster';
 
 const usecs = (time: string): number => Date.parse(time) * 1000;
 
-function clockAt(now: string, zone?: string): TimeFormatter {
+function formatterAt(now: string, zone?: string): TimeFormatter {
   return new TimeFormatter({ now: () => Date.parse(now), locale: 'en-GB', zone });
 }
 
 describe('the time formatter of the explorer', () => {
   it('labels today and yesterday, and omits the current year', () => {
-    const clock = clockAt('2026-04-18T03:14:20Z');
-    const heading = (time: string): string => textOf(clock.heading(usecs(time)));
+    const formatter = formatterAt('2026-04-18T03:14:20Z');
+    const heading = (time: string): string => textOf(formatter.heading(usecs(time)));
     assert.equal(heading('2026-04-18T00:00:00Z'), 'Saturday 18 Apriltoday');
     assert.equal(heading('2026-04-17T23:59:59Z'), 'Friday 17 Aprilyesterday');
     assert.equal(heading('2026-04-16T12:00:00Z'), 'Thursday 16 April');
     assert.match(heading('2025-12-31T12:00:00Z'), /2025/);
-    assert.equal(clock.at(usecs('2026-03-12T03:12:07Z')), 'on 12 March at 03:12');
+    assert.equal(formatter.at(usecs('2026-03-12T03:12:07Z')), 'on 12 March at 03:12');
   });
 
   it('prints a single time for a span within one minute', () => {
-    const clock = clockAt('2026-04-18T03:14:20Z');
-    const span = (last: string): string => clock.span(usecs('2026-03-07T14:00:53Z'), usecs(last));
+    const formatter = formatterAt('2026-04-18T03:14:20Z');
+    const span = (last: string): string =>
+      formatter.span(usecs('2026-03-07T14:00:53Z'), usecs(last));
     assert.equal(span('2026-03-07T14:00:54Z'), '7 March, 14:00');
     assert.equal(span('2026-03-07T14:01:00Z'), '7 March, 14:00 – 14:01');
     assert.equal(span('2026-03-08T14:00:54Z'), '7 March – 8 March');
@@ -35,34 +36,34 @@ describe('the time formatter of the explorer', () => {
       ['Asia/Kathmandu', '2026-04-16T18:15Z', '2026-04-17T18:15Z'],
     ] as const;
     for (const [zone, from, to] of days) {
-      const clock = clockAt(to, zone);
+      const formatter = formatterAt(to, zone);
       for (const time of [usecs(from), usecs(from) + 43_200e6, usecs(to) - 1]) {
         assert.deepEqual(
-          [clock.dayStart(time), clock.nextDay(time)],
+          [formatter.dayStart(time), formatter.nextDay(time)],
           [usecs(from), usecs(to)],
           zone,
         );
-        assert.match(clock.dayAndTime(time), /^yesterday at/);
+        assert.match(formatter.dayAndTime(time), /^yesterday at/);
       }
     }
-    const clock = clockAt('2027-01-01T12:00Z', 'Europe/Berlin');
+    const formatter = formatterAt('2027-01-01T12:00Z', 'Europe/Berlin');
     assert.equal(
-      clock.full(usecs('2026-12-31T23:30Z')),
+      formatter.full(usecs('2026-12-31T23:30Z')),
       '1 January 2027, 00:30:00.000000 UTC+01:00',
     );
-    assert.equal(clock.date(usecs('2026-12-31T23:30Z')), '1 January');
+    assert.equal(formatter.date(usecs('2026-12-31T23:30Z')), '1 January');
   });
 
   it('falls back to UTC for an unknown time zone', () => {
-    const clock = clockAt('2026-04-18T03:14:20Z', 'Etc/Unknown');
-    assert.deepEqual([clock.zone, clock.time(0)], [undefined, '00:00:00']);
+    const formatter = formatterAt('2026-04-18T03:14:20Z', 'Etc/Unknown');
+    assert.deepEqual([formatter.zone, formatter.time(0)], [undefined, '00:00:00']);
   });
 
   it('begins a day at midnight UTC', () => {
-    const clock = clockAt('2026-04-18T03:14:20Z');
-    assert.equal(clock.dayStart(usecs('2026-03-29T00:00:00Z') - 1), usecs('2026-03-28'));
-    assert.equal(clock.dayStart(usecs('2026-03-29T00:00:00Z')), usecs('2026-03-29'));
-    assert.equal(clock.nextDay(usecs('2026-03-29T12:00:00Z')), usecs('2026-03-30'));
-    assert.equal(clock.time(usecs('2026-03-29T12:00:00Z')), '12:00:00');
+    const formatter = formatterAt('2026-04-18T03:14:20Z');
+    assert.equal(formatter.dayStart(usecs('2026-03-29T00:00:00Z') - 1), usecs('2026-03-28'));
+    assert.equal(formatter.dayStart(usecs('2026-03-29T00:00:00Z')), usecs('2026-03-29'));
+    assert.equal(formatter.nextDay(usecs('2026-03-29T12:00:00Z')), usecs('2026-03-30'));
+    assert.equal(formatter.time(usecs('2026-03-29T12:00:00Z')), '12:00:00');
   });
 });

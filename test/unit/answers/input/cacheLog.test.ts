@@ -14,9 +14,11 @@ describe('a cache as an input', () => {
   afterEach(() => folder.remove());
 
   /** Copies a fixture into the cache. That of 0.1.0 is the folder of one stream. */
-  function add(fixture: string): void {
-    const own = path.join(folder.path, cacheFolder, fixture === 'cache' ? 'a'.repeat(32) : '');
-    fs.cpSync(path.join(projectRoot, 'test/fixtures/released', fixture), own, { recursive: true });
+  function addFixture(fixture: string): void {
+    const target = path.join(folder.path, cacheFolder, fixture === 'cache' ? 'a'.repeat(32) : '');
+    fs.cpSync(path.join(projectRoot, 'test/fixtures/released', fixture), target, {
+      recursive: true,
+    });
   }
   const files = (pattern = /./): string[] =>
     fs
@@ -24,7 +26,7 @@ describe('a cache as an input', () => {
       .filter((name) => pattern.test(name))
       .map((name) => path.join(folder.path, name));
   const diskState = () => files().map((file) => [file, fs.statSync(file).ctimeMs]);
-  async function count(operand = folder.path) {
+  async function decodeAndCount(operand = folder.path) {
     const { stdout, ...rest } = await runOnDisk(['decode', operand, '--format', 'ndjson']);
     return { events: stdout.split('\n').length - 1, ...rest };
   }
@@ -36,10 +38,10 @@ describe('a cache as an input', () => {
     ['cache-0.6.0', 11],
   ] as const) {
     it(`reads the released ${fixture}, says when it was filled, and changes nothing`, async () => {
-      add(fixture);
+      addFixture(fixture);
       const before = diskState();
       for (const operand of [folder.path, path.join(folder.path, cacheFolder)]) {
-        const { events, code, stderr } = await count(operand);
+        const { events, code, stderr } = await decodeAndCount(operand);
         assert.deepEqual([events, code], [expected, 0]);
         assert.match(stderr, /The cache of \S+ was filled up to 20\d\d-/);
       }
@@ -48,19 +50,19 @@ describe('a cache as an input', () => {
   }
 
   it('takes the name of a stream without a label from --stream', async () => {
-    add('cache');
+    addFixture('cache');
     const { stdout } = await runOnDisk(['count', folder.path, '--by', 'hsm', '--stream', 'hsm-z']);
     assert.match(stdout, /^hsm-z +3 /m);
   });
 
   it('notes events that expired before they were cached, but reports no finding', async () => {
-    add('cache-0.6.0');
+    addFixture('cache-0.6.0');
     const { stdout, stderr } = await runOnDisk(['audit', folder.path]);
     assert.match(stderr, /hsm-a+ between 2024-03-02.* expired before they were cached/);
     assert.doesNotMatch(stdout, /events-missing/);
   });
 
-  for (const [what, spoil] of [
+  for (const [what, damage] of [
     [
       'a changed text file',
       (file: string) => fs.writeFileSync(file, fs.readFileSync(file).fill('x')),
@@ -68,53 +70,53 @@ describe('a cache as an input', () => {
     ['a missing text file', (file: string) => fs.rmSync(file)],
   ] as const) {
     it(`reports ${what}, reads the rest, and renames nothing`, async () => {
-      add('cache-0.6.0');
-      files(/70894972.*text$/).forEach(spoil);
+      addFixture('cache-0.6.0');
+      files(/70894972.*text$/).forEach(damage);
       const before = diskState();
-      const { events, code, stderr } = await count();
+      const { events, code, stderr } = await decodeAndCount();
       assert.deepEqual([events, code, diskState()], [5, 2, before]);
       assert.match(stderr, /The cache is damaged, and lacks up to 6 events of hsm-a+\./);
     });
   }
 
   it('detects from the event count that some cache files were deleted', async () => {
-    add('cache-0.6.0');
+    addFixture('cache-0.6.0');
     for (const file of files(/70894972/)) fs.rmSync(file);
     assert.match((await runOnDisk(['audit', folder.path])).stdout, /part of the cache is damaged/);
   });
 
   it('exits with 2 if an interrupted run left a time range unfetched', async () => {
-    add('cache-0.4.0');
+    addFixture('cache-0.4.0');
     for (const file of files(/801d5408/)) fs.rmSync(file);
-    const { code, stderr } = await count();
+    const { code, stderr } = await decodeAndCount();
     assert.equal(code, 2);
     assert.match(stderr, /hsm-a from the start to 2024-03-01\S+ were never fetched/);
   });
 
   it('decodes several clusters, and refuses to audit them together', async () => {
-    add('cache-0.4.0');
-    add('cache-0.5.0');
-    assert.equal((await count()).events, 9);
+    addFixture('cache-0.4.0');
+    addFixture('cache-0.5.0');
+    assert.equal((await decodeAndCount()).events, 9);
     assert.match((await runOnDisk(['audit', folder.path])).stderr, /from several clusters/);
   });
 
   it('is read if its folder has other files, but ignored if the folder has a log', async () => {
-    add('cache-0.4.0');
+    addFixture('cache-0.4.0');
     fs.writeFileSync(path.join(folder.path, 'notes.txt'), 'Kept for the audit of 2024.\n');
-    assert.deepEqual([(await count()).events, (await count()).code], [5, 0]);
+    assert.deepEqual([(await decodeAndCount()).events, (await decodeAndCount()).code], [5, 0]);
     fs.writeFileSync(path.join(folder.path, 'hsm-b.log'), numberedEvent(1e12, 0).message);
-    assert.equal((await count()).events, 1);
+    assert.equal((await decodeAndCount()).events, 1);
   });
 
   it('refuses to be verified against itself under another path', async () => {
-    add('cache-0.4.0');
+    addFixture('cache-0.4.0');
     const other = path.relative(process.cwd(), folder.path);
     const { stderr } = await runOnDisk(['verify', folder.path, '--against', other]);
     assert.match(stderr, /compared with itself/);
   });
 
   it('opens in the explorer, with its notes', async () => {
-    add('cache-0.6.0');
+    addFixture('cache-0.6.0');
     const reading = new FileReading(new AbortController().signal);
     const release = reading.hold();
     await reading.read([folder.path]);

@@ -5,7 +5,7 @@ import { bufferUntilRecognised } from '../../../../src/answers/input/clientLineS
 import type { PrintedEvent } from '../../../../src/answers/input/fetchedBatch';
 import type { Io } from '../../../../src/cli/io';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
-import { clientRecord, connecting } from '../../../fixtures/clientLines';
+import { clientRecord, connectingLine } from '../../../fixtures/clientLines';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../../cli/fakeIo';
@@ -34,20 +34,20 @@ describe('client logs in CloudWatch', () => {
       '[a]\naws_access_key_id = AKIAEXAMPLE\naws_secret_access_key = secret\n',
     );
     endpoint = await startEndpoint({ region: 'eu-central-1' });
-    seed(group, 'a', ['START\n', `${connecting('10.0.1.10')}\n`, clientRecord()]);
-    seed(group, 'b', ['HSM_PASSWORD=hunter2', connecting('10.0.1.10')]);
+    seed(group, 'a', ['START\n', `${connectingLine('10.0.1.10')}\n`, clientRecord()]);
+    seed(group, 'b', ['HSM_PASSWORD=hunter2', connectingLine('10.0.1.10')]);
     seed('/aws/cloudhsm/cluster-a', 'hsm-a', [auditEvent, clientRecord()]);
     seed('/ecs/opcodes', 'a', ['{"op_code":"sign"}', 'opcode CN_LOGIN is next', clientRecord()]);
-    seed('/ecs/mixed', 'a', [clientRecord(), auditEvent, connecting('10.0.1.10')]);
+    seed('/ecs/mixed', 'a', [clientRecord(), auditEvent, connectingLine('10.0.1.10')]);
   });
   after(async () => {
     await endpoint.stop();
     await files.remove();
   });
 
-  const run = (...words: readonly string[]) =>
+  const run = (...args: readonly string[]) =>
     runCommand(
-      [...words, '--profile', 'a', '--region', 'eu-central-1', '--endpoint', endpoint.url],
+      [...args, '--profile', 'a', '--region', 'eu-central-1', '--endpoint', endpoint.url],
       {},
       { identify: () => undefined },
     );

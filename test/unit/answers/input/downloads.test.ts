@@ -9,23 +9,24 @@ import {
   textPage,
 } from '../../../fixtures/downloads';
 import { runCommand } from '../../cli/fakeIo';
-import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { daySeconds, daily, asUser } from '../../cluster/findings/scenarios/scenario';
 
 const cluster = smallCluster(1, false);
-cluster.pass(2 * aDay);
-daily(cluster, 6, () => [visit(cluster, 'payments_app'), visit(cluster, 'signing_app')]);
-const [ofA = [], ofB = []] = cluster.hsms.map(({ events }) => events);
-const all = [...ofA, ...ofB].sort((one, other) => Number(one.usecs - other.usecs));
+cluster.pass(2 * daySeconds);
+daily(cluster, 6, () => [asUser(cluster, 'payments_app'), asUser(cluster, 'signing_app')]);
+const [eventsOfA = [], eventsOfB = []] = cluster.hsms.map(({ events }) => events);
+const all = [...eventsOfA, ...eventsOfB].sort((one, other) => Number(one.usecs - other.usecs));
 const [saved, lost] = [all.slice(0, -8), all.slice(-8)];
 const [hsmA, hsmB] = cluster.hsms.map(({ name }) => name);
-const raw = (events: typeof ofA): string => events.map(({ text }) => `${text}\n`).join('\n');
-const limited = (events: typeof ofA, recordsMatched = all.length): string =>
+const rawLog = (events: typeof eventsOfA): string =>
+  events.map(({ text }) => `${text}\n`).join('\n');
+const limitedResult = (events: typeof eventsOfA, recordsMatched = all.length): string =>
   insightsResult(events, { recordsMatched });
 
 async function assertAudit(files: Record<string, string>, isComplete: boolean): Promise<void> {
   const named = Object.entries(files).map(([name, text]) => [`logs/${name}`, text] as const);
-  const words = ['audit', 'logs', '--fail-on', 'high', '--format', 'sarif'];
-  const { code, stdout } = await runCommand(words, Object.fromEntries(named));
+  const args = ['audit', 'logs', '--fail-on', 'high', '--format', 'sarif'];
+  const { code, stdout } = await runCommand(args, Object.fromEntries(named));
   const faults = [...new Set(stdout.match(/(?<="fault": ")[\w-]+/g))];
   assert.deepEqual([code, faults], isComplete ? [0, []] : [1, ['next-page']]);
 }
@@ -40,7 +41,7 @@ describe('a download', () => {
   const running = insightsResult(lost.toReversed(), { status: 'Running' });
   const throttled =
     '\nAn error occurred (ThrottlingException) when calling the GetLogEvents operation\n';
-  const rawB = { [`${hsmB}.log`]: raw(ofB) };
+  const rawB = { [`${hsmB}.log`]: rawLog(eventsOfB) };
   const complete = {
     'an empty last page': { 'p9.json': filterPage(all, 'Bx'), 'p10.json': filterPage([]) },
     'empty pages in the same file': {
@@ -62,7 +63,10 @@ describe('a download', () => {
       c: searchResult([], all.length),
     },
     'a running query beside its final result': { poll: running, result: insightsResult(all) },
-    'a limited query and the older events': { a: limited(lost.toReversed()), b: filterPage(saved) },
+    'a limited query and the older events': {
+      a: limitedResult(lost.toReversed()),
+      b: filterPage(saved),
+    },
     'a statistics query beside it': {
       a: filterPage(all),
       counts: JSON.stringify({
@@ -72,8 +76,8 @@ describe('a download', () => {
     },
     'an error followed by a successful retry': {
       ...rawB,
-      [`${hsmA}.log`]: raw(ofA.slice(0, -4)) + throttled,
-      [`${hsmA}-2.log`]: raw(ofA.slice(-4)),
+      [`${hsmA}.log`]: rawLog(eventsOfA.slice(0, -4)) + throttled,
+      [`${hsmA}-2.log`]: rawLog(eventsOfA.slice(-4)),
     },
   };
   for (const [name, files] of Object.entries(complete))
@@ -101,7 +105,7 @@ describe('a download', () => {
           await assertAudit(files, false);
           await assertAudit({ ...files, second: filterPage(lost) }, true);
         }
-        await assertAudit({ ...rawB, [`${hsmA}.log`]: `${raw(ofA)}${error}\n` }, false);
+        await assertAudit({ ...rawB, [`${hsmA}.log`]: `${rawLog(eventsOfA)}${error}\n` }, false);
       });
     }
   }
@@ -112,45 +116,48 @@ describe('a download', () => {
       (key: string) => key.toUpperCase(),
       (key: string) => key.toLowerCase(),
     ]) {
-      const page = (...own: Parameters<typeof filterPage>) =>
-        filterPage(...own).replace(/"\w+":/g, rename);
+      const page = (...pageArgs: Parameters<typeof filterPage>) =>
+        filterPage(...pageArgs).replace(/"\w+":/g, rename);
       await assertAudit({ first: page(saved, 'Bx') }, false);
       await assertAudit({ first: page(saved, 'Bx'), second: page(lost) }, true);
     }
   });
 
   const asText = (status: string, total: number) => {
-    const rows = ofA.map(({ text }) => `RESULTS\t@message\t${text}\n\n`).join('');
+    const rows = eventsOfA.map(({ text }) => `RESULTS\t@message\t${text}\n\n`).join('');
     return { ...rawB, [`${hsmA}.txt`]: `${status}\n${rows}STATISTICS\t5.0\t${total}.0\t999.0\n` };
   };
   it('is complete with all rows of a query in text output', () =>
-    assertAudit(asText('Complete', ofA.length), true));
+    assertAudit(asText('Complete', eventsOfA.length), true));
 
   const incomplete = {
     'a limited query as text': asText('Complete', 999),
-    'a total in quotes': { a: limited(saved).replace(/(?<="recordsMatched": ?)\d+/, '"$&"') },
-    'a running query as text': asText('Running', ofA.length),
-    'no messages of one HSM': { ...rawB, a: insightsResult(ofA.slice(-2), { fields: 2 }) },
+    'a total in quotes': { a: limitedResult(saved).replace(/(?<="recordsMatched": ?)\d+/, '"$&"') },
+    'a running query as text': asText('Running', eventsOfA.length),
+    'no messages of one HSM': { ...rawB, a: insightsResult(eventsOfA.slice(-2), { fields: 2 }) },
     'a page missing before the empty one': { p1: filterPage(saved, 'Bx'), p3: filterPage([]) },
     'an empty page of the next day': { '06-09': filterPage(saved, 'Bx'), '06-10': filterPage([]) },
     'only an empty page of an HSM': { ...rawB, [`${hsmA}.json`]: filterPage([]) },
     'a limited query after many earlier events': {
       a: filterPage(saved),
-      b: limited(lost.slice(0, 4), 8),
+      b: limitedResult(lost.slice(0, 4), 8),
     },
-    'a limited query saved twice': { a: limited(saved), b: limited(saved) },
+    'a limited query saved twice': { a: limitedResult(saved), b: limitedResult(saved) },
     'a limited query before a complete one': {
-      a: limited(ofA.slice(0, -2), ofA.length) + insightsResult(ofB),
+      a: limitedResult(eventsOfA.slice(0, -2), eventsOfA.length) + insightsResult(eventsOfB),
     },
     'a limited query for each HSM': {
-      a: limited(ofA, all.length - 9),
-      b: limited(ofB, all.length - 9),
+      a: limitedResult(eventsOfA, all.length - 9),
+      b: limitedResult(eventsOfB, all.length - 9),
     },
     'a running query after earlier events': { a: filterPage(saved), poll: running },
-    'a raw log that ends in an error': { ...rawB, [`${hsmA}.log`]: raw(ofA) + readTimeout },
+    'a raw log that ends in an error': {
+      ...rawB,
+      [`${hsmA}.log`]: rawLog(eventsOfA) + readTimeout,
+    },
     'an error directly below an event': {
       ...rawB,
-      [`${hsmA}.log`]: raw(ofA).trimEnd() + readTimeout,
+      [`${hsmA}.log`]: rawLog(eventsOfA).trimEnd() + readTimeout,
     },
   };
   for (const [name, files] of Object.entries(incomplete))

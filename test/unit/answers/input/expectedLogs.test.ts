@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { ExpectedLogs } from '../../../../src/answers/input/expectedLogs';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { runCommand } from '../../cli/fakeIo';
-import { daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { daily, asUser } from '../../cluster/findings/scenarios/scenario';
 
 describe('a file without events among daily logs', () => {
   const cluster = smallCluster(1, false);
-  daily(cluster, 8, () => visit(cluster, 'payments_app'));
+  daily(cluster, 8, () => asUser(cluster, 'payments_app'));
   const hsm = cluster.hsms[0]!.name;
   const logs: Record<string, string> = {};
   for (const { hsm, usecs, text } of cluster.hsms.flatMap(({ events }) => events)) {
@@ -41,20 +41,20 @@ describe('a file without events among daily logs', () => {
       assert.match(await notesOn(name, text), /^.*: skipped: .*\n$/));
 
   it('is classified without parsing the names of all logs again', () => {
-    let looks = 0;
-    const places = new ExpectedLogs(
+    let nameReads = 0;
+    const expectedLogs = new ExpectedLogs(
       Array.from({ length: 100 }, (_, at) => ({
         get file() {
-          looks++;
+          nameReads++;
           return `${2 * at}.log`;
         },
         spans: [{ hsm, boot: hsm, first: at, last: at, from: at, to: at, hasGap: false }],
       })),
     );
-    looks = 0;
-    const lacking = ['9.log', '199.log'].filter((file) =>
-      places.isMissingLog(file, file, 'failure'),
+    nameReads = 0;
+    const missingFiles = ['9.log', '199.log'].filter((file) =>
+      expectedLogs.isMissingLog(file, file, 'failure'),
     );
-    assert.deepEqual([lacking, looks], [['199.log'], 0]);
+    assert.deepEqual([missingFiles, nameReads], [['199.log'], 0]);
   });
 });

@@ -13,7 +13,7 @@ describe('a binary file beside the logs', () => {
   const { hsms } = smallCluster(1, false);
   const logs = logFiles(hsms);
   const event = hsms[0]!.events[0]!.text;
-  const wide = (text: string): Buffer => Buffer.from(text, 'utf16le');
+  const toUtf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
   const finder = finderFile([...Object.keys(logs), 'CN_WRAP_KEY-1772438400000.json']);
   const thumbnail = '256_5f3a9c0e7b21d648';
   let scratch: TemporaryFolder;
@@ -35,7 +35,7 @@ describe('a binary file beside the logs', () => {
     'a picture in WebP': [Buffer.from('RIFF\x34\x23\0\0WEBPVP8 \x28\x23\0\0'), noiseOf(9000)],
     'a PDF with a title in UTF-16': [
       Buffer.from('%PDF-1.4\n1 0 obj\n<< /Title ('),
-      wide('\ufeffThe key ceremony').swap16(),
+      toUtf16('\ufeffThe key ceremony').swap16(),
     ],
   };
   for (const [name, parts] of Object.entries(harmless)) {
@@ -45,9 +45,9 @@ describe('a binary file beside the logs', () => {
         const { code, stderr } = await runOnDisk([command, folder]);
         assert.equal(code, 0, stderr);
       }
-      const explored = new FileReading(new AbortController().signal);
-      await explored.read([folder]);
-      assert.deepEqual(explored.pageNotes, [
+      const reading = new FileReading(new AbortController().signal);
+      await reading.read([folder]);
+      assert.deepEqual(reading.pageNotes, [
         plainNote('other: skipped: there is no complete audit event in it.'),
       ]);
     });
@@ -55,12 +55,12 @@ describe('a binary file beside the logs', () => {
 
   const suspect = {
     'an event after UTF-16 file names': [finder, Buffer.from(event)],
-    'an event in UTF-16, far from its start': [finder, Buffer.alloc(200_000), wide(event)],
-    'events in UTF-16 after a note': [Buffer.from('A note. '.repeat(9)), wide(event)],
+    'an event in UTF-16, far from its start': [finder, Buffer.alloc(200_000), toUtf16(event)],
+    'events in UTF-16 after a note': [Buffer.from('A note. '.repeat(9)), toUtf16(event)],
     'a gzipped attachment': [compoundFile(thumbnail, gzipSync(event))],
     'an encrypted document': [compoundFile('EncryptedPackage', noiseOf(9000))],
     'the header of an archive': [Buffer.from('PK\x03\x04'), finder],
-    'only noise and a name': [noiseOf(2000), wide(thumbnail)],
+    'only noise and a name': [noiseOf(2000), toUtf16(thumbnail)],
   };
   for (const [name, parts] of Object.entries(suspect)) {
     it(`is reported, not skipped, if it has ${name}`, async () => {

@@ -21,7 +21,7 @@ Log type : MINIMAL_LOG_ENTRY (0)\n`;
   });
 }
 
-const full = Math.floor(1_048_576 / (eventsFrom(0, 1)[0]!.message.length + 26));
+const fullPageEvents = Math.floor(1_048_576 / (eventsFrom(0, 1)[0]!.message.length + 26));
 const response = (first: number, count: number) => ({
   events: eventsFrom(first, count),
   nextForwardToken: `f/${first + count}`,
@@ -30,7 +30,7 @@ const response = (first: number, count: number) => ({
 type Page = readonly [first: number, count: number];
 const json = (...page: Page): string => JSON.stringify(response(...page));
 
-async function isReported(files: Record<string, Content>): Promise<boolean> {
+async function reportsMissingPage(files: Record<string, Content>): Promise<boolean> {
   const { stdout } = await runCommand(['audit', ...Object.keys(files), '--format', 'sarif'], files);
   assert.match(stdout, /"runs"/);
   return stdout.includes('"fault": "next-page"');
@@ -54,12 +54,15 @@ describe('pages of get-log-events @slow', () => {
   };
   for (const [form, write] of Object.entries(forms)) {
     it(`are incomplete as ${form} until a page is not full`, async () => {
-      const first = write(0, full);
-      assert.equal(await isReported({ [hsm]: first }), true);
-      assert.equal(await isReported({ [hsm]: first + write(full, 3) }), false);
-      assert.equal(await isReported({ one: first, other: write(full, 3) }), false);
+      const first = write(0, fullPageEvents);
+      assert.equal(await reportsMissingPage({ [hsm]: first }), true);
+      assert.equal(await reportsMissingPage({ [hsm]: first + write(fullPageEvents, 3) }), false);
       assert.equal(
-        await isReported({ [hsm]: first + write(full, full) }),
+        await reportsMissingPage({ one: first, other: write(fullPageEvents, 3) }),
+        false,
+      );
+      assert.equal(
+        await reportsMissingPage({ [hsm]: first + write(fullPageEvents, fullPageEvents) }),
         form !== 'bare messages',
       );
     });
@@ -68,28 +71,32 @@ describe('pages of get-log-events @slow', () => {
   const besideFull: Record<string, [isComplete: boolean, ...Page[]]> = {
     'an earlier page': [true, [0, 10]],
     'an empty page': [true, [0, 0]],
-    'a full page and a last one': [true, [10 + 2 * full, 1], [10 + full, full]],
-    'a log that contains it': [true, [0, full + 50]],
+    'a full page and a last one': [
+      true,
+      [10 + 2 * fullPageEvents, 1],
+      [10 + fullPageEvents, fullPageEvents],
+    ],
+    'a log that contains it': [true, [0, fullPageEvents + 50]],
     'a page that does not adjoin': [false, [0, 9]],
-    'a copy of itself': [false, [10, full]],
-    'a copy of its last events': [false, [full, 10]],
+    'a copy of itself': [false, [10, fullPageEvents]],
+    'a copy of its last events': [false, [fullPageEvents, 10]],
   };
   for (const [title, [isComplete, ...others]] of Object.entries(besideFull)) {
     it(`are ${isComplete ? 'complete' : 'incomplete'} if a full one is beside ${title}`, async () => {
-      const pages = [json(10, full), ...others.map((page) => json(...page))];
+      const pages = [json(10, fullPageEvents), ...others.map((page) => json(...page))];
       const files = Object.fromEntries(pages.map((text, at) => [`${hsm}-${at}.json`, text]));
-      assert.equal(await isReported(files), !isComplete);
+      assert.equal(await reportsMissingPage(files), !isComplete);
     });
   }
 
   it('are not completed by a copy without tokens', async () => {
-    const copy = JSON.stringify({ events: eventsFrom(0, full) });
-    assert.ok(await isReported({ [hsm]: json(0, full), copy }));
+    const copy = JSON.stringify({ events: eventsFrom(0, fullPageEvents) });
+    assert.ok(await reportsMissingPage({ [hsm]: json(0, fullPageEvents), copy }));
   });
 
   it('are not mistaken for complete logs of the same size from other sources', async () => {
     const messages = eventsFrom(0, 10_000).map(({ message }) => message);
-    const page = messages.slice(0, full);
+    const page = messages.slice(0, fullPageEvents);
     const logGroup = '/aws/cloudhsm/cluster-abcdefghijk';
     for (const [file, content] of Object.entries({
       'counted.log': messages.join(''),
@@ -98,17 +105,26 @@ describe('pages of get-log-events @slow', () => {
       [`${hsm}/000000.gz`]: gzipSync(
         page.map((text) => `2026-03-02T00:00:00.000Z ${text}`).join(''),
       ),
-      [`${hsm}.json`]: JSON.stringify({ logGroup, logStream: hsm, logEvents: eventsFrom(0, full) }),
+      [`${hsm}.json`]: JSON.stringify({
+        logGroup,
+        logStream: hsm,
+        logEvents: eventsFrom(0, fullPageEvents),
+      }),
     }))
-      assert.equal(await isReported({ [file]: content }), false, file);
+      assert.equal(await reportsMissingPage({ [file]: content }), false, file);
   });
 
   it('are not completed by a page of another HSM', async () => {
-    assert.ok(await isReported({ [hsm]: json(0, full), 'hsm-bbbbbbbbbbb': json(full, 3) }));
+    assert.ok(
+      await reportsMissingPage({
+        [hsm]: json(0, fullPageEvents),
+        'hsm-bbbbbbbbbbb': json(fullPageEvents, 3),
+      }),
+    );
   });
 
   it('count as full with 10,000 events, but not one event below or above the size limit', async () => {
-    for (const count of [10_000, full - 1, full + 1])
-      assert.equal(await isReported({ [hsm]: json(0, count) }), count === 10_000);
+    for (const count of [10_000, fullPageEvents - 1, fullPageEvents + 1])
+      assert.equal(await reportsMissingPage({ [hsm]: json(0, count) }), count === 10_000);
   });
 });

@@ -4,9 +4,9 @@ import type { NamedLog } from '../../../../src/answers/input/namedLog';
 import { formatAnyOfTerm } from '../../../../src/log/search/searchText';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { searched } from '../../../fixtures/filters';
+import { toSearch } from '../../../fixtures/filters';
 import { documentedPage } from '../../../fixtures/printedForms';
-import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
+import { explorerWithListings, shownInventory } from '../../../fixtures/shownInventory';
 import { runCommand } from '../../cli/fakeIo';
 
 const id = 'hsm-abcde234567';
@@ -21,15 +21,15 @@ function stream(name: string, content = text): NamedLog {
 }
 
 /** The number of events that an export takes from each log. */
-function exported(logs: readonly NamedLog[], search: string): readonly number[] {
-  const found = atOnce(new LogSet(logs).findRows({ search: searched(search), duplicates: 'drop' }));
+function exportedCounts(logs: readonly NamedLog[], search: string): readonly number[] {
+  const found = atOnce(new LogSet(logs).findRows({ search: toSearch(search), duplicates: 'drop' }));
   return found.map(({ length }) => length);
 }
 
 describe('the name of a stream whose HSMs are guessed', () => {
   it('selects the same events in the explorer and its exports, as does a guessed name', () => {
     const logs = [stream(id)];
-    const model = listedExplorer(logs);
+    const model = explorerWithListings(logs);
     for (const [search, count] of [
       [`hsm:${id}`, 29],
       ['abcde', 29],
@@ -37,12 +37,12 @@ describe('the name of a stream whose HSMs are guessed', () => {
       ['hsm:0x1', 8],
     ] as const) {
       assert.equal(atOnce(model.search(search)).coverage.shown, count, search);
-      assert.deepEqual(exported(logs, search), [count], search);
+      assert.deepEqual(exportedCounts(logs, search), [count], search);
     }
   });
 
   it('selects the keys of that stream in the Keys view', () => {
-    const model = listedExplorer([stream(id)]);
+    const model = explorerWithListings([stream(id)]);
     const { rows } = shownInventory(model, 'keys', 'hsm:0x');
     assert.notEqual(rows.length, 0);
     assert.deepEqual(shownInventory(model, 'keys', `hsm:${id}`).rows, rows);
@@ -51,7 +51,7 @@ describe('the name of a stream whose HSMs are guessed', () => {
   it('selects only that stream, among copies with similar and odd names @slow', () => {
     const names = [id, `${id}_copy`, `old-${id}`, id.toUpperCase(), 'a', 'hsm-a', 'a "b", c/d\\'];
     const logs = names.map((name) => stream(name));
-    const model = listedExplorer(logs);
+    const model = explorerWithListings(logs);
     for (const name of names) {
       const search = formatAnyOfTerm('hsm', [name]);
       const { coverage, facets } = atOnce(model.search(search));
@@ -59,7 +59,7 @@ describe('the name of a stream whose HSMs are guessed', () => {
       const { term, count, state } = facets.find(({ title }) => title === 'HSM')!.values[0]!;
       assert.deepEqual([term, count, state], [search, '29', 'only']);
       assert.deepEqual(
-        exported(logs, search),
+        exportedCounts(logs, search),
         names.map((one) => (one === name ? 29 : 0)),
       );
     }
@@ -73,8 +73,8 @@ describe('the name of a stream whose HSMs are guessed', () => {
       ),
     ];
     assert.equal(logs[0]!.log.table.stream(0), id);
-    assert.equal(atOnce(listedExplorer(logs).search('hsm:forwarded')).coverage.shown, 29);
-    assert.deepEqual(exported(logs, 'hsm:forwarded'), [29]);
+    assert.equal(atOnce(explorerWithListings(logs).search('hsm:forwarded')).coverage.shown, 29);
+    assert.deepEqual(exportedCounts(logs, 'hsm:forwarded'), [29]);
   });
 
   for (const command of ['decode', 'summary', 'count --by hsm', 'state', 'audit']) {

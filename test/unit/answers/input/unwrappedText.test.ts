@@ -11,7 +11,7 @@ const gunzip = (bytes: Uint8Array): Uint8Array => gunzipSync(bytes);
 const events = sampleEvents(1, 12);
 
 describe('a log taken out of its container', () => {
-  for (const { title, container, says, write, reread } of recordForms) {
+  for (const { title, container, includes, write, reread } of recordForms) {
     it(`${title}: has one row per event, with its stream and its original position`, () => {
       const text = write(events) as string;
       const unwrapped = unwrapDocument(text, { gunzip, yaml });
@@ -20,7 +20,7 @@ describe('a log taken out of its container', () => {
       assert.equal(log.length, events.length);
       events.forEach(({ message, stream }, row) => {
         assert.equal(log.eventText(row), message);
-        assert.equal(log.table.stream(row), says.stream ? stream : undefined);
+        assert.equal(log.table.stream(row), includes.stream ? stream : undefined);
         const start = rawOffset(row);
         assert.equal(locationOf(row).line === undefined, start === undefined);
         if (reread === undefined) {
@@ -90,9 +90,13 @@ describe('a log taken out of its container', () => {
 
   it('adds a note for each thing in the container that is not an event', () => {
     const control = JSON.stringify({ messageType: 'CONTROL_MESSAGE', logEvents: [] });
-    const answer = (message: string): string =>
+    const response = (message: string): string =>
       JSON.stringify({ events: [{ timestamp: 1, message }] });
-    const parts = [answer(events[0]?.message ?? ''), answer('GET /\u001b[2J'), '{"events": [x}'];
+    const parts = [
+      response(events[0]?.message ?? ''),
+      response('GET /\u001b[2J'),
+      '{"events": [x}',
+    ];
     const unwrapped = unwrapDocument([...parts, control].join('\n'));
     assert.ok(unwrapped);
     const { notes } = unwrapped;

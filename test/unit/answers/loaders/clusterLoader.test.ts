@@ -28,8 +28,8 @@ import type { TailState } from '../../../../src/sources/tail/tail';
 import { toMsRange, allTime, endOfTime } from '../../../../src/sources/model/timeRange';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { textOf } from '../../../fixtures/exploredCluster';
-import { searched } from '../../../fixtures/filters';
-import { tellStory } from '../../../fixtures/sample/story';
+import { toSearch } from '../../../fixtures/filters';
+import { generateSampleStreams } from '../../../fixtures/sample/story';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
 
@@ -59,29 +59,29 @@ describe('the logs of a cluster in the explorer', () => {
   beforeEach(async () => (scratch = await scratchCache(systemClock)));
   afterEach(() => scratch.remove());
 
-  const stored = tellStory(1)[0]!.events;
-  const all = searched('');
+  const stored = generateSampleStreams(1)[0]!.events;
+  const all = toSearch('');
   /** A tenth of the log. */
-  const little = joinMessages(stored).length / 10;
+  const smallAllowance = joinMessages(stored).length / 10;
   const storedText = ({ logs }: LoadedLogs): string => logs[0]!.log.text;
-  const said = (logs: LogLoader, search = all): string =>
+  const notesText = (logs: LogLoader, search = all): string =>
     logs
       .notes(search)
       .map(({ content, action }) => `${textOf(content)} [${action?.label ?? ''}]`)
       .join(' ');
 
-  const readerOf = (source: LogSource) =>
+  const openReader = (source: LogSource) =>
     new RangeReader(scratch.cache, systemClock, () => 0.5).openGroup({
       source,
       cluster: stream.cluster,
       alias: ({ name }) => [name],
     });
 
-  function logsOf(source: LogSource, more: Partial<ClusterLoaderHost> = {}): ClusterLoader {
+  function createLoader(source: LogSource, more: Partial<ClusterLoaderHost> = {}): ClusterLoader {
     return new ClusterLoader({
       cluster: stream.cluster,
       source: () => source,
-      createFetcher: () => readerOf(source),
+      createFetcher: () => openReader(source),
       memory: { get: () => memory, update: (change) => (memory = { ...memory, ...change }) },
       clock: systemClock,
       isActive: () => true,
@@ -93,7 +93,7 @@ describe('the logs of a cluster in the explorer', () => {
     const source = new SampleSource();
     const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${sampleClusterName}` };
     let set = new LogSet([]);
-    await logsOf(source, { cluster, listings: await source.listings() }).read(
+    await createLoader(source, { cluster, listings: await source.listings() }).read(
       all,
       ({ logs }) => (set = new LogSet(logs)),
       new AbortController().signal,
@@ -102,16 +102,20 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(names.text(262155, last), 'release-signing 262155');
   });
 
-  function longLogs(): ClusterLoader {
-    memory = { allowance: little };
-    return logsOf(new OneHsm(stored));
+  function createLimitedLoader(): ClusterLoader {
+    memory = { allowance: smallAllowance };
+    return createLoader(new OneHsm(stored));
   }
 
-  async function read(logs: LogLoader, search = all, told: LoadedLogs[] = []): Promise<LoadedLogs> {
+  async function read(
+    logs: LogLoader,
+    search = all,
+    updates: LoadedLogs[] = [],
+  ): Promise<LoadedLogs> {
     assert.ok(logs.needsRead(search));
-    await logs.read(search, (now) => told.push(now), signal);
+    await logs.read(search, (now) => updates.push(now), signal);
     assert.ok(!logs.needsRead(search));
-    return told.at(-1)!;
+    return updates.at(-1)!;
   }
 
   it('are read as client logs if the log group belongs to an application', async () => {
@@ -119,7 +123,7 @@ describe('the logs of a cluster in the explorer', () => {
       ...stored[at]!,
       message,
     }));
-    const { clients = [] } = await read(logsOf(new OneHsm(events)));
+    const { clients = [] } = await read(createLoader(new OneHsm(events)));
     assert.deepEqual(
       clients.map(({ log }) => log.length),
       [2],
@@ -129,28 +133,28 @@ describe('the logs of a cluster in the explorer', () => {
   it('are shown with client logs even if the HSMs cannot be listed', async () => {
     const document = { log: AuditLog.of(clientRecord()), name: undefined, origin: 'untitled:1' };
     const files = new FileLoader(() => [() => Promise.resolve(document)]);
-    const denied = () => Promise.reject(new HumanError('Access denied.'));
-    const both = new LoaderWithClients(logsOf(new OneHsm(stored)), files, denied, signal);
-    const soFar = await read(both);
-    assert.equal(storedText(soFar), joinMessages(stored));
-    assert.equal(soFar.clients?.[0]?.log.length, 1);
-    assert.equal(said(both), 'Addresses are not linked to HSMs. Access denied. []');
+    const denyAccess = () => Promise.reject(new HumanError('Access denied.'));
+    const both = new LoaderWithClients(createLoader(new OneHsm(stored)), files, denyAccess, signal);
+    const loaded = await read(both);
+    assert.equal(storedText(loaded), joinMessages(stored));
+    assert.equal(loaded.clients?.[0]?.log.length, 1);
+    assert.equal(notesText(both), 'Addresses are not linked to HSMs. Access denied. []');
   });
 
   it('arrive newest first, and end up exactly as stored', async () => {
-    const logs = logsOf(new OneHsm(stored));
-    const told: LoadedLogs[] = [];
-    assert.equal(storedText(await read(logs, all, told)), joinMessages(stored));
-    const first = storedText(told.find((one) => one.logs.length > 0)!);
+    const logs = createLoader(new OneHsm(stored));
+    const updates: LoadedLogs[] = [];
+    assert.equal(storedText(await read(logs, all, updates)), joinMessages(stored));
+    const first = storedText(updates.find((one) => one.logs.length > 0)!);
     assert.ok(joinMessages(stored).endsWith(first) && first !== joinMessages(stored));
-    assert.equal(said(logs), '');
+    assert.equal(notesText(logs), '');
   });
 
   it('say which part of a long log is unread, and read more on request', async () => {
-    const logs = longLogs();
+    const logs = createLimitedLoader();
     let now = await read(logs);
-    assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
-    while (said(logs) !== '') {
+    assert.match(notesText(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
+    while (notesText(logs) !== '') {
       logs.request(ReadAction.more, all);
       now = await read(logs);
     }
@@ -158,8 +162,8 @@ describe('the logs of a cluster in the explorer', () => {
   });
 
   it('read the rest on request, whatever time is searched @slow', async () => {
-    const logs = longLogs();
-    const search = searched('since:2026-04-17');
+    const logs = createLimitedLoader();
+    const search = toSearch('since:2026-04-17');
     await read(logs, search);
     assert.notDeepEqual(logs.unread(), []);
     logs.request(ReadAction.rest, search);
@@ -167,14 +171,14 @@ describe('the logs of a cluster in the explorer', () => {
   });
 
   it('read the searched time, and do not report the unread time in between as missing', async () => {
-    const logs = longLogs();
+    const logs = createLimitedLoader();
     await read(logs);
-    const search = searched('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
+    const search = toSearch('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
     const now = await read(logs, search);
     const { from, to } = toMsRange(search.time);
     const wanted = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
     assert.ok(wanted.length > 0 && storedText(now).startsWith(joinMessages(wanted)));
-    assert.equal(said(logs, search), '');
+    assert.equal(notesText(logs, search), '');
     const record = atOnce(ClusterRecord.buildInSteps(now.logs.map(toExploredLog)));
     assert.notDeepEqual(findMissingEvents(record), []);
     assert.deepEqual(
@@ -188,18 +192,18 @@ describe('the logs of a cluster in the explorer', () => {
     ['failed', true],
   ] as const) {
     it(`are searched for ${text} in the unread time range${isOffered ? ', on request' : ''}`, async () => {
-      const logs = longLogs();
-      const search = searched(text);
+      const logs = createLimitedLoader();
+      const search = toSearch(text);
       await read(logs);
       if (isOffered) {
         assert.ok(!logs.needsRead(search));
-        assert.match(said(logs, search), /Search that time/);
+        assert.match(notesText(logs, search), /Search that time/);
         logs.request(ReadAction.search, search);
       }
       const failures = (log: string) => log.match(/HSM Error/g)?.length;
       assert.equal(failures(storedText(await read(logs, search))), failures(joinMessages(stored)));
-      assert.match(said(logs, search), /^Searched by event text only/);
-      const nextWindow = await read(logsOf(new OneHsm(stored)), search);
+      assert.match(notesText(logs, search), /^Searched by event text only/);
+      const nextWindow = await read(createLoader(new OneHsm(stored)), search);
       assert.equal(failures(storedText(nextWindow)), failures(joinMessages(stored)));
       assert.equal(logs.contiguousText(stream.name, allTime), undefined);
       const { text: newest = '?' } =
@@ -210,7 +214,7 @@ describe('the logs of a cluster in the explorer', () => {
 
   it('are read in shorter steps if one step has too many events', async () => {
     const source = new OneHsm(stored);
-    const fetcher = await readerOf(source);
+    const fetcher = await openReader(source);
     fetcher.read = ({ range: { from, to } }) => {
       const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
       return Promise.resolve({
@@ -220,42 +224,45 @@ describe('the logs of a cluster in the explorer', () => {
         failure: undefined,
       });
     };
-    const logs = logsOf(source, { createFetcher: () => Promise.resolve(fetcher) });
+    const logs = createLoader(source, { createFetcher: () => Promise.resolve(fetcher) });
     assert.equal(storedText(await read(logs)), joinMessages(stored));
   });
 
   it('fill a gap when it is fetched again, or report that CloudWatch lacks those events too', async () => {
     const source = new OneHsm(stored.filter((_, index) => index < 100 || index > 103));
-    const logs = logsOf(source);
+    const logs = createLoader(source);
     const { edition } = await read(logs);
     const gap = `fetch ${stored[99]!.timestamp} ${stored[104]!.timestamp + 1} ${stream.name}`;
     logs.request(gap, all);
     await read(logs);
-    assert.match(said(logs), /missing in CloudWatch, too/);
+    assert.match(notesText(logs), /missing in CloudWatch, too/);
     source.add(stored.slice(100, 104));
     logs.request(gap, all);
     const now = await read(logs);
     assert.equal(storedText(now), joinMessages(stored));
     assert.notEqual(now.edition, edition);
-    assert.equal(said(logs), '');
+    assert.equal(notesText(logs), '');
   });
 
   it('are read from the cache when offline, and the error is still reported', async () => {
     const source = new OneHsm(stored);
-    await read(logsOf(source));
-    const { asked } = source;
+    await read(createLoader(source));
+    const { requestCount } = source;
     source.failure = new HumanError('No network.');
-    const told: LoadedLogs[] = [];
-    await assert.rejects(read(logsOf(source), all, told), /No network/);
-    assert.equal(storedText(told.at(-1)!), joinMessages(stored));
-    assert.deepEqual([told.at(-1)!.progressText, source.asked], ['As fetched earlier', asked]);
+    const updates: LoadedLogs[] = [];
+    await assert.rejects(read(createLoader(source), all, updates), /No network/);
+    assert.equal(storedText(updates.at(-1)!), joinMessages(stored));
+    assert.deepEqual(
+      [updates.at(-1)!.progressText, source.requestCount],
+      ['As fetched earlier', requestCount],
+    );
   });
 
   it('receive each new event once in Live, with a note that it is polling', async () => {
-    const ahead = Date.now() - stored.at(-1)!.timestamp;
-    const recent = stored.map((event) => ({ ...event, timestamp: event.timestamp + ahead }));
+    const shiftMs = Date.now() - stored.at(-1)!.timestamp;
+    const recent = stored.map((event) => ({ ...event, timestamp: event.timestamp + shiftMs }));
     const source = new OneHsm(recent.slice(0, -3));
-    const logs = logsOf(source);
+    const logs = createLoader(source);
     const before = storedText(await read(logs));
     const stopping = new AbortController();
     source.add(recent.slice(-3));
@@ -265,7 +272,7 @@ describe('the logs of a cluster in the explorer', () => {
       { wantsLive: () => true, isVisible: () => true },
       (now) => {
         if (stopping.signal.aborted || storedText(now) === before) return;
-        [text, notes] = [storedText(now), said(logs)];
+        [text, notes] = [storedText(now), notesText(logs)];
         stopping.abort();
       },
       stopping.signal,
@@ -280,10 +287,10 @@ describe('the logs of a cluster in the explorer', () => {
       clockAhead,
       settings: () => Promise.resolve(undefined),
     });
-    const start = Date.now();
-    let now = start;
-    const logs = logsOf(source, { clock: { ...systemClock, now: () => now } });
-    assert.equal((await read(logs)).logs[0]?.readAt, start + clockAhead);
+    const startMs = Date.now();
+    let now = startMs;
+    const logs = createLoader(source, { clock: { ...systemClock, now: () => now } });
+    assert.equal((await read(logs)).logs[0]?.readAt, startMs + clockAhead);
     now += 3_600_000;
     const stopping = new AbortController();
     await logs.follow(
@@ -297,7 +304,7 @@ describe('the logs of a cluster in the explorer', () => {
 describe('the notes on a tail', () => {
   const live: TailState = { way: 'live', reason: undefined, trouble: undefined, isSampled: false };
   const viewer = { wantsLive: () => true, isVisible: () => true };
-  for (const [what, following, words] of [
+  for (const [what, following, expected] of [
     ['its cost', { state: live }, /AWS charges for each minute/],
     [
       'the error that is being retried',
@@ -316,7 +323,7 @@ describe('the notes on a tail', () => {
         tailNotes({ viewer, ...following })
           .map((note) => textOf(note.content))
           .join(' '),
-        words,
+        expected,
       );
     });
   }

@@ -13,7 +13,7 @@ import { clientRecord } from '../../../fixtures/clientLines';
 import { events, raw } from '../../../fixtures/containers/readLog';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { textOf } from '../../../fixtures/exploredCluster';
-import { searched } from '../../../fixtures/filters';
+import { toSearch } from '../../../fixtures/filters';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { skipOnWindows } from '../../../host/skips';
 
@@ -29,10 +29,10 @@ describe('files in the explorer', () => {
     return file;
   }
 
-  async function read(...given: string[]): Promise<LoadedLogs & { notes: readonly string[] }> {
+  async function read(...paths: string[]): Promise<LoadedLogs & { notes: readonly string[] }> {
     let read: LoadedLogs = { logs: [], edition: 0, progressText: '' };
-    const logs = new FileLoader(() => given);
-    await logs.read(searched(''), (now) => (read = now), new AbortController().signal);
+    const logs = new FileLoader(() => paths);
+    await logs.read(toSearch(''), (now) => (read = now), new AbortController().signal);
     return { ...read, notes: logs.notes().map(({ content }) => textOf(content)) };
   }
 
@@ -56,7 +56,7 @@ describe('files in the explorer', () => {
     const editions: LoadedLogs[] = [];
     const reload = (): Promise<void> => {
       files.request(ReadAction.reload);
-      return files.read(searched(''), (now) => (editions[now.edition] = now), tab.signal);
+      return files.read(toSearch(''), (now) => (editions[now.edition] = now), tab.signal);
     };
     const readText = (edition: number, row: number) =>
       editions[edition]!.logs[0]!.log.eventText(row);
@@ -88,7 +88,7 @@ describe('files in the explorer', () => {
   });
 
   it('take the HSM of an event from its record, or from the file name', async () => {
-    const form = recordForms.find(({ says }) => says.stream)!;
+    const form = recordForms.find(({ includes }) => includes.stream)!;
     const [{ log }] = (await read(write('events.json', form.write(events)))).logs as [
       LoadedLogs['logs'][number],
     ];
@@ -101,15 +101,15 @@ describe('files in the explorer', () => {
   });
 
   it('assign a record without a stream name to the only HSM in its file', async () => {
-    const own = events.filter(({ stream }) => stream === events[0]!.stream);
-    const records = own.map(({ message, stream }, at) => ({
+    const hsmEvents = events.filter(({ stream }) => stream === events[0]!.stream);
+    const records = hsmEvents.map(({ message, stream }, at) => ({
       message,
       ...(at !== 3 && { logStreamName: stream }),
     }));
     const { logs } = await read(write('events.json', JSON.stringify({ events: records })));
     assert.deepEqual(
       new ClusterRecord(logs.map(toExploredLog)).hsms.map(({ name }) => name),
-      [own[0]!.stream],
+      [hsmEvents[0]!.stream],
     );
   });
 

@@ -27,9 +27,9 @@ describe('reading files on a desktop', () => {
 
   function dropFileIds(): void {
     for (const name of ['statSync', 'fstatSync'] as const) {
-      const own = fs[name] as (...given: unknown[]) => { ino: unknown } | undefined;
-      mock.method(fs, name, (...given: unknown[]) => {
-        const stats = own(...given);
+      const original = fs[name] as (...args: unknown[]) => { ino: unknown } | undefined;
+      mock.method(fs, name, (...args: unknown[]) => {
+        const stats = original(...args);
         return stats && Object.assign(stats, { ino: typeof stats.ino === 'bigint' ? 0n : 0 });
       });
     }
@@ -84,10 +84,10 @@ describe('reading files on a desktop', () => {
       Promise.all(tabs.map((tab) => tab.read([process.argv[2]])))
         .then(() => console.log(tabs.map((tab) => tab.clients.length).join()));`;
     const source = require.resolve('../../../../src/answers/loaders/fileReading');
-    const words = [process.execPath, '-e', script, source, folder.path];
+    const args = [process.execPath, '-e', script, source, folder.path];
     const { stdout, stderr } = spawnSync(
       'bash',
-      ['-c', 'ulimit -v $((1<<30)); "$0" "$@"', ...words],
+      ['-c', 'ulimit -v $((1<<30)); "$0" "$@"', ...args],
       { encoding: 'utf8' },
     );
     assert.equal(stdout, '300,300\n', stderr);

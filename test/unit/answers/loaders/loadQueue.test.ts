@@ -3,12 +3,12 @@ import { setImmediate as settled } from 'node:timers/promises';
 import { LoadQueue } from '../../../../src/answers/loaders/loadQueue';
 
 describe('the queue of loading tabs', () => {
-  let turns: LoadQueue;
-  let shown: readonly string[];
+  let queue: LoadQueue;
+  let visibleTabs: readonly string[];
   /** The tabs that are reading, each with a function that finishes it. */
   let reading: Map<string, () => void>;
   beforeEach(() => {
-    turns = new LoadQueue();
+    queue = new LoadQueue();
     reading = new Map();
   });
 
@@ -20,12 +20,12 @@ describe('the queue of loading tabs', () => {
       });
       reading.delete(tab);
     };
-    return turns.enqueue({ loader, read, isVisible: () => shown.includes(tab) });
+    return queue.enqueue({ loader, read, isVisible: () => visibleTabs.includes(tab) });
   }
 
   async function readingWith(...visible: readonly string[]): Promise<string[]> {
-    shown = visible;
-    turns.update();
+    visibleTabs = visible;
+    queue.update();
     await settled();
     return [...reading.keys()];
   }
@@ -33,7 +33,7 @@ describe('the queue of loading tabs', () => {
   for (const isShared of [true, false]) {
     it(`serves the visible tab first, among tabs of ${isShared ? 'one cluster' : 'several clusters'}`, async () => {
       const logs = {};
-      shown = ['a'];
+      visibleTabs = ['a'];
       const both = Promise.all([open('a', logs), open('b', isShared ? logs : {})]);
       assert.deepEqual(await readingWith('a'), ['a']);
       assert.deepEqual(await readingWith('b'), ['b']);

@@ -18,8 +18,8 @@ import { runCommand } from '../../cli/fakeIo';
 
 const { events, keys } = labelledCluster;
 
-function run(...words: readonly string[]) {
-  return runCommand([...words, 'a.log', '-'], { 'a.log': events, '-': keys });
+function run(...args: readonly string[]) {
+  return runCommand([...args, 'a.log', '-'], { 'a.log': events, '-': keys });
 }
 
 function explorer(cluster = labelledCluster): ExplorerModel {
@@ -49,13 +49,13 @@ describe('a search for a label', () => {
   it('finds the same events in the explorer, decode and count @slow', async () => {
     const model = explorer();
     for (const [search, count] of counts) {
-      const decoded = await run('decode', '--format', 'ndjson', '--where', search);
-      const counted = await run('count', '--by', 'hsm', '--format', 'json', '--where', search);
+      const decodeResult = await run('decode', '--format', 'ndjson', '--where', search);
+      const countResult = await run('count', '--by', 'hsm', '--format', 'json', '--where', search);
       assert.deepEqual(
         [
           atOnce(model.search(search)).coverage.shown,
-          decoded.stdout.split('\n').length - 1,
-          Number(/"events":(\d+)/.exec(counted.stdout)?.[1]),
+          decodeResult.stdout.split('\n').length - 1,
+          Number(/"events":(\d+)/.exec(countResult.stdout)?.[1]),
         ],
         [count, count, count],
         search,
@@ -81,9 +81,9 @@ describe('a search for a label', () => {
 
   it('exits with 2 for an unknown label, or without a key list @slow', async () => {
     for (const command of commands) {
-      const words = [...command, '--where', 'key:tls-rot'];
-      const unknown = await run(...words);
-      const unlisted = await runCommand([...words, 'a.log'], { 'a.log': events });
+      const args = [...command, '--where', 'key:tls-rot'];
+      const unknown = await run(...args);
+      const unlisted = await runCommand([...args, 'a.log'], { 'a.log': events });
       assert.deepEqual(
         [unknown.code, unknown.stdout, unlisted.code, unlisted.stdout],
         [2, '', 2, ''],

@@ -3,28 +3,40 @@ import { readListing } from '../../../../src/log/listings/readListing';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
-import { aDay, judgeListed, play, times } from '../../cluster/findings/scenarios/scenario';
+import {
+  daySeconds,
+  auditWithListings,
+  play,
+  times,
+} from '../../cluster/findings/scenarios/scenario';
 import { runCommand, runOnDisk } from '../fakeIo';
 import {
   arnOf,
-  call,
-  deletedBackup,
-  other,
-  own,
+  trailCall,
+  deleteBackupCall,
+  otherCluster,
+  ownCluster,
   ram,
-  read,
-  start,
-  steady,
-  working,
+  parseAudit,
+  startMs,
+  steadyCluster,
+  dailyLogins,
 } from '../trailCalls';
 
 const [first, second, third] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'];
-const untied = ' The call cannot be tied to a cluster, so it may be about another one.';
-const dayOf = ({ now }: SimulatedCluster): number => (Number(now / 1000n) - start) / (aDay * 1000);
+const noClusterNote = ' The call cannot be tied to a cluster, so it may be about another one.';
+const dayOf = ({ now }: SimulatedCluster): number =>
+  (Number(now / 1000n) - startMs) / (daySeconds * 1000);
 
-function copy(day: number, region: string, more?: object, sourceCluster = own) {
+function copy(day: number, region: string, more?: object, sourceCluster = ownCluster) {
   const request = { backupId: `backup-${Math.floor(day)}`, destinationRegion: region };
-  return call(day, 'CopyBackupToRegion', request, { destinationBackup: { sourceCluster } }, more);
+  return trailCall(
+    day,
+    'CopyBackupToRegion',
+    request,
+    { destinationBackup: { sourceCluster } },
+    more,
+  );
 }
 
 /** A role whose session has a new name every time. */
@@ -32,16 +44,16 @@ const job = (day: number) => ({
   userIdentity: { arn: `arn:aws:sts::111122223333:assumed-role/Recovery/run-${day}` },
 });
 const deletion = (day: number, hsmId: string) =>
-  call(day, 'DeleteHsm', { clusterId: own, eniIp: '10.0.0.1' }, { hsmId });
-const retention = (day: number, value: string, clusterId = own) =>
-  call(day, 'ModifyCluster', { clusterId, backupRetentionPolicy: { type: 'DAYS', value } });
-const looks = [0, 30].map((day) => call(day, 'DescribeClusters', null));
+  trailCall(day, 'DeleteHsm', { clusterId: ownCluster, eniIp: '10.0.0.1' }, { hsmId });
+const retention = (day: number, value: string, clusterId = ownCluster) =>
+  trailCall(day, 'ModifyCluster', { clusterId, backupRetentionPolicy: { type: 'DAYS', value } });
+const describeCalls = [0, 30].map((day) => trailCall(day, 'DescribeClusters', null));
 
-function audit(
+function runAudit(
   trail: readonly object[] | string | undefined,
-  words: readonly string[] = [],
-  { hsms }: Pick<SimulatedCluster, 'hsms'> = steady,
-  folder = `${own}/`,
+  args: readonly string[] = [],
+  { hsms }: Pick<SimulatedCluster, 'hsms'> = steadyCluster,
+  folder = `${ownCluster}/`,
 ) {
   const files: Record<string, string> = Object.fromEntries(
     hsms.map(({ name, events }) => [
@@ -51,41 +63,48 @@ function audit(
   );
   if (trail !== undefined)
     files['trail.json'] = typeof trail === 'string' ? trail : JSON.stringify({ Records: trail });
-  return runCommand(['audit', ...Object.keys(files), ...words], files, {
+  return runCommand(['audit', ...Object.keys(files), ...args], files, {
     identify: (id) => ({ id, isPipe: false }),
     readListing: (file) => (file === 'trail.json' ? readListing(files[file]!) : undefined),
   });
 }
 
-async function judged(calls: readonly object[], ...rest: [SimulatedCluster?, string?]) {
-  return read((await audit([...looks, ...calls], ['--format', 'json'], ...rest)).stdout);
+async function auditCalls(calls: readonly object[], ...rest: [SimulatedCluster?, string?]) {
+  return parseAudit(
+    (await runAudit([...describeCalls, ...calls], ['--format', 'json'], ...rest)).stdout,
+  );
 }
 
 describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   it('show a share by a resource policy, and a clone', async () => {
     const Statement = { Effect: 'Allow', Principal: { AWS: ['444455556666'] } };
-    const { findings, untested } = await judged([
+    const { findings, untested } = await auditCalls([
       copy(3, 'eu-west-1', { awsRegion: 'eu-west-3' }),
-      call(4, 'DescribeBackups', null, {}, { awsRegion: 'eu-west-1' }),
-      call(5, 'PutResourcePolicy', {
+      trailCall(4, 'DescribeBackups', null, {}, { awsRegion: 'eu-west-1' }),
+      trailCall(5, 'PutResourcePolicy', {
         resourceArn: arnOf('backup-3'),
         policy: JSON.stringify({ Statement }),
       }),
-      call(6, 'CreateCluster', { sourceBackupId: 'backup-3' }, { cluster: { clusterId: other } }),
+      trailCall(
+        6,
+        'CreateCluster',
+        { sourceBackupId: 'backup-3' },
+        { cluster: { clusterId: otherCluster } },
+      ),
     ]);
     assert.deepEqual(findings, [
       'high: mallory copied backup-3 to eu-west-1 (CopyBackupToRegion from 192.0.2.1).',
-      `high: mallory created ${other} from backup-3 (CreateCluster from 192.0.2.1).`,
+      `high: mallory created ${otherCluster} from backup-3 (CreateCluster from 192.0.2.1).`,
       'high: mallory shared backup-3 with 444455556666 (PutResourcePolicy from 192.0.2.1).',
     ]);
     assert.deepEqual(untested, []);
   });
 
   it('leave shares and clones untested where a backup was copied to a region that is not read', async () => {
-    const { untested } = await judged([
+    const { untested } = await auditCalls([
       copy(3, 'eu-west-1'),
       copy(4, 'us-east-1', { errorCode: 'AccessDenied' }),
-      copy(5, 'us-east-2', {}, other),
+      copy(5, 'us-east-2', {}, otherCluster),
     ]);
     assert.deepEqual(
       untested.map(({ rule, reason }) => [rule, reason.split(',')[0]]),
@@ -97,31 +116,31 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     const resourceShareArn = 'arn:aws:ram:eu-west-3:111122223333:resource-share/1';
     const subnet = 'arn:aws:ec2:eu-west-3:111122223333:subnet/subnet-1';
     const resourceArns = [...times(20, () => subnet), arnOf('backup-x')];
-    const { findings } = await judged([
-      call(2, 'CreateResourceShare', { resourceArns: [subnet], principals: ['1'] }, {}, ram),
-      call(
+    const { findings } = await auditCalls([
+      trailCall(2, 'CreateResourceShare', { resourceArns: [subnet], principals: ['1'] }, {}, ram),
+      trailCall(
         3,
         'CreateResourceShare',
         { principals: ['2'] },
         { resourceShare: { resourceShareArn } },
         ram,
       ),
-      call(4, 'AssociateResourceShare', { resourceShareArn, resourceArns }, {}, ram),
-      call(9, 'AssociateResourceShare', { resourceShareArn, principals: ['3'] }, {}, ram),
+      trailCall(4, 'AssociateResourceShare', { resourceShareArn, resourceArns }, {}, ram),
+      trailCall(9, 'AssociateResourceShare', { resourceShareArn, principals: ['3'] }, {}, ram),
     ]);
     assert.deepEqual(
       findings,
       ['2', '3'].map(
         (to) =>
-          `high: mallory shared backup-x with ${to} (AssociateResourceShare from 192.0.2.1).${untied}`,
+          `high: mallory shared backup-x with ${to} (AssociateResourceShare from 192.0.2.1).${noClusterNote}`,
       ),
     );
   });
 
   it('count daily copies and expiry as routine, but not a copy to another region', async () => {
-    const { findings, routine } = await judged([
+    const { findings, routine } = await auditCalls([
       ...times(20, (day) => copy(day + 1, 'eu-west-1', job(day))),
-      deletedBackup(8, 'backup-1', own, { eventType: 'AwsServiceEvent' }),
+      deleteBackupCall(8, 'backup-1', ownCluster, { eventType: 'AwsServiceEvent' }),
       copy(12.5, 'ap-south-1', job(99)),
       copy(14.5, 'eu-west-1'),
     ]);
@@ -134,15 +153,15 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
 
   it('report daily copies once if they begin later in the log', async () => {
     for (const days of [3, 12]) {
-      const { serious } = await judged(times(days, (day) => copy(day + 8, 'eu-west-1')));
+      const { serious } = await auditCalls(times(days, (day) => copy(day + 8, 'eu-west-1')));
       assert.match(serious.join('\n'), /^high: mallory copied backup-8 to eu-west-1 [^\n]*$/);
     }
   });
 
   it('report many deletions at once, even by a job that deletes one a day', async () => {
-    const { findings } = await judged([
-      ...times(20, (day) => deletedBackup(day + 1, `backup-${day}`)),
-      ...times(9, (at) => deletedBackup(15.5 + at / 1e4, `backup-x${at}`)),
+    const { findings } = await auditCalls([
+      ...times(20, (day) => deleteBackupCall(day + 1, `backup-${day}`)),
+      ...times(9, (at) => deleteBackupCall(15.5 + at / 1e4, `backup-x${at}`)),
     ]);
     assert.deepEqual(findings, [
       'medium: mallory deleted 9 backups (DeleteBackup from 192.0.2.1).',
@@ -150,94 +169,120 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   });
 
   it('show a shorter retention, and not a longer one', async () => {
-    const { findings } = await judged([
+    const { findings } = await auditCalls([
       ...[retention(1, '120'), retention(2, '200'), retention(3, '200'), retention(4, '150')],
       ...[true, false].map((neverExpires) =>
-        call(5, 'ModifyBackupAttributes', { backupId: 'backup-x', neverExpires }),
+        trailCall(5, 'ModifyBackupAttributes', { backupId: 'backup-x', neverExpires }),
       ),
     ]);
     assert.deepEqual(findings, [
       'low: mallory set the retention of backups to 120 days (ModifyCluster from 192.0.2.1).',
-      `medium: mallory allowed backup-x to expire (ModifyBackupAttributes from 192.0.2.1).${untied}`,
+      `medium: mallory allowed backup-x to expire (ModifyBackupAttributes from 192.0.2.1).${noClusterNote}`,
       'medium: mallory set the retention of backups to 150 days (ModifyCluster from 192.0.2.1).',
     ]);
-    assert.equal((await judged([retention(1, '7')])).serious.length, 1);
+    assert.equal((await auditCalls([retention(1, '7')])).serious.length, 1);
   });
 
   it('show a refused call that has no parameters', async () => {
     const errorMessage = `User: x is not authorized to perform: y on resource: ${arnOf('backup-x')}`;
     const denied = { errorCode: 'AccessDenied', errorMessage };
-    assert.deepEqual((await judged([call(3, 'DeleteBackup', null, undefined, denied)])).findings, [
-      `medium: mallory tried to delete backup-x (DeleteBackup from 192.0.2.1: AccessDenied).${untied}`,
-    ]);
+    assert.deepEqual(
+      (await auditCalls([trailCall(3, 'DeleteBackup', null, undefined, denied)])).findings,
+      [
+        `medium: mallory tried to delete backup-x (DeleteBackup from 192.0.2.1: AccessDenied).${noClusterNote}`,
+      ],
+    );
   });
 
   it('leave out other clusters and other services, even if only the HSMs name the cluster', async () => {
     const calls = [
-      call(0, 'CreateHsm', { clusterId: own }, { hsm: { hsmId: first } }),
-      copy(3, 'ap-south-1', {}, other),
-      call(4, 'PutResourcePolicy', { resourceArn: arnOf('backup-3') }),
-      call(4, 'CreateCluster', { sourceBackupId: 'backup-3' }, { cluster: { clusterId: own } }),
-      call(4, 'CreateCluster', { hsmType: 'hsm2m.medium' }, { cluster: { clusterId: other } }),
-      call(5, 'PutResourcePolicy', { policyName: 'x' }, {}, { eventSource: 'logs.amazonaws.com' }),
-      ...[deletedBackup(6, 'backup-x', other), retention(7, '7', other)],
+      trailCall(0, 'CreateHsm', { clusterId: ownCluster }, { hsm: { hsmId: first } }),
+      copy(3, 'ap-south-1', {}, otherCluster),
+      trailCall(4, 'PutResourcePolicy', { resourceArn: arnOf('backup-3') }),
+      trailCall(
+        4,
+        'CreateCluster',
+        { sourceBackupId: 'backup-3' },
+        { cluster: { clusterId: ownCluster } },
+      ),
+      trailCall(
+        4,
+        'CreateCluster',
+        { hsmType: 'hsm2m.medium' },
+        { cluster: { clusterId: otherCluster } },
+      ),
+      trailCall(
+        5,
+        'PutResourcePolicy',
+        { policyName: 'x' },
+        {},
+        { eventSource: 'logs.amazonaws.com' },
+      ),
+      ...[deleteBackupCall(6, 'backup-x', otherCluster), retention(7, '7', otherCluster)],
     ];
-    for (const folder of [`${own}/`, ''])
-      assert.deepEqual((await judged(calls, steady, folder)).findings, [
+    for (const folder of [`${ownCluster}/`, ''])
+      assert.deepEqual((await auditCalls(calls, steadyCluster, folder)).findings, [
         `low: mallory added ${first} (CreateHsm from 192.0.2.1).`,
       ]);
   });
 
   it('report the deletion of the last HSM, unless another was created first', async () => {
-    const { serious } = await judged([first, second, third].map((id) => deletion(25, id)));
+    const { serious } = await auditCalls([first, second, third].map((id) => deletion(25, id)));
     assert.deepEqual(serious, [
       `high: mallory deleted the last HSM, ${third} (DeleteHsm from 192.0.2.1).`,
     ]);
-    const replaced = call(24, 'CreateHsm', { clusterId: own }, { hsm: { hsmId: 'hsm-new' } });
+    const replaced = trailCall(
+      24,
+      'CreateHsm',
+      { clusterId: ownCluster },
+      { hsm: { hsmId: 'hsm-new' } },
+    );
     const calls = [replaced, ...[first, second, third].map((id) => deletion(25, id))];
-    assert.deepEqual((await judged(calls)).serious, []);
+    assert.deepEqual((await auditCalls(calls)).serious, []);
   });
 
   it('explain HSMs that end without a marker, and the report names the caller', async () => {
     let day = 0;
     const cluster = play((one) => {
-      working(10)(one);
+      dailyLogins(10)(one);
       day = dayOf(one);
       for (const hsm of one.hsms.slice(1)) {
         one.fail(hsm);
         hsm.events.pop();
       }
-      working(10)(one);
+      dailyLogins(10)(one);
     });
-    const ofHsms = /^(hsm-silent|few-hsms)/;
-    assert.match((await judged([], cluster)).told(ofHsms).join(), /has been silent/);
+    const hsmRules = /^(hsm-silent|few-hsms)/;
+    assert.match((await auditCalls([], cluster)).findingsOf(hsmRules).join(), /has been silent/);
     const calls = [deletion(day, second), deletion(day + 0.001, third)];
-    assert.deepEqual((await judged(calls, cluster)).told(ofHsms), [
+    assert.deepEqual((await auditCalls(calls, cluster)).findingsOf(hsmRules), [
       `medium: The cluster has only one HSM left, after mallory from 192.0.2.1 deleted ${third}.`,
     ]);
-    const late = await judged([deletion(day + 6, second), deletion(day + 6, third)], cluster);
-    assert.match(late.told(ofHsms).join(), /hsm-bbbbbbbbbbb was silent for 7 days/);
-    const { stdout } = await audit(calls, ['--format', 'md'], cluster);
+    const late = await auditCalls([deletion(day + 6, second), deletion(day + 6, third)], cluster);
+    assert.match(late.findingsOf(hsmRules).join(), /hsm-bbbbbbbbbbb was silent for 7 days/);
+    const { stdout } = await runAudit(calls, ['--format', 'md'], cluster);
     assert.match(stdout, /\| hsm-bbbbbbbbbbb \| Not in the events[^|]*\| mallory from 192/);
     assert.match(stdout, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
   });
 
   it('are listed as not tested, in one line and without failing --fail-on, if none are given', async () => {
-    const { code, stdout } = await audit(undefined, ['--fail-on', 'high']);
+    const { code, stdout } = await runAudit(undefined, ['--fail-on', 'high']);
     const lines = stdout.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
     assert.equal(code, 0);
     assert.match(lines.join('\n'), /^ {2}backup-shared, .*log-deleted.*were not read[^\n]*$/);
   });
 
   it('are not tested where the file ends early, begins late or is cut off', async () => {
-    const whole = JSON.stringify({ Records: [...looks, copy(3, 'eu-west-1'), looks[0]] });
+    const whole = JSON.stringify({
+      Records: [...describeCalls, copy(3, 'eu-west-1'), describeCalls[0]],
+    });
     const files = [
-      [[looks[0]!], /no call of CloudHSM after 2026-03-02/],
-      [[copy(9, 'eu-west-1'), looks[1]!], /from 2026-03-02 to 2026-03-11/],
+      [[describeCalls[0]!], /no call of CloudHSM after 2026-03-02/],
+      [[copy(9, 'eu-west-1'), describeCalls[1]!], /from 2026-03-02 to 2026-03-11/],
       [whole.slice(0, -50), /could not be read in full/],
     ] as const;
     for (const [trail, reason] of files) {
-      const { untested } = read((await audit(trail, ['--format', 'json'])).stdout);
+      const { untested } = parseAudit((await runAudit(trail, ['--format', 'json'])).stdout);
       assert.equal(untested.length, 8);
       assert.match(untested[0]!.reason, reason);
     }
@@ -251,28 +296,32 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
           `${row.map((cell) => `"${asText(cell).replaceAll('"', '""')}"`).join(separator)}\r\n`,
       )
       .join('');
-  const flat = (value: unknown, name = ''): (readonly [string, unknown])[] =>
+  const flatten = (value: unknown, name = ''): (readonly [string, unknown])[] =>
     typeof value === 'object' && value !== null
-      ? Object.entries(value).flatMap(([own, inner]) => flat(inner, name ? `${name}.${own}` : own))
+      ? Object.entries(value).flatMap(([key, inner]) =>
+          flatten(inner, name ? `${name}.${key}` : key),
+        )
       : [[name, value]];
-  const shared = call(
+  const shareCall = trailCall(
     3,
     'CreateResourceShare',
     { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] },
     {},
     ram,
   );
-  const renamed = (rename: (name: string) => string, more?: object) =>
-    Object.entries({ ...shared, ...more }).map(([name, value]) => [rename(name), value] as const);
+  const renameFields = (rename: (name: string) => string, more?: object) =>
+    Object.entries({ ...shareCall, ...more }).map(
+      ([name, value]) => [rename(name), value] as const,
+    );
   const columns = (entries: readonly (readonly [string, unknown])[], separator?: string) =>
     table([entries.map(([name]) => name), entries.map(([, value]) => value)], separator);
-  const snake = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
+  const toSnakeCase = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
   const sqlRows = (more?: object) => {
-    const entries = renamed((name) => name.toLowerCase(), { errorCode: '', ...more });
+    const entries = renameFields((name) => name.toLowerCase(), { errorCode: '', ...more });
     return [entries.map(([name]) => name), entries.map(([, value]) => asText(value))];
   };
-  const drawn = (more?: object) => sqlRows(more).map((cells) => ` ${cells.join(' | ')} `);
-  const wrappings: Readonly<Record<string, string>> = {
+  const tableRows = (more?: object) => sqlRows(more).map((cells) => ` ${cells.join(' | ')} `);
+  const formats: Readonly<Record<string, string>> = {
     'the JSON of Athena’s API': asText({
       ResultSet: {
         Rows: sqlRows().map((cells) => ({
@@ -280,101 +329,101 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
         })),
       },
     }),
-    'a table of psql': `${drawn().join('\n---+---\n')}\n(1 row)`,
-    'a table with a border': `+--+--+\n|${drawn().join('|\n+--+--+\n|')}|\n+--+--+`,
+    'a table of psql': `${tableRows().join('\n---+---\n')}\n(1 row)`,
+    'a table with a border': `+--+--+\n|${tableRows().join('|\n+--+--+\n|')}|\n+--+--+`,
     'an SNS message in an SQS message': asText({
-      Messages: [{ Body: asText({ Message: asText({ detail: shared }) }) }],
+      Messages: [{ Body: asText({ Message: asText({ detail: shareCall }) }) }],
     }),
     'a row beside an excerpt': asText([
       {
-        event_name: shared.eventName,
+        event_name: shareCall.eventName,
         event_source: 'ram.amazonaws.com',
-        event_time: shared.eventTime,
-        raw: shared,
+        event_time: shareCall.eventTime,
+        raw: shareCall,
       },
     ]),
-    'a row with other names': asText({ rows: [Object.fromEntries(renamed(snake))] }),
+    'a row with other names': asText({ rows: [Object.fromEntries(renameFields(toSnakeCase))] }),
     'a row of Athena': columns(
-      renamed((name) => name.toLowerCase(), {
+      renameFields((name) => name.toLowerCase(), {
         userIdentity:
           '{type=IAMUser, username=mallory, sessioncontext={attributes={mfaauthenticated=false}, sessionissuer=null}}',
         errorCode: '',
-        eventName: shared.eventName.toLowerCase(),
+        eventName: shareCall.eventName.toLowerCase(),
       }),
     ),
     'a Python data frame': columns(
-      renamed(String, {
+      renameFields(String, {
         userIdentity: `{'arn': None, u'userName': u'mallory', 'a': "it's", 'b': '\\'"', 'c': True}`,
-        requestParameters: asText(shared.requestParameters).replaceAll('"', "'"),
+        requestParameters: asText(shareCall.requestParameters).replaceAll('"', "'"),
       }),
     ),
     'a row of CloudTrail Lake': asText({
       QueryResultRows: [
-        renamed(String, { eventTime: shared.eventTime.replace('T', ' ').slice(0, -1) }).map(
+        renameFields(String, { eventTime: shareCall.eventTime.replace('T', ' ').slice(0, -1) }).map(
           ([name, value]) => ({ [name]: asText(value) }),
         ),
       ],
     }),
     'fields of Logs Insights': asText({
-      results: [flat(shared).map(([field, value]) => ({ field, value }))],
+      results: [flatten(shareCall).map(([field, value]) => ({ field, value }))],
     }),
-    'flattened columns of a spreadsheet': `Calls;;\r\n${columns(flat({ detail: { ...shared, errorCode: '-' } }), ';')}`,
-    'a cell without a header': table([[1, shared]], '\t'),
-    'the text of lookup-events': `EVENTS\t${asText(shared)}\tid\tCreateResourceShare\nRESOURCES\tx\n`,
-    'a CI log': JSON.stringify({ Records: [shared] }, null, 2).replace(
+    'flattened columns of a spreadsheet': `Calls;;\r\n${columns(flatten({ detail: { ...shareCall, errorCode: '-' } }), ';')}`,
+    'a cell without a header': table([[1, shareCall]], '\t'),
+    'the text of lookup-events': `EVENTS\t${asText(shareCall)}\tid\tCreateResourceShare\nRESOURCES\tx\n`,
+    'a CI log': JSON.stringify({ Records: [shareCall] }, null, 2).replace(
       /^/gm,
       '2026-05-04T08:00:01.3Z ',
     ),
-    'the output of jq': `${JSON.stringify(asText(shared))}\n`.repeat(2),
+    'the output of jq': `${JSON.stringify(asText(shareCall))}\n`.repeat(2),
   };
-  for (const [name, text] of Object.entries(wrappings))
+  for (const [name, text] of Object.entries(formats))
     it(`are read from ${name}`, async () => {
-      const { code, stdout, stderr } = await audit(text, ['--format', 'json']);
+      const { code, stdout, stderr } = await runAudit(text, ['--format', 'json']);
       assert.deepEqual(
-        [code, stderr, read(stdout).findings],
+        [code, stderr, parseAudit(stdout).findings],
         [
           0,
           '',
           [
-            `high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).${untied}`,
+            `high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).${noClusterNote}`,
           ],
         ],
       );
-      assert.ok(stdout.includes(shared.eventTime.slice(0, 19)));
+      assert.ok(stdout.includes(shareCall.eventTime.slice(0, 19)));
     });
 
   it('exit with 2 if a vertical bar in a value shifts the cells of a table', async () => {
-    const { code, stderr } = await audit(`${drawn({ userAgent: 'a | b' }).join('\n')}\n`);
+    const { code, stderr } = await runAudit(`${tableRows({ userAgent: 'a | b' }).join('\n')}\n`);
     assert.equal(code, 2);
     assert.match(stderr, /cut off or damaged/);
   });
 
   it('are read from the console’s CSV, but exit with 1 because it lacks their parameters', async () => {
     const header = ['User name', 'Event time', 'Event source', 'Event name', 'User agent'];
-    const forged = asText(looks[0]);
+    const forged = asText(describeCalls[0]);
     const rows = ['DeleteBackup', 'CreateCluster'].map((name) => [
       'dana',
-      shared.eventTime,
+      shareCall.eventTime,
       'cloudhsm.amazonaws.com',
       name,
       name === 'DeleteBackup' ? forged : 'event source',
     ]);
-    const { code, stdout, stderr } = await audit(table([header, ...rows]), ['--format', 'json']);
-    assert.deepEqual([code, read(stdout).untested.length], [1, 8]);
-    assert.match(read(stdout).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
+    const { code, stdout, stderr } = await runAudit(table([header, ...rows]), ['--format', 'json']);
+    assert.deepEqual([code, parseAudit(stdout).untested.length], [1, 8]);
+    assert.match(parseAudit(stdout).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
     assert.match(stderr, /CloudTrail events without .* parameters: 2\. Save .* as JSON/);
   });
 
   it('exit with 2 wherever the file is cut off', async () => {
-    const whole = JSON.stringify({ Records: looks });
-    const rows = columns(renamed(String));
+    const whole = JSON.stringify({ Records: describeCalls });
+    const rows = columns(renameFields(String));
     for (const text of [
       whole.slice(0, 60),
       whole.slice(0, -2),
       whole.slice(100),
       rows.slice(0, -9),
     ]) {
-      const { code, stderr } = await audit(text);
+      const { code, stderr } = await runAudit(text);
       assert.equal(code, 2, text);
       assert.match(stderr, /cut off/);
     }
@@ -383,51 +432,66 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   it('cause no error if the file contains none', async () => {
     const query = { queryString: 'filter opcode = "CN_LOGIN"', locked: 'true' };
     for (const trail of [
-      [call(3, 'StartQuery', query, {}, { eventSource: 'logs.amazonaws.com', eventID: '1' })],
+      [trailCall(3, 'StartQuery', query, {}, { eventSource: 'logs.amazonaws.com', eventID: '1' })],
       [{ eventVersion: '1.08', eventType: 'AwsCloudTrailInsight', insightDetails: ram }],
       [],
       '{"Events": []}',
       '{"awsAccountId":"111122223333","digestStartTime":"2026-03-02T08:00:00Z"}',
     ]) {
-      const { code, stdout, stderr } = await audit(trail, ['--format', 'json']);
-      assert.deepEqual([code, stderr, read(stdout).untested.length], [0, '', 8]);
+      const { code, stdout, stderr } = await runAudit(trail, ['--format', 'json']);
+      assert.deepEqual([code, stderr, parseAudit(stdout).untested.length], [0, '', 8]);
     }
   });
 
   it('show what was done to this cluster’s log, and what was denied', async () => {
     const logs = { eventSource: 'logs.amazonaws.com' };
-    const logGroupName = `/aws/cloudhsm/${own}`;
+    const logGroupName = `/aws/cloudhsm/${ownCluster}`;
     const errorMessage = `User: x is not authorized to perform: y on resource: arn:aws:logs:eu-west-3:111122223333:log-group:${logGroupName}:log-stream:${second} because z`;
     const calls = [
-      call(3, 'DeleteLogStream', { logGroupName, logStreamName: first }, {}, logs),
-      call(4, 'DeleteLogStream', null, {}, { ...logs, errorCode: 'AccessDenied', errorMessage }),
-      call(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
-      call(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
+      trailCall(3, 'DeleteLogStream', { logGroupName, logStreamName: first }, {}, logs),
+      trailCall(
+        4,
+        'DeleteLogStream',
+        null,
+        {},
+        { ...logs, errorCode: 'AccessDenied', errorMessage },
+      ),
+      trailCall(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
+      trailCall(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
     ];
-    const ofOther = call(6, 'DeleteLogGroup', { logGroupName: `/aws/cloudhsm/${other}` }, {}, logs);
+    const otherClusterCall = trailCall(
+      6,
+      'DeleteLogGroup',
+      { logGroupName: `/aws/cloudhsm/${otherCluster}` },
+      {},
+      logs,
+    );
     const rules = /^(log-deleted|retention-changed)/;
-    assert.deepEqual((await judged([...calls, ofOther])).told(rules), [
+    assert.deepEqual((await auditCalls([...calls, otherClusterCall])).findingsOf(rules), [
       `high: mallory deleted the log stream ${first} (DeleteLogStream from 192.0.2.1).`,
       'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
       `medium: mallory tried to delete the log stream ${second} (DeleteLogStream from 192.0.2.1: AccessDenied).`,
     ]);
-    assert.match((await judged([ofOther], steady, '')).told(rules).join(), /may be about another/);
+    assert.match(
+      (await auditCalls([otherClusterCall], steadyCluster, '')).findingsOf(rules).join(),
+      /may be about another/,
+    );
   });
 
   it('produce no note about AWS KMS if the look-up for RAM is empty', () => {
     const files = {
-      'calls.json': JSON.stringify({ Records: looks }),
+      'calls.json': JSON.stringify({ Records: describeCalls }),
       'ram.json': '{"Events": []}',
     };
-    assert.deepEqual(judgeListed(steady, files).facts.record.names.notes, []);
+    assert.deepEqual(auditWithListings(steadyCluster, files).facts.record.names.notes, []);
   });
 
   it('fail --fail-on only if they fall within the audited period', async () => {
-    const calls = [...looks, copy(3, 'eu-west-1')];
+    const calls = [...describeCalls, copy(3, 'eu-west-1')];
     const gate = ['--format', 'sarif', '--fail-on', 'high'];
-    const { code, stdout } = await audit(calls, gate);
+    const { code, stdout } = await runAudit(calls, gate);
     assert.deepEqual([code, alertFaults(JSON.parse(stdout) as Sarif)], [1, []]);
-    assert.equal((await audit(calls, [...gate, '--since', '2026-03-10'])).code, 0);
+    assert.equal((await runAudit(calls, [...gate, '--since', '2026-03-10'])).code, 0);
   });
 
   it('have hostile text escaped in text, Markdown and HTML', async () => {
@@ -436,7 +500,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     );
     const refusals = calls.map((one) => ({ ...one, eventID: undefined, errorCode: 'x\u001b[2J' }));
     for (const format of ['text', 'md', 'html']) {
-      const { stdout } = await audit([...calls, ...refusals], ['--format', format]);
+      const { stdout } = await runAudit([...calls, ...refusals], ['--format', format]);
       assert.match(stdout, /evil\d\d/);
       // oxlint-disable-next-line no-control-regex -- they must not be there
       assert.doesNotMatch(stdout, /[\u0000\u001b\u202e\u2028\r]|x{300}/);

@@ -6,7 +6,7 @@ import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import { logFiles } from '../../../fixtures/cluster/clusterStory';
 import { projectRoot } from '../../../host/projectPaths';
-import { play, visit } from '../../cluster/findings/scenarios/scenario';
+import { play, asUser } from '../../cluster/findings/scenarios/scenario';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { runCommand } from '../fakeIo';
 
@@ -22,14 +22,14 @@ const sample: Logs = Object.fromEntries(
     ]),
 );
 const [oldest, deleted] = ['hsm-a4tzqk7wnme.log', 'hsm-b6jx3rfdhyu.log'];
-const now = Date.UTC(2026, 6, 18);
+const nowMs = Date.UTC(2026, 6, 18);
 const quietDays = ['--since', '2026-03-20', '--until', '2026-03-24'];
 
 const eventsOf = (text = ''): string[] => text.split(/(?=^Time:)/m);
 const timeOf = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
 
 /** The sample's HSM logs, with only some of their events. */
-function keeping(isKept: (time: number, file: string) => boolean): Logs {
+function filterSample(isKept: (time: number, file: string) => boolean): Logs {
   return Object.fromEntries(
     Object.entries(sample)
       .filter(([file]) => file.startsWith('hsm-'))
@@ -46,111 +46,127 @@ function keeping(isKept: (time: number, file: string) => boolean): Logs {
   );
 }
 
-async function checkpointOf(logs: Logs, age = 90 * 86_400_000): Promise<Logs> {
+async function checkpointOf(logs: Logs, ageMs = 90 * 86_400_000): Promise<Logs> {
   return {
     'kept.json': (
-      await runCommand(['checkpoint', ...Object.keys(logs)], logs, { now: () => now - age })
+      await runCommand(['checkpoint', ...Object.keys(logs)], logs, { now: () => nowMs - ageMs })
     ).stdout,
   };
 }
 
 async function report(
   logs: Logs,
-  words: readonly string[] = [],
+  args: readonly string[] = [],
   others: Logs = {},
 ): Promise<string> {
-  const kept = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
-  const all = ['audit', '--format', 'md', ...kept, ...words, ...Object.keys(logs)];
-  return (await runCommand(all, { ...logs, ...others }, { now: () => now })).stdout;
+  const checkpointArgs = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
+  const all = ['audit', '--format', 'md', ...checkpointArgs, ...args, ...Object.keys(logs)];
+  return (await runCommand(all, { ...logs, ...others }, { now: () => nowMs })).stdout;
 }
 
-async function page(...request: Parameters<typeof report>): Promise<string> {
+async function firstPage(...request: Parameters<typeof report>): Promise<string> {
   return (await report(...request)).split('\n## ')[0] ?? '';
 }
 
 describe('the first page of a report on the sample', () => {
-  const late = keeping((time) => time >= Date.parse('2026-04-01'));
-  let kept: Logs = {};
+  const late = filterSample((time) => time >= Date.parse('2026-04-01'));
+  let checkpoint: Logs = {};
   before(async () => {
-    kept = await checkpointOf(sample);
+    checkpoint = await checkpointOf(sample);
   });
 
   it('says that the incident it names is the first of several', async () => {
     assert.match(
-      await page(sample, ['--period', '2026-Q1']),
+      await firstPage(sample, ['--period', '2026-Q1']),
       / are open, \d of them urgent\.\*\* The first: \w+ /,
     );
   });
 
   it('leaves out certificate events, so that its figures agree', async () => {
-    const text = await page(sample, [], kept);
-    const [, same] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
-    assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
+    const text = await firstPage(sample, [], checkpoint);
+    const [, unchangedCount] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
+    assert.match(text, new RegExp(` ${unchangedCount} events from 3 HSMs`));
   });
 
   it('reports two differing copies of a log, but not identical or truncated ones @slow', async () => {
     const text = sample[oldest] ?? '';
     const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
     const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
-    assert.match(await page(edited), /audited only in part:.* two copies of an event differ/);
+    assert.match(await firstPage(edited), /audited only in part:.* two copies of an event differ/);
     const { stdout } = await runCommand(['audit', ...Object.keys(edited)], edited);
     assert.match(stdout, /^high: .* two copies of an event differ/m);
     for (const copy of [text, text.slice(0, text.lastIndexOf('User Name'))])
-      assert.doesNotMatch(await page(withCopy(copy)), /two copies/);
+      assert.doesNotMatch(await firstPage(withCopy(copy)), /two copies/);
   });
 
   it('puts a truncated log or a renamed officer first, as a critical incident @slow', async () => {
-    const times = Object.values(keeping(() => true))
+    const times = Object.values(filterSample(() => true))
       .flatMap(eventsOf)
       .map(timeOf);
     const end = times.sort((one, other) => one - other).at(-142) ?? 0;
-    const cut = await page({ ...sample, ...keeping((time) => time < end) }, [], kept);
+    const cut = await firstPage(
+      { ...sample, ...filterSample((time) => time < end) },
+      [],
+      checkpoint,
+    );
     assert.match(cut, /The log has changed:\*\* 142 events in the checkpoint of .* are gone/);
     assert.match(cut, /^- Period: .*\n\n\*\*The log has changed:/m);
     assert.match(cut, /\| \*\*1\*\* \| Critical \| Events have been removed/);
     const renamed = { ...sample, [oldest]: sample[oldest]!.replaceAll('security_o', 'backup_o') };
-    assert.match(await page(renamed, [], kept), /\| \*\*1\*\* \| Critical \| The log has changed/);
+    assert.match(
+      await firstPage(renamed, [], checkpoint),
+      /\| \*\*1\*\* \| Critical \| The log has changed/,
+    );
   });
 
   it('does not call a period verified if the checkpoint ends before it', async () => {
-    const early = await checkpointOf(keeping((time) => time < Date.parse('2026-03-09')));
+    const early = await checkpointOf(filterSample((time) => time < Date.parse('2026-03-09')));
     assert.match(
-      await page(sample, ['--since', '2026-04-01'], early),
+      await firstPage(sample, ['--since', '2026-04-01'], early),
       /This period was not verified:\*\* the checkpoint of .* has none of its events\./,
     );
   });
 
   it('accepts a named --period, and states above the signature what is attested', async () => {
-    const march = await page(sample, ['--period', '2026-03']);
-    assert.equal(march, await page(sample, ['--since', '2026-03-01', '--until', '2026-04-01']));
+    const march = await firstPage(sample, ['--period', '2026-03']);
+    assert.equal(
+      march,
+      await firstPage(sample, ['--since', '2026-03-01', '--until', '2026-04-01']),
+    );
     assert.match(march, /^I have reviewed this report .*\n\nReviewed by:/m);
-    for (const [words, mistake] of [
+    for (const [args, expectedError] of [
       [['2026-Q5'], /is not a period/],
       [['2026-Q1', '--since', '2d'], /use either --period/],
     ] as const) {
-      const asked = parseCommandLine(['audit', '--period', ...words, oldest], cliCommands);
-      assert.match(JSON.stringify(asked), mistake);
+      const parsed = parseCommandLine(['audit', '--period', ...args, oldest], cliCommands);
+      assert.match(JSON.stringify(parsed), expectedError);
     }
   });
 
   it('counts only the period’s verified events, and gives no count if the period splits a day @slow', async () => {
-    const text = await page(sample, ['--period', '2026-03'], kept);
-    const [, same] = /(\d+) events \(2–31 March\) are unchanged/.exec(text) ?? [];
-    assert.match(text, new RegExp(` ${same} events from \\d HSMs`));
+    const text = await firstPage(sample, ['--period', '2026-03'], checkpoint);
+    const [, unchangedCount] = /(\d+) events \(2–31 March\) are unchanged/.exec(text) ?? [];
+    assert.match(text, new RegExp(` ${unchangedCount} events from \\d HSMs`));
     assert.match(
-      await page(sample, ['--since', '2026-04-02T12:00Z'], kept),
+      await firstPage(sample, ['--since', '2026-04-02T12:00Z'], checkpoint),
       /its events \(2–17 April\) are unchanged/,
     );
   });
 
   it('says if the log has changed only outside the period', async () => {
-    const cut = { ...sample, ...keeping((time) => time < Date.parse('2026-04-10')) };
-    assert.match(await page(cut, ['--period', '2026-03'], kept), /changed outside this period:/);
+    const cut = { ...sample, ...filterSample((time) => time < Date.parse('2026-04-10')) };
+    assert.match(
+      await firstPage(cut, ['--period', '2026-03'], checkpoint),
+      /changed outside this period:/,
+    );
   });
 
   it('gives the age of the checkpoint, and does not trust one that is a minute old @slow', async () => {
-    assert.match(await page(sample, [], kept), /is verified.* of 19 April \(90 days old\)\.$/m);
-    const fresh = await page(sample, [], await checkpointOf(sample, 60_000));
+    assert.match(
+      await firstPage(sample, [], checkpoint),
+      /is verified.* of 19 April \(90 days old\)\.$/m,
+    );
+    const fresh = await firstPage(sample, [], await checkpointOf(sample, 60_000));
     assert.match(fresh, /too new to prove anything:.*\(less than an hour old\)/);
     assert.doesNotMatch(fresh, /is verified/);
   });
@@ -159,35 +175,35 @@ describe('the first page of a report on the sample', () => {
     const logs = Object.fromEntries(
       Object.entries(late).map(([file, text], at) => [`logs/custody/${at}/${file}`, text]),
     );
-    assert.match(await page(logs), /^# custody\n/);
+    assert.match(await firstPage(logs), /^# custody\n/);
     const { stdout } = await runCommand(['audit', '--format', 'json', ...Object.keys(logs)], logs);
     assert.equal('cluster' in (JSON.parse(stdout) as object), false);
-    assert.match(await page({ '-': late[oldest]! }), /^# AWS CloudHSM audit report\n/);
+    assert.match(await firstPage({ '-': late[oldest]! }), /^# AWS CloudHSM audit report\n/);
   });
 
   it('says when nothing could be compared', async () => {
-    const other = { 'kept.json': kept['kept.json']!.replace('sampledemo2', 'otherclust2') };
+    const other = { 'kept.json': checkpoint['kept.json']!.replace('sampledemo2', 'otherclust2') };
     assert.match(
-      await page(sample, [], other),
+      await firstPage(sample, [], other),
       /not verified:\*\* nothing could be compared with the checkpoint/,
     );
   });
 
   it('does not call a log complete if its beginning is missing', async () => {
     assert.match(
-      await page(late, [], await checkpointOf(late)),
+      await firstPage(late, [], await checkpointOf(late)),
       /The log has no gaps:.*\n\n\*\*This period is verified/,
     );
-    const one = keeping((time, file) => file !== oldest || time >= Date.parse('2026-04-01'));
+    const one = filterSample((time, file) => file !== oldest || time >= Date.parse('2026-04-01'));
     assert.match(
-      await page(one),
+      await firstPage(one),
       /may be incomplete:\*\* it lacks the events of hsm-a4tz\w+ before 1 April/,
     );
   });
 
   it('names the requested days that the log lacks, but not those before the cluster', async () => {
     const halfYear = ['--since', '2026-01-01', '--until', '2026-07-01'];
-    const text = await page(late, halfYear);
+    const text = await firstPage(late, halfYear);
     assert.match(
       text,
       /only part of the requested period:\*\* its events go from 1 April to 17 April\./,
@@ -196,37 +212,40 @@ describe('the first page of a report on the sample', () => {
       text,
       /not in the log: \*\*1 January – 31 March 2026 and 18 April – 30 June 2026\*/,
     );
-    assert.match(await page(sample, halfYear), /not in the log: \*\*18 April – 30 June 2026\*/);
+    assert.match(
+      await firstPage(sample, halfYear),
+      /not in the log: \*\*18 April – 30 June 2026\*/,
+    );
   });
 
   it('says that the log of an HSM is absent, however many logs remain', async () => {
     const { [oldest]: _gone, ...others } = sample;
     assert.match(
-      await page(others),
+      await firstPage(others),
       /may be incomplete:\*\* keys were copied, but the HSM at the other end is not in it \(3[^]*there may be more/,
     );
-    assert.doesNotMatch(await page(sample), /may be incomplete/);
+    assert.doesNotMatch(await firstPage(sample), /may be incomplete/);
   });
 
   it('warns that there may be more incidents if it has only one HSM of several, or a gap', async () => {
-    const alone = await page({ [oldest]: sample[oldest]! });
+    const alone = await firstPage({ [oldest]: sample[oldest]! });
     assert.match(alone, /may be incomplete:\*\* it is that of one HSM/);
-    const holed = await page({
+    const withGap = await firstPage({
       ...sample,
       [oldest]: eventsOf(sample[oldest]).toSpliced(100, 30).join(''),
     });
-    for (const text of [alone, holed])
+    for (const text of [alone, withGap])
       assert.match(text, /The log shows .*, and there may be more/);
   });
 
   it('gives no date for an incident about missing events', async () => {
     const [from, to] = [Date.parse('2026-03-21'), Date.parse('2026-03-22')];
-    const holed = keeping((time) => time < from || time > to);
-    assert.match(await page(holed, quietDays), /is open:\*\* \d+ events are missing from/);
+    const withGap = filterSample((time) => time < from || time > to);
+    assert.match(await firstPage(withGap, quietDays), /is open:\*\* \d+ events are missing from/);
   });
 
   it('says that events could not be understood, also if it finds no incident', async () => {
-    const text = await page(
+    const text = await firstPage(
       { ...sample, [oldest]: `${sample[oldest]}${eventsOf(sample[oldest]).at(-1)?.slice(0, 70)}` },
       quietDays,
     );
@@ -237,7 +256,7 @@ describe('the first page of a report on the sample', () => {
   it('does not count rules as passed in a period without events', async () => {
     const minutes = ['--since', '2026-03-21T10:00Z', '--until', '2026-03-21T10:05Z'];
     assert.match(
-      await page(sample, minutes),
+      await firstPage(sample, minutes),
       /attention:\*\* no HSM logged an event in this period/,
     );
   });
@@ -246,12 +265,12 @@ describe('the first page of a report on the sample', () => {
     const rules = { 'rules.json': '{"levels":{"key-exported":"off"}}' };
     const text = await report(sample, [...quietDays, '--rules', 'rules.json'], rules);
     const untested = text.match(/\| Not tested \|\n/g)?.length;
-    const unfed = text.match(/\| No input \|\n/g)?.length;
+    const withoutInput = text.match(/\| No input \|\n/g)?.length;
     assert.match(text, new RegExp(`${untested} rules neither passed nor failed`));
     assert.match(
       text,
       new RegExp(
-        `; ${untested} more could not be tested, ${unfed} had no input and the rules file turns off 1 more`,
+        `; ${untested} more could not be tested, ${withoutInput} had no input and the rules file turns off 1 more`,
       ),
     );
     for (const id of ['key-gone', 'user-locked', 'log-changed', 'kms-material-left'])
@@ -264,10 +283,10 @@ describe('the first page of a report on the sample', () => {
 
   it('counts the users that the cluster had when its last HSM was deleted', async () => {
     const marker = eventsOf(sample[deleted]).at(-1) ?? '';
-    const first = eventsOf(keeping((time) => time < Date.parse('2026-03-02T10:00Z'))[oldest]);
+    const first = eventsOf(filterSample((time) => time < Date.parse('2026-03-02T10:00Z'))[oldest]);
     const ended = marker.replace(/(?<=Sequence No\s+: )\w+/, `0x${first.length.toString(16)}`);
     assert.match(
-      await page({ [oldest]: first.join('') + ended }),
+      await firstPage({ [oldest]: first.join('') + ended }),
       /The cluster’s last HSM had 2 users and 0 persistent keys when it was deleted:/,
     );
   });
@@ -285,22 +304,22 @@ describe('the first page of a report on the sample', () => {
         text.replaceAll('_app', '_application_of_europe'),
       ]),
     );
-    const own = await checkpointOf(logs);
-    const listed = async (...words: string[]): Promise<number> =>
-      (await page(logs, words, own)).match(/^\| \*\*\d/gm)?.length ?? 0;
-    assert.ok((await listed('--until', '2027-07-01')) < (await listed()));
+    const longNamesCheckpoint = await checkpointOf(logs);
+    const countListed = async (...args: string[]): Promise<number> =>
+      (await firstPage(logs, args, longNamesCheckpoint)).match(/^\| \*\*\d/gm)?.length ?? 0;
+    assert.ok((await countListed('--until', '2027-07-01')) < (await countListed()));
   });
 
   it('gives no date for an incident about a silent HSM', async () => {
-    const silent = keeping((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
-    assert.match(await page(silent), /The first: hsm-a4tzqk7wnme has been silent for/);
+    const silent = filterSample((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
+    assert.match(await firstPage(silent), /The first: hsm-a4tzqk7wnme has been silent for/);
   });
 
   it('does not count HSMs that it cannot tell apart', async () => {
-    const all = Object.values(keeping(() => true)).join('');
-    assert.match(await page({ '-': all }), /\*\*Completeness\.\*\* \d+ events from 3 HSMs/);
+    const all = Object.values(filterSample(() => true)).join('');
+    assert.match(await firstPage({ '-': all }), /\*\*Completeness\.\*\* \d+ events from 3 HSMs/);
     // Only the start of the session handles differs between the HSMs.
-    const text = await page({ '-': all.replace(/(?<=Handle\s*: 0x)[37](?=\w{6}\b)/g, 'c') });
+    const text = await firstPage({ '-': all.replace(/(?<=Handle\s*: 0x)[37](?=\w{6}\b)/g, 'c') });
     assert.match(text, /\*\*Completeness\.\*\* \d+ events\n/);
     assert.match(text, /\*\* an unknown user exports/);
   });
@@ -308,12 +327,15 @@ describe('the first page of a report on the sample', () => {
 
 describe('the first incident on page 1', () => {
   it('has the date of its main event, even if it began the day before', async () => {
-    const cluster = play((own) => {
-      own.now = BigInt(Date.UTC(2026, 2, 9, 23, 50)) * 1000n;
-      visit(own, 'security_officer', (client) => client.changePassword('payments_app'));
-      own.pass(1200);
-      visit(own, 'payments_app', (client) => client.exportKey(7, 77));
+    const cluster = play((simulated) => {
+      simulated.now = BigInt(Date.UTC(2026, 2, 9, 23, 50)) * 1000n;
+      asUser(simulated, 'security_officer', (client) => client.changePassword('payments_app'));
+      simulated.pass(1200);
+      asUser(simulated, 'payments_app', (client) => client.exportKey(7, 77));
     });
-    assert.match(await page(logFiles(cluster.hsms)), /exported key 7, after .* \(10 March\)\./);
+    assert.match(
+      await firstPage(logFiles(cluster.hsms)),
+      /exported key 7, after .* \(10 March\)\./,
+    );
   });
 });

@@ -14,9 +14,9 @@ const cluster = 'cluster-keystoreab2';
 const logGroup = `/aws/cloudhsm/${cluster}`;
 const hsm = 'hsm-aaaaaaaaaaa';
 /** Within CloudTrail's history. Unix ms. */
-const start = Math.floor(Date.now() / 1000) * 1000 - 86_400_000;
+const startMs = Math.floor(Date.now() / 1000) * 1000 - 86_400_000;
 
-function eventsOf(user: string, from = start): readonly { timestamp: number; message: string }[] {
+function eventsOf(user: string, from = startMs): readonly { timestamp: number; message: string }[] {
   const lines = [
     `1 a 1.1 LOGIN ${user}`,
     '100 a 1.1 GENERATE_KEY 7',
@@ -32,13 +32,13 @@ function eventsOf(user: string, from = start): readonly { timestamp: number; mes
 
 const failure = { deletionStatus: 'FAILURE' };
 const calls = [
-  kmsCall('DeleteKey', 3, start + 450_000, 'cluster-otherstore2', failure),
-  kmsCall('DeleteKey', 2, start + 400_000, cluster, failure),
-  kmsCall('CreateKey', 2, start + 200_000, cluster),
-  kmsCall('CreateKey', 1, start + 100_000, cluster),
+  kmsCall('DeleteKey', 3, startMs + 450_000, 'cluster-otherstore2', failure),
+  kmsCall('DeleteKey', 2, startMs + 400_000, cluster, failure),
+  kmsCall('CreateKey', 2, startMs + 200_000, cluster),
+  kmsCall('CreateKey', 1, startMs + 100_000, cluster),
 ];
 
-function assertTold(output: string): void {
+function assertKmsFindings(output: string): void {
   assert.match(output, /kmsuser deleted key 7 \(inferred to be KMS key 00000001…\)/);
   assert.match(
     output,
@@ -68,22 +68,24 @@ describe('the audit of a KMS key store', () => {
     });
     after(() => scratch.remove());
 
-    const lookedUp = { Events: calls.map((call) => ({ CloudTrailEvent: JSON.stringify(call) })) };
+    const lookupResponse = {
+      Events: calls.map((call) => ({ CloudTrailEvent: JSON.stringify(call) })),
+    };
     for (const [form, content] of Object.entries({
       'a delivered file': gzipSync(JSON.stringify({ Records: calls })),
-      'the answer of lookup-events': JSON.stringify(lookedUp, undefined, 4),
+      'the answer of lookup-events': JSON.stringify(lookupResponse, undefined, 4),
       'JSON lines': calls.map((call) => JSON.stringify(call)).join('\n'),
     })) {
       it(`names KMS keys and reports undeleted key material, from ${form}`, async () => {
         const none = write('none', '{\n    "Events": []\n}\n');
         const { stdout, code } = await runOnDisk(['audit', logs, write('trail', content), none]);
-        assertTold(stdout);
+        assertKmsFindings(stdout);
         assert.equal(code, 0);
       });
     }
 
     it('shows the KMS key names in the output of state', async () => {
-      const trail = write('trail', JSON.stringify(lookedUp));
+      const trail = write('trail', JSON.stringify(lookupResponse));
       const { stdout, stderr } = await runOnDisk(['state', logs, trail, '--format=json']);
       assert.deepEqual(schemaFaults('state', stdout, 2), []);
       assert.match(stdout, /key\/00000002-/);
@@ -92,7 +94,7 @@ describe('the audit of a KMS key store', () => {
     });
 
     it('marks the KMS key names as inferred in every command', async () => {
-      const trail = write('trail', JSON.stringify(lookedUp));
+      const trail = write('trail', JSON.stringify(lookupResponse));
       for (const command of ['state', 'decode', 'count --by=key', 'life --key=00000002-0000']) {
         const { stdout } = await runOnDisk([...command.split(' '), logs, trail]);
         assert.match(stdout, /KMS key 00000002… \(inferred\)/, command);
@@ -101,7 +103,10 @@ describe('the audit of a KMS key store', () => {
     });
 
     it('asks for the audit logs if there is only CloudTrail', async () => {
-      const { stderr, code } = await runOnDisk(['check', write('trail', JSON.stringify(lookedUp))]);
+      const { stderr, code } = await runOnDisk([
+        'check',
+        write('trail', JSON.stringify(lookupResponse)),
+      ]);
       assert.match(stderr, /It has CloudTrail events/);
       assert.equal(code, 1);
     });
@@ -109,7 +114,7 @@ describe('the audit of a KMS key store', () => {
     it('reports a truncated CloudTrail file, and uses the rest', async () => {
       const cut = write('trail', JSON.stringify({ Records: [...calls, calls[0]] }).slice(0, -50));
       const { stdout, stderr } = await runOnDisk(['audit', logs, cut]);
-      assertTold(stdout);
+      assertKmsFindings(stdout);
       assert.match(stderr, /trail: it is cut off/);
     });
   });
@@ -119,13 +124,13 @@ describe('the audit of a KMS key store', () => {
     const group = useGroupEndpoint(logGroup, (started) => (endpoint = started));
     beforeEach(() => endpoint.surroundings.trail.push(...calls));
 
-    async function audit(user: string, ...words: readonly string[]) {
+    async function audit(user: string, ...args: readonly string[]) {
       endpoint.store.seed(logGroup, hsm, eventsOf(user));
-      return group.run(['audit', ...words]);
+      return group.run(['audit', ...args]);
     }
 
     it('looks up the KMS calls in CloudTrail @slow', async () =>
-      assertTold((await audit('kmsuser')).stdout));
+      assertKmsFindings((await audit('kmsuser')).stdout));
 
     it('does not look up KMS calls if the log has no kmsuser @slow', async () => {
       assert.doesNotMatch((await audit('bob')).stdout, /KMS/i);
@@ -136,7 +141,7 @@ describe('the audit of a KMS key store', () => {
       endpoint.store.seed(
         logGroup,
         'hsm-bbbbbbbbbbb',
-        eventsOf('kmsuser', start - 100 * 86_400_000),
+        eventsOf('kmsuser', startMs - 100 * 86_400_000),
       );
       const limit = /kms-material-left: .*only the last 90 days/;
       assert.match((await audit('kmsuser', '--since', '120d')).stdout, limit);

@@ -3,7 +3,7 @@ import type { Endpoint } from '../../../endpoint/server';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { clockText } from '../../../fixtures/sample/eventText';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
-import { aDay, play, times, visit } from '../../cluster/findings/scenarios/scenario';
+import { daySeconds, play, times, asUser } from '../../cluster/findings/scenarios/scenario';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import type { Content } from '../fakeIo';
 
@@ -12,7 +12,7 @@ const rules = /retention|deletion-protection|created-late|log-deleted/;
 
 describe('the audit of a log group’s protection', () => {
   let endpoint: Endpoint;
-  const cluster = play((one) => visit(one, 'payments_app'));
+  const cluster = play((one) => asUser(one, 'payments_app'));
   const [first] = cluster.hsms;
   const { seed, run } = useGroupEndpoint(logGroup, (started) => (endpoint = started));
   beforeEach(() => seed(...cluster.hsms));
@@ -30,10 +30,10 @@ describe('the audit of a log group’s protection', () => {
       ...more,
     });
   };
-  const audit = (words: readonly string[], files: Record<string, Content> = {}) =>
-    run(['audit', ...words], files);
-  async function judged(...words: readonly string[]) {
-    const { code, stdout } = await audit(['--format', 'json', '--fail-on', 'medium', ...words]);
+  const audit = (args: readonly string[], files: Record<string, Content> = {}) =>
+    run(['audit', ...args], files);
+  async function auditSafety(...args: readonly string[]) {
+    const { code, stdout } = await audit(['--format', 'json', '--fail-on', 'medium', ...args]);
     assert.deepEqual(schemaFaults('audit', stdout), []);
     const report = JSON.parse(stdout) as Record<
       'findings' | 'notTested',
@@ -53,7 +53,7 @@ describe('the audit of a log group’s protection', () => {
     const group = endpoint.store.group(logGroup);
     Object.assign(group, { retentionInDays: 365, deletionProtectionEnabled: true });
     call('DeleteLogGroup', { logGroupName: `${logGroup}-old` });
-    const { code, findings } = await judged();
+    const { code, findings } = await auditSafety();
     assert.deepEqual([code, findings], [0, []]);
   });
 
@@ -65,13 +65,13 @@ describe('the audit of a log group’s protection', () => {
       { requestParameters: null, errorCode: 'AccessDenied', errorMessage },
     );
     assert.match(
-      (await judged()).findings.join('\n'),
+      (await auditSafety()).findings.join('\n'),
       /^medium: mallory tried to delete the log group/m,
     );
   });
 
   it('tests for deletions only within CloudTrail’s 90 days @slow', async () => {
-    const { notTested } = await judged();
+    const { notTested } = await auditSafety();
     assert.deepEqual(
       notTested.map((line) => line.replace(/: .*only the last 90 days\. Calls before 20.*/, '')),
       ['log-deleted', 'retention-changed'],
@@ -80,7 +80,7 @@ describe('the audit of a log group’s protection', () => {
     const last = first!.events.at(-1)!;
     const text = last.text.replace(/Time: .*/, `Time: ${clockText(usecs)}, usecs:${usecs}`);
     seed({ name: 'hsm-zzzzzzzzzzz', events: [{ ...last, usecs, text }] });
-    assert.deepEqual((await judged('--since', '80d')).notTested, []);
+    assert.deepEqual((await auditSafety('--since', '80d')).notTested, []);
   });
 
   it('reports changes to the account’s retention policies that may apply to the log group @slow', async () => {
@@ -112,7 +112,7 @@ describe('the audit of a log group’s protection', () => {
     policy('hsm');
     policy('hsm', 'NEVER_EXPIRE', { selectionCriteria: 'LogGroupNamePrefix = "/aws/cloudhsm"' });
     call('DeleteRetentionPolicy', {});
-    const { code, findings } = await judged();
+    const { code, findings } = await auditSafety();
     assert.deepEqual(
       findings.map((line) => line.replace(/ \(.*/, '')),
       [
@@ -129,7 +129,7 @@ describe('the audit of a log group’s protection', () => {
   it('exits with 1 for a retention of less than a month, even without access to CloudTrail', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     Object.assign(endpoint.store.group(logGroup), { retentionInDays: 1 });
-    const { code, findings } = await judged();
+    const { code, findings } = await auditSafety();
     assert.equal(code, 1);
     assert.ok(
       findings.includes('medium: The log group keeps events for only 1 day.'),
@@ -144,14 +144,14 @@ describe('the audit of a log group’s protection', () => {
     endpoint.store.createStream(
       group,
       first!.name,
-      Number(first!.events[0]!.usecs / 1000n) + 3 * aDay * 1000,
+      Number(first!.events[0]!.usecs / 1000n) + 3 * daySeconds * 1000,
     );
     seed(first!);
     call('DeleteLogStream', { logStreamName: 'hsm-\u001b[2J' });
     call('DeleteLogGroup', {}, { errorCode: 'AccessDenied' });
     call('PutRetentionPolicy', { retentionInDays: 1 });
     call('DeleteRetentionPolicy', {});
-    const { code, findings } = await judged();
+    const { code, findings } = await auditSafety();
     assert.deepEqual(findings, [
       'high: mallory deleted the log stream "hsm-\\u001b[2J" (DeleteLogStream from 192.0.2.1).',
       'low: The log group has no deletion protection.',
@@ -170,17 +170,17 @@ describe('the audit of a log group’s protection', () => {
     const last = (await audit(gate)).stdout;
     assert.match(last, /deleted the log stream hsm-gone/);
     assert.deepEqual(alertFaults(JSON.parse(last) as Sarif), []);
-    const known = first!.events.length;
+    const earlierCount = first!.events.length;
     cluster.pass(3600);
     cluster.backUp(first!);
-    seed({ name: first!.name, events: first!.events.slice(known) });
+    seed({ name: first!.name, events: first!.events.slice(earlierCount) });
     assert.equal((await audit([...gate, '--baseline', 'last'], { last })).code, 0);
   });
 
   it('lists rules as not tested if a permission is missing, and exits with 0', async () => {
     for (const operation of ['DescribeLogGroups', 'LookupEvents'])
       endpoint.faults.add({ kind: 'accessDenied' }, { operation });
-    const { code, findings, notTested } = await judged();
+    const { code, findings, notTested } = await auditSafety();
     assert.deepEqual([code, findings], [0, []]);
     assert.deepEqual(
       notTested.map((line) => line.replace(/ .*(logs:\w+|cloudtrail:\w+).*/, ' $1')),
@@ -196,7 +196,7 @@ describe('the audit of a log group’s protection', () => {
   it('says how far back it read a busy CloudTrail history, and keeps what it found @slow', async () => {
     call('DeleteLogStream', { logStreamName: 'hsm-gone' });
     times(500, () => call('DeleteLogStream', { logGroupName: '/aws/lambda/busy' }));
-    const { findings, notTested } = await judged();
+    const { findings, notTested } = await auditSafety();
     assert.match(findings[0]!, /^high: mallory deleted the log stream hsm-gone/);
     assert.match(
       notTested[0] ?? '',

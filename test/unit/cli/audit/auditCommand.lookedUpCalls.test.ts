@@ -2,29 +2,39 @@ import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
 import { useShortBackoff } from '../../../fixtures/shortBackoff';
-import { aDay, times } from '../../cluster/findings/scenarios/scenario';
-import { arnOf, call, deletedBackup, other, own, ram, read, start, steady } from '../trailCalls';
+import { daySeconds, times } from '../../cluster/findings/scenarios/scenario';
+import {
+  arnOf,
+  trailCall,
+  deleteBackupCall,
+  otherCluster,
+  ownCluster,
+  ram,
+  parseAudit,
+  startMs,
+  steadyCluster,
+} from '../trailCalls';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
 describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
   let endpoint: Endpoint;
-  const logGroup = `/aws/cloudhsm/${own}`;
-  const today = (Date.now() - start) / (aDay * 1000);
+  const logGroup = `/aws/cloudhsm/${ownCluster}`;
+  const today = (Date.now() - startMs) / (daySeconds * 1000);
 
   const group = useGroupEndpoint(logGroup, (started) => (endpoint = started));
-  beforeEach(() => group.seed(...steady.hsms));
+  beforeEach(() => group.seed(...steadyCluster.hsms));
 
-  const asked = (...words: readonly string[]) => group.run(['audit', ...words]);
+  const runAudit = (...args: readonly string[]) => group.run(['audit', ...args]);
 
   it('are found among many DescribeClusters calls, and not tested beyond CloudTrail’s 90 days', async () => {
     const share = { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] };
     endpoint.surroundings.trail.push(
-      ...times(520, (at) => call(today - 1 - at / 1e3, 'DescribeClusters', null)),
-      ...[deletedBackup(today - 5, 'backup-x'), deletedBackup(today - 0.5, 'backup-y')],
-      deletedBackup(today - 4, 'backup-z', other),
-      call(today - 6, 'CreateResourceShare', share, {}, ram),
+      ...times(520, (at) => trailCall(today - 1 - at / 1e3, 'DescribeClusters', null)),
+      ...[deleteBackupCall(today - 5, 'backup-x'), deleteBackupCall(today - 0.5, 'backup-y')],
+      deleteBackupCall(today - 4, 'backup-z', otherCluster),
+      trailCall(today - 6, 'CreateResourceShare', share, {}, ram),
     );
-    const { findings, untested } = read((await asked('--format', 'json')).stdout);
+    const { findings, untested } = parseAudit((await runAudit('--format', 'json')).stdout);
     assert.deepEqual(findings, [
       'high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).',
       'medium: mallory deleted backup-x (DeleteBackup from 192.0.2.1).',
@@ -35,10 +45,10 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
 
   it('keep one incident for a daily share whose oldest call expires', async () => {
     const { trail } = endpoint.surroundings;
-    const shared = (day: number) =>
-      call(today - 89.5 + day, 'PutResourcePolicy', { resourceArn: arnOf(`backup-${day}`) });
-    trail.push(...times(12, shared));
-    const idOf = async () => /Incident: +(backup-shared-\w+)/.exec((await asked()).stdout)?.[1];
+    const shareCall = (day: number) =>
+      trailCall(today - 89.5 + day, 'PutResourcePolicy', { resourceArn: arnOf(`backup-${day}`) });
+    trail.push(...times(12, shareCall));
+    const idOf = async () => /Incident: +(backup-shared-\w+)/.exec((await runAudit()).stdout)?.[1];
     const id = await idOf();
     trail.shift();
     assert.deepEqual([typeof id, await idOf()], ['string', id]);
@@ -47,34 +57,34 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
   describe('while CloudTrail fails', () => {
     useShortBackoff();
     const scope = { operation: 'LookupEvents' };
-    beforeEach(() => endpoint.surroundings.trail.push(deletedBackup(today - 5, 'backup-x')));
+    beforeEach(() => endpoint.surroundings.trail.push(deleteBackupCall(today - 5, 'backup-x')));
 
     it('are found if it recovers', async () => {
       endpoint.faults.add({ kind: 'throttling' }, { ...scope, after: 2, next: 13 });
-      const { stdout, stderr } = await asked('--fail-on', 'medium');
+      const { stdout, stderr } = await runAudit('--fail-on', 'medium');
       assert.match(stdout, /mallory deleted backup-x/);
       assert.equal(stderr, '');
     });
 
     it('stay in the baseline until they are reviewed, and are not new afterwards', async () => {
-      const night = async (last: string, rules = '{}') => {
-        const words = ['audit', '--format', 'sarif', '--baseline', 'last', '--rules', 'rules'];
-        const { stdout } = await group.run(words, { last, rules });
+      const runNightly = async (last: string, rules = '{}') => {
+        const args = ['audit', '--format', 'sarif', '--baseline', 'last', '--rules', 'rules'];
+        const { stdout } = await group.run(args, { last, rules });
         const log = JSON.parse(stdout) as Sarif;
         assert.deepEqual(alertFaults(log), []);
-        const own = log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'backup-deleted');
-        return { output: stdout, states: own.map(({ baselineState }) => baselineState) };
+        const results = log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'backup-deleted');
+        return { stdout, states: results.map(({ baselineState }) => baselineState) };
       };
-      const first = (await asked('--format', 'sarif')).stdout;
-      const end = endpoint.faults.add({ kind: 'serviceUnavailable' }, scope);
-      const during = await night(first);
+      const first = (await runAudit('--format', 'sarif')).stdout;
+      const removeFault = endpoint.faults.add({ kind: 'serviceUnavailable' }, scope);
+      const during = await runNightly(first);
       const incident = /backup-deleted-\w+/.exec(first)?.[0];
       const reviews = JSON.stringify({
         reviews: [{ incident, reason: 'Planned', through: new Date() }],
       });
-      const reviewed = await night(first, reviews);
-      end();
-      const after = await night(during.output);
+      const reviewed = await runNightly(first, reviews);
+      removeFault();
+      const after = await runNightly(during.stdout);
       assert.deepEqual(
         [during.states, reviewed.states, after.states],
         [['unchanged'], [], ['unchanged']],
@@ -84,21 +94,21 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
     for (const kind of ['throttling', 'serviceUnavailable'] as const)
       it(`make --fail-on exit with 2 for ${kind}, or with 1 if there is a finding at that level`, async () => {
         endpoint.faults.add({ kind }, scope);
-        const { code, stderr } = await asked('--fail-on', 'critical');
+        const { code, stderr } = await runAudit('--fail-on', 'critical');
         assert.equal(code, 2);
         assert.match(stderr, /the rules that need CloudTrail were not tested/);
-        assert.equal((await asked('--fail-on', 'informational')).code, 1);
-        assert.equal((await asked()).code, 0);
+        assert.equal((await runAudit('--fail-on', 'informational')).code, 1);
+        assert.equal((await runAudit()).code, 0);
       });
   });
 
   it('are not tested without the permission', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-    const { untested } = read((await asked('--format', 'json')).stdout);
+    const { untested } = parseAudit((await runAudit('--format', 'json')).stdout);
     assert.equal(
       untested.filter(({ reason }) => reason.includes('cloudtrail:LookupEvents')).length,
       8,
     );
-    assert.equal((await asked('--fail-on', 'critical')).code, 0);
+    assert.equal((await runAudit('--fail-on', 'critical')).code, 0);
   });
 });

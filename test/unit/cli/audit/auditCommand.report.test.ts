@@ -5,7 +5,7 @@ import { clusterStory, logFiles } from '../../../fixtures/cluster/clusterStory';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { projectRoot } from '../../../host/projectPaths';
-import { command, makeKeys, play, visit } from '../../cluster/findings/scenarios/scenario';
+import { writeCommand, makeKeys, play, asUser } from '../../cluster/findings/scenarios/scenario';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 type Logs = Readonly<Record<string, string>>;
@@ -16,10 +16,10 @@ const [first = ''] = Object.keys(story);
 const sample = path.join(projectRoot, 'sample/cluster-sampledemo2');
 
 async function report(format: string, logs: Logs, checkpoint?: string): Promise<string> {
-  const words = ['audit', '--format', format, ...Object.keys(logs)];
-  if (checkpoint === undefined) return (await runCommand(words, logs)).stdout;
+  const args = ['audit', '--format', format, ...Object.keys(logs)];
+  if (checkpoint === undefined) return (await runCommand(args, logs)).stdout;
   const files = { ...logs, 'kept.json': checkpoint };
-  return (await runCommand([...words, '--checkpoint', 'kept.json'], files)).stdout;
+  return (await runCommand([...args, '--checkpoint', 'kept.json'], files)).stdout;
 }
 
 function firstPage(markdown: string): string {
@@ -36,7 +36,7 @@ describe('the first page of a report', () => {
     ).stdout;
   });
   const events = story[first]!.split(/(?=^Time:)/m);
-  const holed = { ...story, [first]: events.toSpliced(30, 4).join('') };
+  const withGap = { ...story, [first]: events.toSpliced(30, 4).join('') };
   const cut = { ...story, [first]: events.slice(0, -3).join('') };
 
   it('says that a log without a checkpoint was not verified, and counts its gaps', async () => {
@@ -44,7 +44,7 @@ describe('the first page of a report', () => {
       firstPage(await report('md', story)),
       /\*\*The log has no gaps:.*\n\n\*\*This period was not verified:/,
     );
-    const page = firstPage(await report('md', holed));
+    const page = firstPage(await report('md', withGap));
     assert.match(
       page,
       /\*\*The log is incomplete:\*\* 4 sequence numbers are missing\.\n\n\*\*This period was not verified/,
@@ -70,8 +70,8 @@ describe('the first page of a report', () => {
   it('has the same checkpoint result as the JSON', async () => {
     const json = await report('json', cut, checkpoint);
     assert.deepEqual(schemaFaults('audit', json), []);
-    const { checkpoint: [own] = [], checkpointRanges = [] } = JSON.parse(json) as Tables;
-    assert.equal(own?.result, 'changed');
+    const { checkpoint: [checkpointRow] = [], checkpointRanges = [] } = JSON.parse(json) as Tables;
+    assert.equal(checkpointRow?.result, 'changed');
     assert.equal(checkpointRanges.find(({ verdict }) => verdict === 'missing')?.events, 3);
   });
 
@@ -119,13 +119,13 @@ describe('the body of a report', () => {
       logins = [],
     } = JSON.parse(await report('json', story)) as Tables;
     const rows = [...usersBefore, ...usersAfter, ...userChanges, ...logins];
-    const own = rows.filter(({ name, user }) => (name ?? user) === 'admin');
-    assert.deepEqual([...new Set(own.map(({ role }) => role))], ['crypto officer']);
+    const adminRows = rows.filter(({ name, user }) => (name ?? user) === 'admin');
+    assert.deepEqual([...new Set(adminRows.map(({ role }) => role))], ['crypto officer']);
   });
 
   it('lists backups, restores and changes of attributes', async () => {
     const { hsms } = play((cluster) =>
-      command(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
+      writeCommand(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
     );
     assert.match(
       await report('md', logFiles(hsms)),
@@ -181,7 +181,7 @@ describe('the body of a report', () => {
   it('counts the same new keys on the first page and under the keys', async () => {
     const { hsms } = play((cluster) => {
       makeKeys(cluster, 3);
-      visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
+      asUser(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
     });
     const text = await report('md', logFiles(hsms));
     assert.match(firstPage(text), / 3 keys were created, .*\. Session keys are not counted\./);
@@ -198,8 +198,8 @@ describe('the body of a report', () => {
   it('says that a key was never exported only if every file was read', async () => {
     const logs = logFiles(play((cluster) => makeKeys(cluster, 1)).hsms);
     assert.match(await report('md', logs), /\| Never \|/);
-    const words = ['audit', '--format', 'md', ...Object.keys(logs), 'gone.log'];
-    assert.match((await runCommand(words, logs)).stdout, /\| Not in log \| 3 of 3 HSMs/);
+    const args = ['audit', '--format', 'md', ...Object.keys(logs), 'gone.log'];
+    assert.match((await runCommand(args, logs)).stdout, /\| Not in log \| 3 of 3 HSMs/);
   });
 
   it('gives the checksum of standard input', async () => {
@@ -210,12 +210,12 @@ describe('the body of a report', () => {
 
 describe('the keys of a report', () => {
   it('move to the appendix after eight rows without labels', async () => {
-    const made = Array.from(
+    const script = Array.from(
       { length: 11 },
       (_, day) => `${day * 86_400} a 1.3 GENERATE_KEY ${700 + day}`,
     );
     const logs = Object.fromEntries(
-      [...scriptedTexts(made)].map(([hsm, text]) => [`${hsm}.log`, text]),
+      [...scriptedTexts(script)].map(([hsm, text]) => [`${hsm}.log`, text]),
     );
     const text = await report('md', logs);
     const rowsIn = (heading: RegExp): number | undefined =>

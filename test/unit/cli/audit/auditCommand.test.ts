@@ -4,10 +4,10 @@ import { isoMicroseconds } from '../../../../src/log/time/moments';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import { auditLog, auditText, certificateText } from '../../../extension/auditTexts';
 import { clusterStory, hsmNames } from '../../../fixtures/cluster/clusterStory';
-import { hostileTexts, inLine } from '../../../fixtures/hostileTexts';
+import { hostileTexts, toOneLine } from '../../../fixtures/hostileTexts';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { sarifFaults } from '../../../fixtures/sarif';
-import { daily, exportKeys, play, times, visit } from '../../cluster/findings/scenarios/scenario';
+import { daily, exportKeys, play, times, asUser } from '../../cluster/findings/scenarios/scenario';
 import { runCommand, type Content } from '../fakeIo';
 
 interface Row {
@@ -73,8 +73,8 @@ async function audit(
   options: readonly string[],
   input: Readonly<Record<string, Content>> = files,
 ): Promise<string> {
-  const named = Object.keys(input).filter((name) => name !== 'rules.json');
-  const { code, stdout, stderr } = await runCommand(['audit', ...options, ...named], input);
+  const logNames = Object.keys(input).filter((name) => name !== 'rules.json');
+  const { code, stdout, stderr } = await runCommand(['audit', ...options, ...logNames], input);
   assert.deepEqual([code, stderr], [0, '']);
   return stdout;
 }
@@ -86,19 +86,19 @@ async function report(
   return JSON.parse(await audit(['--format', 'json', ...options], input)) as Report;
 }
 
-const last = story.states.at(-1) ?? assert.fail();
+const finalState = story.states.at(-1) ?? assert.fail();
 
 describe('the report of an audit', () => {
   it('lists the simulated cluster’s actual users and keys, and who created the users', async () => {
     const { usersAfter, keysAfter } = await report();
-    const held = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
+    const expectedHsms = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
       Object.fromEntries([...on].map(([id, hsms]) => [String(id), [...hsms].sort()]));
-    const found = (rows: readonly Row[], key: 'name' | 'handle'): unknown =>
+    const reportedHsms = (rows: readonly Row[], key: 'name' | 'handle'): unknown =>
       Object.fromEntries(rows.map((row) => [row[key], [...row.on].sort()]));
-    assert.deepEqual(found(usersAfter, 'name'), held(last.users));
-    const tokens = [...last.keys].filter(([key]) => story.kindOf(key) === 'token');
-    const lasting = keysAfter.filter(({ kind }) => kind === 'token');
-    assert.deepEqual(found(lasting, 'handle'), held(new Map(tokens)));
+    assert.deepEqual(reportedHsms(usersAfter, 'name'), expectedHsms(finalState.users));
+    const tokens = [...finalState.keys].filter(([key]) => story.kindOf(key) === 'token');
+    const persistentKeys = keysAfter.filter(({ kind }) => kind === 'token');
+    assert.deepEqual(reportedHsms(persistentKeys, 'handle'), expectedHsms(new Map(tokens)));
     for (const { name, madeBy } of usersAfter) {
       const known = story.everyUser.findLast((user) => user.name === name);
       assert.equal(madeBy, known?.madeBy ?? null, name);
@@ -142,15 +142,15 @@ describe('the report of an audit', () => {
       assert.equal(`${hsm}.log`, file);
       assert.equal(lines.slice(0, text.trimEnd().split('\n').length).join('\n'), text.trimEnd());
     }
-    const [made] = tables.userChanges.filter(({ name }) => name === 'maintenance');
-    const texts = made?.evidence.map((event) => evidence[event - 1]?.text ?? '') ?? [];
+    const [creation] = tables.userChanges.filter(({ name }) => name === 'maintenance');
+    const texts = creation?.evidence.map((event) => evidence[event - 1]?.text ?? '') ?? [];
     assert.match(texts.join('\n'), /CN_LOGIN[^]*admin[^]*CN_CREATE_CO[^]*maintenance/);
   });
 
   it('covers a period, and takes earlier events into account', async () => {
-    const made = (name: string): number =>
+    const createdAtMs = (name: string): number =>
       Number(story.hsms[0]?.events.find(({ text }) => text.includes(name))?.usecs) / 1000;
-    const [from, to] = [made('report_app') - 1000, made('maintenance') - 1000];
+    const [from, to] = [createdAtMs('report_app') - 1000, createdAtMs('maintenance') - 1000];
     const time = (ms: number): string => new Date(ms).toISOString();
     const part = await report(['--since', time(from), '--until', time(to)]);
     assert.ok(part.usersBefore.some(({ name }) => name === 'archive_app'));
@@ -169,12 +169,12 @@ describe('the report of an audit', () => {
   it('lists a gap, and marks the findings that it could affect', async () => {
     const [name = ''] = Object.keys(files);
     const events = story.hsms[0]?.events ?? [];
-    const left = events.filter((_, row) => row < 30 || row > 33);
-    const { gaps, findings } = await report([], { ...files, [name]: textOf(left) });
+    const remaining = events.filter((_, row) => row < 30 || row > 33);
+    const { gaps, findings } = await report([], { ...files, [name]: textOf(remaining) });
     assert.equal(gaps.length, 1);
-    const open = findings.filter((finding) => finding.gaps.length > 0);
+    const affected = findings.filter((finding) => finding.gaps.length > 0);
     assert.deepEqual(
-      [...new Set(open.map((finding) => finding.gaps.join()))],
+      [...new Set(affected.map((finding) => finding.gaps.join()))],
       [`${hsmNames.first} 0x1e–0x21`],
     );
   });
@@ -207,10 +207,10 @@ describe('the report of an audit', () => {
     const json = await report();
     for (const [name, table] of Object.entries(json)) {
       if (typeof table !== 'object') continue;
-      const own = (rows as readonly { readonly table: string }[]).filter(
+      const tableRows = (rows as readonly { readonly table: string }[]).filter(
         (row) => row.table === name,
       );
-      assert.equal(own.length, table.length, name);
+      assert.equal(tableRows.length, table.length, name);
     }
   });
 });
@@ -227,10 +227,10 @@ describe('the findings of an audit', () => {
 
   it('make the command exit with 1 at or above --fail-on, except for known exceptions @slow', async () => {
     const run = async (level: string, rules?: object): Promise<number> => {
-      const named = rules === undefined ? [] : ['--rules', 'rules.json'];
+      const rulesArgs = rules === undefined ? [] : ['--rules', 'rules.json'];
       const input = { ...files, 'rules.json': JSON.stringify(rules ?? {}) };
-      const words = ['audit', '--fail-on', level, ...named, ...Object.keys(files)];
-      return (await runCommand(words, input)).code;
+      const args = ['audit', '--fail-on', level, ...rulesArgs, ...Object.keys(files)];
+      return (await runCommand(args, input)).code;
     };
     assert.equal(await run('high'), 1);
     assert.equal(await run('critical'), 0);
@@ -252,15 +252,15 @@ describe('the findings of an audit', () => {
 
   it('are not printed if the rules file is invalid; the error gives its line and column', async () => {
     const input = { ...files, 'rules.json': '{\n  "levels": { "none": "low" }\n}' };
-    const words = ['audit', '--rules', 'rules.json', ...Object.keys(files)];
-    const { code, stdout, stderr } = await runCommand(words, input);
+    const args = ['audit', '--rules', 'rules.json', ...Object.keys(files)];
+    const { code, stdout, stderr } = await runCommand(args, input);
     assert.deepEqual([code, stdout], [2, '']);
     assert.match(stderr, /rules\.json:2:15: "none" is not allowed here/);
   });
 
   it('are not printed for a period without events, which exits with 1', async () => {
-    const words = ['audit', '--since', '2030-01-01', ...Object.keys(files)];
-    const { code, stdout, stderr } = await runCommand(words, files);
+    const args = ['audit', '--since', '2030-01-01', ...Object.keys(files)];
+    const { code, stdout, stderr } = await runCommand(args, files);
     assert.deepEqual([code, stdout], [1, '']);
     assert.match(stderr, /there are no events in this period/);
   });
@@ -275,10 +275,10 @@ describe('the findings of an audit', () => {
 });
 
 describe('the incidents of an audit', () => {
-  const busy = (keysADay: number): Record<string, Content> => {
+  const busyLogs = (keysADay: number): Record<string, Content> => {
     const { hsms } = play((cluster) => {
       daily(cluster, 9, () =>
-        visit(cluster, 'payments_app', (client) =>
+        asUser(cluster, 'payments_app', (client) =>
           times(keysADay, () => {
             const key = client.makeSessionKey();
             client.exportKey(key, 77);
@@ -286,13 +286,13 @@ describe('the incidents of an audit', () => {
           }),
         ),
       );
-      visit(cluster, 'signing_app', (client) => client.deleteKey(8));
-      visit(cluster, 'archive_app', (client) => client.exportKey(9, 78));
+      asUser(cluster, 'signing_app', (client) => client.deleteKey(8));
+      asUser(cluster, 'archive_app', (client) => client.exportKey(9, 78));
       exportKeys(cluster, [7], 77);
     });
     return Object.fromEntries(hsms.map(({ name, events }) => [`${name}.log`, textOf(events)]));
   };
-  const input = busy(2);
+  const input = busyLogs(2);
   type Verdict = Record<
     'incidents' | 'routine' | 'notTested' | 'reviews' | 'keyMoves',
     Record<string, string>[]
@@ -333,13 +333,13 @@ describe('the incidents of an audit', () => {
   });
 
   it('take no more space with ten times the routine activity, while JSON lists every export @slow', async () => {
-    const busier = busy(20);
+    const busier = busyLogs(20);
     for (const format of ['text', 'html', 'md', 'sarif']) {
-      const [little, much] = [
+      const [smallReport, largeReport] = [
         await audit(['--format', format], input),
         await audit(['--format', format], busier),
       ];
-      assert.ok(much.length < 1.02 * little.length, format);
+      assert.ok(largeReport.length < 1.02 * smallReport.length, format);
     }
     const { keyMoves } = JSON.parse(await audit(['--format', 'json'], busier)) as Verdict;
     assert.equal(keyMoves.filter(({ wrappingKey }) => wrappingKey === '77').length, 9 * 20 + 1);
@@ -351,14 +351,16 @@ describe('the incidents of an audit', () => {
   });
 
   it('do not count missing events where HSMs cannot be told apart', async () => {
-    const { events } = play((cluster) => times(9, () => visit(cluster, 'signing_app')));
-    const alike = events
+    const { events } = play((cluster) => times(9, () => asUser(cluster, 'signing_app')));
+    const indistinguishable = events
       .flat()
       .sort((one, other) => Number(one.usecs - other.usecs))
       .map(({ text }) => text.replace(/(Reboot counter : |Session Handle : )0x\w+/g, '$10x1'));
     for (const format of ['text', 'md']) {
-      const words = ['audit', '--format', format, 'all.log'];
-      const { stdout } = await runCommand(words, { 'all.log': `${alike.join('\n\n')}\n` });
+      const args = ['audit', '--format', format, 'all.log'];
+      const { stdout } = await runCommand(args, {
+        'all.log': `${indistinguishable.join('\n\n')}\n`,
+      });
       assert.match(
         stdout,
         /(?:Missing events: unknown\. They|missing events) cannot be counted/,
@@ -377,7 +379,7 @@ describe('the incidents of an audit', () => {
 });
 
 describe('hostile names in the report of an audit', () => {
-  const names = hostileTexts.map(({ text }) => inLine(text));
+  const names = hostileTexts.map(({ text }) => toOneLine(text));
   const log = auditLog(
     ...names.flatMap((name, at) => {
       const user = { name, type: userTypes.cryptoOfficer };

@@ -3,13 +3,13 @@ import { clusterStory, logFiles } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { alertFaults, type Sarif, type SarifResult } from '../../../fixtures/sarif';
 import {
-  aDay,
+  daySeconds,
   daily,
   exportKeys,
-  guess,
+  guessPassword,
   play,
   times,
-  visit,
+  asUser,
 } from '../../cluster/findings/scenarios/scenario';
 import { type Content, type Outcome, runCommand } from '../fakeIo';
 
@@ -19,11 +19,11 @@ function filesOf({ hsms }: SimulatedCluster): Files {
   return logFiles(hsms, 'logs/');
 }
 
-const audit = (files: Files, ...words: readonly string[]): Promise<Outcome> =>
-  runCommand(['audit', 'logs', ...words], files);
+const audit = (files: Files, ...args: readonly string[]): Promise<Outcome> =>
+  runCommand(['audit', 'logs', ...args], files);
 
-async function sarif(files: Files, ...words: readonly string[]): Promise<Sarif['runs'][number]> {
-  const log = JSON.parse((await audit(files, '--format', 'sarif', ...words)).stdout) as Sarif;
+async function sarif(files: Files, ...args: readonly string[]): Promise<Sarif['runs'][number]> {
+  const log = JSON.parse((await audit(files, '--format', 'sarif', ...args)).stdout) as Sarif;
   assert.deepEqual(alertFaults(log), []);
   return log.runs[0]!;
 }
@@ -50,8 +50,8 @@ describe('an audit as SARIF', () => {
 
   it('has no result for what is excepted or reviewed, and says why @slow', async () => {
     const { results } = await sarif(files);
-    const of = (rule: string): SarifResult => results.find(({ ruleId }) => ruleId === rule)!;
-    const [, incident] = /Incident (\S+):/.exec(of('login-after-failures').message.text)!;
+    const resultOf = (rule: string): SarifResult => results.find(({ ruleId }) => ruleId === rule)!;
+    const [, incident] = /Incident (\S+):/.exec(resultOf('login-after-failures').message.text)!;
     const exceptions = [{ rule: 'user-changed', reason: 'Onboarding', until: '2026-12-31' }];
     const reviews = [{ incident, findings: 99, reason: 'Ticket 4711' }];
     for (const [rule, rules, notice] of [
@@ -63,13 +63,13 @@ describe('an audit as SARIF', () => {
       ['login-after-failures', { reviews }, /Reviewed: incident [^"]*Reason: Ticket 4711/],
     ] as const) {
       const run = await sarif({ ...files, rules: JSON.stringify(rules) }, '--rules', 'rules');
-      assert.ok(!run.results.map(hashOf).includes(hashOf(of(rule))), rule);
+      assert.ok(!run.results.map(hashOf).includes(hashOf(resultOf(rule))), rule);
       assert.match(JSON.stringify(run.invocations), notice);
     }
   });
 
   it('gives each rule the security-severity of its highest result', async () => {
-    const logs = filesOf(play((cluster) => guess(cluster, 'signing_app', 6)));
+    const logs = filesOf(play((cluster) => guessPassword(cluster, 'signing_app', 6)));
     const rules = JSON.stringify({ levels: { 'refused-logins': 'critical' } });
     const { tool } = await sarif({ ...logs, rules }, '--rules', 'rules');
     const scoreOf = (rule: string) =>
@@ -80,20 +80,22 @@ describe('an audit as SARIF', () => {
   });
 
   it('doubles the braces in a name, so that SARIF does not read them as a placeholder', async () => {
-    const { results } = await sarif(filesOf(play((cluster) => guess(cluster, 'tenant-{0}', 6))));
+    const { results } = await sarif(
+      filesOf(play((cluster) => guessPassword(cluster, 'tenant-{0}', 6))),
+    );
     assert.match(results[0]?.message.text ?? '', /^"tenant-\{\{0\}\}" was refused/);
   });
 
   it('keeps a fingerprint as the log grows, in another period and from a pipe', async () => {
-    const cluster = play((one) => guess(one, 'signing_app', 6));
-    const refusals = async (logs: Files, ...words: readonly string[]) =>
-      (await sarif(logs, ...words)).results
+    const cluster = play((one) => guessPassword(one, 'signing_app', 6));
+    const refusals = async (logs: Files, ...args: readonly string[]) =>
+      (await sarif(logs, ...args)).results
         .filter(({ ruleId }) => ruleId === 'refused-logins')
         .map(hashOf);
     const first = await refusals(filesOf(cluster));
     assert.equal(first.length, 1);
     const since = new Date(Number(cluster.now / 1000n)).toISOString();
-    guess(cluster, 'signing_app', 6);
+    guessPassword(cluster, 'signing_app', 6);
     const grown = filesOf(cluster);
     assert.deepEqual(await refusals(grown), first);
     assert.deepEqual(await refusals(grown, '--since', since), first);
@@ -107,20 +109,20 @@ describe('an audit as SARIF', () => {
 });
 
 describe('an audit with a baseline', () => {
-  const renamed = (files: Files, from: RegExp, to: string): Files =>
+  const renameFiles = (files: Files, from: RegExp, to: string): Files =>
     Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(from, to), text]));
   const oneExport = (cluster: SimulatedCluster): void => exportKeys(cluster, [7], 77);
 
   it('exits with 1 when another key is exported within the hour, and names that key', async () => {
     const cluster = play(oneExport);
     const last = (await audit(filesOf(cluster), '--format', 'sarif')).stdout;
-    const next = (key: number): Promise<Outcome> => {
+    const exportAndAudit = (key: number): Promise<Outcome> => {
       cluster.pass(25 * 60);
       exportKeys(cluster, [key], 77);
       return audit({ ...filesOf(cluster), last }, '--baseline', 'last', '--fail-on', 'high');
     };
-    assert.equal((await next(7)).code, 0);
-    const { code, stdout } = await next(8);
+    assert.equal((await exportAndAudit(7)).code, 0);
+    const { code, stdout } = await exportAndAudit(8);
     assert.equal(code, 1);
     assert.match(stdout, /^New since the baseline, in 2026\S+: key 8\.$/m);
   });
@@ -134,11 +136,11 @@ describe('an audit with a baseline', () => {
   });
 
   it('refuses the baseline of another cluster', async () => {
-    const of = (id: string): Files =>
-      renamed(filesOf(play(oneExport)), /\//, `/cluster-${id.repeat(11)}/`);
-    const last = (await audit(of('a'), '--format', 'sarif')).stdout;
-    assert.equal((await audit({ ...of('a'), last }, '--baseline', 'last')).code, 0);
-    const { code, stderr } = await audit({ ...of('b'), last }, '--baseline', 'last');
+    const clusterFiles = (id: string): Files =>
+      renameFiles(filesOf(play(oneExport)), /\//, `/cluster-${id.repeat(11)}/`);
+    const last = (await audit(clusterFiles('a'), '--format', 'sarif')).stdout;
+    assert.equal((await audit({ ...clusterFiles('a'), last }, '--baseline', 'last')).code, 0);
+    const { code, stderr } = await audit({ ...clusterFiles('b'), last }, '--baseline', 'last');
     assert.equal(code, 2);
     assert.match(stderr, /last: it is the baseline of another cluster, cluster-a+, and/);
   });
@@ -150,10 +152,11 @@ describe('an audit with a baseline', () => {
     const run = await sarif(files, '--rules', 'rules');
     const results = run.results.filter(({ ruleId }) => ruleId === rule.id);
     const last = JSON.stringify({ runs: [{ ...run, results, properties: undefined }] });
-    const words = ['--rules', 'rules', '--baseline', 'last', '--fail-on', 'critical'];
-    const against = (text: string): Promise<Outcome> => audit({ ...files, last: text }, ...words);
-    assert.equal((await against(last)).code, 0);
-    const { code, stdout } = await against(last.replaceAll('"hsm-', '"hsm-z'));
+    const args = ['--rules', 'rules', '--baseline', 'last', '--fail-on', 'critical'];
+    const auditAgainst = (text: string): Promise<Outcome> =>
+      audit({ ...files, last: text }, ...args);
+    assert.equal((await auditAgainst(last)).code, 0);
+    const { code, stdout } = await auditAgainst(last.replaceAll('"hsm-', '"hsm-z'));
     assert.equal(code, 1);
     assert.match(stdout, /Nothing shows that the baseline is of the same cluster/);
   });
@@ -167,54 +170,54 @@ describe('an audit with a baseline', () => {
   });
 
   /** Returns a function that audits with the previous result as its baseline, and returns the exit code. */
-  function nights(cluster: SimulatedCluster): () => Promise<number> {
+  function createNightlyAudit(cluster: SimulatedCluster): () => Promise<number> {
     let baseline: string | undefined;
     return async () => {
       const earlier = baseline === undefined ? [] : ['--baseline', 'last'];
       const files = { ...filesOf(cluster), last: baseline ?? '' };
-      const outcome = await audit(files, '--format', 'sarif', '--fail-on', 'medium', ...earlier);
-      baseline = outcome.stdout;
-      return outcome.code;
+      const result = await audit(files, '--format', 'sarif', '--fail-on', 'medium', ...earlier);
+      baseline = result.stdout;
+      return result.code;
     };
   }
 
   it('exits with 1 again only when failed logins double, or return after a pause', async () => {
     const cluster = play(() => undefined);
-    const night = nights(cluster);
-    const codes = [await night()];
+    const runNightly = createNightlyAudit(cluster);
+    const codes = [await runNightly()];
     for (const [pause, count] of [
       [0, 6],
       [60, 5],
       [60, 11],
-      [aDay, 6],
+      [daySeconds, 6],
     ] as const) {
       cluster.pass(pause);
-      guess(cluster, 'signing_app', count);
-      codes.push(await night());
+      guessPassword(cluster, 'signing_app', count);
+      codes.push(await runNightly());
     }
-    assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 1, 0]);
+    assert.deepEqual([...codes.slice(1), await runNightly()], [1, 0, 1, 1, 0]);
   });
 
   it('exits with 1 when failed logins have doubled over several nights', async () => {
-    const cluster = play((one) => guess(one, 'signing_app', 6));
-    const night = nights(cluster);
-    const codes = [await night()];
+    const cluster = play((one) => guessPassword(one, 'signing_app', 6));
+    const runNightly = createNightlyAudit(cluster);
+    const codes = [await runNightly()];
     for (const count of [4, 4, 4]) {
-      guess(cluster, 'signing_app', count);
-      codes.push(await night());
+      guessPassword(cluster, 'signing_app', count);
+      codes.push(await runNightly());
     }
     assert.deepEqual(codes.slice(1), [0, 1, 0]);
   });
 
   it('exits with 1 for each new export that joins an already reported finding', async () => {
     const cluster = play(() => undefined);
-    const night = nights(cluster);
+    const runNightly = createNightlyAudit(cluster);
     for (const key of times(8, (index) => 7 + index)) {
-      visit(cluster, 'signing_app', (client) => client.exportKey(key, 77));
-      cluster.pass(aDay / 4);
-      assert.equal(await night(), 1, `key ${key}`);
+      asUser(cluster, 'signing_app', (client) => client.exportKey(key, 77));
+      cluster.pass(daySeconds / 4);
+      assert.equal(await runNightly(), 1, `key ${key}`);
     }
-    assert.equal(await night(), 0);
+    assert.equal(await runNightly(), 0);
   });
 
   it('says in text output how much is omitted as already reported', async () => {

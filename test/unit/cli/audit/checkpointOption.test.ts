@@ -19,8 +19,8 @@ describe('audit --checkpoint', () => {
   before(async () => {
     checkpoint = (await runCommand(['checkpoint', ...names], logs)).stdout;
   });
-  const audit = (files: Readonly<Record<string, Content>>, ...words: string[]) =>
-    runCommand(['audit', '--checkpoint', 'kept.json', ...words, ...names], {
+  const audit = (files: Readonly<Record<string, Content>>, ...args: string[]) =>
+    runCommand(['audit', '--checkpoint', 'kept.json', ...args, ...names], {
       'kept.json': checkpoint,
       ...files,
     });
@@ -46,26 +46,26 @@ describe('audit --checkpoint', () => {
     const rules = {
       'rules.json': await firstReview(inputs, { 'kept.json': checkpoint, ...renamed }),
     };
-    const reviewed = async (files: object): Promise<number> =>
+    const codeWithReview = async (files: object): Promise<number> =>
       (await audit({ ...files, ...rules }, '--rules', 'rules.json', '--fail-on', 'critical')).code;
-    assert.equal(await reviewed(renamed), 0);
+    assert.equal(await codeWithReview(renamed), 0);
     const cut = renamed[first]!.slice(0, renamed[first]!.lastIndexOf('Time:'));
-    assert.equal(await reviewed({ ...renamed, [first]: cut }), 1);
+    assert.equal(await codeWithReview({ ...renamed, [first]: cut }), 1);
   });
 
   it('verifies a log from standard input', async () => {
-    const own = (await runCommand(['checkpoint', first], logs)).stdout;
-    const words = ['audit', '--checkpoint', 'kept.json', '--stream', hsms[0]!.name, '-'];
+    const singleCheckpoint = (await runCommand(['checkpoint', first], logs)).stdout;
+    const args = ['audit', '--checkpoint', 'kept.json', '--stream', hsms[0]!.name, '-'];
     const codeOf = async (text = ''): Promise<number> =>
-      (await runCommand(words, { 'kept.json': own, '-': text })).code;
+      (await runCommand(args, { 'kept.json': singleCheckpoint, '-': text })).code;
     assert.deepEqual([await codeOf(logs[first]), await codeOf(renamed[first])], [0, 1]);
   });
 
   it('exits with 2 if the log or the checkpoint cannot be compared, even if the rule is off', async () => {
-    const decoded = (await runCommand(['decode', '--format', 'csv', first], logs)).stdout;
+    const csv = (await runCommand(['decode', '--format', 'csv', first], logs)).stdout;
     const off = { 'rules.json': '{"levels":{"log-changed":"off"}}' };
     const { code, stderr } = await audit(
-      { ...logs, [first]: decoded, ...off },
+      { ...logs, [first]: csv, ...off },
       '--rules',
       'rules.json',
     );

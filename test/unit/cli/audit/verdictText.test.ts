@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
-import { tellStory } from '../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../fixtures/sample/story';
 import { createNodeDisk } from '../../../../src/answers/input/disk';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 describe('the text of an audit @slow', () => {
   /** Without a width, the output is a pipe. */
-  async function sample(width: number | undefined, ...words: string[]): Promise<string> {
+  async function auditSample(width: number | undefined, ...args: string[]): Promise<string> {
     const io = { ...createNodeDisk(), ...(width !== undefined && { width, isTerminal: true }) };
-    return (await runCommand(['audit', '--sample', ...words], {}, io)).stdout;
+    return (await runCommand(['audit', '--sample', ...args], {}, io)).stdout;
   }
 
   it('lists the sample in 70 lines of a terminal, each incident with an id', async () => {
-    const text = await sample(100);
+    const text = await auditSample(100);
     assert.ok(text.split('\n').length <= 70);
     assert.equal(text.match(/^(?:high|medium) +[\da-f]{4} {2}\d\d-\d\d /gm)?.length, 11);
     assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260417-183102-dfe1,']);
@@ -19,22 +19,22 @@ describe('the text of an audit @slow', () => {
   });
 
   it('fits the width of a terminal', async () => {
-    for (const words of [[], ['--all', '--local'], ['--incident', '00d8']])
-      for (const line of (await sample(80, ...words)).split('\n'))
+    for (const args of [[], ['--all', '--local'], ['--incident', '00d8']])
+      for (const line of (await auditSample(80, ...args)).split('\n'))
         assert.ok(line.length <= 80, line);
   });
 
   it('prints everything to a pipe, as with --all', async () => {
-    const text = await sample(undefined);
+    const text = await auditSample(undefined);
     assert.equal(text.match(/^(?:high|medium): .* \[.*\]$/gm)?.length, 11);
     assert.equal(text.match(/^ {2}Incident: /gm)?.length, 11);
     assert.match(text, /^Minor changes \(19\)\n(?: {2}.*\n){19}\nRoutine \(9\)/m);
     const wordsOf = (all: string) => all.replace(/.*/, '').split(/\s+/);
-    assert.deepEqual(wordsOf(await sample(80, '--all')), wordsOf(text));
+    assert.deepEqual(wordsOf(await auditSample(80, '--all')), wordsOf(text));
   });
 
   it('shows one incident with --incident, with the reasons for its level and its events', async () => {
-    const text = await sample(undefined, '--incident', '00d8');
+    const text = await auditSample(undefined, '--incident', '00d8');
     assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260416-234109-00d8,']);
     assert.match(text, /^ {2}What to do: +Find out whether/m);
     assert.match(text, /^Why it is high\n {2}high +key-exported /m);
@@ -43,12 +43,12 @@ describe('the text of an audit @slow', () => {
   });
 
   it('folds the events of an incident, and says if it has none', async () => {
-    const text = await sample(undefined, '--incident', 'dfe1,9eca');
+    const text = await auditSample(undefined, '--incident', 'dfe1,9eca');
     assert.match(text, /Login failed.* 67× until 18:39:56[^]*^Events\nNo event in the audit/m);
   });
 
   it('shows the same events if a file without times comes first', async () => {
-    const [log = ''] = tellStory(1).map(({ events }) =>
+    const [log = ''] = generateSampleStreams(1).map(({ events }) =>
       events.map((one) => one.message).join('\n\n'),
     );
     const files = { 'a.log': log.slice(0, 5000).replace(/^Time.*\n/gm, ''), 'b.log': log };
@@ -62,14 +62,14 @@ describe('the text of an audit @slow', () => {
 });
 
 describe('the three groups of an audit @slow', () => {
-  async function audit(words: readonly string[], others = {}): Promise<string> {
+  async function audit(args: readonly string[], others = {}): Promise<string> {
     const logs = Object.fromEntries(
-      tellStory(1).map(({ name, events }) => [
+      generateSampleStreams(1).map(({ name, events }) => [
         `${name}.log`,
         events.map(({ message }) => `${message}\n\n`).join(''),
       ]),
     );
-    const all = ['audit', ...words, ...Object.keys(logs)];
+    const all = ['audit', ...args, ...Object.keys(logs)];
     return (await runCommand(all, { ...logs, ...others })).stdout;
   }
 
@@ -85,11 +85,13 @@ describe('the three groups of an audit @slow', () => {
     const [text, report] = [await audit([]), await audit(['--format', 'md'])];
     const sections = text.split(/^(?=[A-Z][a-z ]+ \(\d+\)$)/m).slice(1);
     for (const [at, [group, title]] of Object.entries(titles).entries()) {
-      const own = incidents.filter((one) => one.group === group).map(({ headline }) => headline);
-      assert.equal(sections[at]?.split('\n')[0], `${title} (${own.length})`);
-      assert.deepEqual(sections[at].match(/(?<=^\w[\w, ]+: ).*(?= \[)/gm), own);
-      assert.ok(report.includes(`### ${title} (${own.length})`), title);
-      assert.equal(report.split(` · ${title} · `).length - 1, own.length);
+      const headlines = incidents
+        .filter((one) => one.group === group)
+        .map(({ headline }) => headline);
+      assert.equal(sections[at]?.split('\n')[0], `${title} (${headlines.length})`);
+      assert.deepEqual(sections[at].match(/(?<=^\w[\w, ]+: ).*(?= \[)/gm), headlines);
+      assert.ok(report.includes(`### ${title} (${headlines.length})`), title);
+      assert.equal(report.split(` · ${title} · `).length - 1, headlines.length);
     }
   });
 
@@ -104,7 +106,7 @@ describe('the three groups of an audit @slow', () => {
   });
 
   it('never uses a file name as the name of an HSM', async () => {
-    const [first = [], second = []] = tellStory(1).map(({ events }) =>
+    const [first = [], second = []] = generateSampleStreams(1).map(({ events }) =>
       events.map(({ message }) => `${message}\n\n`),
     );
     const alone = await runCommand(['audit', 'a.log'], { 'a.log': first.join('') });
@@ -126,7 +128,7 @@ describe('the three groups of an audit @slow', () => {
   });
 
   it('says that it is unknown whether anything is failing if responses cannot be read', async () => {
-    const text = tellStory(1)[0]!
+    const text = generateSampleStreams(1)[0]!
       .events.slice(0, 100)
       .map(({ message }) => `${message}\n\n`)
       .join('');
@@ -138,19 +140,19 @@ describe('the three groups of an audit @slow', () => {
 
   it('names a failure that a baseline or a search hides', async () => {
     const baseline = { 'old.sarif': await audit(['--format', 'sarif']) };
-    for (const words of [
+    for (const args of [
       ['--baseline', 'old.sarif'],
       ['--where', 'key:262155'],
     ])
       assert.match(
-        await audit(words, baseline),
+        await audit(args, baseline),
         /^Unresolved when the log ends\n {2}Not listed, but unresolved at the end of the audit log, .*: payments_app /m,
       );
   });
 
   it('says that --fail-on counts more than the incident that is shown', async () => {
-    const words = ['audit', '--sample', '--incident', '7a3b', '--fail-on', 'high'];
-    const { code, stderr } = await runOnDisk(words);
+    const args = ['audit', '--sample', '--incident', '7a3b', '--fail-on', 'high'];
+    const { code, stderr } = await runOnDisk(args);
     assert.equal(code, 1);
     assert.match(stderr, /--fail-on counts all incidents/);
   });

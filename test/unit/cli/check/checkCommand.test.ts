@@ -20,8 +20,8 @@ const event = (sequence: number, opcode = 'CN_LOGIN (0xd)') =>
   `Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x${sequence.toString(16)}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : ${opcode}\nSession Handle : 0x1\nResponse : 0:HSM Return: SUCCESS\nLog type : MINIMAL_LOG_ENTRY (0)\n\n`;
 
 const sarif = async (files: Readonly<Record<string, string>>): Promise<Sarif> => {
-  const words = ['check', '--format', 'sarif', ...Object.keys(files)];
-  return JSON.parse((await runCommand(words, files)).stdout) as Sarif;
+  const args = ['check', '--format', 'sarif', ...Object.keys(files)];
+  return JSON.parse((await runCommand(args, files)).stdout) as Sarif;
 };
 
 describe('the findings of a check as SARIF', () => {
@@ -99,16 +99,18 @@ describe('the findings of a check as SARIF', () => {
       'indented.json': JSON.stringify({ events: records }, undefined, 2),
     };
     for (const [file, text] of Object.entries(forms)) {
-      const words = ['check', '--format', 'sarif', file];
-      const { stdout } = await runCommand(words, { [file]: text }, { chunkBytes: 7 });
+      const args = ['check', '--format', 'sarif', file];
+      const { stdout } = await runCommand(args, { [file]: text }, { chunkBytes: 7 });
       const { results } = (JSON.parse(stdout) as Sarif).runs[0]!;
       assert.equal(results.length, 2, file);
       const lines = text.replace('\ufeff', '').split('\n');
       for (const { locations } of results) {
         const { region } = locations[0]!.physicalLocation;
         const { startLine, startColumn, endLine, endColumn, byteOffset, byteLength } = region!;
-        const own = lines.slice(startLine! - 1, endLine);
-        const byLines = own.with(-1, own.at(-1)!.slice(0, endColumn! - 1)).join('\n');
+        const regionLines = lines.slice(startLine! - 1, endLine);
+        const byLines = regionLines
+          .with(-1, regionLines.at(-1)!.slice(0, endColumn! - 1))
+          .join('\n');
         const byBytes = Buffer.from(text).toString('utf8', byteOffset, byteOffset! + byteLength!);
         assert.equal(byLines.slice(startColumn! - 1), byBytes, file);
       }
@@ -214,7 +216,7 @@ describe('the findings of a check as JSON', () => {
 });
 
 describe('the check of several files', () => {
-  const one = 'hsm-aaaaaaaaaaa';
+  const hsm = 'hsm-aaaaaaaaaaa';
   let folder: TemporaryFolder;
   beforeEach(async () => (folder = await temporaryFolder('cloudhsm-check')));
   afterEach(() => folder.remove());
@@ -233,17 +235,17 @@ describe('the check of several files', () => {
 
   it('reports an event as a duplicate if it is given both as text and as JSON lines', async () => {
     const text = event(0) + event(1);
-    const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: event(1) });
-    const files = { [`${one}.log`]: text, [`again-${one}.ndjson`]: decoded.stdout };
+    const decodeResult = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: event(1) });
+    const files = { [`${hsm}.log`]: text, [`again-${hsm}.ndjson`]: decodeResult.stdout };
     assert.deepEqual(await codesOf(files), ['warning duplicate-event']);
   });
 
   it('reads exported evidence once', async () => {
     const text = event(0) + event(1);
-    const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
+    const decodeResult = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
     const files = {
-      [`source-1-${one}.log`]: text,
-      'events.ndjson': decoded.stdout,
+      [`source-1-${hsm}.log`]: text,
+      'events.ndjson': decodeResult.stdout,
       'manifest.json': '{\n  "format": "cloudhsm-evidence/1"\n}\n',
       'README.txt': 'Evidence from AWS CloudHSM audit logs.\n',
       SHA256SUMS: '',
@@ -252,7 +254,7 @@ describe('the check of several files', () => {
   });
 
   it('gives no warning for empty lines of a table or for times above its events', async () => {
-    const rows = [event(0), event(1)].map((text) => `"${text.trimEnd()}",${one}\n`);
+    const rows = [event(0), event(1)].map((text) => `"${text.trimEnd()}",${hsm}\n`);
     const files = {
       'a.csv': `@message,@logStream\n \n${rows.join(' \n,\n')}`,
       'b.log': `2026-03-12T03:12:07.140Z\n${event(0)}03:12:07\n${event(1)}`,
@@ -271,7 +273,7 @@ describe('the check of several files', () => {
   });
 
   it('joins files that are named after the same HSM, in any order', async () => {
-    const files = { [`${one}-2.log`]: event(2) + event(3), [`${one}.log`]: event(0) + event(1) };
+    const files = { [`${hsm}-2.log`]: event(2) + event(3), [`${hsm}.log`]: event(0) + event(1) };
     assert.deepEqual(await codesOf(files), []);
   });
 
@@ -297,8 +299,8 @@ describe('the check of damaged or changing files', () => {
 
   it('locates an event in a truncated gzip file by record, and reports the file as incomplete', async () => {
     const file = path.join(folder.path, 'hsm-aaaaaaaaaaa.gz');
-    const packed = gzipSync(event(0) + event(3));
-    await writeFile(file, packed.subarray(0, packed.length - 4));
+    const compressed = gzipSync(event(0) + event(3));
+    await writeFile(file, compressed.subarray(0, compressed.length - 4));
     const { stdout, code } = await runOnDisk(['check', '--format', 'sarif', file]);
     const [run] = (JSON.parse(stdout) as Sarif).runs;
     const [{ locations, properties } = { locations: [], properties: undefined }] =
@@ -355,7 +357,7 @@ describe('the check of damaged or changing files', () => {
     const file = path.join(folder.path, 'parts.log');
     const lines = auditLogText(1500, 5).split('\n');
     await writeFile(file, lines.filter((_, at) => at % 397 !== 396).join('\n'));
-    const inParts = (partSize: number) =>
+    const checkInParts = (partSize: number) =>
       runCommand(
         ['check', file],
         {},
@@ -363,7 +365,7 @@ describe('the check of damaged or changing files', () => {
       );
     const whole = await runOnDisk(['check', file]);
     assert.match(whole.stdout, /cut-event/);
-    assert.equal((await inParts(3000)).stdout, whole.stdout);
+    assert.equal((await checkInParts(3000)).stdout, whole.stdout);
   });
 
   it('reports thousands of equal findings in a row as one with a count', async () => {

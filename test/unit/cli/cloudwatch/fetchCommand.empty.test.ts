@@ -20,10 +20,10 @@ describe('fetch --output without events', () => {
   async function fetchOverFile(...options: readonly string[]) {
     const file = path.join(folder.path, 'saved.log');
     fs.writeFileSync(file, 'earlier');
-    const words = ['fetch', group, '--region', 'us-east-1', '--endpoint', url, '-o', file];
+    const args = ['fetch', group, '--region', 'us-east-1', '--endpoint', url, '-o', file];
     const identify = (name: string) =>
       name === file ? { id: file, size: fs.statSync(file).size, isPipe: false } : undefined;
-    const { code } = await runCommand([...words, ...options], {}, { identify });
+    const { code } = await runCommand([...args, ...options], {}, { identify });
     return [code, fs.readFileSync(file, 'utf8')];
   }
 

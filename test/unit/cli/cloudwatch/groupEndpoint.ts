@@ -8,7 +8,7 @@ export interface GroupEndpoint {
   readonly seed: (...hsms: readonly Pick<SimulatedHsm, 'name' | 'events'>[]) => void;
   /** Runs a command on the log group. */
   readonly run: (
-    words: readonly string[],
+    args: readonly string[],
     files?: Readonly<Record<string, Content>>,
   ) => Promise<Outcome>;
 }
@@ -51,9 +51,9 @@ export function useGroupEndpoint(
         endpoint.store.seed(logGroup, name, stored);
       }
     },
-    run(words, files = {}) {
+    run(args, files = {}) {
       const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
-      return runCommand([...words, logGroup, ...connection], files, { identify: () => undefined });
+      return runCommand([...args, logGroup, ...connection], files, { identify: () => undefined });
     },
   };
 }

@@ -4,11 +4,11 @@ import { cliCommands } from '../../../../src/cli/commands';
 import { useGroupEndpoint } from './groupEndpoint';
 import type { Endpoint } from '../../../endpoint/server';
 
-const wordsOf = (line: string): readonly string[] =>
-  Array.from(line.matchAll(/'([^']*)'|\S+/g), ([word, quoted]) => quoted ?? word);
+const splitArgs = (line: string): readonly string[] =>
+  Array.from(line.matchAll(/'([^']*)'|\S+/g), ([arg, quoted]) => quoted ?? arg);
 
 describe('a CloudWatch command whose operands are not one log group', () => {
-  for (const [typed, meant] of Object.entries({
+  for (const [typed, suggestion] of Object.entries({
     'fetch cluster-a hsm-b --since 2h': 'fetch cluster-a --since 2h --stream hsm-b',
     'tail cluster-a hsm-b hsm-c': 'tail cluster-a --stream hsm-b --stream hsm-c',
     'search cluster-a failed admin': "search cluster-a --where 'failed admin'",
@@ -21,10 +21,10 @@ describe('a CloudWatch command whose operands are not one log group', () => {
     'fetch ./sample --format csv': 'decode ./sample --format csv',
   })) {
     it(`suggests a valid command line for “${typed}”`, () => {
-      const asked = parseCommandLine(wordsOf(typed), cliCommands);
-      assert.ok(asked.kind === 'mistake');
-      assert.equal(asked.message.split('\n').at(-1), `  cloudhsm-logs ${meant}`);
-      assert.equal(parseCommandLine(wordsOf(meant), cliCommands).kind, 'run');
+      const parsed = parseCommandLine(splitArgs(typed), cliCommands);
+      assert.ok(parsed.kind === 'mistake');
+      assert.equal(parsed.message.split('\n').at(-1), `  cloudhsm-logs ${suggestion}`);
+      assert.equal(parseCommandLine(splitArgs(suggestion), cliCommands).kind, 'run');
     });
   }
 

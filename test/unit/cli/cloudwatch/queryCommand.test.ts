@@ -7,7 +7,7 @@ import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../end
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { type Content, runCommand } from '../fakeIo';
 
-const start = Date.UTC(2026, 2, 12, 3);
+const startMs = Date.UTC(2026, 2, 12, 3);
 const groups = ['/aws/cloudhsm/cluster-a', '/aws/cloudhsm/cluster-b'] as const;
 const range = ['--since', '2026-03-12', '--until', '2026-03-13'];
 
@@ -17,7 +17,7 @@ aws_secret_access_key = secret
 `;
 
 function login(user: string, response: string): string {
-  return `Time: 03/12/26 03:00:00.000000, usecs:${start}000\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)`;
+  return `Time: 03/12/26 03:00:00.000000, usecs:${startMs}000\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)`;
 }
 
 describe('the query command', () => {
@@ -30,7 +30,7 @@ describe('the query command', () => {
     const messages = [login('ann', wrong), login('bob\u001b[31m', wrong), login('ann', wrong)];
     for (const [index, message] of [...messages, login('ann', '0:HSM Return: SUCCESS')].entries()) {
       const logGroup = groups[index % 2] ?? '';
-      endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: start + index * 60_000, message }]);
+      endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: startMs + index * 60_000, message }]);
     }
   };
   beforeEach(async () => {
@@ -43,17 +43,17 @@ describe('the query command', () => {
   });
 
   const query = (
-    words: readonly string[],
+    args: readonly string[],
     input: Record<string, Content> = {},
-    around: Partial<Io> = {},
+    ioOverrides: Partial<Io> = {},
   ) =>
     runCommand(
       [
-        ...['query', ...words],
+        ...['query', ...args],
         ...['--profile', 'auditor', '--region', 'eu-central-1', '--endpoint', endpoint.url],
       ],
       input,
-      around,
+      ioOverrides,
     );
 
   it('gives the time range if nothing was found', async () => {
@@ -91,8 +91,8 @@ describe('the query command', () => {
 
   it('fits its table to a narrow terminal, and names the columns that it leaves out', async () => {
     await serve();
-    const words = ['cluster-a', groups[1], '--query', 'failed-logins', ...range];
-    const { stdout } = await query(words, {}, { isTerminal: true, width: 80 });
+    const args = ['cluster-a', groups[1], '--query', 'failed-logins', ...range];
+    const { stdout } = await query(args, {}, { isTerminal: true, width: 80 });
     assert.ok(Math.max(...stdout.split('\n').map(({ length }) => length)) <= 80, stdout);
     assert.match(stdout, /^ +ann +2 [^]*bob\\u001b[^]*Not shown: lastResponse\./m);
   });
@@ -139,8 +139,8 @@ describe('the query command', () => {
     assert.equal(stdout.trimEnd().split('\n').length, 2);
     assert.match(stderr, /^cloudhsm-logs: Time: 2026-03-12T03:00:00\.000Z to 2026-03-12T03:02/);
 
-    const asked = [groups[0], '--query', '-', '--since', '2026-03-12 03:02', '--until', '03:10'];
-    const other = await query(asked, { '-': saved.replace('03:00-03:02', 'soon') });
+    const args = [groups[0], '--query', '-', '--since', '2026-03-12 03:02', '--until', '03:10'];
+    const other = await query(args, { '-': saved.replace('03:00-03:02', 'soon') });
     assert.equal(other.stdout, '@timestamp\n2026-03-12 03:02:00.000\n');
   });
 
@@ -205,18 +205,18 @@ describe('the query command', () => {
   });
 
   it('cancels the query at the service when interrupted, and names the unread time range', async () => {
-    let running = (): void => undefined;
-    const isRunning = new Promise<void>((resolve) => (running = resolve));
+    let markRunning = (): void => undefined;
+    const isRunning = new Promise<void>((resolve) => (markRunning = resolve));
     await serve({
       insights: { runningMs: Infinity },
       onRequest: ({ operation }) => {
-        if (operation === 'GetQueryResults') running();
+        if (operation === 'GetQueryResults') markRunning();
       },
     });
     let interrupt = (): void => undefined;
-    const words = [groups[0], '--query', 'quorum', '--since', '2026-03-12'];
-    const ran = query(
-      words,
+    const args = [groups[0], '--query', 'quorum', '--since', '2026-03-12'];
+    const pendingResult = query(
+      args,
       {},
       {
         onInterrupt(interrupted) {
@@ -227,7 +227,7 @@ describe('the query command', () => {
     );
     await isRunning;
     interrupt();
-    const { code, stderr } = await ran;
+    const { code, stderr } = await pendingResult;
 
     assert.equal(code, 1);
     assert.match(
@@ -248,25 +248,25 @@ describe('the query command', () => {
 });
 
 describe('the arguments of the query command', () => {
-  const mistake = (...words: string[]): string => {
-    const asked = parseCommandLine(['query', ...words], cliCommands);
-    return asked.kind === 'mistake' ? asked.message : asked.kind;
+  const errorFor = (...args: string[]): string => {
+    const parsed = parseCommandLine(['query', ...args], cliCommands);
+    return parsed.kind === 'mistake' ? parsed.message : parsed.kind;
   };
 
   it('need log groups and a query', () => {
-    assert.match(mistake('--query', 'quorum'), /specify a log group/);
-    assert.match(mistake('cluster-a'), /specify --query: one of failed-logins, /);
+    assert.match(errorFor('--query', 'quorum'), /specify a log group/);
+    assert.match(errorFor('cluster-a'), /specify --query: one of failed-logins, /);
     assert.match(
-      mistake('cluster-a', '--query', 'quorums'),
+      errorFor('cluster-a', '--query', 'quorums'),
       /no query "quorums"\. .*failed-logins/,
     );
-    assert.match(mistake('cluster a', '--query', 'quorum'), /"cluster a" is not a log group/);
+    assert.match(errorFor('cluster a', '--query', 'quorum'), /"cluster a" is not a log group/);
     const many = Array.from({ length: 51 }, (_, index) => `cluster-${index}`);
-    assert.match(mistake(...many, '--query', 'quorum'), /50 log groups at most, not 51/);
-    assert.match(mistake('a', '--query', 'quorum', '--since', 'soon'), /"soon" is not a time/);
-    assert.match(mistake('a', '--query', 'quorum', '--since', '1M'), /--since: "1M" can be/);
-    assert.equal(mistake('--query', '-'), 'run');
-    assert.equal(mistake('a', '--query', 'fields @message'), 'run');
+    assert.match(errorFor(...many, '--query', 'quorum'), /50 log groups at most, not 51/);
+    assert.match(errorFor('a', '--query', 'quorum', '--since', 'soon'), /"soon" is not a time/);
+    assert.match(errorFor('a', '--query', 'quorum', '--since', '1M'), /--since: "1M" can be/);
+    assert.equal(errorFor('--query', '-'), 'run');
+    assert.equal(errorFor('a', '--query', 'fields @message'), 'run');
   });
 
   it('are explained in the help, with every library query', () => {

@@ -10,7 +10,7 @@ import { runCommand } from '../fakeIo';
 
 const group = '/aws/cloudhsm/cluster-a';
 const range = ['--since', '2026-01-01', '--until', '2026-12-01'];
-const said = 'cloudhsm-logs: Time: 2026-01-01T00:00:00.000Z to 2026-12-01T00:00:00.000Z.\n';
+const rangeNote = 'cloudhsm-logs: Time: 2026-01-01T00:00:00.000Z to 2026-12-01T00:00:00.000Z.\n';
 
 describe('the search command', () => {
   useShortBackoff();
@@ -31,20 +31,20 @@ describe('the search command', () => {
     await files.remove();
   });
 
-  const run = (command: string, ...words: readonly string[]) =>
+  const run = (command: string, ...args: readonly string[]) =>
     runCommand(
       [
-        ...[command, group, ...words],
+        ...[command, group, ...args],
         ...['--profile', 'auditor', '--region', 'eu-central-1', '--endpoint', endpoint.url],
       ],
       {},
     );
-  const search = (...words: readonly string[]) => run('search', ...words);
+  const search = (...args: readonly string[]) => run('search', ...args);
   /** The number of events that a local filter finds in the same logs. */
-  const shown = (filter: StoredFilter): number =>
+  const countLocally = (filter: StoredFilter): number =>
     streams.reduce((count, { log }) => count + filteredRows(log.table, filter).length, 0);
 
-  const filters: readonly (readonly [words: readonly string[], filter: StoredFilter])[] = [
+  const filters: readonly (readonly [args: readonly string[], filter: StoredFilter])[] = [
     [['--failed'], { outcomes: ['failure'] }],
     [['--opcode', 'CN_LOGIN', '--opcode', 'CN_LOGOUT'], { opcodes: ['CN_LOGIN', 'CN_LOGOUT'] }],
     ...[
@@ -59,11 +59,11 @@ describe('the search command', () => {
     [['--category', 'key export'], { categories: ['key export'] }],
     [['--failed', '--category', 'login'], { outcomes: ['failure'], categories: ['login'] }],
   ];
-  for (const [words, filter] of filters) {
-    it(`finds as many events as a local filter for ${words.join(' ')} @slow`, async () => {
-      const { code, stdout, stderr } = await search(...words, ...range, '--format', 'ndjson');
-      assert.deepEqual([code, stderr], [0, said]);
-      const count = shown(filter);
+  for (const [args, filter] of filters) {
+    it(`finds as many events as a local filter for ${args.join(' ')} @slow`, async () => {
+      const { code, stdout, stderr } = await search(...args, ...range, '--format', 'ndjson');
+      assert.deepEqual([code, stderr], [0, rangeNote]);
+      const count = countLocally(filter);
       assert.ok(count > 0);
       assert.equal(stdout.trimEnd().split('\n').length, count);
     });
@@ -82,15 +82,15 @@ describe('the search command', () => {
       /cannot filter this search/,
     ],
   ];
-  for (const [where, filter, sent] of searches) {
+  for (const [where, filter, filterNote] of searches) {
     it(`sends CloudWatch the part of ${where} that it supports, and filters the rest locally @slow`, async () => {
       for (const command of ['search', 'fetch']) {
-        const words = ['--where', `${where} since:2026-01-01`, '--format', 'ndjson'];
-        const { code, stdout, stderr } = await run(command, ...words);
+        const args = ['--where', `${where} since:2026-01-01`, '--format', 'ndjson'];
+        const { code, stdout, stderr } = await run(command, ...args);
         assert.equal(code, 0);
-        assert.match(stderr, sent);
+        assert.match(stderr, filterNote);
         assert.match(stderr, /Time: 2026-01-01T00:00:00.000Z to the end/);
-        assert.equal(stdout.trimEnd().split('\n').length, shown(filter), command);
+        assert.equal(stdout.trimEnd().split('\n').length, countLocally(filter), command);
       }
     });
   }
@@ -101,14 +101,14 @@ describe('the search command', () => {
       `Time: 03/12/26 03:00:00.000000, usecs:1773284400000000\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)\nResponse : 0:HSM Return: SUCCESS\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)\nPriv/Secret Key Handle : ${key}`;
     const timestamp = 1_773_284_400_000;
     endpoint.store.seed(group, 'hsm-odd', [{ timestamp, message: message(hostile, '987654321') }]);
-    for (const words of [
+    for (const args of [
       ['--user', hostile],
       ['--key', '987654321'],
       ['--text', 'Handle : 987654321'],
       ['--pattern', '"987654321"'],
     ]) {
-      const { stdout } = await search(...words, '--stream', 'hsm-odd', ...range, '--format', 'csv');
-      assert.equal(stdout.trimEnd().split('\r\n').length, 2, words.join(' '));
+      const { stdout } = await search(...args, '--stream', 'hsm-odd', ...range, '--format', 'csv');
+      assert.equal(stdout.trimEnd().split('\r\n').length, 2, args.join(' '));
       assert.ok(!stdout.includes('\u001b'));
     }
   });
@@ -132,20 +132,20 @@ describe('the search command', () => {
   it('gives the time range if nothing was found', async () => {
     const { code, stderr } = await search('--user', 'nobody', ...range);
     assert.equal(code, 0);
-    assert.ok(stderr.startsWith(`${said}cloudhsm-logs: Nothing was found. --since searches`));
+    assert.ok(stderr.startsWith(`${rangeNote}cloudhsm-logs: Nothing was found. --since searches`));
   });
 
   it('finds the events of every given stream, merged in time order @slow', async () => {
-    const found = async (...names: string[]): Promise<string[]> => {
-      const named = names.flatMap((name) => ['--stream', name]);
-      const { stdout } = await search('--failed', ...named, ...range, '--format', 'ndjson');
+    const searchStreams = async (...names: string[]): Promise<string[]> => {
+      const streamArgs = names.flatMap((name) => ['--stream', name]);
+      const { stdout } = await search('--failed', ...streamArgs, ...range, '--format', 'ndjson');
       return stdout.trimEnd().split('\n');
     };
     const [one = '', other = ''] = streams.map(({ name }) => name);
     const [ofOne, ofOther, ofBoth] = [
-      await found(one),
-      await found(other),
-      await found(one, other),
+      await searchStreams(one),
+      await searchStreams(other),
+      await searchStreams(one, other),
     ];
     assert.ok(ofOne.length > 0 && ofOther.length > 0);
     assert.deepEqual([...ofBoth].sort(), [...ofOne, ...ofOther].sort());
@@ -155,8 +155,8 @@ describe('the search command', () => {
 
   it('names only the missing stream if one of several does not exist', async () => {
     const [known = ''] = streams.map(({ name }) => name);
-    const named = ['--stream', known, '--stream', 'hsm-missing'];
-    const { code, stderr } = await search('--failed', ...named, ...range);
+    const streamArgs = ['--stream', known, '--stream', 'hsm-missing'];
+    const { code, stderr } = await search('--failed', ...streamArgs, ...range);
     assert.equal(code, 1);
     assert.match(stderr, /Log stream hsm-missing does not exist in /);
     assert.doesNotMatch(stderr, new RegExp(`stream ${known}`));
@@ -178,22 +178,22 @@ describe('the search command', () => {
   });
 
   it('explains invalid arguments', () => {
-    const mistake = (...words: string[]): string => {
-      const asked = parseCommandLine(['search', ...words], cliCommands);
-      return asked.kind === 'mistake' ? asked.message : asked.kind;
+    const errorFor = (...args: string[]): string => {
+      const parsed = parseCommandLine(['search', ...args], cliCommands);
+      return parsed.kind === 'mistake' ? parsed.message : parsed.kind;
     };
-    assert.match(mistake('--failed'), /specify a log group/);
-    assert.match(mistake('cluster-a'), /something to search for, such as --failed/);
-    assert.match(mistake('cluster-a', '--key', '0x1'), /--key "0x1" is not a key handle/);
+    assert.match(errorFor('--failed'), /specify a log group/);
+    assert.match(errorFor('cluster-a'), /something to search for, such as --failed/);
+    assert.match(errorFor('cluster-a', '--key', '0x1'), /--key "0x1" is not a key handle/);
     assert.match(
-      mistake('cluster-a', '--opcode', '0x9D'),
+      errorFor('cluster-a', '--opcode', '0x9D'),
       /--opcode "0x9D" is not a known opcode .* --text "\(0x9d\)"$/,
     );
-    assert.match(mistake('cluster-a', '--opcode', '157'), /--text "\(0x9d\)"$/);
-    assert.match(mistake('cluster-a', '--opcode', 'CN_LOGIN (0xe)'), /number of another opcode/);
-    assert.match(mistake('cluster-a', '--category', 'keys'), /category is one of .*key export/);
-    assert.match(mistake('cluster-a', '--pattern', 'x'.repeat(1025)), /1024 characters at most/);
-    assert.equal(mistake('cluster-a', '--failed'), 'run');
+    assert.match(errorFor('cluster-a', '--opcode', '157'), /--text "\(0x9d\)"$/);
+    assert.match(errorFor('cluster-a', '--opcode', 'CN_LOGIN (0xe)'), /number of another opcode/);
+    assert.match(errorFor('cluster-a', '--category', 'keys'), /category is one of .*key export/);
+    assert.match(errorFor('cluster-a', '--pattern', 'x'.repeat(1025)), /1024 characters at most/);
+    assert.equal(errorFor('cluster-a', '--failed'), 'run');
     const help = parseCommandLine(['search', '--help'], cliCommands);
     assert.ok(help.kind === 'help');
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));

@@ -6,7 +6,7 @@ import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../end
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 
 const group = '/aws/cloudhsm/cluster-a';
-const minute = 60_000;
+const minuteMs = 60_000;
 
 describe('the tail command', () => {
   let files: AwsFiles;
@@ -26,56 +26,56 @@ describe('the tail command', () => {
   });
 
   /** Adds a login dated `agoMs` in the past. */
-  const write = (user: string, ago = 0, response = '0:HSM Return: SUCCESS'): void => {
-    const timestamp = Date.now() - ago;
+  const write = (user: string, agoMs = 0, response = '0:HSM Return: SUCCESS'): void => {
+    const timestamp = Date.now() - agoMs;
     const message = `Time: 03/12/26 03:00:00.000000, usecs:${timestamp}000\nSequence No : 0x${(sequence++).toString(16)}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)`;
     endpoint.store.seed(group, 'hsm-a', [{ timestamp, message }]);
   };
 
   /** Runs tail, calls each step once its key appears in the output, and returns the output. */
-  async function tailed(
-    words: readonly string[],
+  async function runTail(
+    args: readonly string[],
     steps: Readonly<Record<string, () => void>>,
     options: EndpointOptions = {},
-  ): Promise<{ readonly lines: readonly string[]; readonly complaints: string }> {
+  ): Promise<{ readonly lines: readonly string[]; readonly stderr: string }> {
     endpoint = await startEndpoint({ region: 'eu-central-1', ...options });
     write('ann', 5000);
-    const asked = parseCommandLine(
+    const parsed = parseCommandLine(
       [
-        ...['tail', group, ...words],
+        ...['tail', group, ...args],
         ...['--profile', 'auditor', '--region', 'eu-central-1', '--endpoint', endpoint.url],
       ],
       cliCommands,
     );
-    assert.ok(asked.kind === 'run');
+    assert.ok(parsed.kind === 'run');
     const waiting = Object.entries(steps);
-    let [output, complaints] = ['', ''];
+    let [stdout, stderr] = ['', ''];
     let interrupt = (): void => undefined;
     // No file is read.
     const io: Partial<Io> = {
       isTerminal: false,
       write(text) {
-        output += typeof text === 'string' ? text : Buffer.from(text).toString();
-        while (waiting[0] !== undefined && output.includes(waiting[0][0])) waiting.shift()?.[1]();
+        stdout += typeof text === 'string' ? text : Buffer.from(text).toString();
+        while (waiting[0] !== undefined && stdout.includes(waiting[0][0])) waiting.shift()?.[1]();
         if (waiting.length === 0) interrupt();
         return Promise.resolve();
       },
-      complain: (text) => (complaints += text),
+      complain: (text) => (stderr += text),
       onInterrupt(interrupted) {
         interrupt = interrupted;
         return () => undefined;
       },
     };
-    assert.equal(await asked.command.run(asked.args, io as Io), 0);
-    return { lines: output.trimEnd().split('\n'), complaints };
+    assert.equal(await parsed.command.run(parsed.args, io as Io), 0);
+    return { lines: stdout.trimEnd().split('\n'), stderr };
   }
 
   const nothing = (): void => undefined;
 
   it('marks late events in a table, and says that Live Tail is charged for', async () => {
-    const { lines, complaints } = await tailed(
+    const { lines, stderr } = await runTail(
       ['--format', 'table'],
-      { ann: () => write('bob', 20 * minute), bob: () => write('cid'), cid: nothing },
+      { ann: () => write('bob', 20 * minuteMs), bob: () => write('cid'), cid: nothing },
       { liveTail: { updateMs: 10 } },
     );
     assert.deepEqual(
@@ -86,7 +86,7 @@ describe('the tail command', () => {
         ['cid', false],
       ],
     );
-    assert.match(complaints, /^cloudhsm-logs: Live Tail: .* AWS charges for each minute/m);
+    assert.match(stderr, /^cloudhsm-logs: Live Tail: .* AWS charges for each minute/m);
   });
 
   for (const [option, term] of [
@@ -94,19 +94,19 @@ describe('the tail command', () => {
     ['--where', 'until:'],
   ] as const) {
     it(`runs until the next occurrence of a time of day given with ${option}`, async () => {
-      const end = new Date(Date.now() + 60 * minute).toISOString().slice(0, 16);
-      const { lines, complaints } = await tailed(
+      const end = new Date(Date.now() + 60 * minuteMs).toISOString().slice(0, 16);
+      const { lines, stderr } = await runTail(
         [option, term + end.slice(11), '--format', 'raw'],
         { ann: () => write('bob'), bob: nothing },
         { liveTail: { updateMs: 10 } },
       );
       assert.ok(lines.includes('User Name : bob'));
-      assert.ok(complaints.includes(` to ${end}:00`), complaints);
+      assert.ok(stderr.includes(` to ${end}:00`), stderr);
     });
 
     it(`starts ten minutes before a past end time given with ${option}`, async () => {
-      const { complaints } = await tailed([option, `${term}2026-03-12T03:12Z`], { never: nothing });
-      assert.match(complaints, /Time: 2026-03-12T03:02:00\S* to 2026-03-12T03:12:00/);
+      const { stderr } = await runTail([option, `${term}2026-03-12T03:12Z`], { never: nothing });
+      assert.match(stderr, /Time: 2026-03-12T03:02:00\S* to 2026-03-12T03:12:00/);
     });
   }
 
@@ -116,12 +116,12 @@ describe('the tail command', () => {
   ]) {
     it(`ends by itself with ${end.join(' ')}, and prints no event after that time`, async () => {
       let isWritten = false;
-      const { lines } = await tailed(
+      const { lines } = await runTail(
         [...end, '--format', 'raw'],
         { 'never printed': nothing },
         {
           onRequest() {
-            if (!isWritten) write('bob', 5 * minute);
+            if (!isWritten) write('bob', 5 * minuteMs);
             isWritten = true;
           },
         },
@@ -134,9 +134,9 @@ describe('the tail command', () => {
   }
 
   it('does not mark late events in other formats', async () => {
-    const { lines } = await tailed(
+    const { lines } = await runTail(
       ['--format', 'raw'],
-      { ann: () => write('bob', 20 * minute), bob: nothing },
+      { ann: () => write('bob', 20 * minuteMs), bob: nothing },
       { liveTail: { updateMs: 10 } },
     );
     assert.deepEqual(
@@ -147,13 +147,13 @@ describe('the tail command', () => {
   });
 
   it('says how far back it polls for late events if Live Tail is unavailable', async () => {
-    const { complaints } = await tailed([], { ann: nothing }, { liveTail: { isKnown: false } });
-    assert.match(complaints, /Polling every two seconds, including for events up to an hour late/);
+    const { stderr } = await runTail([], { ann: nothing }, { liveTail: { isKnown: false } });
+    assert.match(stderr, /Polling every two seconds, including for events up to an hour late/);
   });
 
   it('filters failures at the service, so that sampling drops none', async () => {
     const wrong = '163:HSM Error: RET_USER_LOGIN_FAILURE';
-    const { lines, complaints } = await tailed(
+    const { lines, stderr } = await runTail(
       ['--failed', '--since', '1h', '--format', 'csv'],
       {
         dora: () => {
@@ -170,6 +170,6 @@ describe('the tail command', () => {
       },
     );
     assert.equal(lines.length, 3, lines.join('\n'));
-    assert.ok(!complaints.includes('More than'), complaints);
+    assert.ok(!stderr.includes('More than'), stderr);
   });
 });

@@ -6,24 +6,24 @@ import { runCommand } from '../fakeIo';
 import { skip, skipOnWindows } from '../../../host/skips';
 
 /** Runs a shell and returns its completions for the last word. */
-type Offers = (script: string, ...words: readonly string[]) => Promise<readonly string[]>;
+type Completer = (script: string, ...args: readonly string[]) => Promise<readonly string[]>;
 
 async function output(program: string, ...args: readonly string[]): Promise<readonly string[]> {
   const { stdout } = await promisify(execFile)(program, args);
   return stdout.split(/\r?\n/).filter(Boolean);
 }
 
-const shells: Readonly<Record<string, Offers>> = {
-  bash: (script, ...words) =>
+const shells: Readonly<Record<string, Completer>> = {
+  bash: (script, ...args) =>
     output(
       'bash',
       '-c',
       `${script}\nCOMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _cloudhsm_logs; printf '%s\\n' "\${COMPREPLY[@]}"`,
       'bash',
-      ...words,
+      ...args,
     ),
   // zsh only completes in its line editor, so print the candidates instead.
-  zsh: (script, ...words) =>
+  zsh: (script, ...args) =>
     output(
       'zsh',
       '-f',
@@ -32,10 +32,10 @@ const shells: Readonly<Record<string, Offers>> = {
 ${script}
 words=("$@") CURRENT=$# PREFIX=\${@[-1]}; _cloudhsm_logs`,
       'zsh',
-      ...words,
+      ...args,
     ),
-  fish: async (script, ...words) =>
-    (await output('fish', '--no-config', '-c', `${script}\ncomplete -C '${words.join(' ')}'`)).map(
+  fish: async (script, ...args) =>
+    (await output('fish', '--no-config', '-c', `${script}\ncomplete -C '${args.join(' ')}'`)).map(
       (line) => line.split('\t')[0] ?? '',
     ),
 };
@@ -50,40 +50,47 @@ describe('shell completion', () => {
     assert.match((await output('bash', '-c', shell, script)).join(), / cloudhsm-logs$/);
   });
 
-  for (const [shell, offers] of Object.entries(shells)) {
+  for (const [shell, complete] of Object.entries(shells)) {
     it(`offers commands, options and their values in ${shell}`, async function () {
       skipOnWindows(this, 'shell');
       if (spawnSync(shell, ['--version']).status !== 0) skip(this, `${shell} is not installed`);
       const { stdout: script } = await runCommand(['completion', shell], {});
-      const offered = async (...words: readonly string[]) =>
-        (await offers(script, 'cloudhsm-logs', ...words))
-          .filter((word) => word.startsWith(words.at(-1) ?? ''))
+      const completionsFor = async (...args: readonly string[]) =>
+        (await complete(script, 'cloudhsm-logs', ...args))
+          .filter((word) => word.startsWith(args.at(-1) ?? ''))
           .toSorted();
-      assert.deepEqual(await offered(''), cliCommands.map(({ name }) => name).toSorted());
-      assert.deepEqual(await offered('decode', '--format', ''), ['csv', 'ndjson', 'table']);
-      assert.deepEqual(await offered('search', 'cluster-a', '--ex'), ['--exit-code']);
-      assert.deepEqual(await offered('query', '--query', 'key-'), ['key-exports', 'key-history']);
-      assert.deepEqual(await offered('decode', '--columns', 'se'), ['sequence', 'session']);
+      assert.deepEqual(await completionsFor(''), cliCommands.map(({ name }) => name).toSorted());
+      assert.deepEqual(await completionsFor('decode', '--format', ''), ['csv', 'ndjson', 'table']);
+      assert.deepEqual(await completionsFor('search', 'cluster-a', '--ex'), ['--exit-code']);
+      assert.deepEqual(await completionsFor('query', '--query', 'key-'), [
+        'key-exports',
+        'key-history',
+      ]);
+      assert.deepEqual(await completionsFor('decode', '--columns', 'se'), ['sequence', 'session']);
       // The stand-in for zsh's `_describe` cuts a word at its escaped colon.
       const colon = shell === 'zsh' ? '\\' : ':';
-      assert.deepEqual(await offered('decode', '--where', 'wh'), [`what${colon}`, `who${colon}`]);
+      assert.deepEqual(await completionsFor('decode', '--where', 'wh'), [
+        `what${colon}`,
+        `who${colon}`,
+      ]);
       // zsh's line editor removes the start of a list, and bash falls back to files by itself.
       if (shell !== 'zsh')
-        assert.deepEqual(await offered('decode', '--columns', 'time,ou'), ['time,outcome']);
+        assert.deepEqual(await completionsFor('decode', '--columns', 'time,ou'), ['time,outcome']);
       if (shell !== 'bash')
         assert.deepEqual(
-          (await offered('audit', '--rules', __filename.slice(0, -1)))[0],
+          (await completionsFor('audit', '--rules', __filename.slice(0, -1)))[0],
           __filename,
         );
-      assert.ok((await offered('completion', '')).includes('powershell'));
+      assert.ok((await completionsFor('completion', '')).includes('powershell'));
     });
   }
 
   it('lists every command, option and value in the PowerShell script, with balanced quotes', async () => {
     const { stdout: script } = await runCommand(['completion', 'powershell'], {});
     for (const { name, options } of cliCommands) {
-      const place = script.split('\n').find((line) => line.includes(`'${name} *'`)) ?? '';
-      for (const option of Object.keys(options)) assert.ok(place.includes(`'--${option}'`), place);
+      const commandEntry = script.split('\n').find((line) => line.includes(`'${name} *'`)) ?? '';
+      for (const option of Object.keys(options))
+        assert.ok(commandEntry.includes(`'--${option}'`), commandEntry);
     }
     assert.match(script, /'decode --format' \{ found 'table' '[^']+'; found 'ndjson' /);
     for (const line of script.split('\n')) assert.equal(line.split("'").length % 2, 1, line);

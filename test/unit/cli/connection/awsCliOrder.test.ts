@@ -32,9 +32,9 @@ describe('the order of credentials and regions on the command line', () => {
   });
   afterEach(() => Promise.all([endpoint.stop(), files.remove()]));
 
-  async function notesOf(...words: readonly string[]): Promise<readonly string[]> {
+  async function notesOf(...args: readonly string[]): Promise<readonly string[]> {
     const { stderr } = await runCommand(
-      [...words, '--endpoint', endpoint.url],
+      [...args, '--endpoint', endpoint.url],
       {},
       { identify: () => undefined },
     );
@@ -68,8 +68,8 @@ describe('the order of credentials and regions on the command line', () => {
     [{ AWS_REGION: 'us-west-2', AWS_PROFILE: 'audit' }, [], 'AKIAAUDIT us-west-2'],
     [{ AWS_REGION: 'us-west-2' }, [...audit, '--region', 'eu-west-2'], 'AKIAAUDIT eu-west-2'],
   ] as const) {
-    const given = [...Object.keys(environment), ...options].join(' ');
-    it(`uses ${used} with ${given}, ${note === undefined ? 'without a note' : 'and notes that the AWS CLI would differ'}`, async () => {
+    const settings = [...Object.keys(environment), ...options].join(' ');
+    it(`uses ${used} with ${settings}, ${note === undefined ? 'without a note' : 'and notes that the AWS CLI would differ'}`, async () => {
       files.setEnvironment(environment);
       assert.deepEqual(await notesOf('clusters', ...options), note === undefined ? [] : [note]);
       const [request] = endpoint.requests;

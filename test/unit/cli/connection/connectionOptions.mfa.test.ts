@@ -29,34 +29,41 @@ describe('a profile with MFA on the command line', () => {
     await files.remove();
   });
 
-  const clusters = (ask?: Io['ask']): Promise<Outcome> => {
-    const place = ['--profile', 'auditor', '--region', 'us-east-1', '--endpoint', endpoint.url];
-    return runCommand(['clusters', ...place], {}, { ask });
+  const runClusters = (ask?: Io['ask']): Promise<Outcome> => {
+    const connection = [
+      '--profile',
+      'auditor',
+      '--region',
+      'us-east-1',
+      '--endpoint',
+      endpoint.url,
+    ];
+    return runCommand(['clusters', ...connection], {}, { ask });
   };
 
   it('prompts on the terminal, and again if the answer is not a valid code', async () => {
-    const asked: string[] = [];
+    const prompts: string[] = [];
     const answers = ['12345', '123 456'];
-    const { code, stdout, stderr } = await clusters((question) => {
-      asked.push(question);
+    const { code, stdout, stderr } = await runClusters((question) => {
+      prompts.push(question);
       return Promise.resolve(answers.shift());
     });
     assert.equal(code, 0, stderr);
     assert.match(stdout, /cluster-a/);
     assert.match(stderr, /^A code has six digits\./);
-    assert.deepEqual(asked, Array(2).fill(`MFA code of ${mfaDevice} for profile auditor: `));
-    assert.deepEqual(services.asked, ['AssumeRole']);
+    assert.deepEqual(prompts, Array(2).fill(`MFA code of ${mfaDevice} for profile auditor: `));
+    assert.deepEqual(services.requests, ['AssumeRole']);
   });
 
   it('fails with a message if no code is entered', async () => {
-    const { code, stderr } = await clusters(() => Promise.resolve(undefined));
+    const { code, stderr } = await runClusters(() => Promise.resolve(undefined));
     assert.equal(code, 1);
     assert.match(stderr, /asks for an MFA code, and none was entered/);
-    assert.deepEqual(services.asked, []);
+    assert.deepEqual(services.requests, []);
   });
 
   it('says what to do if there is no terminal', async () => {
-    const { code, stderr } = await clusters();
+    const { code, stderr } = await runClusters();
     assert.equal(code, 1);
     assert.match(stderr, /there is no terminal to ask for it\. Run this in a terminal, or /);
   });

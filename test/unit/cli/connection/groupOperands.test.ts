@@ -10,11 +10,11 @@ import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 
 const group = '/aws/cloudhsm/cluster-a';
-const own = '111122223333';
-const other = '444455556666';
+const ownAccount = '111122223333';
+const otherAccount = '444455556666';
 const arnOf = (region: string, account: string, name = group): string =>
   `arn:aws:logs:${region}:${account}:log-group:${name}`;
-const arn = arnOf('eu-west-1', own);
+const arn = arnOf('eu-west-1', ownAccount);
 
 describe('a log group that is named by its ARN', () => {
   const { hsms, everyUser } = clusterStory();
@@ -39,7 +39,7 @@ describe('a log group that is named by its ARN', () => {
       AWS_SECRET_ACCESS_KEY: 'secret',
       AWS_REGION: 'us-east-1',
     });
-    endpoint = await startEndpoint({ region: 'eu-west-1', accountId: own });
+    endpoint = await startEndpoint({ region: 'eu-west-1', accountId: ownAccount });
     for (const { name, events } of hsms) {
       const stored = events.map(({ text, usecs }) => ({
         timestamp: Number(usecs / 1000n),
@@ -48,38 +48,41 @@ describe('a log group that is named by its ARN', () => {
       endpoint.store.seed(group, name, stored);
     }
     endpoint.store.seed(`${group}2`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
-    endpoint.store.group(`${group}2`).accountId = other;
+    endpoint.store.group(`${group}2`).accountId = otherAccount;
   });
   after(async () => {
     await endpoint.stop();
     await awsFiles.remove();
   });
 
-  const run = async (...words: readonly string[]) => {
-    const asked = parseCommandLine(words, allCommands);
-    if (asked.kind === 'mistake') return { code: 2, output: '', complaints: asked.message };
-    return runCommand([...words, '--endpoint', endpoint.url], {}, { identify: () => undefined });
+  const run = async (...args: readonly string[]) => {
+    const parsed = parseCommandLine(args, allCommands);
+    if (parsed.kind === 'mistake') return { code: 2, stdout: '', stderr: parsed.message };
+    return runCommand([...args, '--endpoint', endpoint.url], {}, { identify: () => undefined });
   };
 
-  for (const words of commands) {
-    it(`is read by ${words[0]} only in the region and account of the ARN @slow`, async () => {
+  for (const args of commands) {
+    it(`is read by ${args[0]} only in the region and account of the ARN @slow`, async () => {
       const before = endpoint.requests.length;
-      const read = await run(...words, `${arn}:*`);
+      const read = await run(...args, `${arn}:*`);
       assert.deepEqual([read.code, read.stdout !== ''], [0, true], read.stderr);
       const regions = endpoint.requests.slice(before).map(({ region }) => region);
       assert.deepEqual([...new Set(regions)], ['eu-west-1']);
 
       const afterRead = endpoint.requests.length;
-      const elsewhere = await run(...words, arn, '--region', 'us-east-1');
+      const elsewhere = await run(...args, arn, '--region', 'us-east-1');
       assert.equal(elsewhere.code, 2);
       assert.match(elsewhere.stderr, /names region eu-west-1, but --region is us-east-1/);
 
-      const foreign = await run(...words, arnOf('eu-west-1', other));
+      const foreign = await run(...args, arnOf('eu-west-1', otherAccount));
       assert.ok(foreign.code > 0);
-      assert.match(foreign.stderr, new RegExp(`names account ${other}, but .* account ${own}`));
-      const asked = endpoint.requests.slice(afterRead).map(({ operation }) => operation);
+      assert.match(
+        foreign.stderr,
+        new RegExp(`names account ${otherAccount}, but .* account ${ownAccount}`),
+      );
+      const operations = endpoint.requests.slice(afterRead).map(({ operation }) => operation);
       assert.deepEqual(
-        asked.filter((name) => /Streams|Events|Query|Tail/.test(name)),
+        operations.filter((name) => /Streams|Events|Query|Tail/.test(name)),
         [],
       );
     });
@@ -89,7 +92,7 @@ describe('a log group that is named by its ARN', () => {
     const { stdout } = await run('audit', '--format', 'md', arn);
     assert.match(
       stdout,
-      new RegExp(`- Cluster: cluster-a\n- Account: ${own}\n- Region: eu-west-1\n`),
+      new RegExp(`- Cluster: cluster-a\n- Account: ${ownAccount}\n- Region: eu-west-1\n`),
     );
     assert.match(stdout, /\| short-retention \| Low \| 0 \|/);
     const fetched = (await run('fetch', '--format', 'raw', arn)).stdout;
@@ -99,9 +102,9 @@ describe('a log group that is named by its ARN', () => {
 
   it('is verified by audit against CloudWatch, never against the cache @slow', async () => {
     const files = { 'kept.json': (await run('checkpoint', arn)).stdout };
-    const words = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
+    const args = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
     const audit = (...more: readonly string[]) =>
-      runCommand([...words, ...more], files, { identify: () => undefined });
+      runCommand([...args, ...more], files, { identify: () => undefined });
     const { code, stdout, stderr } = await audit(
       '--cache',
       path.join(os.tmpdir(), 'cloudhsm-unused-cache'),
@@ -113,28 +116,31 @@ describe('a log group that is named by its ARN', () => {
   });
 
   it('has its account checked by the service if DescribeLogGroups is denied @slow', async () => {
-    const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+    const removeFault = endpoint.faults.add(
+      { kind: 'accessDenied' },
+      { operation: 'DescribeLogGroups' },
+    );
     const read = await run('fetch', arn);
-    const foreign = await run('fetch', arnOf('eu-west-1', other));
-    off();
+    const foreign = await run('fetch', arnOf('eu-west-1', otherAccount));
+    removeFault();
     assert.deepEqual([read.code, foreign.code, foreign.stdout], [0, 1, '']);
   });
 
   it('may be in a linked account', async () => {
-    const linked = arnOf('eu-west-1', other, `${group}2`);
+    const linked = arnOf('eu-west-1', otherAccount, `${group}2`);
     assert.match((await run('fetch', linked)).stderr, /see no log group .* --linked-accounts/);
     assert.equal((await run('fetch', linked, '--linked-accounts')).stdout, 'linked\n');
   });
 
   it('is suggested once if a plain name exists in two accounts', async () => {
     const name = `${group}3`;
-    const linked = arnOf('eu-west-1', other, name);
+    const linked = arnOf('eu-west-1', otherAccount, name);
     const options = ['--linked-accounts', '--region', 'eu-west-1'];
     endpoint.store.seed(name, 'hsm-a', [{ timestamp: 1, message: 'own' }]);
-    endpoint.store.seed(`${other}:${name}`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
-    const note = `in account ${own}. For another account’s log group of that name, use its ARN: ${linked}\n`;
-    for (const [command = '', ...words] of commands.filter(([one]) => one !== 'tail')) {
-      const { stderr } = await run(command, name, ...words, ...options);
+    endpoint.store.seed(`${otherAccount}:${name}`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
+    const note = `in account ${ownAccount}. For another account’s log group of that name, use its ARN: ${linked}\n`;
+    for (const [command = '', ...args] of commands.filter(([one]) => one !== 'tail')) {
+      const { stderr } = await run(command, name, ...args, ...options);
       assert.equal(stderr.split(note).length, 2, `${command}: ${stderr}`);
     }
     assert.equal((await run('fetch', name, ...options)).stdout, 'own\n');
@@ -147,8 +153,8 @@ describe('a log group that is named by its ARN', () => {
 
   it('cannot be queried together with a log group in another region, or of the same name', async () => {
     for (const [second, sentence] of [
-      [arnOf('eu-west-2', own), /two regions, eu-west-1 and eu-west-2/],
-      [arnOf('eu-west-1', other), /in two accounts/],
+      [arnOf('eu-west-2', ownAccount), /two regions, eu-west-1 and eu-west-2/],
+      [arnOf('eu-west-1', otherAccount), /in two accounts/],
       ['cluster-b', /log groups without one are in us-east-1/],
     ] as const) {
       assert.match((await run('query', '--query', 'limit 1', arn, second)).stderr, sentence);

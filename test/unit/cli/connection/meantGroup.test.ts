@@ -9,20 +9,25 @@ import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 const [cluster, hsm] = ['cluster-abcdefghijk', 'hsm-aaaaaaaaaaa'];
 const group = `/aws/cloudhsm/${cluster}`;
 const home = 'https://eu-west-1.console.aws.amazon.com/cloudwatch/home?region=eu-west-1';
-const link = (rest: string, place = 'aws:logs:eu-west-1'): string =>
-  consoleLink(`arn:${place}:111122223333:log-group:${rest}`) ?? '';
+const link = (rest: string, arnPrefix = 'aws:logs:eu-west-1'): string =>
+  consoleLink(`arn:${arnPrefix}:111122223333:log-group:${rest}`) ?? '';
 
-async function run(...words: readonly string[]) {
-  let [output, complaints] = ['', ''];
+async function run(...args: readonly string[]) {
+  let [stdout, stderr] = ['', ''];
   // No file is read.
   const io: Partial<Io> = {
     identify: () => undefined,
-    write: (text) => Promise.resolve(void (output += Buffer.from(text).toString())),
-    complain: (text) => (complaints += text),
+    write: (text) => Promise.resolve(void (stdout += Buffer.from(text).toString())),
+    complain: (text) => (stderr += text),
     onInterrupt: () => () => undefined,
   };
-  const code = await runProgram(words, io as Io);
-  return { code, output, complaints, suggestion: /^ {2}cloudhsm-logs (.*)/m.exec(complaints)?.[1] };
+  const code = await runProgram(args, io as Io);
+  return {
+    code,
+    stdout,
+    stderr,
+    suggestion: /^ {2}cloudhsm-logs (.*)/m.exec(stderr)?.[1],
+  };
 }
 
 describe('the suggested command', () => {
@@ -36,7 +41,7 @@ describe('the suggested command', () => {
     }
   });
 
-  for (const [what, command, address, meant] of [
+  for (const [what, command, address, expected] of [
     ['a log group', 'decode', link(group), `decode ${cluster} --region eu-west-1`],
     [
       'a stream with a period',
@@ -72,33 +77,33 @@ describe('the suggested command', () => {
   ] as const) {
     it(`is shown for the console URL of ${what}`, async () => {
       const { code, suggestion } = await run(command, address);
-      assert.deepEqual([code, suggestion], [2, meant]);
+      assert.deepEqual([code, suggestion], [2, expected]);
     });
   }
 
-  for (const [what, ...words] of [
+  for (const [what, ...args] of [
     ['an HSM’s id in fetch', 'fetch', hsm],
     ['an HSM’s id in decode', 'decode', hsm],
     ['a pattern of streams', 'fetch', cluster, '--stream', 'hsm-a*'],
     ['a regular expression of streams', 'decode', cluster, '--stream', 'hsm-a.*'],
   ]) {
     it(`reads the right stream for ${what}`, async () => {
-      const { code, suggestion = '' } = await run(...words, '--format', 'csv', ...connection());
-      assert.equal(code, words[0] === 'fetch' ? 1 : 2);
-      const { output } = await run(...suggestion.replaceAll("'", '').split(' '));
-      assert.deepEqual(output.match(/hsm-\w+/g), [hsm]);
+      const { code, suggestion = '' } = await run(...args, '--format', 'csv', ...connection());
+      assert.equal(code, args[0] === 'fetch' ? 1 : 2);
+      const { stdout } = await run(...suggestion.replaceAll("'", '').split(' '));
+      assert.deepEqual(stdout.match(/hsm-\w+/g), [hsm]);
     });
   }
 
   it('is replaced by an error if no cluster has the HSM', async () => {
-    const { code, complaints } = await run('fetch', 'hsm-zzzzzzzzzzz', ...connection());
+    const { code, stderr } = await run('fetch', 'hsm-zzzzzzzzzzz', ...connection());
     assert.equal(code, 1);
-    assert.match(complaints, /No cluster in this account and region has its log/);
+    assert.match(stderr, /No cluster in this account and region has its log/);
   });
 
   it('is not needed for a log group that is named like an HSM', async () => {
     endpoint.store.seed(hsm, 'a', [{ timestamp: Date.now(), message: 'hello' }]);
-    const { code, output } = await run('fetch', hsm, ...connection());
-    assert.deepEqual([code, output], [0, 'hello\n']);
+    const { code, stdout } = await run('fetch', hsm, ...connection());
+    assert.deepEqual([code, stdout], [0, 'hello\n']);
   });
 });

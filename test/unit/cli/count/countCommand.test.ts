@@ -7,7 +7,7 @@ import { runCommand } from '../fakeIo';
 
 type Row = Readonly<Record<string, string | number | null>>;
 
-interface Decoded {
+interface DecodedEvent {
   readonly time: string;
   readonly stream: string;
   readonly opcode: { readonly name: string };
@@ -45,12 +45,9 @@ describe('counting events', () => {
     ].join(''),
   };
 
-  async function rowsOf(
-    files: Record<string, string>,
-    ...words: string[]
-  ): Promise<readonly Row[]> {
+  async function rowsOf(files: Record<string, string>, ...args: string[]): Promise<readonly Row[]> {
     const { stdout, code } = await runCommand(
-      ['count', 'logs', '--format', 'json', ...words],
+      ['count', 'logs', '--format', 'json', ...args],
       files,
     );
     assert.deepEqual([code, schemaFaults('count', stdout)], [0, []]);
@@ -62,18 +59,18 @@ describe('counting events', () => {
     const events = stdout
       .trimEnd()
       .split('\n')
-      .map((line) => JSON.parse(line) as Decoded);
+      .map((line) => JSON.parse(line) as DecodedEvent);
     const rows = await rowsOf(cluster, '--by', 'who,opcode,hsm', '--per', 'day');
     for (const { who, opcode, hsm, period, ...counts } of rows) {
-      const own = events.filter(
+      const matching = events.filter(
         (one) =>
           one.by.name === who &&
           one.opcode.name === opcode &&
           one.stream === hsm &&
           `${one.time.slice(0, 10)}T00:00:00Z` === period,
       );
-      const commands = own.filter(({ copyOf }) => copyOf === null).length;
-      assert.deepEqual(counts, { events: own.length, commands });
+      const commands = matching.filter(({ copyOf }) => copyOf === null).length;
+      assert.deepEqual(counts, { events: matching.length, commands });
     }
     assert.equal(
       rows.reduce((sum, row) => sum + Number(row.events), 0),
@@ -82,8 +79,8 @@ describe('counting events', () => {
     assert.ok(rows.some((row) => row.commands !== row.events));
     for (const { key, events: count } of await rowsOf(cluster, '--by', 'key')) {
       if (key === null) continue;
-      const own = events.filter(({ keys = {} }) => Object.values(keys).includes(String(key)));
-      assert.equal(count, own.length, String(key));
+      const matching = events.filter(({ keys = {} }) => Object.values(keys).includes(String(key)));
+      assert.equal(count, matching.length, String(key));
     }
   });
 
@@ -124,20 +121,20 @@ describe('counting events', () => {
   });
 
   it('draws bars on a terminal only', async () => {
-    const words = ['count', 'logs', '--by', 'outcome'];
-    const { stdout } = await runCommand(words, logins, { isTerminal: true, width: 34 });
+    const args = ['count', 'logs', '--by', 'outcome'];
+    const { stdout } = await runCommand(args, logins, { isTerminal: true, width: 34 });
     assert.equal(
       stdout,
       'Outcome  Events  Commands\nfailed        3         3  ███████\nok            1         1  ██▍\n',
     );
-    assert.doesNotMatch((await runCommand(words, logins)).stdout, /█/);
+    assert.doesNotMatch((await runCommand(args, logins)).stdout, /█/);
   });
 
   it('keeps a hostile name as text in a table and in CSV', async () => {
-    const words = ['count', 'a.log', '--by', 'user'];
+    const args = ['count', 'a.log', '--by', 'user'];
     const files = { 'a.log': hostileLog };
-    assert.ok(!(await runCommand(words, files)).stdout.includes('\u001b'));
-    const [head, ...rows] = parse((await runCommand([...words, '--format', 'csv'], files)).stdout);
+    assert.ok(!(await runCommand(args, files)).stdout.includes('\u001b'));
+    const [head, ...rows] = parse((await runCommand([...args, '--format', 'csv'], files)).stdout);
     assert.deepEqual(head, ['user', 'events', 'commands']);
     assert.deepEqual(
       rows.filter(([user]) => /^[=+@]/.test(user!)),

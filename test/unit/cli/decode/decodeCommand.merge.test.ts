@@ -5,7 +5,7 @@ import type { Io } from '../../../../src/cli/io';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { streamLogs } from '../../../fixtures/streamLogs';
 import { caseCount } from '../../../host/caseCount';
-import { at, decoded, printed, sequences } from '../decodedFiles';
+import { eventAt, runDecode, parseRecords, decodeSequences } from '../decodedFiles';
 import { runCommand, systemError } from '../fakeIo';
 
 const countLines = (text: string): number => text.split('\n').length - 1;
@@ -48,45 +48,53 @@ describe('merging files @slow', () => {
 describe('merging files on the command line', () => {
   it('sorts their events by time, then by stream, then by sequence number', async () => {
     assert.deepEqual(
-      await sequences({
-        'hsm-bbbbbbbbbbb.log': at(1, 1) + at(5, 0x15) + at(9, 9),
-        'hsm-aaaaaaaaaaa.log': at(2, 2) + at(5, 5) + at(5, 6),
-        'hsm-aaaaaaaaaaa-2.log': at(5, 4) + at(7, 7),
+      await decodeSequences({
+        'hsm-bbbbbbbbbbb.log': eventAt(1, 1) + eventAt(5, 0x15) + eventAt(9, 9),
+        'hsm-aaaaaaaaaaa.log': eventAt(2, 2) + eventAt(5, 5) + eventAt(5, 6),
+        'hsm-aaaaaaaaaaa-2.log': eventAt(5, 4) + eventAt(7, 7),
       }),
       [1, 2, 4, 5, 6, 0x15, 7, 9],
     );
   });
 
   it('shows the file name if a file names no HSM', async () => {
-    const { stdout } = await decoded({ 'hsm-a.log': at(1, 1), 'hsm-b.log': at(2, 2) });
+    const { stdout } = await runDecode({ 'hsm-a.log': eventAt(1, 1), 'hsm-b.log': eventAt(2, 2) });
     assert.match(stdout, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
   });
 
   it('keeps an event without a time after the one before it', async () => {
     assert.deepEqual(
-      await sequences({
-        'a.log': at(undefined, 0x10) + at(3, 3) + at(undefined, 4) + at(undefined, 5) + at(8, 8),
-        'b.log': at(1, 1) + at(3, 0x13) + at(6, 6),
+      await decodeSequences({
+        'a.log':
+          eventAt(undefined, 0x10) +
+          eventAt(3, 3) +
+          eventAt(undefined, 4) +
+          eventAt(undefined, 5) +
+          eventAt(8, 8),
+        'b.log': eventAt(1, 1) + eventAt(3, 0x13) + eventAt(6, 6),
       }),
       [0x10, 1, 3, 4, 5, 0x13, 6, 8],
     );
   });
 
   it('sorts a file that is in another order, such as newest first', async () => {
-    const newestFirst = at(9, 9) + at(5, 5) + at(undefined, 0x15) + at(1, 1);
+    const newestFirst = eventAt(9, 9) + eventAt(5, 5) + eventAt(undefined, 0x15) + eventAt(1, 1);
     for (const name of ['a.log', '-']) {
-      const files = { [name]: newestFirst, 'b.log': at(3, 3) + at(7, 7) };
-      assert.deepEqual(await sequences(files), [1, 3, 5, 0x15, 7, 9]);
+      const files = { [name]: newestFirst, 'b.log': eventAt(3, 3) + eventAt(7, 7) };
+      assert.deepEqual(await decodeSequences(files), [1, 3, 5, 0x15, 7, 9]);
     }
   });
 
   it('sorts a pipe whose events arrive in many batches', async () => {
     const numbers = Array.from({ length: 40 }, (_, index) => index + 1);
     // Runs of four in order, the newest run first.
-    const given = numbers.toSorted((one, other) => ((other - 1) >> 2) - ((one - 1) >> 2));
-    const files = { '-': given.map((one) => at(one, one)).join(''), 'b.log': at(41, 41) };
-    const words = ['decode', '--columns', 'sequence', '-', 'b.log'];
-    const { stdout } = await runCommand(words, files, { chunkBytes: 700 });
+    const shuffled = numbers.toSorted((one, other) => ((other - 1) >> 2) - ((one - 1) >> 2));
+    const files = {
+      '-': shuffled.map((one) => eventAt(one, one)).join(''),
+      'b.log': eventAt(41, 41),
+    };
+    const args = ['decode', '--columns', 'sequence', '-', 'b.log'];
+    const { stdout } = await runCommand(args, files, { chunkBytes: 700 });
     assert.deepEqual(stdout.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
   });
 
@@ -96,9 +104,9 @@ describe('merging files on the command line', () => {
         streamLogs,
         fc.array(fc.nat({ max: 4 }), { minLength: 60, maxLength: 60 }),
         fc.array(fc.boolean(), { minLength: 5, maxLength: 5 }),
-        async ({ events, write }, deal, isReversed) => {
+        async ({ events, write }, partIndexes, isReversed) => {
           const parts: string[][] = [[], [], [], [], []];
-          events.forEach((one, index) => parts[deal[index]!]!.push(`${write(one)}\n\n`));
+          events.forEach((one, index) => parts[partIndexes[index]!]!.push(`${write(one)}\n\n`));
           const files = Object.fromEntries(
             parts.map((part, index) => [
               `${index}.log`,
@@ -106,7 +114,7 @@ describe('merging files on the command line', () => {
             ]),
           );
           assert.deepEqual(
-            await sequences(files),
+            await decodeSequences(files),
             events.map(({ sequence }) => Number(sequence)),
           );
         },
@@ -116,12 +124,12 @@ describe('merging files on the command line', () => {
   });
 
   it('prints what could be read of the files when one of them fails', async () => {
-    const { stdout, code, stderr } = await decoded(
-      { 'a.log': at(2, 2), 'gone.log': systemError('EACCES'), 'b.log': at(1, 1) },
+    const { stdout, code, stderr } = await runDecode(
+      { 'a.log': eventAt(2, 2), 'gone.log': systemError('EACCES'), 'b.log': eventAt(1, 1) },
       '--format',
       'ndjson',
     );
-    assert.deepEqual([code, printed(stdout).length], [2, 2]);
+    assert.deepEqual([code, parseRecords(stdout).length], [2, 2]);
     assert.equal(stderr.split('\n').length, 2);
   });
 

@@ -5,7 +5,7 @@ import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { caseCount } from '../../../host/caseCount';
 import { runCommand, systemError } from '../fakeIo';
-import { at, decoded, printed } from '../decodedFiles';
+import { eventAt, runDecode, parseRecords } from '../decodedFiles';
 
 const event =
   'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x1d\nOpcode : CN_LOGIN (0xd)\n';
@@ -30,8 +30,8 @@ describe('decoding files on the command line', () => {
         .split('\n\n')
         .map((message, index) => [streams[index % streams.length], message]);
       const text = events.map(([stream, message]) => `${prefix(stream)}${message}\n`).join('');
-      const { stdout } = await decoded({ 'a.log': text }, '--format', 'ndjson');
-      const found = printed(stdout).map(({ stream, source: { offset = 0, length = 0 } }) => [
+      const { stdout } = await runDecode({ 'a.log': text }, '--format', 'ndjson');
+      const found = parseRecords(stdout).map(({ stream, source: { offset = 0, length = 0 } }) => [
         stream,
         text.slice(offset, offset + length),
       ]);
@@ -40,7 +40,7 @@ describe('decoding files on the command line', () => {
   }
 
   it('prints one line per event under a header, and exits with 0', async () => {
-    const { code, stdout, stderr } = await decoded({ 'a.log': event });
+    const { code, stdout, stderr } = await runDecode({ 'a.log': event });
     assert.equal(code, 0);
     assert.equal(stdout.split('\n').length, 3);
     assert.match(stdout, /^Time \(UTC\) +Outcome .*\n2026-03-12T03:12:07\.140812Z .* 0x1d\n/);
@@ -49,7 +49,7 @@ describe('decoding files on the command line', () => {
 
   it('exits with 2 if an event has no command, and says where and why', async () => {
     const time = event.split('\n')[0]!;
-    const { code, stdout, stderr } = await decoded({
+    const { code, stdout, stderr } = await runDecode({
       'a.log': `${event}${time}\n--\n${event}`,
     });
     assert.equal(code, 2);
@@ -59,7 +59,7 @@ describe('decoding files on the command line', () => {
 
   it('notes that a log begins in mid-event, without failing', async () => {
     const part = `Response : 0:HSM Return: SUCCESS\n${event}`;
-    const { code, stderr } = await decoded({ 'a.log': part });
+    const { code, stderr } = await runDecode({ 'a.log': part });
     assert.equal(code, 0);
     assert.match(stderr, /a\.log: the first event has lost its beginning/);
   });
@@ -67,7 +67,7 @@ describe('decoding files on the command line', () => {
   it('shows the more reliable of an event’s two times, and mentions the other', async () => {
     const cut = event.replace('140812\n', '\n');
     const moved = event.replace('03:12:07', '04:12:07');
-    const { code, stdout, stderr } = await decoded({ 'a.log': `${cut}${moved}` });
+    const { code, stdout, stderr } = await runDecode({ 'a.log': `${cut}${moved}` });
     assert.equal(code, 0);
     assert.match(stdout, /\n2026-03-12T03:12:07\.140812Z .*; its other time: usecs:1773285127 /);
     assert.match(
@@ -79,7 +79,7 @@ describe('decoding files on the command line', () => {
   });
 
   it('reads an event with a duplicated line once, and reports it', async () => {
-    const { code, stdout, stderr } = await decoded({
+    const { code, stdout, stderr } = await runDecode({
       'a.log': event.replace(/^Opcode.*\n/m, '$&$&'),
     });
     assert.equal(code, 0);
@@ -95,7 +95,7 @@ describe('decoding files on the command line', () => {
       [Buffer.concat([narrow, Buffer.from('\n')]), wide],
       [wide, Buffer.concat([narrow, narrow])],
     ] as const) {
-      const { code, stdout, stderr } = await decoded({
+      const { code, stdout, stderr } = await runDecode({
         'a.log': Buffer.concat([first, appended]),
       });
       assert.equal(code, 2);
@@ -105,26 +105,26 @@ describe('decoding files on the command line', () => {
   });
 
   it('reports a name that is followed by unexpected text', async () => {
-    const { stderr } = await decoded({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
+    const { stderr } = await runDecode({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
     assert.match(stderr, /a name in 1 event \(from line 1 on\) is followed by other text/);
   });
 
   it('reports times that a spreadsheet has damaged', async () => {
     const table = (time: string): string =>
       `time,opcode,responseCode,sessionHandle\r\n${time},CN_LOGIN,0,0x7\r\n`;
-    const two = await decoded({ 'a.csv': table('12/03/2026 03:12') });
-    assert.match(two.stdout, /\n- +ok +CN_LOGIN/);
-    assert.match(two.stderr, /the time of 1 event \(from line 2 on\) could not be read/);
-    const short = await decoded({ 'a.csv': table('12.03.2026 03:12') });
+    const ambiguous = await runDecode({ 'a.csv': table('12/03/2026 03:12') });
+    assert.match(ambiguous.stdout, /\n- +ok +CN_LOGIN/);
+    assert.match(ambiguous.stderr, /the time of 1 event \(from line 2 on\) could not be read/);
+    const short = await runDecode({ 'a.csv': table('12.03.2026 03:12') });
     assert.match(short.stdout, /\n2026-03-12T03:12:00\.000000Z +ok/);
     assert.match(short.stderr, /the time of 1 event \(from line 2 on\) has no seconds/);
   });
 
   it('detects a file’s format after a byte order mark', async () => {
     const escaped = `${JSON.stringify(event).slice(1, -1)}\n`;
-    const plain = await decoded({ 'a.log': escaped });
+    const plain = await runDecode({ 'a.log': escaped });
     assert.match(plain.stdout, /CN_LOGIN/);
-    assert.deepEqual(await decoded({ 'a.log': `\ufeff${escaped}` }), plain);
+    assert.deepEqual(await runDecode({ 'a.log': `\ufeff${escaped}` }), plain);
   });
 
   it('reports lost characters in user names, in text and in tables', async () => {
@@ -137,7 +137,7 @@ describe('decoding files on the command line', () => {
       ),
       'b.log': named,
     };
-    const { code, stderr } = await decoded(files);
+    const { code, stderr } = await runDecode(files);
     assert.equal(code, 0);
     assert.match(
       stderr,
@@ -151,13 +151,13 @@ describe('decoding files on the command line', () => {
   });
 
   it('keeps the columns aligned', async () => {
-    const { stdout } = await decoded({ 'a.log': at(1, 1) + at(2, 0xabcdef012) });
+    const { stdout } = await runDecode({ 'a.log': eventAt(1, 1) + eventAt(2, 0xabcdef012) });
     const [header = '', ...lines] = stdout.trimEnd().split('\n');
     for (const line of lines) assert.equal(line.indexOf('  0x') + 2, header.indexOf('Sequence'));
   });
 
   it('prints the first events of a long log before the rest is formatted', async () => {
-    const text = Array.from({ length: 12_000 }, (_, index) => at(7, index)).join('');
+    const text = Array.from({ length: 12_000 }, (_, index) => eventAt(7, index)).join('');
     const pieces: string[] = [];
     const { stdout } = await runCommand(
       ['decode', '--columns', 'sequence', 'a.log'],
@@ -170,7 +170,7 @@ describe('decoding files on the command line', () => {
   });
 
   it('prints local times with --local', async () => {
-    const { stdout } = await decoded({ 'a.log': event }, '--local');
+    const { stdout } = await runDecode({ 'a.log': event }, '--local');
     const local = /^\S+/.exec(stdout.split('\n')[1] ?? '')?.[0] ?? '';
     assert.equal(Date.parse(local), 1773285127140);
     assert.match(stdout, /^Time \(local\)/);
@@ -180,7 +180,7 @@ describe('decoding files on the command line', () => {
   it('prints the local time of a certificate event, and of an event without usecs', async () => {
     const certificate = '{"timestamp":1773285127140,"opCode":"StoreCert","response":"OK"}\n';
     const log = `${event.replace(/, usecs:\d+/, '')}\n${certificate}`;
-    const { stdout } = await decoded({ 'a.log': log }, '--local', '--columns', 'time');
+    const { stdout } = await runDecode({ 'a.log': log }, '--local', '--columns', 'time');
     assert.deepEqual(
       stdout.trim().split('\n').slice(1).map(Date.parse),
       [1773285127140, 1773285127140],
@@ -192,46 +192,50 @@ describe('decoding files on the command line', () => {
       Array<string>(30).fill(name),
     );
     const events = names.map((logStreamName) => ({ logStreamName, message: event }));
-    const { stdout } = await decoded(
+    const { stdout } = await runDecode(
       { 'a.json': JSON.stringify({ events }) },
       '--format',
       'ndjson',
     );
     assert.deepEqual(
-      printed(stdout).map(({ stream }) => stream),
+      parseRecords(stdout).map(({ stream }) => stream),
       names,
     );
   });
 
   it("takes the HSM's name from the file's own name, then from its folder, and else from --stream", async () => {
-    const named = await decoded({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
+    const named = await runDecode({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
     assert.match(named.stdout, / hsm-bbbbbbbbbbb /);
-    const inFolder = await decoded({ '/logs/hsm-aaaaaaaaaaa/audit.log': event });
+    const inFolder = await runDecode({ '/logs/hsm-aaaaaaaaaaa/audit.log': event });
     assert.match(inFolder.stdout, / hsm-aaaaaaaaaaa /);
     const files = { 'audit.log': event, 'hsm-bbbbbbbbbbb.log': event };
-    const { stdout } = await decoded(files, '--stream', 'mine', '--format', 'ndjson');
+    const { stdout } = await runDecode(files, '--stream', 'mine', '--format', 'ndjson');
     assert.deepEqual(
-      printed(stdout).map(({ stream }) => stream),
+      parseRecords(stdout).map(({ stream }) => stream),
       ['hsm-bbbbbbbbbbb', 'mine'],
     );
   });
 
   it('names an event’s HSM only if it has a prefix, since files may have been joined', async () => {
-    const tailed = `2026-03-12T03:12:08.000000+00:00 hsm-bbbbbbbbbbb ${event}`;
-    const { stdout } = await decoded({ 'a.log': event + tailed + event }, '--format', 'ndjson');
+    const prefixedEvent = `2026-03-12T03:12:08.000000+00:00 hsm-bbbbbbbbbbb ${event}`;
+    const { stdout } = await runDecode(
+      { 'a.log': event + prefixedEvent + event },
+      '--format',
+      'ndjson',
+    );
     assert.deepEqual(
-      printed(stdout).map(({ stream }) => stream),
+      parseRecords(stdout).map(({ stream }) => stream),
       [undefined, 'hsm-bbbbbbbbbbb', undefined],
     );
   });
 
   it('reads UTF-8 and UTF-16, and skips the byte order mark', async () => {
-    const { stdout } = await decoded({ 'a.log': event });
+    const { stdout } = await runDecode({ 'a.log': event });
     for (const bytes of [Buffer.from(`\ufeff${event}`), utf16(event, false), utf16(event, true)]) {
-      assert.deepEqual(await decoded({ 'a.log': bytes }), {
+      assert.deepEqual(await runDecode({ 'a.log': bytes }), {
         code: 0,
-        output: stdout,
-        complaints: '',
+        stdout,
+        stderr: '',
       });
     }
   });
@@ -242,10 +246,10 @@ describe('decoding files on the command line', () => {
         // Multi-byte characters after a byte order mark.
         const bytes = Buffer.from(`\ufeff# \u00e9\u4e16\u{1f511}\n${text}`);
         const log = AuditLog.of(bytes.toString().slice(1));
-        const words = ['decode', '--format', 'ndjson', '-'];
-        const { stdout } = await runCommand(words, { '-': bytes }, { chunkBytes: chunk });
+        const args = ['decode', '--format', 'ndjson', '-'];
+        const { stdout } = await runCommand(args, { '-': bytes }, { chunkBytes: chunk });
         assert.deepEqual(
-          printed(stdout).map(({ source: { offset = 0, length = 0, line } }) => [
+          parseRecords(stdout).map(({ source: { offset = 0, length = 0, line } }) => [
             bytes.subarray(offset, offset + length).toString(),
             line,
           ]),
@@ -261,9 +265,9 @@ describe('decoding files on the command line', () => {
 
   it('gives record numbers instead of byte offsets for UTF-16 input', async () => {
     const bytes = utf16(event + event, false);
-    const { stdout } = await decoded({ 'a.log': bytes }, '--format', 'ndjson');
+    const { stdout } = await runDecode({ 'a.log': bytes }, '--format', 'ndjson');
     assert.deepEqual(
-      printed(stdout).map(({ source }) => source),
+      parseRecords(stdout).map(({ source }) => source),
       [
         { file: 'a.log', record: 0 },
         { file: 'a.log', record: 1 },
@@ -272,19 +276,19 @@ describe('decoding files on the command line', () => {
   });
 
   it('shows text that is not an event in the table, and on standard error for other formats', async () => {
-    const files = { 'a.log': `rubbish\u001b[2J\n${at(1, 1)}more\n\n${at(2, 2)}` };
-    const table = await decoded(files);
+    const files = { 'a.log': `rubbish\u001b[2J\n${eventAt(1, 1)}more\n\n${eventAt(2, 2)}` };
+    const table = await runDecode(files);
     assert.match(table.stdout, /\n! line 1 is not an audit event: rubbish\\u001b\[2J\n2026/);
     assert.match(table.stdout, /\n! line 6 is not an audit event: more\n2026/);
     assert.equal(table.stderr, '');
-    const { stdout, stderr, code } = await decoded(files, '--format', 'ndjson');
-    assert.equal(printed(stdout).length, 2);
+    const { stdout, stderr, code } = await runDecode(files, '--format', 'ndjson');
+    assert.equal(parseRecords(stdout).length, 2);
     assert.match(stderr, /^cloudhsm-logs: a\.log: text in 2 places .* first on line 1/);
     assert.equal(code, 0);
   });
 
   it('shows stray text within an event after its meaning', async () => {
-    const { stderr, stdout } = await decoded({ 'a.log': `${event}hello\n\n${event}` });
+    const { stderr, stdout } = await runDecode({ 'a.log': `${event}hello\n\n${event}` });
     assert.match(stdout, /User login; also there: hello /);
     assert.equal(stderr, '');
   });
@@ -294,17 +298,17 @@ describe('decoding files on the command line', () => {
       assert.equal((await runCommand([command, 'a'], { a: 'hello\n' })).code, 1);
     }
     for (const text of ['', 'GET / 200\n']) {
-      assert.deepEqual(await decoded({ 'access.log': text }), {
+      assert.deepEqual(await runDecode({ 'access.log': text }), {
         code: 1,
-        output: '',
-        complaints:
+        stdout: '',
+        stderr:
           'cloudhsm-logs: access.log: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.\n',
       });
     }
   });
 
   it('exits with 2 if a file cannot be read, and decodes the others', async () => {
-    const { code, stdout, stderr } = await decoded({
+    const { code, stdout, stderr } = await runDecode({
       'gone.log': systemError('ENOENT'),
       'empty.log': '',
       'a.log': event,
@@ -323,7 +327,7 @@ describe('decoding files on the command line', () => {
     ['EIO', 'it could not be read (EIO). Copy it to a local disk and decode the copy.'],
   ] as const) {
     it(`explains ${errorCode} in plain words`, async () => {
-      const { stderr } = await decoded({ 'a.log': systemError(errorCode) });
+      const { stderr } = await runDecode({ 'a.log': systemError(errorCode) });
       assert.equal(stderr, `cloudhsm-logs: a.log: ${sentence}\n`);
     });
   }
@@ -336,14 +340,14 @@ describe('decoding files on the command line', () => {
         'there is no such file. To get a cluster’s logs from CloudWatch, run “cloudhsm-logs fetch cluster-abc”.',
       ],
     ] as const) {
-      const { stderr } = await decoded({ [name]: systemError('ENOENT') });
+      const { stderr } = await runDecode({ [name]: systemError('ENOENT') });
       assert.equal(stderr, `cloudhsm-logs: ${name}: ${sentence}\n`);
     }
   });
 
   for (const format of ['table', 'ndjson', 'csv']) {
     it(`escapes control characters in file names and events as ${format}`, async () => {
-      const { stdout, stderr } = await decoded(
+      const { stdout, stderr } = await runDecode(
         {
           'a\u001b[2J\n.log': systemError('ENOENT'),
           'b\u202e.log': `${event}Opcode : CN_\u001b[31m\u202e (0xff)\n\u009b2J\n`,
@@ -374,10 +378,10 @@ describe('decoding files on the command line', () => {
   });
 
   it('decodes all files of a folder', async () => {
-    const files = { 'logs/b.log': at(1, 1), 'logs/a.log': at(2, 2) };
+    const files = { 'logs/b.log': eventAt(1, 1), 'logs/a.log': eventAt(2, 2) };
     const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'logs'], files);
     assert.deepEqual(
-      printed(stdout).map(({ source }) => source.file),
+      parseRecords(stdout).map(({ source }) => source.file),
       ['logs/b.log', 'logs/a.log'],
     );
   });

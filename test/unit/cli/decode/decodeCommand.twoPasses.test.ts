@@ -12,9 +12,9 @@ describe('decode in two passes', () => {
   const text = auditLogText(600, 5);
   let folder: TemporaryFolder;
   let file: string;
-  let opened: string[];
+  let openedFiles: string[];
   const openRaw: Io['openRaw'] = (name) => {
-    opened.push(name);
+    openedFiles.push(name);
     return openRawFile(name, { workers: 0, partSize: 50_000 });
   };
   const rotate = (): void => {
@@ -26,13 +26,13 @@ describe('decode in two passes', () => {
     folder = await temporaryFolder('cloudhsm-passes');
     file = path.join(folder.path, 'a.log');
     writeFileSync(file, text);
-    opened = [];
+    openedFiles = [];
   });
   afterEach(() => folder.remove());
 
   it('indexes a file once, and prints it whole although it is rotated meanwhile @slow', async () => {
     const expected = await runCommand(['decode', file], {}, { openClient, openRaw });
-    assert.deepEqual(opened, [file]);
+    assert.deepEqual(openedFiles, [file]);
     assert.equal(expected.stdout.trimEnd().split('\n').length, 601);
     assert.deepEqual(
       await runCommand(['decode', file], {}, { openClient, openRaw, onWrite: rotate }),

@@ -15,26 +15,26 @@ const keyPair = loginText({ sequence: 2 })
 const forms = { raw: `${login}\n${keyPair}`, prefixed: prefix + login + prefix + keyPair };
 
 /** Decodes a pipe that stalls once for longer than a second, or not at all. */
-async function decode(text: string, stallAt: number | undefined, ...words: readonly string[]) {
-  let written = '';
+async function decode(text: string, stallAt: number | undefined, ...args: readonly string[]) {
+  let stdoutSoFar = '';
   let early = '';
   async function* pipe(): AsyncGenerator<Uint8Array> {
     yield Buffer.from(text.slice(0, stallAt));
     if (stallAt === undefined) return;
     // The second wait lets a preview finish, however busy the machine is.
     for (const ms of [1100, 100, 100, 100, 100]) await sleep(ms);
-    early = written;
+    early = stdoutSoFar;
     yield Buffer.from(text.slice(stallAt));
   }
-  const outcome = await runCommand(
-    ['decode', '-', ...words],
+  const result = await runCommand(
+    ['decode', '-', ...args],
     {},
     {
       open: (file, options) => openLog(file, { ...options, standardInput: pipe() }),
-      onWrite: (piece) => (written += piece),
+      onWrite: (piece) => (stdoutSoFar += piece),
     },
   );
-  return { ...outcome, early };
+  return { ...result, early };
 }
 
 const rowsOf = (table: string): string[] =>
@@ -44,11 +44,11 @@ const rowsOf = (table: string): string[] =>
     .map((row) => row.replace(/ +/g, ' '));
 
 /** Stalls at every `step`-th byte, many pipes at a time. */
-async function* decodeWithStalls(text: string, step: number, ...words: readonly string[]) {
-  const places = Array.from({ length: Math.ceil(text.length / step) }, (_, at) => at * step);
-  while (places.length > 0) {
+async function* decodeWithStalls(text: string, step: number, ...args: readonly string[]) {
+  const offsets = Array.from({ length: Math.ceil(text.length / step) }, (_, at) => at * step);
+  while (offsets.length > 0) {
     yield* await Promise.all(
-      places.splice(0, 250).map(async (at) => ({ at, ...(await decode(text, at, ...words)) })),
+      offsets.splice(0, 250).map(async (at) => ({ at, ...(await decode(text, at, ...args)) })),
     );
   }
 }
@@ -71,13 +71,13 @@ describe('decode on a pipe that stalls', function () {
   });
 
   it('applies --where and --limit to that event', async () => {
-    const early = async (...words: string[]) =>
-      rowsOf((await decode(forms.prefixed, Infinity, '--columns', 'sequence', ...words)).early);
+    const earlyRows = async (...args: string[]) =>
+      rowsOf((await decode(forms.prefixed, Infinity, '--columns', 'sequence', ...args)).early);
     assert.deepEqual(
       await Promise.all([
-        early('--where', 'key:262155 by:signer'),
-        early('--where', 'opcode:login'),
-        early('--limit', '2'),
+        earlyRows('--where', 'key:262155 by:signer'),
+        earlyRows('--where', 'opcode:login'),
+        earlyRows('--limit', '2'),
       ]),
       [['0x2'], ['0x1'], ['0x1', '0x2']],
     );
@@ -105,14 +105,14 @@ describe('decode on a pipe that stalls', function () {
 
     it(`writes the same JSON lines of ${form} text wherever it stalls`, async () => {
       const whole = await decode(text, undefined, '--format', 'ndjson', '--who');
-      for await (const { at, ...outcome } of decodeWithStalls(
+      for await (const { at, ...result } of decodeWithStalls(
         text,
         step,
         '--format',
         'ndjson',
         '--who',
       ))
-        assert.deepEqual({ ...outcome, early: '' }, whole, `byte ${at}`);
+        assert.deepEqual({ ...result, early: '' }, whole, `byte ${at}`);
     });
   }
 });

@@ -13,8 +13,11 @@ function login(second: number, user: string, response = '0:HSM Return: SUCCESS')
 const failure = '163:HSM Error: RET_USER_LOGIN_FAILURE';
 const log = login(1, 'bob') + login(2, '鍵管理者', failure) + login(3, 'x'.repeat(200));
 
-async function lines(around: Partial<Io>, ...options: readonly string[]): Promise<string[]> {
-  const { stdout } = await runCommand(['decode', ...options, 'a'], { a: log }, around);
+async function decodeLines(
+  ioOverrides: Partial<Io>,
+  ...options: readonly string[]
+): Promise<string[]> {
+  const { stdout } = await runCommand(['decode', ...options, 'a'], { a: log }, ioOverrides);
   return stdout.trimEnd().split('\n');
 }
 
@@ -23,7 +26,7 @@ describe('the table on a terminal', () => {
 
   for (const width of [40, 80, 120, 160, 200, 300]) {
     it(`has no line longer than ${width} columns, and names the table columns that it omits`, async () => {
-      const [header = '', ...events] = await lines({ isTerminal: true, width });
+      const [header = '', ...events] = await decodeLines({ isTerminal: true, width });
       const shown = header.split(/ {2,}/);
       // A narrow table marks inferred names with ? and explains that in the header.
       const plain = shown.map((title) => title.replace(' (? inferred)', ''));
@@ -61,7 +64,7 @@ describe('the table on a terminal', () => {
     const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
     const [state = '', life = ''] = await Promise.all(
       [['state'], ['life', '--user', 'payments_app', '--all']].map(
-        async (words) => (await runCommand([...words, 'a'], files, { width: 80 })).stdout,
+        async (args) => (await runCommand([...args, 'a'], files, { width: 80 })).stdout,
       ),
     );
     for (const line of (state + life).split('\n')) assert.ok(line.length <= 80, line);
@@ -81,43 +84,43 @@ describe('the table on a terminal', () => {
   });
 
   it('is not truncated in a pipe, or if columns are chosen', async () => {
-    const [header = '', , , long = ''] = await lines({});
+    const [header = '', , , long = ''] = await decodeLines({});
     assert.deepEqual(header.split(/ {2,}/), titles);
     assert.ok(long.includes('x'.repeat(200)));
     const chosen = ['--columns', 'sequence,subject,time'];
-    const [head, , , last] = await lines({ isTerminal: true, width: 40 }, ...chosen);
+    const [head, , , last] = await decodeLines({ isTerminal: true, width: 40 }, ...chosen);
     assert.match(head ?? '', /^Sequence {2}User or key +Time \(UTC\)$/);
     assert.match(last ?? '', /^0x3 .*x{200}.* 2026-03-12T03:12:03\.140812Z$/);
   });
 
   it('keeps the columns aligned with double-width characters', async () => {
-    const shown = await lines({}, '--columns', 'subject,sequence');
-    const places = shown.slice(0, 3).map((line) => textWidth(line.slice(0, line.search(/\S+$/))));
-    assert.equal(new Set(places).size, 1);
+    const shown = await decodeLines({}, '--columns', 'subject,sequence');
+    const offsets = shown.slice(0, 3).map((line) => textWidth(line.slice(0, line.search(/\S+$/))));
+    assert.equal(new Set(offsets).size, 1);
   });
 
   it('colours failures, unless colours are off or the output is a pipe', async () => {
     const terminal = { isTerminal: true, width: 120, hasColours: true };
     const isRed = (line = ''): boolean =>
       line.startsWith('\u001b[31m2026-') && line.endsWith('\u001b[39m');
-    const [header, good, bad] = await lines(terminal);
+    const [header, good, bad] = await decodeLines(terminal);
     assert.ok(header?.startsWith('\u001b[1m'));
     assert.match(good ?? '', /^2026/);
     assert.ok(isRed(bad));
-    assert.ok(isRed((await lines({}, '--color', 'always'))[2]));
-    for (const plain of [await lines(terminal, '--color', 'never'), await lines({})]) {
+    assert.ok(isRed((await decodeLines({}, '--color', 'always'))[2]));
+    for (const plain of [await decodeLines(terminal, '--color', 'never'), await decodeLines({})]) {
       assert.ok(!plain.join('').includes('\u001b'));
     }
   });
 
   it('stops after --limit events', async () => {
-    assert.equal((await lines({}, '--limit', '2')).length, 3);
-    assert.equal((await lines({}, '--limit', '2', '--format', 'ndjson')).length, 2);
-    assert.equal((await lines({}, '--limit', '2', 'a2')).length, 3);
+    assert.equal((await decodeLines({}, '--limit', '2')).length, 3);
+    assert.equal((await decodeLines({}, '--limit', '2', '--format', 'ndjson')).length, 2);
+    assert.equal((await decodeLines({}, '--limit', '2', 'a2')).length, 3);
   });
 
   it('explains invalid and conflicting options', () => {
-    for (const [words, message] of [
+    for (const [args, message] of [
       [['--columns', 'time,user'], /--columns has no column "user"\. .*: time, outcome, opcode,/],
       [['--limit', '0'], /--limit "0" is not a number of events, such as 100$/],
       [['--columns', 'time', '--format', 'csv'], /--columns is for the table/],
@@ -127,9 +130,9 @@ describe('the table on a terminal', () => {
       ],
       [['--color', 'yes'], /--color cannot be "yes"; it is one of: auto, always, never/],
     ] as const) {
-      const asked = parseCommandLine(['decode', ...words, 'a'], cliCommands);
-      assert.ok(asked.kind === 'mistake');
-      assert.match(asked.message, message);
+      const parsed = parseCommandLine(['decode', ...args, 'a'], cliCommands);
+      assert.ok(parsed.kind === 'mistake');
+      assert.match(parsed.message, message);
     }
   });
 });

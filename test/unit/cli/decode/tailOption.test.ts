@@ -17,15 +17,15 @@ function lastRows(output: string, count: number): readonly string[] {
 
 describe('--tail', () => {
   describe('on files', () => {
-    for (const words of [
+    for (const args of [
       [],
       ['--format', 'csv', '--who'],
       ['--format', 'ndjson', '--where', 'user:admin'],
     ]) {
-      it(`prints the last rows of “decode --sample ${words.join(' ')}”`, async () => {
-        const all = await runOnDisk(['decode', '--sample', ...words]);
+      it(`prints the last rows of “decode --sample ${args.join(' ')}”`, async () => {
+        const all = await runOnDisk(['decode', '--sample', ...args]);
         for (const count of [1, 700, 1e6]) {
-          const last = await runOnDisk(['decode', '--sample', ...words, '-n', String(count)]);
+          const last = await runOnDisk(['decode', '--sample', ...args, '-n', String(count)]);
           assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, count));
           assert.equal(last.code, all.code);
         }
@@ -35,8 +35,8 @@ describe('--tail', () => {
     it('counts only events in a pipe, and reports other text on standard error', async () => {
       const events = [1, 2, 3].map((sequence) => loginText({ sequence }));
       const files = { '-': `${events.join('\n')}\n\n--- not an event ---\n` };
-      const words = ['decode', '-', '--columns', 'sequence', '-n', '2'];
-      const { stdout, stderr } = await runCommand(words, files, { chunkBytes: 100 });
+      const args = ['decode', '-', '--columns', 'sequence', '-n', '2'];
+      const { stdout, stderr } = await runCommand(args, files, { chunkBytes: 100 });
       assert.deepEqual(linesOf(stdout).slice(1), ['0x2', '0x3']);
       assert.match(stderr, /not an event/);
     });
@@ -88,7 +88,7 @@ describe('--tail', () => {
     const ndjson = ['--format', 'ndjson'];
     const until = ['--until', new Date(endMs - 36_000_000).toISOString()];
 
-    for (const [words, count] of [
+    for (const [args, count] of [
       [['decode', ...ndjson], 5],
       [['decode', ...ndjson], 450],
       [['decode', '--format', 'csv', '--where', 'is:failed'], 3],
@@ -100,9 +100,9 @@ describe('--tail', () => {
       [['fetch', '--format', 'table'], 3],
       [['search', ...ndjson, '--failed', '--stream', 'hsm-b'], 2],
     ] as const) {
-      it(`prints the last ${count} rows of “${words.slice(0, 5).join(' ')}”`, async () => {
-        const all = await run([...words, '--since', '30d']);
-        const last = await run([...words, '--tail', String(count)]);
+      it(`prints the last ${count} rows of “${args.slice(0, 5).join(' ')}”`, async () => {
+        const all = await run([...args, '--since', '30d']);
+        const last = await run([...args, '--tail', String(count)]);
         assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, count));
         assert.equal(last.code, 0, last.stderr);
       });
@@ -151,9 +151,9 @@ describe('--tail', () => {
     ] as const) {
       it(`makes ${command} exit with 1 if a stream cannot be read`, async () => {
         const streams = ['--stream', 'hsm-a', '--stream', 'hsm-gone'];
-        const outcome = await run([command, ...ndjson, ...streams, '-n', '2']);
-        assert.deepEqual([outcome.code, linesOf(outcome.stdout).length], [code, 2]);
-        assert.match(outcome.stderr, /hsm-gone was not fully read/);
+        const result = await run([command, ...ndjson, ...streams, '-n', '2']);
+        assert.deepEqual([result.code, linesOf(result.stdout).length], [code, 2]);
+        assert.match(result.stderr, /hsm-gone was not fully read/);
       });
     }
 
@@ -164,10 +164,10 @@ describe('--tail', () => {
           { timestamp, message: loginText({ sequence, timestamp, isFailed: true }) },
         ]);
       add(1000, nowMs);
-      const words = ['tail', group, '--failed', '--stream', 'hsm-a', '--columns', 'sequence'];
+      const args = ['tail', group, '--failed', '--stream', 'hsm-a', '--columns', 'sequence'];
       const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
       const { stdout } = await runCommand(
-        [...words, ...connection, '-n', '2', '--limit', '3'],
+        [...args, ...connection, '-n', '2', '--limit', '3'],
         {},
         {
           onWrite(piece) {
@@ -185,15 +185,15 @@ describe('--tail', () => {
     });
 
     it('warns once if raw events of several HSMs go into a file', async () => {
-      const warnings = async (isFile: boolean, ...words: string[]) => {
+      const countWarnings = async (isFile: boolean, ...args: string[]) => {
         const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
-        const outcome = await runCommand(['fetch', group, ...connection, ...words], {}, { isFile });
-        return outcome.stderr.split('Add --format ndjson').length - 1;
+        const result = await runCommand(['fetch', group, ...connection, ...args], {}, { isFile });
+        return result.stderr.split('Add --format ndjson').length - 1;
       };
-      assert.equal(await warnings(true), 1);
-      assert.equal(await warnings(false), 0);
-      assert.equal(await warnings(true, '--stream', 'hsm-a'), 0);
-      assert.equal(await warnings(true, ...ndjson), 0);
+      assert.equal(await countWarnings(true), 1);
+      assert.equal(await countWarnings(false), 0);
+      assert.equal(await countWarnings(true, '--stream', 'hsm-a'), 0);
+      assert.equal(await countWarnings(true, ...ndjson), 0);
     });
   });
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import { clientRecord, connecting } from '../../../fixtures/clientLines';
+import { clientRecord, connectingLine } from '../../../fixtures/clientLines';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import { auditLog, auditText } from '../../../extension/auditTexts';
 import { runCommand, systemError, type Content } from '../fakeIo';
 
-const explain = (words: readonly string[], input: Content = '') =>
-  runCommand(['explain', ...words], { '-': input });
+const explain = (args: readonly string[], input: Content = '') =>
+  runCommand(['explain', ...args], { '-': input });
 
 describe('the explain command', () => {
   it('shows every meaning of an ambiguous code, and says how to tell them apart', async () => {
@@ -34,8 +34,8 @@ describe('the explain command', () => {
   });
 
   it('accepts decimal numbers, names and opcodes, several at a time', async () => {
-    const words = ['187', 'ckr_pin_incorrect', 'RET_USER_LOGIN_FAILURE', 'CN_LOGIN', 'wrap_key'];
-    const { code, stdout } = await explain(words);
+    const args = ['187', 'ckr_pin_incorrect', 'RET_USER_LOGIN_FAILURE', 'CN_LOGIN', 'wrap_key'];
+    const { code, stdout } = await explain(args);
     assert.equal(code, 0);
     assert.deepEqual(
       stdout.split('\n').filter((line) => /^\S/.test(line)),
@@ -66,8 +66,8 @@ describe('the explain command', () => {
   })) {
     it(`reads “${phrase}” as ${code}`, async () => {
       const expected = await explain([code]);
-      for (const words of [[phrase], phrase.split(' ')]) {
-        const result = await explain(words);
+      for (const args of [[phrase], phrase.split(' ')]) {
+        const result = await explain(args);
         assert.equal(result.code, expected.code);
         assert.ok(expected.stdout.includes(result.stdout));
         assert.equal(result.stderr, expected.stderr);
@@ -137,14 +137,14 @@ describe('the explain command', () => {
     const { code, stdout } = await explain([line]);
     assert.equal(code, 0);
     assert.match(stdout, /^Key 7 does not meet.*\n {2}The client SDK refuses the key.*\n/);
-    assert.deepEqual(await explain(line.split(' ')), { code, output: stdout, complaints: '' });
+    assert.deepEqual(await explain(line.split(' ')), { code, stdout, stderr: '' });
   });
 
   it('explains what failed in a log from standard input, each failure once', async () => {
     const lines = [
       clientRecord({ message: 'IE000: ReadOnly cannot be created by Hsm1 provider' }),
       clientRecord(),
-      ...Array.from({ length: 9 }, () => connecting('10.0.1.10')),
+      ...Array.from({ length: 9 }, () => connectingLine('10.0.1.10')),
       'a line of the application',
     ];
     const { code, stdout } = await explain(['-'], lines.join('\r\n'));

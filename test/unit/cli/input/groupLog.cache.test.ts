@@ -5,7 +5,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import type { SeedEvent } from '../../../endpoint/store';
-import { clusterStory, work } from '../../../fixtures/cluster/clusterStory';
+import { clusterStory, simulateWork } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from '../fakeIo';
@@ -15,7 +15,7 @@ const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 
 describe('--cache @slow', () => {
   const story = clusterStory();
-  work(story, 400);
+  simulateWork(story, 400);
   const streams = story.hsms.map(({ name, events }) => ({
     name,
     events: events.map(({ text, usecs }) => ({ timestamp: Number(usecs / 1000n), message: text })),
@@ -48,17 +48,17 @@ describe('--cache @slow', () => {
     await folder.remove();
   });
 
-  const arrive = (events: readonly SeedEvent[], ingestionTime?: number): void =>
+  const deliver = (events: readonly SeedEvent[], ingestionTime?: number): void =>
     endpoint.store.seed(
       group,
       busiest.name,
       events.map((event) => ({ ...event, ingestionTime: ingestionTime ?? event.timestamp })),
     );
   const state = ['state', '--format', 'json'];
-  const asked = () => [group, '--region', 'us-east-1', '--endpoint', endpoint.url];
-  const plain = (words = state) =>
-    runCommand([...words, ...asked()], {}, { identify: () => undefined });
-  const cached = (words = state) => plain([...words, '--cache', folder.path]);
+  const groupArgs = () => [group, '--region', 'us-east-1', '--endpoint', endpoint.url];
+  const runUncached = (args = state) =>
+    runCommand([...args, ...groupArgs()], {}, { identify: () => undefined });
+  const runCached = (args = state) => runUncached([...args, '--cache', folder.path]);
   const files = (ending = ''): string[] =>
     fs
       .readdirSync(folder.path, { recursive: true, encoding: 'utf8' })
@@ -68,14 +68,14 @@ describe('--cache @slow', () => {
     files(ending).sort((one, other) => fs.statSync(other).size - fs.statSync(one).size)[0]!;
 
   it('gives the same output again with one request for each stream @slow', async () => {
-    arrive(busiest.events);
+    deliver(busiest.events);
     const user = story.everyUser[1]?.name ?? '';
-    await cached();
-    for (const words of [state, ['life', '--user', user], ['audit', '--format', 'csv']]) {
-      const expected = await plain(words);
+    await runCached();
+    for (const args of [state, ['life', '--user', user], ['audit', '--format', 'csv']]) {
+      const expected = await runUncached(args);
       assert.ok(expected.stdout.length > 100);
       const before = endpoint.requests.length;
-      assert.deepEqual(await cached(words), expected);
+      assert.deepEqual(await runCached(args), expected);
       const reads = endpoint.requests.slice(before).filter((r) => r.operation === 'GetLogEvents');
       assert.equal(reads.length, streams.length);
     }
@@ -89,47 +89,47 @@ describe('--cache @slow', () => {
   };
   for (const [where, isLate] of Object.entries(late)) {
     it(`finds events that arrive days late ${where}`, async () => {
-      arrive(busiest.events.filter((_, at) => !isLate(at)));
-      const first = await cached();
-      arrive(
+      deliver(busiest.events.filter((_, at) => !isLate(at)));
+      const first = await runCached();
+      deliver(
         busiest.events.filter((_, at) => isLate(at)),
         Date.now() + 1,
       );
-      const expected = await plain();
+      const expected = await runUncached();
       assert.notDeepEqual(first, expected);
-      assert.deepEqual(await cached(), expected);
+      assert.deepEqual(await runCached(), expected);
     });
   }
 
   it('refetches a stream that received a late event outside any sequence gap', async () => {
-    arrive(busiest.events);
-    const first = await cached();
+    deliver(busiest.events);
+    const first = await runCached();
     const { timestamp, message } = busiest.events[20]!;
-    arrive([{ timestamp, message: message.replace(/No : 0x/, 'No : 0xfff') }], Date.now() + 1);
-    const expected = await plain();
+    deliver([{ timestamp, message: message.replace(/No : 0x/, 'No : 0xfff') }], Date.now() + 1);
+    const expected = await runUncached();
     assert.notDeepEqual(first, expected);
-    assert.deepEqual(await cached(), expected);
+    assert.deepEqual(await runCached(), expected);
   });
 
   it('does not answer from the cache alone when new events cannot be fetched', async () => {
-    arrive(busiest.events);
-    await cached();
+    deliver(busiest.events);
+    await runCached();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
-    const { code, stderr } = await cached();
+    const { code, stderr } = await runCached();
     assert.equal(code, 2);
     assert.match(stderr, /logs:GetLogEvents/);
   });
 
   it('reads a deleted stream together with a recreated one of the same name @slow', async () => {
-    arrive(busiest.events);
-    const whole = await plain();
+    deliver(busiest.events);
+    const whole = await runUncached();
     endpoint.store.deleteStream(group, busiest.name);
-    arrive(busiest.events.slice(0, -50));
-    await cached();
+    deliver(busiest.events.slice(0, -50));
+    await runCached();
     endpoint.store.deleteStream(group, busiest.name);
     endpoint.store.createStream(endpoint.store.group(group), busiest.name, Date.now());
-    arrive(busiest.events.slice(-50));
-    assert.equal((await cached()).stdout, whole.stdout);
+    deliver(busiest.events.slice(-50));
+    assert.equal((await runCached()).stdout, whole.stdout);
   });
 
   for (const [what, extraDays, isReported] of [
@@ -137,18 +137,18 @@ describe('--cache @slow', () => {
     ['does not report a stream that was deleted after its events expired', -1, false],
   ] as const) {
     it(`${what}, in later runs and offline too`, async () => {
-      arrive(busiest.events);
-      await cached();
+      deliver(busiest.events);
+      await runCached();
       endpoint.store.deleteStream(group, busiest.name);
-      const age = Math.floor((Date.now() - busiest.events.at(-1)!.timestamp) / 86_400_000);
+      const ageDays = Math.floor((Date.now() - busiest.events.at(-1)!.timestamp) / 86_400_000);
       const audit = ['audit', '--format', 'sarif'];
-      const outcomes = [];
-      for (const days of [age + extraDays, 1]) {
+      const results = [];
+      for (const days of [ageDays + extraDays, 1]) {
         endpoint.store.group(group).retentionInDays = days;
-        outcomes.push(await cached(audit));
+        results.push(await runCached(audit));
       }
-      outcomes.push(await runOnDisk([...audit, folder.path]));
-      for (const { stdout } of outcomes)
+      results.push(await runOnDisk([...audit, folder.path]));
+      for (const { stdout } of results)
         assert.equal(stdout.includes('the log stream was deleted'), isReported);
     });
   }
@@ -157,68 +157,77 @@ describe('--cache @slow', () => {
     const recent = busiest.events
       .slice(0, 5)
       .map((event) => ({ ...event, timestamp: Date.now() - 60_000 }));
-    arrive(recent);
+    deliver(recent);
     endpoint.store.group(group).retentionInDays = 30;
-    const mend = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
-    assert.equal((await cached()).code, 2);
-    mend();
+    const removeFault = endpoint.faults.add(
+      { kind: 'accessDenied' },
+      { operation: 'GetLogEvents' },
+    );
+    assert.equal((await runCached()).code, 2);
+    removeFault();
     endpoint.store.deleteStream(group, busiest.name);
-    assert.match((await cached()).stderr, new RegExp(`${busiest.name} was deleted`));
+    assert.match((await runCached()).stderr, new RegExp(`${busiest.name} was deleted`));
   });
 
   it('reports a recreated stream as deleted, not as created late', async () => {
-    arrive(busiest.events.slice(0, -50));
-    await cached();
+    deliver(busiest.events.slice(0, -50));
+    await runCached();
     endpoint.store.deleteStream(group, busiest.name);
     endpoint.store.createStream(endpoint.store.group(group), busiest.name, Date.now());
-    arrive(busiest.events.slice(-50));
-    const { stdout } = await cached(['audit']);
+    deliver(busiest.events.slice(-50));
+    const { stdout } = await runCached(['audit']);
     assert.match(stdout, /the log stream was deleted/);
     assert.doesNotMatch(stdout, new RegExp(`${busiest.name} was created`));
   });
 
   it('suggests reading the cache directly if the log group is gone', async () => {
-    await cached();
-    const gone = ['state', ...asked().with(0, `${group}x`), '--cache', folder.path];
+    await runCached();
+    const gone = ['state', ...groupArgs().with(0, `${group}x`), '--cache', folder.path];
     const { code, stderr } = await runOnDisk(gone);
     assert.equal(code, 2);
     assert.match(stderr, /To read the cached events without AWS, pass .* instead/);
   });
 
   it('keeps log groups of the same name in two accounts apart @slow', async () => {
-    arrive(busiest.events);
-    const words = [...state, '--linked-accounts'];
-    const first = await cached(words);
+    deliver(busiest.events);
+    const args = [...state, '--linked-accounts'];
+    const first = await runCached(args);
     // Same stream, same time of creation, other events.
     endpoint.store.group(group).accountId = '444455556666';
     endpoint.store.deleteStream(group, busiest.name);
-    arrive(busiest.events.slice(0, 50));
-    const expected = await plain(words);
+    deliver(busiest.events.slice(0, 50));
+    const expected = await runUncached(args);
     assert.notDeepEqual(first, expected);
-    assert.deepEqual(await cached(words), expected);
+    assert.deepEqual(await runCached(args), expected);
   });
 
   it('gives correct output to two concurrent runs @slow', async () => {
-    arrive(busiest.events);
-    const expected = await plain();
-    assert.deepEqual(await Promise.all([cached(), cached()]), [expected, expected]);
-    assert.deepEqual(await cached(), expected);
+    deliver(busiest.events);
+    const expected = await runUncached();
+    assert.deepEqual(await Promise.all([runCached(), runCached()]), [expected, expected]);
+    assert.deepEqual(await runCached(), expected);
   });
 
   it('loses nothing when a run is killed @slow', async () => {
-    arrive(busiest.events);
-    const child = spawn(process.execPath, [program, ...state, ...asked(), '--cache', folder.path]);
+    deliver(busiest.events);
+    const child = spawn(process.execPath, [
+      program,
+      ...state,
+      ...groupArgs(),
+      '--cache',
+      folder.path,
+    ]);
     onRequest = () => {
       if (files('.text').length > 0) child.kill('SIGKILL');
     };
     assert.deepEqual(await once(child, 'close'), [null, 'SIGKILL']);
     onRequest = () => undefined;
-    assert.deepEqual(await cached(), await plain());
+    assert.deepEqual(await runCached(), await runUncached());
   });
 
   it('refetches damaged or missing cache files @slow', async () => {
-    arrive(busiest.events);
-    const expected = await cached();
+    deliver(busiest.events);
+    const expected = await runCached();
     const overwrite = (file: string): void =>
       fs.writeFileSync(file, fs.readFileSync(file).fill('x', 40, 900));
     const damages: readonly (() => void)[] = [
@@ -231,26 +240,26 @@ describe('--cache @slow', () => {
     ];
     for (const [at, damage] of damages.entries()) {
       damage();
-      const { code, stdout, stderr } = await cached();
+      const { code, stdout, stderr } = await runCached();
       assert.deepEqual([code, stdout], [expected.code, expected.stdout], String(damage));
       if (at < 2) assert.match(stderr, /Part of the cache is damaged, so it is fetched again/);
     }
   });
 
   it('leaves other files in the folder alone, and names a folder that it cannot use', async () => {
-    const own = path.join(folder.path, 'notes', 'old.text');
-    fs.mkdirSync(path.dirname(own));
-    fs.writeFileSync(own, 'mine');
-    fs.utimesSync(own, 0, 0);
-    assert.equal((await cached()).code, 0);
-    const { code, stderr } = await plain([...state, '--cache', own]);
+    const otherFile = path.join(folder.path, 'notes', 'old.text');
+    fs.mkdirSync(path.dirname(otherFile));
+    fs.writeFileSync(otherFile, 'mine');
+    fs.utimesSync(otherFile, 0, 0);
+    assert.equal((await runCached()).code, 0);
+    const { code, stderr } = await runUncached([...state, '--cache', otherFile]);
     assert.equal(code, 2);
     assert.match(stderr, /The cache in .*old\.text cannot be used \(\w+\)/);
-    assert.equal(fs.readFileSync(own, 'utf8'), 'mine');
+    assert.equal(fs.readFileSync(otherFile, 'utf8'), 'mine');
   });
 
   it('is required for anything to be left on disk @slow', async () => {
-    const child = spawn(process.execPath, [program, ...state, ...asked()], {
+    const child = spawn(process.execPath, [program, ...state, ...groupArgs()], {
       cwd: folder.path,
       env: { ...process.env, TMPDIR: folder.path, TEMP: folder.path, HOME: folder.path },
       stdio: 'ignore',

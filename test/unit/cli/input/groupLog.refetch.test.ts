@@ -11,15 +11,15 @@ describe('--refetch @slow', () => {
   const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
   const hsms = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'] as const;
   /** An event every five minutes for 15 days, up to now. */
-  const [count, interval] = [4320, 300_000];
+  const [count, intervalMs] = [4320, 300_000];
   const numbers = Array.from({ length: count }, (_, at) => at);
-  let start: number;
+  let startMs: number;
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
 
   beforeEach(async () => {
-    start = Date.now() - count * interval;
+    startMs = Date.now() - count * intervalMs;
     awsFiles = await makeAwsFiles();
     endpoint = await startEndpoint({ pageLimits: { events: 300 } });
     folder = await temporaryFolder('cloudhsm-refetch');
@@ -33,7 +33,7 @@ describe('--refetch @slow', () => {
   afterEach(() => Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]));
 
   function event(at: number, opcode = 'CN_BACKUP_END', sequence = at) {
-    const timestamp = start + at * interval;
+    const timestamp = startMs + at * intervalMs;
     const message = [
       `Time: usecs:${timestamp}000`,
       `Sequence No : 0x${sequence.toString(16)}`,
@@ -43,16 +43,19 @@ describe('--refetch @slow', () => {
     ].join('\n');
     return { timestamp, ingestionTime: timestamp, message };
   }
-  const arrive = (hsm: string, late: ReturnType<typeof event>): void =>
+  const deliver = (hsm: string, late: ReturnType<typeof event>): void =>
     endpoint.store.seed(group, hsm, [{ ...late, ingestionTime: Date.now() }]);
 
-  async function audit(...words: readonly string[]) {
+  async function audit(...args: readonly string[]) {
     const before = endpoint.requests.length;
-    const all = ['audit', group, '--cache', folder.path, '--no-cloudtrail', ...words];
+    const all = ['audit', group, '--cache', folder.path, '--no-cloudtrail', ...args];
     const result = await runCommand(all, {}, { identify: () => undefined });
-    return { ...result, asked: endpoint.requests.slice(before).map(({ operation }) => operation) };
+    return {
+      ...result,
+      operations: endpoint.requests.slice(before).map(({ operation }) => operation),
+    };
   }
-  const quick = () => audit('--refetch', '1h', '--fail-on', 'critical');
+  const runQuickAudit = () => audit('--refetch', '1h', '--fail-on', 'critical');
   function fill(kept = numbers) {
     for (const hsm of hsms)
       endpoint.store.seed(
@@ -69,15 +72,15 @@ describe('--refetch @slow', () => {
     endpoint = await startEndpoint({ pageLimits: { events: 300 }, listLagMs: 0 });
     awsFiles.setEnvironment({ AWS_ENDPOINT_URL: endpoint.url });
     await fill();
-    for (const hsm of hsms) arrive(hsm, event(count));
-    const { asked, code, stdout } = await quick();
-    const promised = /a run makes (\d+)\srequests/.exec(readFileSync('docs/nightly.md', 'utf8'));
-    assert.equal(asked.length, Number(promised?.[1]), asked.join());
-    assert.ok(!asked.includes('LookupEvents'));
+    for (const hsm of hsms) deliver(hsm, event(count));
+    const { operations, code, stdout } = await runQuickAudit();
+    const documented = /a run makes (\d+)\srequests/.exec(readFileSync('docs/nightly.md', 'utf8'));
+    assert.equal(operations.length, Number(documented?.[1]), operations.join());
+    assert.ok(!operations.includes('LookupEvents'));
     assert.equal(code, 0);
     assert.match(stdout, /log-deleted.*: CloudTrail was not asked/);
     const full = await audit();
-    assert.ok(full.asked.length > 28, String(full.asked.length));
+    assert.ok(full.operations.length > 28, String(full.operations.length));
     assert.equal(stdout, full.stdout);
   });
 
@@ -85,26 +88,26 @@ describe('--refetch @slow', () => {
     for (const at of numbers.slice(0, 25))
       endpoint.store.seed(group, `hsm-deleted${at}`, [event(at, 'END_MARKER_OPCODE', 0)]);
     await fill(numbers.slice(10));
-    for (const hsm of hsms) arrive(hsm, event(count));
-    const { asked, code } = await quick();
+    for (const hsm of hsms) deliver(hsm, event(count));
+    const { operations, code } = await runQuickAudit();
     assert.equal(code, 0);
-    assert.ok(asked.length <= 20, asked.join());
-    arrive('hsm-deleted0', event(900, 'CN_ZEROIZE', 1));
-    assert.match((await quick()).stdout, /initialised-again\b[^:\n]*\]/);
+    assert.ok(operations.length <= 20, operations.join());
+    deliver('hsm-deleted0', event(900, 'CN_ZEROIZE', 1));
+    assert.match((await runQuickAudit()).stdout, /initialised-again\b[^:\n]*\]/);
   });
 
   it('still fetches a gap that is days old', async () => {
     assert.match((await fill(numbers.filter((at) => at !== 700))).stdout, /events-missing/);
-    for (const hsm of hsms) arrive(hsm, event(700));
-    const { stdout, asked } = await quick();
+    for (const hsm of hsms) deliver(hsm, event(700));
+    const { stdout, operations } = await runQuickAudit();
     assert.doesNotMatch(stdout, /events-missing/);
-    assert.ok(asked.length <= 20, asked.join());
+    assert.ok(operations.length <= 20, operations.join());
   });
 
   it('finds an older late event that fills no gap only if the duration reaches back to it', async () => {
     await fill();
-    arrive(hsms[0], event(count - 600, 'CN_ZEROIZE', 5000));
-    assert.doesNotMatch((await quick()).stdout, /initialised-again/);
+    deliver(hsms[0], event(count - 600, 'CN_ZEROIZE', 5000));
+    assert.doesNotMatch((await runQuickAudit()).stdout, /initialised-again/);
     assert.match((await audit('--refetch', '3d')).stdout, /initialised-again/);
   });
 

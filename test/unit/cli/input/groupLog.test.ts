@@ -37,12 +37,12 @@ describe('the record of a cluster in CloudWatch', () => {
   });
 
   const run = (
-    words: readonly string[],
+    args: readonly string[],
     files: Readonly<Record<string, Content>> = {},
   ): Promise<Outcome> =>
     runCommand(
       [
-        ...words,
+        ...args,
         ...['--profile', 'auditor', '--region', 'eu-central-1', '--endpoint', endpoint.url],
       ],
       files,
@@ -54,14 +54,14 @@ describe('the record of a cluster in CloudWatch', () => {
   );
 
   it('equals that of its files, whether named by cluster id or by log group @slow', async () => {
-    for (const words of [
+    for (const args of [
       ['state', '--format', 'json'],
       ['life', '--format', 'json', '--user', everyUser[1]?.name ?? ''],
     ]) {
-      const expected = await run([...words, ...Object.keys(files)], files);
+      const expected = await run([...args, ...Object.keys(files)], files);
       assert.equal(expected.code, 0);
-      assert.deepEqual(await run([...words, cluster]), expected);
-      assert.deepEqual(await run([...words, group]), expected);
+      assert.deepEqual(await run([...args, cluster]), expected);
+      assert.deepEqual(await run([...args, group]), expected);
     }
   });
 
@@ -70,27 +70,27 @@ describe('the record of a cluster in CloudWatch', () => {
       '--since',
       new Date(Number((hsms[0]?.events[40]?.usecs ?? 0n) / 1000n)).toISOString(),
     ];
-    for (const [words, part] of [
+    for (const [args, part] of [
       [['decode', '--columns', 'time,opcode,by', ...since], /[^]+/],
       [['summary', ...since], /^Events[^]*?\n\n/],
       [['check'], /^Checked .*/m],
     ] as const) {
-      const [ofFiles, ofGroup] = [
-        await run([...words, ...Object.keys(files)], files),
-        await run([...words, cluster]),
+      const [fromFiles, fromGroup] = [
+        await run([...args, ...Object.keys(files)], files),
+        await run([...args, cluster]),
       ];
-      assert.match(ofFiles.stdout, part);
+      assert.match(fromFiles.stdout, part);
       assert.deepEqual(
-        [ofGroup.code, part.exec(ofGroup.stdout)?.[0]],
-        [ofFiles.code, part.exec(ofFiles.stdout)?.[0]],
+        [fromGroup.code, part.exec(fromGroup.stdout)?.[0]],
+        [fromFiles.code, part.exec(fromFiles.stdout)?.[0]],
       );
     }
   });
 
   it('suggests decode --sample --where for search --sample', () => {
-    const asked = parseCommandLine(['search', '--sample', '--failed'], cliCommands);
-    assert.ok(asked.kind === 'mistake');
-    assert.match(asked.message, /cloudhsm-logs decode --sample --where/);
+    const parsed = parseCommandLine(['search', '--sample', '--failed'], cliCommands);
+    assert.ok(parsed.kind === 'mistake');
+    assert.match(parsed.message, /cloudhsm-logs decode --sample --where/);
   });
 
   it('can be limited to one HSM', async () => {

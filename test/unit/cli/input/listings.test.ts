@@ -87,9 +87,9 @@ describe('a key or user list among the inputs', () => {
   });
 
   it('takes its time from --listed-at unless its file name has a date', async () => {
-    const words = ['state', folder, '--format', 'json', '--listed-at', '2026-03-05'];
+    const args = ['state', folder, '--format', 'json', '--listed-at', '2026-03-05'];
     assert.deepEqual(
-      stateIn((await runOnDisk(words)).stdout).listings.map(({ at, timeFrom }) => [at, timeFrom]),
+      stateIn((await runOnDisk(args)).stdout).listings.map(({ at, timeFrom }) => [at, timeFrom]),
       [
         ['2026-03-05T23:59:59.999999Z', 'given'],
         ['2026-03-02T23:59:59.999999Z', 'name'],
@@ -162,7 +162,7 @@ describe('a key or user list among the inputs', () => {
 
   it('is distinguished from other output, which is identified in the message', async () => {
     const hsms = cliAnswer({ hsms: [{ 'serial-number': '1' }] });
-    for (const [text, code, words] of [
+    for (const [text, code, expectedMessage] of [
       ['{"Clusters": [{"Hsms": []}]}', 1, /describe-clusters”/],
       [hsms, 1, /“cluster hsm-info”.*“user list”/],
       [`aws-cloudhsm > cluster hsm-info\n${hsms}`, 0, /“cluster hsm-info”/],
@@ -174,9 +174,9 @@ describe('a key or user list among the inputs', () => {
     ] as const) {
       const run = await runOnDisk(['state', log, write('other/output.txt', text)]);
       assert.equal(run.code, code, text);
-      assert.match(run.stderr, words);
+      assert.match(run.stderr, expectedMessage);
       const inFolder = await runOnDisk(['state', log, path.join(scratch.path, 'other')]);
-      assert.match(inFolder.stderr, words);
+      assert.match(inFolder.stderr, expectedMessage);
     }
   });
 

@@ -10,7 +10,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
   const id = 'cluster-2kzrxm4nwde';
   const group = `/aws/cloudhsm/${id}`;
   const { hsms } = smallCluster(1, false);
-  const home = process.cwd();
+  const originalCwd = process.cwd();
   let endpoint: Endpoint;
   let scratch: TemporaryFolder;
   const { seed } = useGroupEndpoint(group, (started) => (endpoint = started));
@@ -20,12 +20,12 @@ describe('a name that could be a folder or a cluster @slow', () => {
     process.chdir(scratch.path);
   });
   afterEach(() => {
-    process.chdir(home);
+    process.chdir(originalCwd);
     return scratch.remove();
   });
 
-  const run = (...words: string[]) =>
-    runOnDisk([...words, '--region', 'us-east-1', '--endpoint', endpoint.url]);
+  const run = (...args: string[]) =>
+    runOnDisk([...args, '--region', 'us-east-1', '--endpoint', endpoint.url]);
 
   async function save(folder: string): Promise<void> {
     await mkdir(folder, { recursive: true });
@@ -36,8 +36,8 @@ describe('a name that could be a folder or a cluster @slow', () => {
   it('is read as the folder, with a note on how to choose the cluster', async () => {
     await save(id);
     const note = new RegExp(`${id}: reading the local .* Use ${group} for the log group`);
-    for (const words of [['decode'], ['audit'], ['checkpoint'], ['verify', group, '--against']])
-      assert.match((await run(...words, id)).stderr, note);
+    for (const args of [['decode'], ['audit'], ['checkpoint'], ['verify', group, '--against']])
+      assert.match((await run(...args, id)).stderr, note);
     assert.match((await runOnDisk(['decode', id])).stderr, note);
     assert.equal((await run('decode', `./${id}`)).stderr, '');
   });
@@ -49,14 +49,14 @@ describe('a name that could be a folder or a cluster @slow', () => {
 
   for (const cache of [id, `./${id}/cache/`]) {
     it(`is still the cluster after --cache ${cache} has created the folder`, async () => {
-      const words = ['audit', id, '--cache', cache, '--no-cloudtrail'];
-      const first = await run(...words);
+      const args = ['audit', id, '--cache', cache, '--no-cloudtrail'];
+      const first = await run(...args);
       assert.equal(first.code, 0);
-      assert.deepEqual(await run(...words), first);
+      assert.deepEqual(await run(...args), first);
       await writeFile('checkpoint.json', (await run('checkpoint', group)).stdout);
-      assert.equal((await run(...words, '--checkpoint', 'checkpoint.json')).code, 0);
+      assert.equal((await run(...args, '--checkpoint', 'checkpoint.json')).code, 0);
       await save(id);
-      assert.match((await run(...words)).stderr, /reading CloudWatch, not the folder/);
+      assert.match((await run(...args)).stderr, /reading CloudWatch, not the folder/);
     });
   }
 
@@ -76,10 +76,10 @@ describe('a name that could be a folder or a cluster @slow', () => {
 
   it('is read without the files of the cache, even if the cache is in or among the operands', async () => {
     await save('logs');
-    const words = ['summary', id, 'logs', '--cache', 'logs/cache'];
-    const first = await run(...words);
+    const args = ['summary', id, 'logs', '--cache', 'logs/cache'];
+    const first = await run(...args);
     await save('logs/cache/cloudhsm-logs-cache/unfinished');
-    assert.deepEqual(await run(...words, 'logs/cache'), first);
+    assert.deepEqual(await run(...args, 'logs/cache'), first);
   });
 
   it('is reported as a missing file or folder if it is neither', async () => {

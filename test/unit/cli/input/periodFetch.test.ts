@@ -2,18 +2,18 @@ import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
-import { daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { daily, asUser } from '../../cluster/findings/scenarios/scenario';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
 describe('a period of a log group @slow', () => {
   const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
   const dayMs = 86_400_000;
   const cluster = smallCluster(1, false);
-  daily(cluster, 12, () => visit(cluster, 'payments_app'));
+  daily(cluster, 12, () => asUser(cluster, 'payments_app'));
   const { hsms } = cluster;
-  const first = Number(hsms[0]!.events[0]!.usecs / 1000n);
-  const day = (number: number): string => new Date(first + number * dayMs).toISOString();
-  const period = ['--since', day(5), '--until', day(7)];
+  const firstMs = Number(hsms[0]!.events[0]!.usecs / 1000n);
+  const isoDay = (number: number): string => new Date(firstMs + number * dayMs).toISOString();
+  const period = ['--since', isoDay(5), '--until', isoDay(7)];
   const ndjson = ['decode', '--format', 'ndjson'];
   let endpoint: Endpoint;
   let cache: TemporaryFolder;
@@ -22,13 +22,13 @@ describe('a period of a log group @slow', () => {
   afterEach(() => cache.remove());
 
   /** Compares the output with that from a cache, which holds the whole history. */
-  async function compared(words: readonly string[]) {
-    const whole = await run([...words, '--cache', cache.path]);
+  async function runAndCompare(args: readonly string[]) {
+    const whole = await run([...args, '--cache', cache.path]);
     endpoint.requests.length = 0;
-    const outcome = await run(words);
-    assert.deepEqual([outcome.code, outcome.stdout], [whole.code, whole.stdout]);
+    const result = await run(args);
+    assert.deepEqual([result.code, result.stdout], [whole.code, whole.stdout]);
     assert.doesNotMatch(whole.stderr, /--cache/);
-    return outcome;
+    return result;
   }
 
   it('is relative to now, not to the end of the log, in --where of every command', async () => {
@@ -53,7 +53,7 @@ describe('a period of a log group @slow', () => {
   });
 
   function wasFetched(number: number): boolean {
-    const time = first + number * dayMs;
+    const time = firstMs + number * dayMs;
     return endpoint.requests.some(({ operation, input }) => {
       const { startTime = 0, endTime = Infinity, limit } = input as Partial<Record<string, number>>;
       if (limit === 1) return false; // only the newest event, to compare the clocks
@@ -61,29 +61,29 @@ describe('a period of a log group @slow', () => {
     });
   }
 
-  for (const words of [
+  for (const args of [
     [...ndjson, ...period],
-    ['decode', '--format', 'csv', '--where', `opcode:login since:${day(5)} until:${day(7)}`],
+    ['decode', '--format', 'csv', '--where', `opcode:login since:${isoDay(5)} until:${isoDay(7)}`],
     ['decode', '--columns', 'time,subject', ...period],
   ]) {
-    it(`is fetched without earlier events for ${words.slice(0, 3).join(' ')}`, async () => {
+    it(`is fetched without earlier events for ${args.slice(0, 3).join(' ')}`, async () => {
       seed(hsms[0]!);
-      const { stdout, stderr } = await compared(words);
+      const { stdout, stderr } = await runAndCompare(args);
       assert.notEqual(stdout, '');
       assert.deepEqual([3, 6, 9].map(wasFetched), [false, true, false]);
       assert.doesNotMatch(stderr, /--cache/);
     });
   }
 
-  for (const words of [
+  for (const args of [
     ['decode'],
     [...ndjson, '--who'],
     [...ndjson, '--where', 'payments'],
     ['count', '--by', 'who'],
   ]) {
-    it(`is fetched with earlier events, and one hint about --cache, for ${words.join(' ')}`, async () => {
+    it(`is fetched with earlier events, and one hint about --cache, for ${args.join(' ')}`, async () => {
       seed(...hsms);
-      const { stderr } = await compared([...words, ...period]);
+      const { stderr } = await runAndCompare([...args, ...period]);
       assert.ok(wasFetched(0));
       assert.equal(stderr.match(/--cache/g)?.length, 1);
     });
@@ -97,18 +97,18 @@ describe('a period of a log group @slow', () => {
         name: 'hsm-late',
         events: events.map((one) => ({ ...one, usecs: one.usecs + shift })),
       });
-      assert.match((await compared([...ndjson, ...period])).stdout, /hsm-late/);
+      assert.match((await runAndCompare([...ndjson, ...period])).stdout, /hsm-late/);
     });
   }
 
   it('is empty, with exit code 0, if the cluster was idle', async () => {
     seed(...hsms);
-    const words = [...ndjson, '--since', day(20)];
+    const args = [...ndjson, '--since', isoDay(20)];
     assert.match(
-      (await compared(words)).stderr,
+      (await runAndCompare(args)).stderr,
       /No event in that time range matches\. The log ends at 2026-03-13T08:15:55\.816Z\.\n$/,
     );
     assert.ok(!wasFetched(3));
-    assert.equal((await compared([...words, '--stream', hsms[0]!.name])).code, 0);
+    assert.equal((await runAndCompare([...args, '--stream', hsms[0]!.name])).code, 0);
   });
 });

@@ -4,8 +4,8 @@ import { cliCommands } from '../../../../src/cli/commands';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 const period = ['--since', '2026-04-16T23:44:40Z', '--until', '2026-04-17'];
-const sample = async (...words: readonly string[]): Promise<string> =>
-  (await runOnDisk([...words, '--sample'])).stdout;
+const runOnSample = async (...args: readonly string[]): Promise<string> =>
+  (await runOnDisk([...args, '--sample'])).stdout;
 
 const login = (minute: number, sequence: number): string =>
   `Time: 03/12/26 03:0${minute}:00.000000, usecs:${1773284400 + minute * 60}000000\nSequence No : 0x${sequence}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 0:HSM Return: SUCCESS\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
@@ -14,10 +14,10 @@ describe('--since and --until', () => {
   const files = {
     'hsm-aaaaaaaaaaa.log': login(0, 0) + login(1, 1) + login(2, 2) + login(8, 5) + login(9, 6),
   };
-  const run = (from: number, to: number, ...words: readonly string[]) =>
+  const run = (from: number, to: number, ...args: readonly string[]) =>
     runCommand(
       [
-        ...words,
+        ...args,
         '--since',
         `2026-03-12T03:0${from}Z`,
         '--until',
@@ -34,14 +34,14 @@ describe('--since and --until', () => {
     assert.match((await run(1, 8, 'life', '--user=bob', '--all')).stdout, /^Events \(2\)/m);
   });
 
-  const now = Date.UTC(2026, 5, 1, 12);
-  const ask = (line: string, file = 'hsm-aaaaaaaaaaa.log', time = now) =>
+  const nowMs = Date.UTC(2026, 5, 1, 12);
+  const runLine = (line: string, file = 'hsm-aaaaaaaaaaa.log', time = nowMs) =>
     runCommand(
       [...line.split(/ (?=--)/), file],
       { [file]: files['hsm-aaaaaaaaaaa.log'] },
       { now: () => time, chunkBytes: 300 },
     );
-  const readers = [
+  const commands = [
     'decode',
     'summary',
     'check',
@@ -61,32 +61,37 @@ describe('--since and --until', () => {
   ] as const) {
     it(`select the same events of a file and a pipe for ${options}`, async () => {
       for (const file of [undefined, '-']) {
-        const output = async (command: string) => (await ask(`${command} ${options}`, file)).stdout;
+        const output = async (command: string) =>
+          (await runLine(`${command} ${options}`, file)).stdout;
         assert.equal((await output('decode --format=ndjson')).match(/\n/g)?.length, events);
         assert.match(await output('summary'), new RegExp(`^Events +${events}\n`));
         assert.match(await output('count --by=user --format=csv'), new RegExp(`bob,${events},`));
-        assert.equal((await ask(`audit ${options}`, file)).code, 0);
+        assert.equal((await runLine(`audit ${options}`, file)).code, 0);
       }
     });
   }
 
   it('date a time of day from the log in state, but from today in audit, so a stale log fails', async () => {
-    assert.match((await ask('state --until=03:05')).stdout, /^At 2026-03-12T03:04:59Z/);
-    const { code, stderr } = await ask('audit --since=03:05 --fail-on=critical');
+    assert.match((await runLine('state --until=03:05')).stdout, /^At 2026-03-12T03:04:59Z/);
+    const { code, stderr } = await runLine('audit --since=03:05 --fail-on=critical');
     assert.equal(code, 1);
     assert.match(stderr, /log ends at 2026-03-12T03:09:00Z/);
   });
 
   it('count from now in a pipe that may still be running', async () => {
     for (const command of ['decode', 'count --by=hsm']) {
-      const { stderr } = await ask(`${command} --where=since:1h`, '-', Date.UTC(2026, 2, 12, 4));
+      const { stderr } = await runLine(
+        `${command} --where=since:1h`,
+        '-',
+        Date.UTC(2026, 2, 12, 4),
+      );
       assert.match(stderr, /Time: 2026-03-12T03:00:00\.000Z to the end/);
     }
   });
 
   it('count a duration from now, and say when the log ends if nothing matches', async () => {
-    for (const command of readers) {
-      const { stderr } = await ask(`${command} --since=2h`);
+    for (const command of commands) {
+      const { stderr } = await runLine(`${command} --since=2h`);
       assert.match(stderr, /log ends at 2026-03-12T03:09:00Z/, command);
     }
   });
@@ -98,27 +103,30 @@ describe('--since and --until', () => {
       '--since=2h --where=until:1h',
       '--where=since:2026-03-12 until:1d',
     ]) {
-      const { code, stdout } = await ask(`decode ${options}`);
+      const { code, stdout } = await runLine(`decode ${options}`);
       assert.deepEqual([code, stdout], [0, ''], options);
-      assert.equal((await ask(`count --by=hsm ${options}`)).code, 0, options);
-      assert.equal((await ask(`audit --fail-on=critical ${options}`)).code, 1, options);
+      assert.equal((await runLine(`count --by=hsm ${options}`)).code, 0, options);
+      assert.equal((await runLine(`audit --fail-on=critical ${options}`)).code, 1, options);
     }
-    assert.equal((await ask('state --since=1d --at=03:05')).code, 0);
+    assert.equal((await runLine('state --since=1d --at=03:05')).code, 0);
   });
 
   it('are echoed with their microseconds', async () => {
-    const { stderr } = await ask('decode --since=2026-03-12T03:00Z --until=03:01:00.000900');
+    const { stderr } = await runLine('decode --since=2026-03-12T03:00Z --until=03:01:00.000900');
     assert.match(stderr, /Time: \S+T03:00:00\.000Z to \S+T03:01:00\.000900Z\./);
   });
 
   it('let audit pass a quiet period inside the log', async () => {
-    assert.equal((await ask('audit --since=2026-03-12T03:00:10Z --until=03:00:20')).code, 0);
+    assert.equal((await runLine('audit --since=2026-03-12T03:00:10Z --until=03:00:20')).code, 0);
   });
 
   it('include a change at the very start in state @slow', async () => {
-    const created = await sample('decode', '--where=opcode:CN_CREATE_USER', '--format=ndjson');
+    const created = await runOnSample('decode', '--where=opcode:CN_CREATE_USER', '--format=ndjson');
     const { time } = JSON.parse(created.split('\n')[0]!) as { time: string };
-    assert.match(await sample('state', '--since', time, '--at', time), /^From .*: 1 change\./m);
+    assert.match(
+      await runOnSample('state', '--since', time, '--at', time),
+      /^From .*: 1 change\./m,
+    );
   });
 
   it('narrow --where further', async () => {
@@ -163,7 +171,7 @@ describe('--since and --until', () => {
   });
 
   it('keep facts from earlier events in the output of life @slow', async () => {
-    const output = await sample('life', '--key', '262155', ...period);
+    const output = await runOnSample('life', '--key', '262155', ...period);
     assert.match(
       output,
       /^Key .* created on 3 March 2026 by signing_app.*\n\n.* signing_app\* +Exported key .*\n\n/,
@@ -172,8 +180,8 @@ describe('--since and --until', () => {
 
   it('make state print the full state at the end of the period, and then the changes @slow', async () => {
     const [whole, cut] = [
-      await sample('state', '--until', '2026-04-17'),
-      await sample('state', ...period),
+      await runOnSample('state', '--until', '2026-04-17'),
+      await runOnSample('state', ...period),
     ];
     assert.match(whole, /^At 2026-04-16T23:59:59Z: 6 users, 6 keys, 2 HSMs, /);
     assert.equal(cut.slice(0, whole.length), whole);
@@ -181,16 +189,16 @@ describe('--since and --until', () => {
   });
 
   it('are refused if they are not times, or conflict with another option', () => {
-    const mistakeIn = (line: string): string => {
-      const asked = parseCommandLine([...line.split(' '), 'a'], cliCommands);
-      return asked.kind === 'mistake' ? asked.message : '';
+    const errorFor = (line: string): string => {
+      const parsed = parseCommandLine([...line.split(' '), 'a'], cliCommands);
+      return parsed.kind === 'mistake' ? parsed.message : '';
     };
     for (const command of ['decode', 'summary', 'check', 'count --by=hsm', 'state', 'life --key=1'])
-      assert.match(mistakeIn(`${command} --since soon`), /--since "soon" is not a time/);
-    assert.match(mistakeIn('decode --since 1h --where until:2h'), /lie outside the period/);
-    assert.match(mistakeIn('audit --until 2026-03-01 --where since:2026-03-02'), /lie outside/);
-    assert.match(mistakeIn('state --since 1d --at 2d'), /--since has to be before --at/);
-    assert.match(mistakeIn('audit --period 2026-01 --where since:2026-03'), /outside the period/);
-    assert.match(mistakeIn('state --at 1d --until 2d'), /use either --at or --until/);
+      assert.match(errorFor(`${command} --since soon`), /--since "soon" is not a time/);
+    assert.match(errorFor('decode --since 1h --where until:2h'), /lie outside the period/);
+    assert.match(errorFor('audit --until 2026-03-01 --where since:2026-03-02'), /lie outside/);
+    assert.match(errorFor('state --since 1d --at 2d'), /--since has to be before --at/);
+    assert.match(errorFor('audit --period 2026-01 --where since:2026-03'), /outside the period/);
+    assert.match(errorFor('state --at 1d --until 2d'), /use either --at or --until/);
   });
 });

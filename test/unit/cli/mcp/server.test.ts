@@ -39,8 +39,8 @@ describe('the MCP server', () => {
     operands: readonly string[],
     { clock = systemClock, options }: { clock?: Clock; options?: ClientOptions } = {},
   ): Promise<Assistant> {
-    const asked = parseCommandLine(['mcp', ...operands], cliCommands);
-    assert.equal(asked.kind, 'run');
+    const parsed = parseCommandLine(['mcp', ...operands], cliCommands);
+    assert.equal(parsed.kind, 'run');
     const [input, output] = [new PassThrough(), new PassThrough()];
     const io = {
       ...createNodeDisk({ standardInput: () => input }),
@@ -49,11 +49,11 @@ describe('the MCP server', () => {
       complain: () => undefined,
       onInterrupt: () => () => undefined,
     };
-    const served = serveMcp(asked.args, io, new AbortController(), clock);
+    const serving = serveMcp(parsed.args, io, new AbortController(), clock);
     const transport: Transport = {
       start: () => Promise.resolve(),
       send: (message) => Promise.resolve(void input.write(`${JSON.stringify(message)}\n`)),
-      close: () => (input.end(), served),
+      close: () => (input.end(), serving),
     };
     createInterface({ input: output }).on('line', (line) =>
       transport.onmessage?.(JSON.parse(line) as JSONRPCMessage),
@@ -92,12 +92,12 @@ describe('the MCP server', () => {
 
   it('lists the same events as decode, newest first, each with a search that finds it @slow', async () => {
     const assistant = await start(['--sample']);
-    const words = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
-    const decoded = (await runOnDisk(words)).stdout.trim().split('\n').reverse();
+    const args = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
+    const decodedLines = (await runOnDisk(args)).stdout.trim().split('\n').reverse();
     const { events = [] } = await assistant.lists('events', { where: 'is:failed' });
     assert.deepEqual(
       events.map(({ time, by }) => [time, by]),
-      decoded.map((line) => {
+      decodedLines.map((line) => {
         const { time, by } = JSON.parse(line) as { time: string; by?: Row | null };
         return [time, by?.name ?? null];
       }),
@@ -107,14 +107,18 @@ describe('the MCP server', () => {
   });
 
   it('gives the same answers for a period as the commands, with a note on the period @slow', async () => {
-    const words = ['--sample', '--since', '2026-03-09', '--until', '2026-03-21'];
-    const assistant = await start(words);
+    const args = ['--sample', '--since', '2026-03-09', '--until', '2026-03-21'];
+    const assistant = await start(args);
     const json = async (...command: readonly string[]) => {
-      const { stdout } = await runOnDisk([...command, ...words, '--format', 'json']);
+      const { stdout } = await runOnDisk([...command, ...args, '--format', 'json']);
       return JSON.parse(stdout) as Record<string, readonly Row[]>;
     };
-    const same = (told: readonly Row[] = [], printed: readonly Row[] = [], member: string) => {
-      const [one, other] = [told, printed].map((rows) => rows.map((row) => row[member]));
+    const assertSameMember = (
+      actual: readonly Row[] = [],
+      printed: readonly Row[] = [],
+      member: string,
+    ) => {
+      const [one, other] = [actual, printed].map((rows) => rows.map((row) => row[member]));
       assert.ok(printed.length > 0, member);
       assert.deepEqual(one, other);
     };
@@ -123,11 +127,11 @@ describe('the MCP server', () => {
       await assistant.lists('overview'),
       await assistant.lists('findings'),
     ];
-    same(overview.incidents, audit.incidents, 'id');
-    same(findings.incidents, audit.incidents, 'headline');
-    same(findings.routine, audit.routine, 'howOften');
+    assertSameMember(overview.incidents, audit.incidents, 'id');
+    assertSameMember(findings.incidents, audit.incidents, 'headline');
+    assertSameMember(findings.routine, audit.routine, 'howOften');
     assert.deepEqual(overview.hsms, state.hsms);
-    same((await assistant.lists('state')).keys, state.keys, 'handle');
+    assertSameMember((await assistant.lists('state')).keys, state.keys, 'handle');
     assert.match(await assistant.error('state', { at: '2026-03-21' }), /before 2026-03-21/);
 
     const { rows = [] } = await json('count', '--by', 'who');
@@ -278,8 +282,10 @@ describe('the MCP server', () => {
 
   it('reads its files again only when they change', async () => {
     const folder = folderWith({ 'hsm-aaaaaaaaaaa.log': logins(0, 1) });
-    let now = 0;
-    const assistant = await start([folder], { clock: { ...systemClock, now: () => (now += 1e6) } });
+    let nowMs = 0;
+    const assistant = await start([folder], {
+      clock: { ...systemClock, now: () => (nowMs += 1e6) },
+    });
     const covers = async (): Promise<Row | undefined> => (await assistant.page('count')).covers;
     assert.deepEqual(await covers(), await covers());
     appendFileSync(path.join(folder, 'hsm-aaaaaaaaaaa.log'), logins(2));
@@ -382,14 +388,14 @@ describe('the MCP server', () => {
   const exchange = async (...messages: readonly object[]): Promise<unknown[]> => {
     const input = messages.map((message) => JSON.stringify(message)).join('\n');
     const { stdout } = await runCommand(['mcp', 'a.log'], { '-': input });
-    const brief = ({ id, error }: { id?: unknown; error?: Row }) =>
+    const summarise = ({ id, error }: { id?: unknown; error?: Row }) =>
       [id, error?.code].join(' ').trim();
     return stdout
       .trim()
       .split('\n')
       .map((line) => {
         const answer = JSON.parse(line) as object;
-        return Array.isArray(answer) ? answer.map(brief).sort() : brief(answer);
+        return Array.isArray(answer) ? answer.map(summarise).sort() : summarise(answer);
       });
   };
   const request = (id: number, method: string, params = {}) => ({
@@ -430,7 +436,7 @@ describe('the MCP server', () => {
     let awsFiles: AwsFiles;
     let endpoint: Endpoint;
     let operands: readonly string[];
-    const store = (sequence: number): void =>
+    const seedLogin = (sequence: number): void =>
       endpoint.store.seed(group, 'hsm-aaaaaaaaaaa', [
         { timestamp: Date.now(), message: loginOf('alice', { sequence }) },
       ]);
@@ -440,28 +446,28 @@ describe('the MCP server', () => {
       await awsFiles.writeCredentials('[a]\naws_access_key_id = a\naws_secret_access_key = b\n');
       endpoint = await startEndpoint({ region: 'eu-central-1' });
       operands = [group, '--profile', 'a', '--region', 'eu-central-1', '--endpoint', endpoint.url];
-      store(0);
+      seedLogin(0);
     });
     afterEach(() => endpoint.faults.clear());
     after(() => Promise.all([endpoint.stop(), awsFiles.remove()]));
 
     it('fetches new events after a minute, and leaves none on the disk', async () => {
-      const { [temporaryVariable]: usual } = process.env;
+      const { [temporaryVariable]: originalValue } = process.env;
       const temporary = (process.env[temporaryVariable] = folderWith({}));
-      let now = Date.now();
+      let nowMs = Date.now();
       const assistant = await start(operands, {
-        clock: { ...systemClock, now: () => now },
+        clock: { ...systemClock, now: () => nowMs },
       }).finally(() =>
-        usual === undefined
+        originalValue === undefined
           ? Reflect.deleteProperty(process.env, temporaryVariable)
-          : (process.env[temporaryVariable] = usual),
+          : (process.env[temporaryVariable] = originalValue),
       );
       const events = async (): Promise<unknown> => (await assistant.page('count')).covers?.events;
       assert.equal(await events(), 1);
-      store(1);
+      seedLogin(1);
       const { length } = endpoint.requests;
       assert.deepEqual([await events(), endpoint.requests.length], [1, length]);
-      now += 61_000;
+      nowMs += 61_000;
       assert.equal(await events(), 2);
       const operations = endpoint.requests.map(({ operation }) => operation);
       assert.doesNotMatch(operations.join(), /Start|LookupEvents/);

@@ -7,26 +7,26 @@ const verdict = {
   incidents: ids.map((id, at) => ({ id, record: { possibleIds: () => [`former-${at}`] } })),
 } as unknown as Verdict;
 
-function named(...incident: string[]): readonly string[] | string {
-  let complaint = '';
-  const io = { complain: (text: string) => (complaint += text) };
+function resolveIds(...incident: string[]): readonly string[] | string {
+  let stderr = '';
+  const io = { complain: (text: string) => (stderr += text) };
   const found = findNamedIncidents({ values: { incident }, operands: [] }, verdict, io);
-  return found?.map(({ id }) => id) ?? complaint;
+  return found?.map(({ id }) => id) ?? stderr;
 }
 
 describe('the ids of incidents', () => {
   it('are shortened to four characters, or as many as tell them apart', () => {
     const short = ids.map((id) => shortId(id, verdict));
     assert.deepEqual(short, ['9-00d8', '2-00d8', '307b']);
-    assert.deepEqual(named(...short), ids);
+    assert.deepEqual(resolveIds(...short), ids);
   });
 
   it('are also accepted in full, in a list, and in their form from before the log grew', () => {
-    assert.deepEqual(named(`${ids[2]}, former-1`, '25C3307B'), [ids[2], ids[1]]);
+    assert.deepEqual(resolveIds(`${ids[2]}, former-1`, '25C3307B'), [ids[2], ids[1]]);
   });
 
   it('are rejected if they are ambiguous or unknown', () => {
-    assert.match(String(named('00d8')), /several incidents: 20260416-\S+, 20260310-/);
-    assert.match(String(named('307b', '2026')), /no incident has the id "2026"/);
+    assert.match(String(resolveIds('00d8')), /several incidents: 20260416-\S+, 20260310-/);
+    assert.match(String(resolveIds('307b', '2026')), /no incident has the id "2026"/);
   });
 });

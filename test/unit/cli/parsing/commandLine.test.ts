@@ -21,43 +21,43 @@ const print: CliCommand = {
   run: () => Promise.resolve(0),
 };
 
-const parsed = (...words: string[]) => parseCommandLine(words, [print]);
+const parse = (...args: string[]) => parseCommandLine(args, [print]);
 
-function asked(...words: string[]) {
-  const line = parsed(...words);
+function parseArgs(...args: string[]) {
+  const line = parse(...args);
   assert.equal(line.kind, 'run');
   return line.args;
 }
 
-function mistake(...words: string[]): string {
-  const line = parsed(...words);
+function errorFor(...args: string[]): string {
+  const line = parse(...args);
   assert.equal(line.kind, 'mistake');
   return line.message;
 }
 
 describe('the command line', () => {
   it('takes the files after a command in order, and options in any position', () => {
-    assert.deepEqual(asked('print', 'b.log', '--format', 'short', '-', '-f', 'a.log'), {
+    assert.deepEqual(parseArgs('print', 'b.log', '--format', 'short', '-', '-f', 'a.log'), {
       values: { format: 'short', fast: true },
       operands: ['b.log', '-', 'a.log'],
     });
-    assert.deepEqual(asked('print', '--format=long', 'a').values, { format: 'long' });
+    assert.deepEqual(parseArgs('print', '--format=long', 'a').values, { format: 'long' });
   });
 
   it('treats everything after -- as a file', () => {
-    assert.deepEqual(asked('print', '--', '-x.log', '--help').operands, ['-x.log', '--help']);
+    assert.deepEqual(parseArgs('print', '--', '-x.log', '--help').operands, ['-x.log', '--help']);
   });
 
   it('prints help on request, and when given no arguments', () => {
-    for (const words of [[], ['help'], ['-h'], ['--help']]) {
-      assert.deepEqual(parsed(...words), { kind: 'help', text: formatUsage([print]) });
+    for (const args of [[], ['help'], ['-h'], ['--help']]) {
+      assert.deepEqual(parse(...args), { kind: 'help', text: formatUsage([print]) });
     }
-    for (const words of [
+    for (const args of [
       ['print', '--help'],
       ['print', 'a.log', '-h'],
       ['help', 'print'],
     ]) {
-      assert.deepEqual(parsed(...words), { kind: 'help', text: formatCommandHelp(print) });
+      assert.deepEqual(parse(...args), { kind: 'help', text: formatCommandHelp(print) });
     }
     assert.match(formatUsage([print]), / {2}print {2}prints it\n/);
   });
@@ -88,71 +88,71 @@ describe('the command line', () => {
   });
 
   it('names the unknown command or option', () => {
-    assert.equal(mistake('encode', 'a.log'), 'there is no command "encode"');
-    assert.equal(mistake('help', 'encode'), 'there is no command "encode"');
-    assert.equal(mistake('print', '--slow', 'a.log'), 'print: there is no option "--slow"');
-    assert.equal(mistake('--slow'), 'the command comes first, not "--slow"');
+    assert.equal(errorFor('encode', 'a.log'), 'there is no command "encode"');
+    assert.equal(errorFor('help', 'encode'), 'there is no command "encode"');
+    assert.equal(errorFor('print', '--slow', 'a.log'), 'print: there is no option "--slow"');
+    assert.equal(errorFor('--slow'), 'the command comes first, not "--slow"');
     assert.equal(
-      mistake('print', '-hash.log'),
+      errorFor('print', '-hash.log'),
       'print: there is no option "-hash.log"; a file whose name begins with - goes after --',
     );
     for (const file of ['a.log', '/tmp/a', '-']) {
       const message = `the command comes first: cloudhsm-logs decode "${file}"`;
-      assert.equal(mistake(file), message);
+      assert.equal(errorFor(file), message);
     }
-    assert.equal(mistake('print', 'a', '--__proto__'), 'print: there is no option "--__proto__"');
+    assert.equal(errorFor('print', 'a', '--__proto__'), 'print: there is no option "--__proto__"');
   });
 
   it('suggests the command or option that was probably meant', () => {
-    const meant = (...words: string[]) => {
-      const line = parseCommandLine(words, cliCommands);
+    const suggestionFor = (...args: string[]) => {
+      const line = parseCommandLine(args, cliCommands);
       assert.equal(line.kind, 'mistake');
       return /\. Did you mean "(.*)"\?$/.exec(line.message)?.[1];
     };
-    assert.equal(meant('audti'), 'audit');
-    assert.equal(meant('help', 'sum'), 'summary');
-    assert.equal(meant('version'), '--version');
-    assert.equal(meant('--hlep'), '--help');
-    assert.equal(meant('audit', '--failon', 'high'), '--fail-on');
-    assert.equal(meant('audit', '-sample'), '--sample');
-    assert.equal(meant('decode', 'a.log', '--csv'), '--format csv');
-    assert.equal(meant('frobnicate'), undefined);
-    assert.equal(meant('decode', 'a.log', '--x'), undefined);
+    assert.equal(suggestionFor('audti'), 'audit');
+    assert.equal(suggestionFor('help', 'sum'), 'summary');
+    assert.equal(suggestionFor('version'), '--version');
+    assert.equal(suggestionFor('--hlep'), '--help');
+    assert.equal(suggestionFor('audit', '--failon', 'high'), '--fail-on');
+    assert.equal(suggestionFor('audit', '-sample'), '--sample');
+    assert.equal(suggestionFor('decode', 'a.log', '--csv'), '--format csv');
+    assert.equal(suggestionFor('frobnicate'), undefined);
+    assert.equal(suggestionFor('decode', 'a.log', '--x'), undefined);
   });
 
   it('accepts --version with or without a command', () => {
-    for (const words of [['--version'], ['print', '--version']]) {
-      assert.deepEqual(parsed(...words), { kind: 'version' });
+    for (const args of [['--version'], ['print', '--version']]) {
+      assert.deepEqual(parse(...args), { kind: 'version' });
     }
   });
 
   it('says what is wrong with the value of an option', () => {
     assert.equal(
-      mistake('print', 'a', '--format', 'xml'),
+      errorFor('print', 'a', '--format', 'xml'),
       'print: --format cannot be "xml"; it is one of: long, short',
     );
-    assert.equal(mistake('print', 'a', '--name'), 'print: --name needs a value');
-    assert.equal(mistake('print', 'a', '--fast=yes'), 'print: --fast takes no value');
+    assert.equal(errorFor('print', 'a', '--name'), 'print: --name needs a value');
+    assert.equal(errorFor('print', 'a', '--fast=yes'), 'print: --fast takes no value');
     assert.equal(
-      mistake('print', 'a', '--name', 'b', '--name=c'),
+      errorFor('print', 'a', '--name', 'b', '--name=c'),
       'print: --name takes one value, and has two: "b" and "c"',
     );
-    assert.deepEqual(asked('print', 'a', '--name', 'b', '--name=b').values, { name: 'b' });
-    const overridden = asked('print', 'a', '--format', 'long', '--format', 'short');
+    assert.deepEqual(parseArgs('print', 'a', '--name', 'b', '--name=b').values, { name: 'b' });
+    const overridden = parseArgs('print', 'a', '--format', 'long', '--format', 'short');
     assert.deepEqual(overridden.values, { format: 'short' });
   });
 
   it('escapes terminal control characters in an argument', () => {
-    assert.equal(mistake('\u001b[2J\u202ex'), String.raw`there is no command "\u001b[2J\u202ex"`);
+    assert.equal(errorFor('\u001b[2J\u202ex'), String.raw`there is no command "\u001b[2J\u202ex"`);
     assert.equal(
-      mistake('print', '-\u009b1m'),
+      errorFor('print', '-\u009b1m'),
       String.raw`print: there is no option "-\u009b1m"; a file whose name begins with - goes after --`,
     );
   });
 
   it('requires a file, and accepts standard input only once', () => {
-    assert.equal(mistake('print'), 'print: specify a file');
-    assert.equal(mistake('print', '--'), 'print: specify a file');
-    assert.equal(mistake('print', '-', 'a', '-'), 'print: standard input can be read only once');
+    assert.equal(errorFor('print'), 'print: specify a file');
+    assert.equal(errorFor('print', '--'), 'print: specify a file');
+    assert.equal(errorFor('print', '-', 'a', '-'), 'print: standard input can be read only once');
   });
 });

@@ -8,7 +8,7 @@ import type { Io } from '../../../../src/cli/io';
 import { runProgram } from '../../../../src/cli/program';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { eagerRates } from '../../../fixtures/eagerRates';
-import { fillWithRecipes, readingTime } from '../../../fixtures/manualScenes';
+import { fillWithRecipes, readingTimeMs } from '../../../fixtures/manualScenes';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runOnDisk } from '../fakeIo';
@@ -32,20 +32,24 @@ describe('the help', () => {
   });
 
   it('wraps to a narrow terminal, but keeps example commands on one line for copying', async () => {
-    const help = async (words: readonly string[], width: number): Promise<string> => {
+    const help = async (args: readonly string[], width: number): Promise<string> => {
       let text = '';
       const write = (more: string): Promise<void> => Promise.resolve(void (text += more));
-      await runProgram(words, { width, write } as Io);
+      await runProgram(args, { width, write } as Io);
       return text;
     };
     const isCommand = (line: string): boolean =>
       /^ {2}\S+ /.test(line) && line.includes('cloudhsm-logs ');
-    const asked = [[], ['help', 'audit'], ...cliCommands.map(({ name }) => [name, '--help'])];
-    for (const words of asked) {
-      const wide = await help(words, 80);
-      assert.equal(await help(words, 120), wide);
+    const helpRequests = [
+      [],
+      ['help', 'audit'],
+      ...cliCommands.map(({ name }) => [name, '--help']),
+    ];
+    for (const args of helpRequests) {
+      const wide = await help(args, 80);
+      assert.equal(await help(args, 120), wide);
       for (const width of [50, 60, 79]) {
-        const text = await help(words, width);
+        const text = await help(args, width);
         assert.deepEqual(text.split(/\s+/), wide.split(/\s+/));
         for (const line of text.split('\n'))
           assert.ok(isCommand(line) ? wide.includes(line) : line.length <= width, line);
@@ -87,18 +91,18 @@ describe('the help', () => {
       'state',
       'life --key=262155',
     ]) {
-      const words = [...line.split(' '), '--sample'];
-      const command = cliCommands.find(({ name }) => name === words[0]) ?? assert.fail(line);
+      const args = [...line.split(' '), '--sample'];
+      const command = cliCommands.find(({ name }) => name === args[0]) ?? assert.fail(line);
       const [, format] = /--format \S+\s+default: (\w+)/.exec(formatCommandHelp(command)) ?? [];
-      const named = await runOnDisk([...words, `--format=${format}`]);
-      assert.equal(named.stdout, (await runOnDisk(words)).stdout, line);
+      const withFormat = await runOnDisk([...args, `--format=${format}`]);
+      assert.equal(withFormat.stdout, (await runOnDisk(args)).stdout, line);
     }
   });
 });
 
 /** An example may read the file that an earlier one wrote. */
 describe('the examples of the help @slow', () => {
-  const home = process.cwd();
+  const originalCwd = process.cwd();
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
@@ -118,32 +122,32 @@ describe('the examples of the help @slow', () => {
     process.chdir(folder.path);
   });
   after(() => {
-    process.chdir(home);
+    process.chdir(originalCwd);
     return Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
   });
 
-  const own = cliCommands.map(
+  const commandExamples = cliCommands.map(
     (command) => /^Example:\n {2}(.*)/m.exec(formatCommandHelp(command))?.[1],
   );
-  for (const example of [...firstExamples, ...own]) {
+  for (const example of [...firstExamples, ...commandExamples]) {
     it(`runs ${example}`, async () => {
       const line = example ?? '';
       const [, file] = line.split(' -o ');
-      const [program, ...words] = Array.from(line.matchAll(/"([^"]*)"|\S+/g), (m) => m[1] ?? m[0]);
+      const [program, ...args] = Array.from(line.matchAll(/"([^"]*)"|\S+/g), (m) => m[1] ?? m[0]);
       assert.equal(program, 'cloudhsm-logs');
       const pieces: Buffer[] = [];
-      let complaints = '';
+      let stderr = '';
       const ping = Buffer.from('{"jsonrpc":"2.0","id":1,"method":"ping"}\n');
-      const code = await runProgram(words, {
+      const code = await runProgram(args, {
         ...createNodeDisk({ standardInput: () => Readable.from([ping]) }),
         isTerminal: false,
-        now: () => readingTime,
+        now: () => readingTimeMs,
         rates: eagerRates(),
         write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
-        complain: (text) => (complaints += text),
+        complain: (text) => (stderr += text),
         onInterrupt: () => () => undefined,
       });
-      assert.equal(code, 0, complaints);
+      assert.equal(code, 0, stderr);
       assert.notEqual(file === undefined ? pieces.join('') : readFileSync(file, 'utf8'), '');
     });
   }

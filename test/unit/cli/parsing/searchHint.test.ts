@@ -26,7 +26,7 @@ describe('arguments that a new user might guess', () => {
   });
 
   it('may include --key or --user for state @slow', async () => {
-    const state = (...words: string[]) => runOnDisk(['state', '--sample', ...words]);
+    const state = (...args: string[]) => runOnDisk(['state', '--sample', ...args]);
     assert.deepEqual(await state('--key=release-signing'), await state('--where=key:262155'));
     assert.deepEqual(
       await state('--user=admin', '--where=is:ok'),

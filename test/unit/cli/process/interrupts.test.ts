@@ -20,9 +20,9 @@ async function runWithTemporaryLog(script: string) {
     ${script}`;
   const options = { env: { TMPDIR: temporary.path }, encoding: 'utf8' } as const;
   const { signal, status, stdout } = spawnSync(process.execPath, ['-e', program], options);
-  const left = readdirSync(temporary.path);
+  const remainingFiles = readdirSync(temporary.path);
   await temporary.remove();
-  return { end: signal ?? status, stdout, left };
+  return { end: signal ?? status, stdout, left: remainingFiles };
 }
 
 describe('Interrupts', () => {

@@ -20,59 +20,65 @@ const text =
 
 describe('--output', () => {
   let folder: TemporaryFolder;
-  const at = (name: string): string => path.join(folder.path, name);
-  const read = (name: string): string => readFileSync(at(name), 'utf8');
+  const pathOf = (name: string): string => path.join(folder.path, name);
+  const read = (name: string): string => readFileSync(pathOf(name), 'utf8');
 
   beforeEach(async () => {
     folder = await temporaryFolder('output');
-    mkdirSync(at('logs'));
-    writeFileSync(at('logs/a.log'), text);
-    writeFileSync(at('out'), 'earlier');
+    mkdirSync(pathOf('logs'));
+    writeFileSync(pathOf('logs/a.log'), text);
+    writeFileSync(pathOf('out'), 'earlier');
   });
   afterEach(() => folder.remove());
 
   for (const command of ['audit', 'decode', 'summary', 'check', 'state', 'checkpoint']) {
     it(`writes the same text as ${command} prints to a pipe, even when run in a terminal`, async () => {
       const now = (): number => Date.UTC(2026, 3);
-      const piped = await runOnDisk([command, at('logs')], now);
+      const piped = await runOnDisk([command, pathOf('logs')], now);
       const terminal = { isTerminal: true, width: 40, hasColours: true };
-      const written = await runOnDisk([command, at('logs'), '-o', at('out')], now, terminal);
-      assert.deepEqual([written.code, written.stdout, read('out')], [piped.code, '', piped.stdout]);
+      const toFile = await runOnDisk([command, pathOf('logs'), '-o', pathOf('out')], now, terminal);
+      assert.deepEqual([toFile.code, toFile.stdout, read('out')], [piped.code, '', piped.stdout]);
       assert.deepEqual(readdirSync(folder.path).sort(), ['logs', 'out']);
     });
   }
 
   it('writes output that is larger than its copy buffer @slow', async () => {
-    writeFileSync(at('logs/a.log'), `${text}\n`.repeat(3000));
-    const words = ['decode', '--format', 'ndjson', at('logs')];
-    const { stdout } = await runOnDisk(words);
+    writeFileSync(pathOf('logs/a.log'), `${text}\n`.repeat(3000));
+    const args = ['decode', '--format', 'ndjson', pathOf('logs')];
+    const { stdout } = await runOnDisk(args);
     assert.ok(stdout.length > 2 ** 20);
-    assert.equal((await runOnDisk([...words, '-o', at('out')])).code, 0);
+    assert.equal((await runOnDisk([...args, '-o', pathOf('out')])).code, 0);
     assert.ok(read('out') === stdout);
   });
 
   it('keeps the earlier file if some input could not be read', async () => {
-    const { code, stderr } = await runOnDisk(['decode', at('logs'), at('no'), '-o', at('out')]);
+    const { code, stderr } = await runOnDisk([
+      'decode',
+      pathOf('logs'),
+      pathOf('no'),
+      '-o',
+      pathOf('out'),
+    ]);
     assert.deepEqual([code, read('out')], [2, 'earlier']);
     assert.match(stderr, /out was not written, because it would be incomplete/);
   });
 
   for (const line of ['audit', 'decode', 'summary', 'check', 'state', 'count --by=hsm']) {
-    const run = (...words: string[]) =>
-      runOnDisk([...line.split(' '), ...words], () => Date.UTC(2026, 3));
+    const run = (...args: string[]) =>
+      runOnDisk([...line.split(' '), ...args], () => Date.UTC(2026, 3));
 
     it(`replaces the earlier output of ${line} in a folder or pattern, without reading it`, async () => {
-      const file = at('logs/audit.log');
-      const first = [await run(at('logs'), '-o', file), read('logs/audit.log')];
-      for (const inputs of [[at('logs')], [at('logs/a.log'), file]])
+      const file = pathOf('logs/audit.log');
+      const first = [await run(pathOf('logs'), '-o', file), read('logs/audit.log')];
+      for (const inputs of [[pathOf('logs')], [pathOf('logs/a.log'), file]])
         assert.deepEqual([await run(...inputs, '-o', file), read('logs/audit.log')], first);
     });
 
     it(`keeps the earlier file if ${line} reads no events`, async () => {
       for (const content of ['', Buffer.from([0x1f, 0x8b, 8])]) {
-        writeFileSync(at('logs/a.log'), content);
+        writeFileSync(pathOf('logs/a.log'), content);
         for (const input of ['logs', 'logs/a.log']) {
-          assert.notEqual((await run(at(input), '-o', at('out'))).code, 0);
+          assert.notEqual((await run(pathOf(input), '-o', pathOf('out'))).code, 0);
           assert.equal(read('out'), 'earlier');
         }
       }
@@ -81,10 +87,13 @@ describe('--output', () => {
 
   it('replaces its earlier output even if that quotes errors and so resembles a client log @slow', async () => {
     writeFileSync(
-      at('logs/a.log'),
+      pathOf('logs/a.log'),
       text.replace('0:HSM Return: SUCCESS', '163:HSM Error: RET_USER_LOGIN_FAILURE'),
     );
-    writeFileSync(at('logs/app.log'), 'C_Login failed, returning 0x000000a0 CKR_PIN_INCORRECT\n');
+    writeFileSync(
+      pathOf('logs/app.log'),
+      'C_Login failed, returning 0x000000a0 CKR_PIN_INCORRECT\n',
+    );
     const lines = ['state', 'count --by=response'].flatMap((one) => [
       one,
       `${one} --format=json`,
@@ -93,9 +102,9 @@ describe('--output', () => {
     for (const line of [...lines, 'summary', 'summary --format=json', 'decode', 'audit', 'audit']) {
       const { code, stderr } = await runOnDisk([
         ...line.split(' '),
-        at('logs'),
+        pathOf('logs'),
         '-o',
-        at('logs/out'),
+        pathOf('logs/out'),
       ]);
       assert.equal(code, 0, `${line}: ${stderr}`);
     }
@@ -103,7 +112,7 @@ describe('--output', () => {
 
   it('refuses to overwrite a file in the log folder that is an input or may hold events', async () => {
     const zip = zipOf({ 'a.log': text });
-    const { stdout } = await runOnDisk(['decode', at('logs'), '--format=ndjson']);
+    const { stdout } = await runOnDisk(['decode', pathOf('logs'), '--format=ndjson']);
     for (const content of [
       stdout,
       zip,
@@ -112,54 +121,54 @@ describe('--output', () => {
       `${clientRecord()}\n`,
       keyList([plainKey(7, 'root')]),
     ]) {
-      writeFileSync(at('logs/b'), content);
-      const { code } = await runOnDisk(['audit', at('logs'), '-o', at('logs/b')]);
+      writeFileSync(pathOf('logs/b'), content);
+      const { code } = await runOnDisk(['audit', pathOf('logs'), '-o', pathOf('logs/b')]);
       assert.deepEqual([code, read('logs/b')], [2, content.toString()]);
     }
   });
 
   it('writes into a named pipe, and discards what goes to the null device', async function () {
     skipOnWindows(this, 'shell');
-    execFileSync('mkfifo', [at('pipe')]);
-    const words = ['summary', at('logs')];
+    execFileSync('mkfifo', [pathOf('pipe')]);
+    const args = ['summary', pathOf('logs')];
     const [piped] = await Promise.all([
-      readFile(at('pipe'), 'utf8'),
-      runOnDisk([...words, '-o', at('pipe')]),
+      readFile(pathOf('pipe'), 'utf8'),
+      runOnDisk([...args, '-o', pathOf('pipe')]),
     ]);
-    assert.equal(piped, (await runOnDisk(words)).stdout);
+    assert.equal(piped, (await runOnDisk(args)).stdout);
     // Only once it is clear that no device is replaced.
-    const { code, stdout } = await runOnDisk([...words, '-o', devNull]);
+    const { code, stdout } = await runOnDisk([...args, '-o', devNull]);
     assert.deepEqual([code, stdout], [0, '']);
   });
 
   it('leaves the lock file of another program alone', async () => {
-    writeFileSync(at('out.lock'), 'theirs');
-    const { code } = await runOnDisk(['summary', at('logs'), '-o', at('out')]);
+    writeFileSync(pathOf('out.lock'), 'theirs');
+    const { code } = await runOnDisk(['summary', pathOf('logs'), '-o', pathOf('out')]);
     assert.deepEqual([code, read('out.lock')], [0, 'theirs']);
   });
 
   it('empties the file if nothing matches', async () => {
     const search = ['--where', 'is:failed', '--exit-code'];
-    const { code } = await runOnDisk(['decode', at('logs'), ...search, '-o', at('out')]);
+    const { code } = await runOnDisk(['decode', pathOf('logs'), ...search, '-o', pathOf('out')]);
     assert.deepEqual([code, read('out')], [1, '']);
   });
 
   it('refuses to overwrite an input, whether a hard link, a file in a folder or an option’s file', async () => {
-    linkSync(at('logs/a.log'), at('link'));
-    for (const words of [
-      [at('logs/a.log'), '-o', at('link')],
-      [at('logs'), '-o', at('logs/a.log')],
-      [at('logs'), '--baseline', at('out'), '-o', at('out')],
+    linkSync(pathOf('logs/a.log'), pathOf('link'));
+    for (const args of [
+      [pathOf('logs/a.log'), '-o', pathOf('link')],
+      [pathOf('logs'), '-o', pathOf('logs/a.log')],
+      [pathOf('logs'), '--baseline', pathOf('out'), '-o', pathOf('out')],
     ]) {
-      const { code, stderr } = await runOnDisk(['audit', ...words]);
+      const { code, stderr } = await runOnDisk(['audit', ...args]);
       assert.deepEqual([code, read('logs/a.log'), read('out')], [2, text, 'earlier']);
       assert.match(stderr, /this command reads it/);
     }
   });
 
   it('replaces its own report among the logs, and writes HTML in ASCII', async () => {
-    const words = ['audit', at('logs'), '--format', 'html', '-o', at('logs/report.html')];
-    assert.deepEqual([(await runOnDisk(words)).code, (await runOnDisk(words)).code], [0, 0]);
+    const args = ['audit', pathOf('logs'), '--format', 'html', '-o', pathOf('logs/report.html')];
+    assert.deepEqual([(await runOnDisk(args)).code, (await runOnDisk(args)).code], [0, 0]);
     assert.match(read('logs/report.html'), /zo&#235;&#128273;/);
     assert.doesNotMatch(read('logs/report.html'), /\P{ASCII}/u);
   });
@@ -169,7 +178,7 @@ describe('--output', () => {
       ['logs', /folder/],
       ['no/out', /ENOENT/],
     ] as const) {
-      const { code, stderr } = await runOnDisk(['decode', 'missing.log', '-o', at(file)]);
+      const { code, stderr } = await runOnDisk(['decode', 'missing.log', '-o', pathOf(file)]);
       assert.equal(code, 2);
       assert.match(stderr, reason);
       assert.doesNotMatch(stderr, /missing/);
@@ -177,8 +186,8 @@ describe('--output', () => {
   });
 
   it('rejects a format name, as the AWS CLI would take it, and suggests --format', () => {
-    const asked = parseCommandLine(['clusters', '--output', 'json'], cliCommands);
-    assert.match(asked.kind === 'mistake' ? asked.message : '', /use --format/);
+    const parsed = parseCommandLine(['clusters', '--output', 'json'], cliCommands);
+    assert.match(parsed.kind === 'mistake' ? parsed.message : '', /use --format/);
   });
 
   describe('of a log group', () => {
@@ -187,9 +196,9 @@ describe('--output', () => {
 
     it('is written only if the whole fetch succeeds', async () => {
       endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', [{ timestamp: 1, message: text }]);
-      assert.equal((await run(['fetch', '-o', at('out')])).code, 0);
+      assert.equal((await run(['fetch', '-o', pathOf('out')])).code, 0);
       endpoint.faults.add({ kind: 'accessDenied' });
-      assert.equal((await run(['fetch', '-o', at('out')])).code, 1);
+      assert.equal((await run(['fetch', '-o', pathOf('out')])).code, 1);
       assert.equal(read('out'), `${text}\n`);
     });
   });

@@ -9,7 +9,7 @@ describe('a terminal', () => {
   afterEach(() => (process.env = env));
 
   it('gets a notice while standard input is silent, but redirected standard error does not', async () => {
-    const complaintsOf = async (isTTY: boolean, silentMs: number): Promise<string> => {
+    const stderrOf = async (isTTY: boolean, silentMs: number): Promise<string> => {
       const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY })];
       const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
       const waiting = processIo(streams, { onInterrupt: () => () => undefined }).hasPipedInput?.();
@@ -21,8 +21,8 @@ describe('a terminal', () => {
     };
     mock.timers.enable({ apis: ['setTimeout'] });
     try {
-      assert.match(await complaintsOf(true, 5000), /Waiting for data from standard input/);
-      assert.deepEqual([await complaintsOf(true, 0), await complaintsOf(false, 5000)], ['', '']);
+      assert.match(await stderrOf(true, 5000), /Waiting for data from standard input/);
+      assert.deepEqual([await stderrOf(true, 0), await stderrOf(false, 5000)], ['', '']);
     } finally {
       mock.timers.reset();
     }

@@ -37,8 +37,8 @@ describe('a pipe with more text than the heap holds @slow', () => {
     input = messages.map((message) => `${JSON.stringify({ timestamp: 1, message })}\n`).join('');
   });
 
-  const run = (...words: readonly string[]): string =>
-    spawnSync(process.execPath, ['--max-old-space-size=80', program, ...words], {
+  const run = (...args: readonly string[]): string =>
+    spawnSync(process.execPath, ['--max-old-space-size=80', program, ...args], {
       input,
       encoding: 'utf8',
     }).stdout;
@@ -55,8 +55,8 @@ describe('a pipe with more text than the heap holds @slow', () => {
 describe('a command under a limit @slow', () => {
   const inShell = (script: string) =>
     spawnSync('bash', ['-c', script, process.execPath, program, sampleLog], { encoding: 'utf8' });
-  const run = (...words: readonly string[]) =>
-    spawnSync(process.execPath, words, { encoding: 'utf8' });
+  const run = (...args: readonly string[]) =>
+    spawnSync(process.execPath, args, { encoding: 'utf8' });
 
   it('reads a log, even from a named pipe, where virtual memory is limited', function () {
     if (process.platform !== 'linux') skip(this, 'only Linux enforces ulimit -v');
@@ -96,8 +96,8 @@ describe('a command under a limit @slow', () => {
   it('accepts a search of 10,000 terms', function () {
     if (process.platform === 'win32') skip(this, 'a command line has at most 32,767 characters');
     const where = Array.from({ length: 10_000 }, (_, index) => `-key:${index + 9e5}`).join(' ');
-    const count = (...words: readonly string[]): number =>
-      run(program, 'decode', '--sample', '--format', 'ndjson', ...words).stdout.split('\n').length;
+    const count = (...args: readonly string[]): number =>
+      run(program, 'decode', '--sample', '--format', 'ndjson', ...args).stdout.split('\n').length;
     assert.equal(
       count('--where', `opcode:CN_WRAP_KEY ${where}`),
       count('--where', 'opcode:CN_WRAP_KEY'),

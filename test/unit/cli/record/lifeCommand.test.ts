@@ -5,8 +5,8 @@ import { auditLog, loginOf } from '../../../extension/auditTexts';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
 
-const life = async (...words: readonly string[]): Promise<string> =>
-  (await runOnDisk(['life', '--sample', ...words])).stdout;
+const runLife = async (...args: readonly string[]): Promise<string> =>
+  (await runOnDisk(['life', '--sample', ...args])).stdout;
 
 describe('the text output of life @slow', () => {
   let scratch: TemporaryFolder;
@@ -14,7 +14,7 @@ describe('the text output of life @slow', () => {
   after(() => scratch.remove());
 
   it('describes a key, then lists its events and marks the incident', async () => {
-    const output = await life('--key', 'release-signing');
+    const output = await runLife('--key', 'release-signing');
     assert.match(output, /^Key release-signing 262155: EC private key of signing_app, created on /);
     assert.match(
       output,
@@ -25,10 +25,10 @@ describe('the text output of life @slow', () => {
 
   it('prints every time in one format, including those of gaps and of the whole log', async () => {
     const log = auditLog(...[1, 2, 9].map((sequence) => loginOf('alice', { sequence })));
-    for (const words of [[], ['--local']]) {
+    for (const args of [[], ['--local']]) {
       const files = { 'hsm-a4tzqk7wnme.log': log };
       const { stdout } = await runCommand(
-        ['life', ...Object.keys(files), '--user', 'alice', ...words],
+        ['life', ...Object.keys(files), '--user', 'alice', ...args],
         files,
       );
       assert.match(
@@ -40,7 +40,7 @@ describe('the text output of life @slow', () => {
   });
 
   it('does not mark an incident that was reviewed', async () => {
-    const [, id = ''] = /\[high (\w+)\]/.exec(await life('--key', '262155')) ?? [];
+    const [, id = ''] = /\[high (\w+)\]/.exec(await runLife('--key', '262155')) ?? [];
     const rules = path.join(scratch.path, 'rules.json');
     writeFileSync(rules, '{}');
     await runOnDisk([
@@ -53,12 +53,12 @@ describe('the text output of life @slow', () => {
       '--rules',
       rules,
     ]);
-    assert.match(await life('--key', '262155', '--rules', rules), /wrapping key 524400$/m);
+    assert.match(await runLife('--key', '262155', '--rules', rules), /wrapping key 524400$/m);
   });
 
   it('folds daily activity without losing an export, and never folds a persistent key’s export', async () => {
-    const story = await life('--user', 'payments_app');
-    const all = await life('--user', 'payments_app', '--all');
+    const story = await runLife('--user', 'payments_app');
+    const all = await runLife('--user', 'payments_app', '--all');
     assert.ok(story.split('\n').length * 4 < all.split('\n').length);
     const exports = Array.from(story.matchAll(/ Exported .*?(?:(\d+)× until.*)?$/gm), ([, times]) =>
       Number(times ?? 1),
@@ -71,16 +71,16 @@ describe('the text output of life @slow', () => {
   });
 
   it('lists a daily failure only once', async () => {
-    const refusal = (day: number): string =>
+    const failedLogin = (day: number): string =>
       `Time: 03/1${day}/26 03:00:00.000000, usecs:${1773111600 + day * 86_400}000000\nSequence No : 0x${day}\nReboot counter : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
-    const a = [0, 1, 2, 3].map(refusal).join('');
+    const a = [0, 1, 2, 3].map(failedLogin).join('');
     const { stdout } = await runCommand(['life', '--user', 'bob', 'a'], { a });
     assert.match(stdout, /Login failed · wrong password · 4× until 2026-03-13 03:00:00/);
   });
 
   it('says so if the log only has attempts to use a name', async () => {
     assert.match(
-      await life('--user', 'root'),
+      await runLife('--user', 'root'),
       /^User root: this log does not show that it existed\.\n\n.* Login failed/,
     );
   });

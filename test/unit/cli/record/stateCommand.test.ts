@@ -49,8 +49,8 @@ const files: Readonly<Record<string, Content>> = Object.fromEntries(
 );
 
 async function report(command: string, ...options: readonly string[]): Promise<Report> {
-  const words = [command, '--format', 'json', ...options, ...Object.keys(files)];
-  const { code, stdout, stderr } = await runCommand(words, files);
+  const args = [command, '--format', 'json', ...options, ...Object.keys(files)];
+  const { code, stdout, stderr } = await runCommand(args, files);
   assert.deepEqual([code, stderr], [0, '']);
   return JSON.parse(stdout) as Report;
 }
@@ -62,16 +62,16 @@ describe('the state of a cluster', () => {
     for (const { time, users, keys, logins } of story.states.filter((_, at) => at % 25 === 3)) {
       const state = await report('state', '--at', iso(time));
       assert.equal(state.at, iso(time));
-      const held = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
+      const expectedHsms = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
         Object.fromEntries([...on].map(([id, hsms]) => [String(id), [...hsms].sort()]));
-      const found = (rows: readonly Row[], key: 'name' | 'handle'): unknown =>
+      const reportedHsms = (rows: readonly Row[], key: 'name' | 'handle'): unknown =>
         Object.fromEntries(rows.map((row) => [row[key], [...row.on].sort()]));
-      assert.deepEqual(found(state.users, 'name'), held(users));
+      assert.deepEqual(reportedHsms(state.users, 'name'), expectedHsms(users));
       // A session key that was never destroyed looks like a token key, so it stays listed.
-      const left = state.keys.filter(
+      const remaining = state.keys.filter(
         ({ handle, kind }) => kind !== null || keys.has(Number(handle)),
       );
-      assert.deepEqual(found(left, 'handle'), held(keys));
+      assert.deepEqual(reportedHsms(remaining, 'handle'), expectedHsms(keys));
       assert.deepEqual(state.logins.map(({ user, hsm }) => `${user} ${hsm}`).sort(), logins);
     }
   });
@@ -110,15 +110,19 @@ describe('the state of a cluster', () => {
 
   it('includes the given moment, even if it is typed only to the second', async () => {
     const { users } = await report('state');
-    const made = users.find(({ name }) => name === 'report_app')?.made ?? '';
-    for (const time of [made, made.replace(/\d{3}Z$/, 'Z'), made.replace(/\.\d+Z$/, 'Z')]) {
-      const { users: then } = await report('state', '--at', time);
+    const createdAt = users.find(({ name }) => name === 'report_app')?.made ?? '';
+    for (const time of [
+      createdAt,
+      createdAt.replace(/\d{3}Z$/, 'Z'),
+      createdAt.replace(/\.\d+Z$/, 'Z'),
+    ]) {
+      const { users: usersAtTime } = await report('state', '--at', time);
       assert.ok(
-        then.some(({ name }) => name === 'report_app'),
+        usersAtTime.some(({ name }) => name === 'report_app'),
         time,
       );
     }
-    const before = made.replace(
+    const before = createdAt.replace(
       /\d{6}Z$/,
       (digits) => `${String(parseInt(digits) - 1).padStart(6, '0')}Z`,
     );
@@ -152,10 +156,10 @@ describe('the state of a cluster', () => {
     const [, second] = story.hsms;
     const events = second?.events ?? [];
     const from = events.findIndex(({ text }) => text.includes('report_app'));
-    const left = events.filter((_, at) => at < from || at > from + 2).map(({ text }) => text);
-    const cut = { ...files, [`${hsmNames.second}.log`]: left.join('\n\n') };
-    const words = ['state', '--format', 'json', '--at', iso(Number(events[from + 8]?.usecs))];
-    const { stdout } = await runCommand([...words, ...Object.keys(cut)], cut);
+    const remaining = events.filter((_, at) => at < from || at > from + 2).map(({ text }) => text);
+    const cut = { ...files, [`${hsmNames.second}.log`]: remaining.join('\n\n') };
+    const args = ['state', '--format', 'json', '--at', iso(Number(events[from + 8]?.usecs))];
+    const { stdout } = await runCommand([...args, ...Object.keys(cut)], cut);
     const { gaps, users } = JSON.parse(stdout) as Report;
     assert.deepEqual(
       gaps.map(({ hsm, count }) => [hsm, count]),
@@ -240,8 +244,8 @@ describe('the state of a cluster', () => {
   });
 
   it('exits with 1 for a time before the log begins', async () => {
-    const words = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
-    const { code, stdout, stderr } = await runCommand(words, files);
+    const args = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
+    const { code, stdout, stderr } = await runCommand(args, files);
     assert.equal(code, 1);
     assert.match(stderr, /the log begins at 2026-03-02T0.*nothing is known/);
     assert.deepEqual((JSON.parse(stdout) as Report).users, []);
@@ -311,11 +315,11 @@ describe('the output formats of state and life', () => {
     changes: ['state', '--compare', '2026-03-02T08:20Z'],
     life: ['life', '--user', 'admin'],
   };
-  for (const [schema, words] of Object.entries(reports)) {
+  for (const [schema, args] of Object.entries(reports)) {
     it(`match the ${schema} schema, whatever a log contains`, async () => {
       for (const input of [files, all, { 'text.log': 'hello\n' }]) {
         const { stdout } = await runCommand(
-          [...words, '--format', 'json', ...Object.keys(input)],
+          [...args, '--format', 'json', ...Object.keys(input)],
           input,
         );
         assert.deepEqual(schemaFaults(schema, stdout), []);
@@ -325,7 +329,7 @@ describe('the output formats of state and life', () => {
     it(`contain no control characters in text and CSV for ${schema}`, async () => {
       for (const format of ['text', 'csv']) {
         const { stdout } = await runCommand(
-          [...words, '--format', format, ...Object.keys(all)],
+          [...args, '--format', format, ...Object.keys(all)],
           all,
         );
         assert.doesNotMatch(stdout, /[^\P{C}\r\n]/u);
@@ -350,9 +354,9 @@ describe('the logs of more than 1,000 HSMs', () => {
 });
 
 describe('certificate events alone', () => {
-  for (const words of [['state'], ['life', '--user', 'admin']]) {
-    it(`make ${words[0]} ask for the logs of the HSMs`, async () => {
-      const { stderr } = await runCommand([...words, 'a.log'], {
+  for (const args of [['state'], ['life', '--user', 'admin']]) {
+    it(`make ${args[0]} ask for the logs of the HSMs`, async () => {
+      const { stderr } = await runCommand([...args, 'a.log'], {
         'a.log': auditLog(certificateText),
       });
       assert.match(stderr, /only certificate storage events\. Add the logs of/);

@@ -6,20 +6,20 @@ import { clockText } from '../../../fixtures/sample/eventText';
 import type { Sarif } from '../../../fixtures/sarif';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 import {
-  aDay,
+  daySeconds,
   exportKeys,
   makeKeys,
   times,
-  visit,
+  asUser,
 } from '../../cluster/findings/scenarios/scenario';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import { runCommand } from '../fakeIo';
 
-const minute = 60_000;
-const year = 365 * aDay * 1000;
+const minuteMs = 60_000;
+const yearMs = 365 * daySeconds * 1000;
 
 /** payments_app logs in every ten minutes. */
-function busy(days: number): SimulatedCluster {
+function busyCluster(days: number): SimulatedCluster {
   const cluster = smallCluster(1, false);
   work(cluster, days);
   return cluster;
@@ -28,49 +28,49 @@ function busy(days: number): SimulatedCluster {
 function work(cluster: SimulatedCluster, days: number): void {
   times(Math.ceil(days * 144), () => {
     cluster.pass(600);
-    visit(cluster, 'payments_app');
+    asUser(cluster, 'payments_app');
   });
 }
 
 /** The logs of a cluster, with each event moved by a number of ms. */
-function moved({ hsms }: SimulatedCluster, by: (usecs: bigint) => number) {
+function shiftLogs({ hsms }: SimulatedCluster, shiftMsOf: (usecs: bigint) => number) {
   return hsms.map(({ name, events }) => ({
     name,
     events: events.map((event) => {
-      const usecs = event.usecs + BigInt(Math.round(by(event.usecs)) * 1000);
+      const usecs = event.usecs + BigInt(Math.round(shiftMsOf(event.usecs)) * 1000);
       const text = event.text.replace(/\S+ \S+, usecs:\d+/, `${clockText(usecs)}, usecs:${usecs}`);
       return { ...event, usecs, text };
     }),
   }));
 }
 
-const lastOf = ({ events }: SimulatedCluster): bigint =>
+const lastUsecsOf = ({ events }: SimulatedCluster): bigint =>
   events.flat().reduce((most, { usecs }) => (usecs > most ? usecs : most), 0n);
 /** How far to move a cluster so that its last event was some minutes ago. */
-const toAgo = (cluster: SimulatedCluster, minutes: number): number =>
-  Date.now() - minutes * minute - Number(lastOf(cluster) / 1000n);
-const filesOf = (hsms: ReturnType<typeof moved>): Record<string, string> =>
+const shiftMsToEndAgo = (cluster: SimulatedCluster, minutes: number): number =>
+  Date.now() - minutes * minuteMs - Number(lastUsecsOf(cluster) / 1000n);
+const filesOf = (hsms: ReturnType<typeof shiftLogs>): Record<string, string> =>
   Object.fromEntries(
     hsms.map(({ name, events }) => [
       `${name}.log`,
       events.map(({ text }) => `${text}\n\n`).join(''),
     ]),
   );
-const auditFiles = (files: Record<string, string>, words: string[] = [], more = {}) =>
-  runCommand(['audit', ...Object.keys(files), ...words], { ...files, ...more });
+const auditFiles = (files: Record<string, string>, args: string[] = [], more = {}) =>
+  runCommand(['audit', ...Object.keys(files), ...args], { ...files, ...more });
 
 describe('a log group that has gone quiet @slow', () => {
   let endpoint: Endpoint;
   const group = useGroupEndpoint('/aws/cloudhsm/cluster-quiettest22', (one) => (endpoint = one));
-  const audit = (...words: string[]) => group.run(['audit', '--no-cloudtrail', ...words]);
+  const audit = (...args: string[]) => group.run(['audit', '--no-cloudtrail', ...args]);
   const seed = (cluster: SimulatedCluster, minutes: number): void => {
-    const by = toAgo(cluster, minutes);
-    group.seed(...moved(cluster, () => by));
+    const shiftMs = shiftMsToEndAgo(cluster, minutes);
+    group.seed(...shiftLogs(cluster, () => shiftMs));
   };
 
   for (const days of [1, 9])
     it(`reports for how long, in text, Markdown and HTML, with a log of ${days * 24} hours`, async () => {
-      seed(busy(days), 61);
+      seed(busyCluster(days), 61);
       for (const format of ['text', 'md', 'html']) {
         const { stdout, code } = await audit('--format', format, '--fail-on', 'critical');
         assert.match(
@@ -83,14 +83,14 @@ describe('a log group that has gone quiet @slow', () => {
     });
 
   it('is reported even if the silence is longer than the log', async () => {
-    seed(busy(1), 3 * 1440);
+    seed(busyCluster(1), 3 * 1440);
     assert.match((await audit()).stdout, /The cluster has been quiet for 3 days/);
   });
 
   it('reports the missing regular activity although another user has logged in since', async () => {
-    const cluster = busy(9);
+    const cluster = busyCluster(9);
     cluster.pass(40 * 60);
-    visit(cluster, 'signing_app');
+    asUser(cluster, 'signing_app');
     seed(cluster, 20);
     assert.match(
       (await audit()).stdout,
@@ -99,34 +99,35 @@ describe('a log group that has gone quiet @slow', () => {
   });
 
   it('is not reported for a usual pause, or for a period in the past', async () => {
-    seed(busy(9), 12);
+    seed(busyCluster(9), 12);
     assert.match((await audit()).stdout, /Nothing is failing/);
     assert.doesNotMatch((await audit('--until', '1d')).stdout, /quiet/);
   });
 
   it('measures a reported silence up to now', async () => {
-    seed(busy(9), 6 * 60);
+    seed(busyCluster(9), 6 * 60);
     const { stdout } = await audit();
     assert.match(stdout, /has lasted 6 hours|for 6 hours/);
     assert.doesNotMatch(stdout, /(?:lasted|for) 5 hours|Late delivery/);
   });
 
   it('uses the service’s clock if this host’s is days ahead', async () => {
-    const behind = 3 * aDay * 1000;
-    endpoint.faults.add({ kind: 'clockSkew', milliseconds: -behind });
-    seed(busy(9), behind / minute + 2);
+    const behindMs = 3 * daySeconds * 1000;
+    endpoint.faults.add({ kind: 'clockSkew', milliseconds: -behindMs });
+    seed(busyCluster(9), behindMs / minuteMs + 2);
     const { stdout } = await audit();
     assert.match(stdout, /Nothing is failing/);
     assert.doesNotMatch(stdout, /routine-stopped\]/);
   });
 
   it('is noticed after an event that is dated a year ahead, also through a cache', async () => {
-    const cluster = busy(5);
-    const odd = cluster.events[0]!.at(-1)!.usecs;
+    const cluster = busyCluster(5);
+    const misdatedUsecs = cluster.events[0]!.at(-1)!.usecs;
     work(cluster, 4);
-    const by = toAgo(cluster, 6 * 60);
-    const logs = moved(cluster, (usecs) => by + (usecs === odd ? year : 0));
-    const isOld = (at: number, log: number): boolean => cluster.events[log]![at]!.usecs <= odd;
+    const shiftMs = shiftMsToEndAgo(cluster, 6 * 60);
+    const logs = shiftLogs(cluster, (usecs) => shiftMs + (usecs === misdatedUsecs ? yearMs : 0));
+    const isOld = (at: number, log: number): boolean =>
+      cluster.events[log]![at]!.usecs <= misdatedUsecs;
     const part = (old: boolean) =>
       logs.map(({ name, events }, log) => ({
         name,
@@ -159,17 +160,20 @@ describe('a log group that has gone quiet @slow', () => {
 describe('an event that is dated a year ahead @slow', () => {
   const endOf = (output: string) => /^From .* to (\S+)/.exec(output)?.[1];
 
-  for (const [where, index, ago] of [
+  for (const [where, index, agoMs] of [
     ['at the end of a recent log', -1, 0],
     ['in the middle of a recent log', -40, 0],
-    ['in the middle of an old log', -40, 2 * year],
+    ['in the middle of an old log', -40, 2 * yearMs],
   ] as const)
     it(`is reported, and does not count as the end of the log, ${where}`, async () => {
-      const cluster = busy(2);
-      const [odd, by] = [cluster.events[0]!.at(index)!.usecs, toAgo(cluster, 600) - ago];
-      const plain = await auditFiles(filesOf(moved(cluster, () => by)));
+      const cluster = busyCluster(2);
+      const [misdatedUsecs, shiftMs] = [
+        cluster.events[0]!.at(index)!.usecs,
+        shiftMsToEndAgo(cluster, 600) - agoMs,
+      ];
+      const plain = await auditFiles(filesOf(shiftLogs(cluster, () => shiftMs)));
       const { stdout } = await auditFiles(
-        filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0))),
+        filesOf(shiftLogs(cluster, (usecs) => shiftMs + (usecs === misdatedUsecs ? yearMs : 0))),
       );
       assert.match(stdout, /The clock of hsm-\w+ was 365 days ahead\. Events with such a date/);
       assert.equal(endOf(stdout), endOf(plain.stdout));
@@ -177,47 +181,58 @@ describe('an event that is dated a year ahead @slow', () => {
     });
 
   it('is not reported if the whole log merely runs ahead of this host’s clock', async () => {
-    const cluster = busy(0.5);
-    cluster.pass(4 * aDay);
+    const cluster = busyCluster(0.5);
+    cluster.pass(4 * daySeconds);
     work(cluster, 0.5);
-    const by = toAgo(cluster, -3 * 1440);
-    assert.doesNotMatch((await auditFiles(filesOf(moved(cluster, () => by)))).stdout, /ahead/);
+    const shiftMs = shiftMsToEndAgo(cluster, -3 * 1440);
+    assert.doesNotMatch(
+      (await auditFiles(filesOf(shiftLogs(cluster, () => shiftMs)))).stdout,
+      /ahead/,
+    );
   });
 
   it('is still audited, and hides nothing from a later run with its baseline', async () => {
-    const cluster = busy(1);
+    const cluster = busyCluster(1);
     const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
     exportKeys(cluster, [key], wrapping);
-    const odd = cluster.events[0]!.findLast(({ text }) => text.includes('CN_WRAP_KEY'))!.usecs;
-    const by = toAgo(cluster, 5 * 1440);
-    const night = async (baseline?: string) => {
-      const files = filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0)));
-      const words = ['--format', 'sarif', ...(baseline ? ['--baseline', 'baseline'] : [])];
-      const { stdout } = await auditFiles(files, words, { baseline });
+    const misdatedUsecs = cluster.events[0]!.findLast(({ text }) =>
+      text.includes('CN_WRAP_KEY'),
+    )!.usecs;
+    const shiftMs = shiftMsToEndAgo(cluster, 5 * 1440);
+    const runNightly = async (baseline?: string) => {
+      const files = filesOf(
+        shiftLogs(cluster, (usecs) => shiftMs + (usecs === misdatedUsecs ? yearMs : 0)),
+      );
+      const args = ['--format', 'sarif', ...(baseline ? ['--baseline', 'baseline'] : [])];
+      const { stdout } = await auditFiles(files, args, { baseline });
       const { results } = (JSON.parse(stdout) as Sarif).runs[0]!;
       const news = results.filter(({ baselineState }) => baselineState !== 'unchanged');
-      return { output: stdout, news: news.map(({ ruleId }) => ruleId) };
+      return { stdout, news: news.map(({ ruleId }) => ruleId) };
     };
-    const first = await night();
+    const first = await runNightly();
     assert.ok(first.news.includes('key-exported'), first.news.join());
     work(cluster, 1);
-    const second = await night(first.output);
+    const second = await runNightly(first.stdout);
     assert.deepEqual(
       second.news.filter((rule) => /clock|key/.test(rule)),
       [],
     );
     exportKeys(cluster, [key], wrapping);
-    assert.ok((await night(second.output)).news.includes('key-exported'));
+    assert.ok((await runNightly(second.stdout)).news.includes('key-exported'));
   });
 
   it('hides no later key export if an earlier release stored it as the end of the baseline', async () => {
-    const cluster = busy(1);
+    const cluster = busyCluster(1);
     const [key = 0, other = 0, wrapping = 0] = makeKeys(cluster, 3);
     exportKeys(cluster, [key], wrapping);
-    visit(cluster, 'signing_app');
-    const [odd, by] = [cluster.events[0]!.at(-1)!.usecs, toAgo(cluster, 1440)];
-    const files = () => filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0)));
-    const end = odd + BigInt(by + year) * 1000n;
+    asUser(cluster, 'signing_app');
+    const [misdatedUsecs, shiftMs] = [
+      cluster.events[0]!.at(-1)!.usecs,
+      shiftMsToEndAgo(cluster, 1440),
+    ];
+    const files = () =>
+      filesOf(shiftLogs(cluster, (usecs) => shiftMs + (usecs === misdatedUsecs ? yearMs : 0)));
+    const end = misdatedUsecs + BigInt(shiftMs + yearMs) * 1000n;
     const { stdout } = await auditFiles(files(), ['--format', 'sarif']);
     const baseline = stdout.replace(/"endUsecs": ?\d+/, `"endUsecs":${end}`);
     exportKeys(cluster, [other], wrapping);
@@ -226,11 +241,11 @@ describe('an event that is dated a year ahead @slow', () => {
   });
 
   it('does not prevent continuing a checkpoint with newer files', async () => {
-    const cluster = busy(2);
-    const [odd, end] = [cluster.events[0]!.at(-40)!.usecs, lastOf(cluster)];
+    const cluster = busyCluster(2);
+    const [misdatedUsecs, end] = [cluster.events[0]!.at(-40)!.usecs, lastUsecsOf(cluster)];
     work(cluster, 2);
-    const by = toAgo(cluster, 60);
-    const logs = moved(cluster, (usecs) => by + (usecs === odd ? year : 0));
+    const shiftMs = shiftMsToEndAgo(cluster, 60);
+    const logs = shiftLogs(cluster, (usecs) => shiftMs + (usecs === misdatedUsecs ? yearMs : 0));
     const [older = {}, newer = {}] = [true, false].map((isOld) =>
       filesOf(
         logs.map(({ name, events }, log) => ({
@@ -250,7 +265,7 @@ describe('an event that is dated a year ahead @slow', () => {
 
 describe('a search that matches no event', () => {
   it('is not reported as “No open incidents”', async () => {
-    const files = filesOf(moved(busy(0.1), () => 0));
+    const files = filesOf(shiftLogs(busyCluster(0.1), () => 0));
     const { stdout } = await auditFiles(files, ['--where', 'routine-stopped']);
     assert.match(stdout, /^No event matches the search/m);
     assert.doesNotMatch(stdout, /No open incidents/);
@@ -264,35 +279,35 @@ describe('a search that matches no event', () => {
 describe('logins whose names cannot be read @slow', () => {
   const cluster = smallCluster(1, false);
   times(9, () => {
-    cluster.pass(aDay);
+    cluster.pass(daySeconds);
     const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
     exportKeys(cluster, [key], wrapping);
   });
   times(12, () => cluster.tryPassword('payments_app', cluster.hsms[0]!));
-  const edited = (from: RegExp, to: string): Record<string, string> =>
+  const editLogs = (from: RegExp, to: string): Record<string, string> =>
     Object.fromEntries(
-      Object.entries(filesOf(moved(cluster, () => 0))).map(([name, text]) => [
+      Object.entries(filesOf(shiftLogs(cluster, () => 0))).map(([name, text]) => [
         name,
         text.replace(from, to),
       ]),
     );
 
   it('are not reported as a problem with session handles', async () => {
-    const { stdout } = await auditFiles(edited(/^User Name/gm, 'Principal'));
+    const { stdout } = await auditFiles(editLogs(/^User Name/gm, 'Principal'));
     assert.doesNotMatch(stdout, /Session handles do not tie|masked:/);
   });
 
   it('have their unknown label shown by check --shapes, unless only one login has it', async () => {
     const shapes = async (files: Record<string, string>) =>
       (await runCommand(['check', '--shapes', ...Object.keys(files)], files)).stdout;
-    assert.match(await shapes(edited(/^User Name/gm, 'Principal')), /Principal: <text>/);
-    const once = await shapes(edited(/(CN_LOGIN[^]*?\n)User Name/, '$1Principal'));
+    assert.match(await shapes(editLogs(/^User Name/gm, 'Principal')), /Principal: <text>/);
+    const once = await shapes(editLogs(/(CN_LOGIN[^]*?\n)User Name/, '$1Principal'));
     assert.match(once, /<word>: <text>/);
     assert.doesNotMatch(once, /Principal/);
   });
 
   it('are reported as masked, without treating the asterisks as a user name', async () => {
-    const { stdout } = await auditFiles(edited(/payments_app/g, '************'));
+    const { stdout } = await auditFiles(editLogs(/payments_app/g, '************'));
     assert.match(stdout, /values are masked[^]*logs:Unmask/);
     assert.doesNotMatch(
       stdout,
@@ -302,7 +317,7 @@ describe('logins whose names cannot be read @slow', () => {
   });
 
   it('are not the only masked values: masked key handles are reported too', async () => {
-    const { stdout } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
+    const { stdout } = await auditFiles(editLogs(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
     assert.match(stdout, /values are masked/);
   });
 });

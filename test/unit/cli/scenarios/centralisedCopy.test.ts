@@ -1,59 +1,65 @@
 import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
-import { aDay } from '../../cluster/findings/scenarios/scenario';
+import { daySeconds } from '../../cluster/findings/scenarios/scenario';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import { runCommand } from '../fakeIo';
-import { call, deletedBackup, own, start, steady } from '../trailCalls';
+import { trailCall, deleteBackupCall, ownCluster, startMs, steadyCluster } from '../trailCalls';
 
-const suffixed = steady.hsms.map(({ name, events }) => ({
+const suffixed = steadyCluster.hsms.map(({ name, events }) => ({
   name: `${name}_111122223333_eu-west-3`,
   events,
 }));
 
 describe('a copy of a log group in another account @slow', () => {
   let endpoint: Endpoint;
-  const today = (Date.now() - start) / (aDay * 1000);
-  const group = useGroupEndpoint(`/aws/cloudhsm/${own}`, (started) => (endpoint = started));
-  const doubt = /log-deleted.*: Nothing shows that the cluster is in this account and region/;
-  const audit = (...words: string[]) => group.run(['audit', '--fail-on', 'critical', ...words]);
+  const today = (Date.now() - startMs) / (daySeconds * 1000);
+  const group = useGroupEndpoint(`/aws/cloudhsm/${ownCluster}`, (started) => (endpoint = started));
+  const notTestedNote =
+    /log-deleted.*: Nothing shows that the cluster is in this account and region/;
+  const audit = (...args: string[]) => group.run(['audit', '--fail-on', 'critical', ...args]);
   beforeEach(() => group.seed(...suffixed));
 
   it('has the CloudTrail rules tested if DescribeClusters lists the cluster', async () => {
     const { code, stdout } = await audit();
     assert.equal(code, 0);
-    assert.doesNotMatch(stdout, doubt);
+    assert.doesNotMatch(stdout, notTestedNote);
   });
 
   it('is a finding if the cluster is not listed, except with --no-cloudtrail', async () => {
     endpoint.surroundings.clusters.length = 0;
     const { stdout } = await audit();
     assert.match(stdout, /^high: .* deleted, or the log group may be a copy.*\[not-audited\]/m);
-    assert.match(stdout, doubt);
+    assert.match(stdout, notTestedNote);
     assert.match(stdout, /backup-shared.*: Nothing shows/);
     assert.doesNotMatch((await audit('--no-cloudtrail')).stdout, /may be a copy/);
   });
 
   it('stays in the baseline through a run with --no-cloudtrail', async () => {
     endpoint.surroundings.clusters.length = 0;
-    const since = async (baseline: string, ...words: string[]): Promise<string> =>
-      (await group.run(['audit', '--baseline', 'baseline', ...words], { baseline })).stdout;
-    const night = (await audit('--format', 'sarif')).stdout;
-    const frequent = await since(night, '--format', 'sarif', '--no-cloudtrail');
-    assert.match(await since(frequent), /No new incidents/);
+    const auditWithBaseline = async (baseline: string, ...args: string[]): Promise<string> =>
+      (await group.run(['audit', '--baseline', 'baseline', ...args], { baseline })).stdout;
+    const nightlyBaseline = (await audit('--format', 'sarif')).stdout;
+    const frequentBaseline = await auditWithBaseline(
+      nightlyBaseline,
+      '--format',
+      'sarif',
+      '--no-cloudtrail',
+    );
+    assert.match(await auditWithBaseline(frequentBaseline), /No new incidents/);
   });
 
   it('counts as the original after a successful call on the cluster, not a failed or backup call', async () => {
     const { trail } = endpoint.surroundings;
-    const added = (day: number, more = {}) =>
-      call(today - day, 'CreateHsm', { clusterId: own }, {}, more);
+    const createHsmCall = (day: number, more = {}) =>
+      trailCall(today - day, 'CreateHsm', { clusterId: ownCluster }, {}, more);
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
     trail.push(
-      added(3, { errorCode: 'CloudHsmResourceNotFoundException' }),
-      deletedBackup(today - 2, 'backup-x'),
+      createHsmCall(3, { errorCode: 'CloudHsmResourceNotFoundException' }),
+      deleteBackupCall(today - 2, 'backup-x'),
     );
     const unchecked = /log-deleted.*: Could not check .*cloudhsm:DescribeClusters/;
     assert.match((await audit()).stdout, unchecked);
-    trail.push(added(1));
+    trail.push(createHsmCall(1));
     assert.doesNotMatch((await audit()).stdout, unchecked);
   });
 
@@ -61,8 +67,8 @@ describe('a copy of a log group in another account @slow', () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
     assert.match((await audit()).stdout, /^high: .*may be a copy.*\[not-audited\]/m);
     const { name, events } = suffixed[0]!;
-    const arriving = { timestamp: Date.now() - aDay * 1000, message: events.at(-1)!.text };
-    endpoint.store.seed(`/aws/cloudhsm/${own}`, name, [arriving]);
+    const arriving = { timestamp: Date.now() - daySeconds * 1000, message: events.at(-1)!.text };
+    endpoint.store.seed(`/aws/cloudhsm/${ownCluster}`, name, [arriving]);
     const { stdout } = await audit();
     assert.match(stdout, /Could not check .*cloudhsm:DescribeClusters/);
     assert.doesNotMatch(stdout, /may be a copy/);
@@ -70,9 +76,9 @@ describe('a copy of a log group in another account @slow', () => {
 
   it('is recognised as being in a linked account even if DescribeLogGroups is denied', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
-    const arn = `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${own}`;
-    const words = ['audit', arn, '--linked-accounts', '--endpoint', endpoint.url];
-    const { stdout, stderr } = await runCommand(words, {}, { identify: () => undefined });
+    const arn = `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${ownCluster}`;
+    const args = ['audit', arn, '--linked-accounts', '--endpoint', endpoint.url];
+    const { stdout, stderr } = await runCommand(args, {}, { identify: () => undefined });
     assert.match(
       stdout,
       /log-deleted.*: CloudTrail does not show calls in linked accounts/,
@@ -82,16 +88,16 @@ describe('a copy of a log group in another account @slow', () => {
 
   it('verifies against a checkpoint of the original, and the other way round', async () => {
     const files = Object.fromEntries(
-      steady.hsms.map(({ name, events }) => [
+      steadyCluster.hsms.map(({ name, events }) => [
         `${name}.log`,
         events.map(({ text }) => text).join('\n\n'),
       ]),
     );
     const names = Object.keys(files);
-    const ofOriginal = (await runCommand(['checkpoint', ...names], files)).stdout;
-    const ofCopy = (await group.run(['checkpoint'])).stdout;
-    assert.ok(ofCopy.includes(suffixed[0]!.name));
-    for (const saved of [ofOriginal, ofCopy]) {
+    const originalCheckpoint = (await runCommand(['checkpoint', ...names], files)).stdout;
+    const copyCheckpoint = (await group.run(['checkpoint'])).stdout;
+    assert.ok(copyCheckpoint.includes(suffixed[0]!.name));
+    for (const saved of [originalCheckpoint, copyCheckpoint]) {
       const copy = await group.run(['verify', '--against', 'saved'], { saved });
       const original = await runCommand(['verify', ...names, '--against', 'saved'], {
         ...files,
@@ -103,7 +109,10 @@ describe('a copy of a log group in another account @slow', () => {
 });
 
 describe('a copy of a log group under another name @slow', () => {
-  const group = useGroupEndpoint(`/centralized/111122223333/aws/cloudhsm/${own}`, () => undefined);
+  const group = useGroupEndpoint(
+    `/centralized/111122223333/aws/cloudhsm/${ownCluster}`,
+    () => undefined,
+  );
 
   it('is read as a log group', async () => {
     group.seed(...suffixed);

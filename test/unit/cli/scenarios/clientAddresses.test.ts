@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { fillWithHealth, fillWithSample } from '../../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
-import { connecting } from '../../../fixtures/clientLines';
+import { connectingLine } from '../../../fixtures/clientLines';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 
@@ -28,7 +28,7 @@ describe('addresses in a client log beside a cluster', () => {
     const connection = ['--profile', 'a', '--region', 'eu-central-1', '--endpoint', endpoint.url];
     return runCommand(
       ['state', 'client.log', 'cluster-sampledemo2', '--stream', 'hsm-a4tzqk7wnme', ...connection],
-      { 'client.log': `${connecting('10.0.1.17')}\n${connecting('10.0.9.9')}\n` },
+      { 'client.log': `${connectingLine('10.0.1.17')}\n${connectingLine('10.0.9.9')}\n` },
       { identify: () => undefined },
     );
   }

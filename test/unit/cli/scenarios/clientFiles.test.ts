@@ -166,13 +166,13 @@ describe('a client log on the disk', () => {
     const lines = Array.from({ length: 4000 }, () => Array.from({ length: 40 }, word).join(' '));
     const whole = gzipSync([clientRecord(), ...lines].join('\n'));
     assert.ok(whole.length > 600_000);
-    for (const [a, exit] of [
+    for (const [a, expectedCode] of [
       [whole, 0],
       [whole.subarray(0, -20), 2],
     ] as const) {
       const { stdout, code } = await runCommand(['summary', 'a'], { a });
       assert.match(stdout, /in 4,001 lines/);
-      assert.equal(code, exit);
+      assert.equal(code, expectedCode);
     }
   });
 
@@ -180,13 +180,13 @@ describe('a client log on the disk', () => {
     const log = clientLogLines(1);
     const files = { a: '', b: '' };
     for (let at = 0; at < 3000; at++) files[at % 2 === 0 ? 'a' : 'b'] += `${log.next().value}\n`;
-    const decoded = async (...names: string[]) =>
+    const decodeLines = async (...names: string[]) =>
       (await runCommand(['decode', '--format', 'ndjson', ...names], files)).stdout.split(/(?<=\n)/);
-    const merged = await decoded('a', 'b');
+    const merged = await decodeLines('a', 'b');
     for (const name of ['a', 'b'])
       assert.deepEqual(
         merged.filter((line) => line.includes(`"file":"${name}"`)),
-        await decoded(name),
+        await decodeLines(name),
       );
   });
 });

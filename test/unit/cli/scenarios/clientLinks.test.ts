@@ -13,20 +13,20 @@ describe('a client log beside the audit log', () => {
       events.map(({ message }) => message).join('\n\n'),
     ]),
   );
-  const refused = streams
+  const failedLoginTimesMs = streams
     .flatMap(({ events }) => events)
     .filter(({ message }) => /04\/17\/26.*LOGIN_FAILURE.*payments_app/s.test(message))
     .map(({ timestamp }) => timestamp)
     .sort((one, other) => one - other);
   const logins = (aheadMs: number) =>
-    refused.map((time) =>
+    failedLoginTimesMs.map((time) =>
       clientRecord({
         time: new Date(time + 15 + aheadMs).toISOString(),
         message: 'C_Login failed, returning 0x000000A0',
       }),
     );
-  const run = (words: readonly string[], lines: readonly string[]) =>
-    runCommand([...words, 'client.log', ...Object.keys(audit)], {
+  const run = (args: readonly string[], lines: readonly string[]) =>
+    runCommand([...args, 'client.log', ...Object.keys(audit)], {
       ...audit,
       'client.log': lines.join('\n'),
     });
@@ -39,11 +39,11 @@ describe('a client log beside the audit log', () => {
   }
 
   it('links a failure to the history of its key up to that time @slow', async () => {
-    const on = (day: string) =>
+    const linksOn = (day: string) =>
       links([clientRecord({ time: `2026-${day}T00:00:00.000Z`, message: 'Key 262152 failed' })]);
-    assert.match(await on('03-01'), /shows no key 262152/);
+    assert.match(await linksOn('03-01'), /shows no key 262152/);
     assert.match(
-      await on('03-12'),
+      await linksOn('03-12'),
       /by payments_app.*last seen on hsm-a4tzqk7wnme, hsm-b6jx3rfdhyu/,
     );
     const deletions = streams
@@ -51,7 +51,7 @@ describe('a client log beside the audit log', () => {
       .filter(({ message }) => message.includes('CN_TOMBSTONE_OBJECT'))
       .map(({ timestamp }) => timestamp);
     const deleted = new Date(Math.min(...deletions)).toISOString().slice(0, 19);
-    assert.match(await on('04-12'), new RegExp(`deleted at ${deleted}Z by payments_app`));
+    assert.match(await linksOn('04-12'), new RegExp(`deleted at ${deleted}Z by payments_app`));
   });
 
   it('does not link session handles, object handles or node numbers @slow', async () => {
@@ -66,7 +66,7 @@ describe('a client log beside the audit log', () => {
   it('names the user of failed logins, or says that no event matches', async () => {
     assert.match(
       await links(logins(0)),
-      new RegExp(`^Failed logins .* of payments_app by time: ${refused.length}\\..*$`),
+      new RegExp(`^Failed logins .* of payments_app by time: ${failedLoginTimesMs.length}\\..*$`),
     );
     assert.match(await links(logins(3_600_000).slice(0, 1)), /^Failed logins without/);
   });

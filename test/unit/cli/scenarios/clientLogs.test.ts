@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { parse } from 'csv-parse/sync';
-import { clientRecord, connecting } from '../../../fixtures/clientLines';
+import { clientRecord, connectingLine } from '../../../fixtures/clientLines';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { runCommand } from '../fakeIo';
 
@@ -17,8 +17,8 @@ User Name : payments_app
 User Type : CN_CRYPTO_USER (1)
 `;
 const lines = [
-  connecting('10.0.1.10'),
-  connecting('10.0.1.10', { time: '2026-03-12T03:12:09.000Z' }),
+  connectingLine('10.0.1.10'),
+  connectingLine('10.0.1.10', { time: '2026-03-12T03:12:09.000Z' }),
   'a line of the application',
   clientRecord({ time: '2026-03-12T03:12:10.000Z' }),
 ];
@@ -94,7 +94,7 @@ describe('client logs', () => {
 
   it('use the same time zone in a headline as in the times below it', async () => {
     const log = {
-      a: `${connecting('10.0.1.10', { time: '2026-03-12T08:35:00.000+02:00' })}\n`.repeat(2),
+      a: `${connectingLine('10.0.1.10', { time: '2026-03-12T08:35:00.000+02:00' })}\n`.repeat(2),
     };
     const { TZ } = process.env;
     process.env.TZ = 'Asia/Tokyo';
@@ -114,7 +114,7 @@ describe('client logs', () => {
   it('have their counts formatted consistently', async () => {
     const summary = async (a: string) => (await runCommand(['summary', 'a'], { a })).stdout;
     assert.match(await summary(clientRecord()), /in 1 line /);
-    const many = await summary(`${connecting('10.0.1.10')}\n`.repeat(1000));
+    const many = await summary(`${connectingLine('10.0.1.10')}\n`.repeat(1000));
     assert.match(many, /1,000 lines.*1,000 attempts.*1,000 times/s);
   });
 
@@ -155,7 +155,7 @@ describe('client logs', () => {
     }
   });
 
-  for (const words of [
+  for (const args of [
     'summary --where hsm:10.0.1.10 client.log',
     'summary --where until:03:12:10 client.log',
     'state --where hsm:10.0.1.10 client.log',
@@ -163,8 +163,8 @@ describe('client logs', () => {
     'state --at 03:12:09 -',
     'state --at 03:12:09 client.log hsm-aaaaaaaaaaa.log',
   ]) {
-    it(`have only the selected failures listed by ${words}`, async () => {
-      const { stdout } = await runCommand(words.split(' '), { ...files, '-': files['client.log'] });
+    it(`have only the selected failures listed by ${args}`, async () => {
+      const { stdout } = await runCommand(args.split(' '), { ...files, '-': files['client.log'] });
       assert.match(stdout, /2 attempts/);
       assert.doesNotMatch(stdout, /C_OpenSession/);
     });
@@ -178,12 +178,12 @@ describe('client logs', () => {
         { '-': text },
         { chunkBytes },
       );
-      const places = stdout
+      const lineTexts = stdout
         .trimEnd()
         .split('\n')
         .map((line) => (JSON.parse(line) as { source: { offset: number; length: number } }).source)
         .map(({ offset, length }) => text.slice(offset, offset + length));
-      assert.deepEqual(places, lines);
+      assert.deepEqual(lineTexts, lines);
     }
   });
 
@@ -231,18 +231,18 @@ describe('client logs', () => {
   });
 
   for (const width of [80, 120, undefined]) {
-    const table = async (...words: readonly string[]) =>
-      (await runCommand(['decode', ...words], files, { ...(width && { width }) })).stdout.split(
+    const table = async (...args: readonly string[]) =>
+      (await runCommand(['decode', ...args], files, { ...(width && { width }) })).stdout.split(
         '\n',
       );
 
     it(`have their own columns at a width of ${width}`, async () => {
-      for (const words of [
+      for (const args of [
         ['client.log'],
         ['--local', 'client.log'],
         ['--where=what:client', ...names],
       ]) {
-        const [head = '', ...rows] = await table(...words);
+        const [head = '', ...rows] = await table(...args);
         assert.match(head, /^Time \(\w+\) +Level +Message$/);
         assert.equal(rows[2]?.indexOf('a line of'), head.indexOf('Message'));
         assert.equal(rows[3]?.indexOf('error'), head.indexOf('Level'));
@@ -262,16 +262,16 @@ describe('client logs', () => {
     const { stdout } = await runCommand(['decode', '--color=always', 'a'], {
       a: 'Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS\nCfm3FindKey returned: 0xa8 : HSM Error: Invalid object handle is passed to this operation\n',
     });
-    const [, good = '', bad = ''] = stdout.replaceAll('\u001b[31m', '<red>').split('\n');
-    assert.match(good, /^- +ok /);
-    assert.match(bad, /^<red>- +FAILED +Cfm3FindKey: /);
+    const [, okRow = '', failedRow = ''] = stdout.replaceAll('\u001b[31m', '<red>').split('\n');
+    assert.match(okRow, /^- +ok /);
+    assert.match(failedRow, /^<red>- +FAILED +Cfm3FindKey: /);
   });
 
   it('are summarised by failure, also when gzipped', async () => {
-    const packed = { 'client.log.gz': gzipSync(files['client.log']) };
+    const compressed = { 'client.log.gz': gzipSync(files['client.log']) };
     const { stdout, code } = await runCommand(
       ['summary', '--format', 'json', 'client.log.gz'],
-      packed,
+      compressed,
     );
     assert.deepEqual([schemaFaults('summary', stdout), code], [[], 0]);
     const { client } = JSON.parse(stdout) as { client: { what: string; count: number }[] };

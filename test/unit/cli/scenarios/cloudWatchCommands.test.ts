@@ -24,7 +24,7 @@ import { skipOnWindows } from '../../../host/skips';
 import { program } from '../program';
 
 const group = '/aws/cloudhsm/cluster-a';
-const start = 1_600_000_000_000;
+const startMs = 1_600_000_000_000;
 
 const keys = `[auditor]
 aws_access_key_id = AKIAEXAMPLE
@@ -56,49 +56,50 @@ describe('the CloudWatch commands', () => {
     return ['--profile', 'auditor', '--region', 'eu-central-1', '--endpoint', endpoint.url];
   }
 
-  const run = (...words: string[]) => runCommand([...words, ...connection()], {});
+  const run = (...args: string[]) => runCommand([...args, ...connection()], {});
 
   it('write raw text as stored, but escape its control characters on a terminal @slow', async () => {
     await serve();
-    const message = `${event(start, 1)}\r\n\tnote\u001b]0;title\u0007 \u202e`;
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message }]);
-    const words = ['fetch', 'cluster-a', ...connection()];
+    const message = `${event(startMs, 1)}\r\n\tnote\u001b]0;title\u0007 \u202e`;
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message }]);
+    const args = ['fetch', 'cluster-a', ...connection()];
 
-    assert.equal((await runCommand(words, {})).stdout, `${message}\n`);
+    assert.equal((await runCommand(args, {})).stdout, `${message}\n`);
     assert.equal(
-      (await runCommand([...words, '--format', 'raw'], {}, { isTerminal: true })).stdout,
-      `${event(start, 1)}\n\tnote\\u001b]0;title\\u0007 \\u202e\n`,
+      (await runCommand([...args, '--format', 'raw'], {}, { isTerminal: true })).stdout,
+      `${event(startMs, 1)}\n\tnote\\u001b]0;title\\u0007 \\u202e\n`,
     );
   });
 
   it('warn of a wrong local clock only for a range relative to now @slow', async () => {
     await serve();
     endpoint.faults.add({ kind: 'clockSkew', milliseconds: -7_200_000 });
-    const ahead = /^cloudhsm-logs: This machine's clock is 1[12]\d minutes ahead of CloudWatch/m;
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
-    for (const words of [['fetch'], ['search', '--failed']]) {
-      assert.match((await run(...words, 'cluster-a', '--since', '2h')).stderr, ahead);
-      const { stderr } = await run(...words, 'cluster-a', '--since', '2020-09-01');
+    const clockWarning =
+      /^cloudhsm-logs: This machine's clock is 1[12]\d minutes ahead of CloudWatch/m;
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: event(startMs, 1) }]);
+    for (const args of [['fetch'], ['search', '--failed']]) {
+      assert.match((await run(...args, 'cluster-a', '--since', '2h')).stderr, clockWarning);
+      const { stderr } = await run(...args, 'cluster-a', '--since', '2020-09-01');
       assert.doesNotMatch(stderr, /clock/);
     }
     assert.doesNotMatch((await run('fetch', 'cluster-a')).stderr, /clock/);
-    assert.match((await run('search', '--failed', 'cluster-a')).stderr, ahead);
+    assert.match((await run('search', '--failed', 'cluster-a')).stderr, clockWarning);
   });
 
   it('print a table to a terminal and raw text to a pipe by default @slow', async () => {
     await serve();
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
-    const fetched = async (isTerminal: boolean, ...options: string[]) =>
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: event(startMs, 1) }]);
+    const runFetch = async (isTerminal: boolean, ...options: string[]) =>
       (await runCommand(['fetch', 'cluster-a', ...options, ...connection()], {}, { isTerminal }))
         .stdout;
-    const raw = `${event(start, 1)}\n`;
-    assert.match(await fetched(true), /^Time \(UTC\) .*\n2020-09-13T12:26:40.* CN_LOGIN /);
-    assert.equal(await fetched(false), raw);
-    assert.equal(await fetched(true, '--format', 'raw'), raw);
-    assert.match(await fetched(false, '--columns', 'opcode'), /^Opcode\nCN_LOGIN\n$/);
+    const raw = `${event(startMs, 1)}\n`;
+    assert.match(await runFetch(true), /^Time \(UTC\) .*\n2020-09-13T12:26:40.* CN_LOGIN /);
+    assert.equal(await runFetch(false), raw);
+    assert.equal(await runFetch(true, '--format', 'raw'), raw);
+    assert.match(await runFetch(false, '--columns', 'opcode'), /^Opcode\nCN_LOGIN\n$/);
     const [, local = ''] =
-      /^Time \(local\) .*\n(\S+[+-]\d\d:\d\d) /.exec(await fetched(false, '--local')) ?? [];
-    assert.equal(Date.parse(local), start);
+      /^Time \(local\) .*\n(\S+[+-]\d\d:\d\d) /.exec(await runFetch(false, '--local')) ?? [];
+    assert.equal(Date.parse(local), startMs);
   });
 
   it('stop after --limit events, even while more may come', async () => {
@@ -117,8 +118,8 @@ describe('the CloudWatch commands', () => {
 
   it('report with --exit-code whether anything matched', async () => {
     await serve();
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
-    const code = async (...words: string[]) => (await run(...words, '--exit-code')).code;
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: event(startMs, 1) }]);
+    const code = async (...args: string[]) => (await run(...args, '--exit-code')).code;
     const since = ['--since', '2020-09-13', '--until', '2020-09-14'];
     assert.equal(await code('search', group, '--opcode', 'CN_LOGIN', ...since), 0);
     assert.equal(await code('search', group, '--failed', ...since), 1);
@@ -132,7 +133,7 @@ describe('the CloudWatch commands', () => {
   it('list clusters and streams as JSON that matches its schema', async () => {
     await serve();
     const hostile = 'hsm-"\u001b[31m\u202e';
-    endpoint.store.seed(group, hostile, [{ timestamp: start, message: 'x' }]);
+    endpoint.store.seed(group, hostile, [{ timestamp: startMs, message: 'x' }]);
     endpoint.store.seed(group, 'hsm-empty', []);
     const clusters = await run('clusters', '--format', 'json');
     assert.deepEqual(schemaFaults('clusters', clusters.stdout), []);
@@ -149,7 +150,7 @@ describe('the CloudWatch commands', () => {
     });
     const listed = await run('streams', group, '--local');
     const [, local = ''] = /\t(\S+\.000[+-]\d\d:\d\d)\n/.exec(listed.stdout) ?? [];
-    assert.equal(Date.parse(local), start);
+    assert.equal(Date.parse(local), startMs);
 
     endpoint.faults.add({ kind: 'accessDenied' });
     const failed = await run('streams', group, '--format', 'json');
@@ -158,12 +159,12 @@ describe('the CloudWatch commands', () => {
 
   it('list clusters and their streams', async () => {
     await serve();
-    endpoint.store.seed(group, 'hsm-old', [{ timestamp: start, message: 'x' }]);
+    endpoint.store.seed(group, 'hsm-old', [{ timestamp: startMs, message: 'x' }]);
     endpoint.store.seed(group, 'hsm-empty', []);
-    endpoint.store.seed(group, 'hsm-new\u001b[31m', [{ timestamp: start + 1, message: 'x' }]);
+    endpoint.store.seed(group, 'hsm-new\u001b[31m', [{ timestamp: startMs + 1, message: 'x' }]);
     endpoint.store.seed('/aws/lambda/other', 'x', []);
 
-    assert.deepEqual(await run('clusters'), { code: 0, output: `${group}\n`, complaints: '' });
+    assert.deepEqual(await run('clusters'), { code: 0, stdout: `${group}\n`, stderr: '' });
     const { stdout } = await run('streams', 'cluster-a');
     const lines = stdout.split('\n');
     assert.match(lines[0]!, /^hsm-new\S+\t2020-09-13T12:26:40\.001Z$/);
@@ -180,12 +181,12 @@ describe('the CloudWatch commands', () => {
     await serve();
     assert.deepEqual(await run('clusters'), {
       code: 0,
-      output: '',
-      complaints:
+      stdout: '',
+      stderr:
         'cloudhsm-logs: No log group begins with /aws/cloudhsm/ in region eu-central-1. Clusters may be in another region or account: check --region and --profile.\n',
     });
 
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: 'x' }]);
     const { stderr } = await run('fetch', group, '--since', '2020-09-14', '--until', '03:12');
     assert.equal(
       stderr,
@@ -198,16 +199,16 @@ describe('the CloudWatch commands', () => {
 
   it('accept a log group’s name, its ARN or a cluster id, but not a stream’s ARN', async () => {
     await serve();
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: 'x' }]);
     const arn = `arn:aws:logs:eu-central-1:123456789012:log-group:${group}`;
     for (const name of [group, 'cluster-a', arn, `${arn}:*`]) {
       assert.equal((await run('fetch', name)).stdout, 'x\n', name);
     }
     for (const command of ['fetch', 'streams', 'tail', 'search', 'query']) {
-      const asked = parseCommandLine([command, `${arn}:log-stream:hsm-a`], cliCommands);
-      assert.ok(asked.kind === 'mistake');
+      const parsed = parseCommandLine([command, `${arn}:log-stream:hsm-a`], cliCommands);
+      assert.ok(parsed.kind === 'mistake');
       assert.match(
-        asked.message,
+        parsed.message,
         /is not a log group: use its name, its ARN or the id of a cluster$/,
       );
     }
@@ -215,7 +216,7 @@ describe('the CloudWatch commands', () => {
 
   it('report a temporary folder that cannot be used', async () => {
     await serve();
-    endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
+    endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: 'x' }]);
     files.setEnvironment({ TMPDIR: '/nowhere', TEMP: '/nowhere', TMP: '/nowhere' });
     const { code, stderr } = await run('fetch', group);
     assert.equal(code, 1);
@@ -233,7 +234,7 @@ describe('the CloudWatch commands', () => {
       ['hsm-b', 5],
     ] as const) {
       const events = Array.from({ length: 60 }, (_, sequence) => {
-        const usecs = (start + sequence * seed) * 1000 + ((sequence * 7) % 1000);
+        const usecs = (startMs + sequence * seed) * 1000 + ((sequence * 7) % 1000);
         const timestamp = Math.floor(usecs / 1000);
         return { timestamp, message: event(timestamp, sequence, usecs), usecs, sequence };
       });
@@ -252,12 +253,12 @@ describe('the CloudWatch commands', () => {
     await serve();
     for (const stream of ['hsm-a', 'hsm-b', 'hsm-c']) {
       const events = [0, 1000, 2000, 3000].map((ms) => ({
-        timestamp: start + ms,
+        timestamp: startMs + ms,
         message: `${stream} ${ms}`,
       }));
       endpoint.store.seed(group, stream, events);
     }
-    const since = ['--since', '2020-09-13T12:26:41Z', '--until', String(start + 3000)];
+    const since = ['--since', '2020-09-13T12:26:41Z', '--until', String(startMs + 3000)];
 
     const streams = ['--stream', 'hsm-c', '--stream', 'hsm-a'];
     const { stdout } = await run('fetch', group, ...streams, ...since);
@@ -267,9 +268,9 @@ describe('the CloudWatch commands', () => {
 
   it('fetch events in decoded formats, each with its cluster and stream @slow', async () => {
     await serve();
-    const long = { timestamp: start, message: event(start, 1) };
-    endpoint.store.seed(group, 'hsm-a', [long, { timestamp: start + 1, message: 'no event' }]);
-    endpoint.store.seed(group, 'hsm-b', [{ timestamp: start, message: event(start, 0) }]);
+    const long = { timestamp: startMs, message: event(startMs, 1) };
+    endpoint.store.seed(group, 'hsm-a', [long, { timestamp: startMs + 1, message: 'no event' }]);
+    endpoint.store.seed(group, 'hsm-b', [{ timestamp: startMs, message: event(startMs, 0) }]);
 
     const ndjson = await run('fetch', group, '--format', 'ndjson');
     const objects = ndjson.stdout
@@ -317,7 +318,7 @@ describe('the CloudWatch commands', () => {
   it('print what they could read, say what is missing and exit with 1 @slow', async () => {
     await serve({ pageLimits: { events: 10 } });
     const events = Array.from({ length: 200 }, (_, index) => ({
-      timestamp: start + index,
+      timestamp: startMs + index,
       message: `event ${index}`,
     }));
     endpoint.store.seed(group, 'hsm-a', events);
@@ -333,16 +334,16 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  for (const words of [
+  for (const args of [
     ['fetch', '/aws/cloudhsm/missing'],
     ['fetch', '/aws/cloudhsm/missing', '--stream', 'x'],
     ['tail', '/aws/cloudhsm/missing'],
     ['streams', '/aws/cloudhsm/missing'],
   ]) {
-    it(`say that there is no such log group: ${words.join(' ')}`, async () => {
+    it(`say that there is no such log group: ${args.join(' ')}`, async () => {
       await serve();
 
-      const { code, stdout, stderr } = await run(...words);
+      const { code, stdout, stderr } = await run(...args);
 
       assert.deepEqual([code, stdout], [1, '']);
       assert.match(stderr, /Log group \/aws\/cloudhsm\/missing does not exist/);
@@ -357,8 +358,8 @@ describe('the CloudWatch commands', () => {
     it(`refer to command-line options, not to the editor’s connections, when ${what}`, async () => {
       await serve();
       endpoint.faults.add({ kind: fault });
-      for (const words of [['clusters'], ['streams', 'cluster-a'], ['fetch', 'cluster-a']]) {
-        const { code, stderr } = await run(...words);
+      for (const args of [['clusters'], ['streams', 'cluster-a'], ['fetch', 'cluster-a']]) {
+        const { code, stderr } = await run(...args);
         assert.equal(code, 1);
         assert.match(stderr, sentence);
         assert.doesNotMatch(stderr, /connection/);
@@ -370,25 +371,31 @@ describe('the CloudWatch commands', () => {
     await serve();
     const unused = await startEndpoint();
     await unused.stop();
-    const to = (...options: string[]) => runCommand(['clusters', ...options], {});
+    const listClusters = (...options: string[]) => runCommand(['clusters', ...options], {});
     const region = ['--region', 'eu-central-1'];
 
-    const { stderr } = await to(...region, '--profile', 'auditor', '--endpoint', unused.url);
+    const { stderr } = await listClusters(
+      ...region,
+      '--profile',
+      'auditor',
+      '--endpoint',
+      unused.url,
+    );
     assert.match(stderr, /^cloudhsm-logs: Nothing answers at .* or correct --endpoint\.\n$/);
-    const nobody = await to(...region, '--profile', 'nobody', '--endpoint', endpoint.url);
+    const nobody = await listClusters(...region, '--profile', 'nobody', '--endpoint', endpoint.url);
     assert.match(nobody.stderr, /no profile "nobody"\. Correct --profile, .* --profile nobody$/m);
     // A misspelt profile has no region either, but that is not the error to report.
-    const misspelt = await to('--profile', 'audtior', '--endpoint', endpoint.url);
+    const misspelt = await listClusters('--profile', 'audtior', '--endpoint', endpoint.url);
     assert.match(misspelt.stderr, /have no profile "audtior"\. Correct --profile/);
-    const keyless = await to(...region, '--endpoint', endpoint.url);
+    const keyless = await listClusters(...region, '--endpoint', endpoint.url);
     assert.match(keyless.stderr, /There are no AWS credentials\. Name a profile with --profile/);
     for (const [option, value] of [
       ['--region', 'Frankfurt'],
       ['--endpoint', 'localhost:4566'],
     ] as const) {
-      const asked = parseCommandLine(['clusters', option, value], cliCommands);
-      assert.ok(asked.kind === 'mistake');
-      assert.ok(asked.message.startsWith(`clusters: ${option} "${value}"`), asked.message);
+      const parsed = parseCommandLine(['clusters', option, value], cliCommands);
+      assert.ok(parsed.kind === 'mistake');
+      assert.ok(parsed.message.startsWith(`clusters: ${option} "${value}"`), parsed.message);
     }
   });
 
@@ -397,8 +404,8 @@ describe('the CloudWatch commands', () => {
     before(async () => (folder = await temporaryFolder('cloudhsm-cli-fetch')));
     after(() => folder.remove());
 
-    const spawned = (...words: string[]) =>
-      spawn(process.execPath, [program, ...words, ...connection()], {
+    const spawnCommand = (...args: string[]) =>
+      spawn(process.execPath, [program, ...args, ...connection()], {
         env: { ...process.env, [temporaryVariable]: folder.path, NODE_NO_WARNINGS: '1' },
       });
 
@@ -407,29 +414,29 @@ describe('the CloudWatch commands', () => {
       await serve();
       const now = Date.now();
       endpoint.store.seed(group, 'hsm-a', [{ timestamp: now - 5000, message: 'before' }]);
-      const child = spawned('tail', group);
+      const child = spawnCommand('tail', group);
       let output = '';
-      const until = (wanted: string) =>
+      const waitForOutput = (wanted: string) =>
         new Promise<void>((resolve) => {
-          const look = (): void => {
+          const checkOutput = (): void => {
             if (output.includes(wanted)) resolve();
           };
-          child.stdout.on('data', look);
-          look();
+          child.stdout.on('data', checkOutput);
+          checkOutput();
         });
       child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-      const complaints = text(child.stderr);
+      const stderr = text(child.stderr);
 
-      await until('before\n');
+      await waitForOutput('before\n');
       endpoint.store.seed(group, 'hsm-a', [{ timestamp: now, message: 'after' }]);
-      await until('after\n');
+      await waitForOutput('after\n');
       child.kill('SIGINT');
       const [code] = (await once(child, 'close')) as [number | null];
 
       assert.equal(output, 'before\nafter\n');
       assert.equal(code, 0);
       assert.match(
-        await complaints,
+        await stderr,
         /^cloudhsm-logs: Time: \S+Z to the end\.\ncloudhsm-logs: Live Tail: events come as .*\n$/,
       );
     });
@@ -438,13 +445,8 @@ describe('the CloudWatch commands', () => {
       skipOnWindows(this, 'shell');
       await serve();
       endpoint.store.seed(group, 'hsm-a', [{ timestamp: Date.now() - 5000, message: 'only' }]);
-      const words = [process.execPath, program, 'tail', group, ...connection()];
-      const { stdout } = await promisify(execFile)('sh', [
-        '-c',
-        '"$@" | head -n 1',
-        'sh',
-        ...words,
-      ]);
+      const args = [process.execPath, program, 'tail', group, ...connection()];
+      const { stdout } = await promisify(execFile)('sh', ['-c', '"$@" | head -n 1', 'sh', ...args]);
       assert.equal(stdout, 'only\n');
     });
 
@@ -464,22 +466,22 @@ describe('the CloudWatch commands', () => {
         ['--require', early, program, 'fetch', group, ...connection()],
         { env: { ...process.env, NODE_NO_WARNINGS: '1' } },
       );
-      const complaints = text(child.stderr);
+      const stderr = text(child.stderr);
       const [code] = (await once(child, 'close')) as [number | null];
       await rm(early);
 
-      assert.equal(await complaints, 'cloudhsm-logs: Interrupted before anything was read.\n');
+      assert.equal(await stderr, 'cloudhsm-logs: Interrupted before anything was read.\n');
       assert.equal(code, 1);
     });
 
     it('leave no temporary files when their output pipe is closed early', async () => {
       await serve();
       const events = Array.from({ length: 30_000 }, (_, index) => ({
-        timestamp: start + index * 10,
+        timestamp: startMs + index * 10,
         message: `event ${index} ${'x'.repeat(300)}`,
       }));
       endpoint.store.seed(group, 'hsm-a', events);
-      const child = spawned('fetch', group);
+      const child = spawnCommand('fetch', group);
       child.stdout.once('data', () => child.stdout.destroy());
       const [code] = (await once(child, 'close')) as [number | null];
 
@@ -491,13 +493,13 @@ describe('the CloudWatch commands', () => {
 
 describe('an error message of a CloudWatch command', () => {
   it('includes the cause that the editor would write to its log', () => {
-    const said: string[] = [];
+    const messages: string[] = [];
     const cause = new Error("Cannot find module './aws-logs.js'\nRequire stack:\n- cli.js");
     printHumanError(
-      { complain: (text) => said.push(text) },
+      { complain: (text) => messages.push(text) },
       new HumanError('It failed.', 'showLog', { cause }),
     );
-    assert.deepEqual(said, [
+    assert.deepEqual(messages, [
       'cloudhsm-logs: It failed.\n',
       "Error: Cannot find module './aws-logs.js'\n",
     ]);

@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
-import { type ArchiveForm, archiveForms, packed, zipOf } from '../../../fixtures/archives';
+import { type ArchiveForm, archiveForms, packArchive, zipOf } from '../../../fixtures/archives';
 import { appleDouble, compoundFile, finderFile, wordFile } from '../../../fixtures/binaryFiles';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
@@ -13,25 +13,25 @@ import { filterPage, incompleteDownloads, readTimeout } from '../../../fixtures/
 import type { Sarif } from '../../../fixtures/sarif';
 import { caseCount } from '../../../host/caseCount';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
-import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { daySeconds, daily, asUser } from '../../cluster/findings/scenarios/scenario';
 import { runOnDisk } from '../fakeIo';
 
 /** A name that ends in `@` is a link to a folder, which holds the content as a file. */
 type Files = Record<string, string | Buffer>;
 
 /** Ten quiet days. The theft comes last, so that no gap gives it away. */
-function story() {
+function simulateTheft() {
   const cluster = smallCluster(1, false);
-  cluster.pass(2 * aDay);
-  daily(cluster, 10, () => visit(cluster, 'payments_app'));
+  cluster.pass(2 * daySeconds);
+  daily(cluster, 10, () => asUser(cluster, 'payments_app'));
   const quiet = cluster.hsms.map(({ name, events }) => ({ name, events: [...events] }));
-  visit(cluster, 'signing_app', (client) => client.exportKey(7, 77));
+  asUser(cluster, 'signing_app', (client) => client.exportKey(7, 77));
   const { name, events } = cluster.hsms[0]!;
   const earlier = quiet[0]!.events;
   return { quiet, hsm: name, earlier, theft: events.slice(earlier.length) };
 }
 
-const { quiet, hsm, earlier, theft } = story();
+const { quiet, hsm, earlier, theft } = simulateTheft();
 const textOf = (texts: readonly string[]): string => texts.map((one) => `${one}\n\n`).join('');
 const textsOf = (events: readonly KnownEvent[]): string[] => events.map(({ text }) => text);
 const entriesOf = (messages: readonly string[], logStreamName = hsm) =>
@@ -81,7 +81,7 @@ const otherForms: Record<string, (text: string) => string> = {
 };
 
 /** Each puts the events of the theft somewhere, beside the quiet logs. */
-const places: Record<string, (texts: readonly string[]) => Files> = {
+const placements: Record<string, (texts: readonly string[]) => Files> = {
   'their log': (texts) => ({ [`${hsm}.log`]: textOf([...textsOf(earlier), ...texts]) }),
   'a file of their own': (texts) => ({ [`${hsm}.2.log`]: textOf(texts) }),
   'a file of another name': (texts) => ({ 'notes.txt': textOf(texts) }),
@@ -132,7 +132,7 @@ const packings = fc.option(fc.constantFrom(...archiveForms), { freq: 2, nil: und
 
 const thefts = fc.record({
   packing: packings,
-  place: fc.constantFrom(...Object.keys(places)),
+  place: fc.constantFrom(...Object.keys(placements)),
   form: fc.option(fc.constantFrom(...Object.keys(otherForms)), { freq: 2, nil: undefined }),
   damages: fc.array(fc.option(damagedLines), { minLength: theft.length, maxLength: theft.length }),
 });
@@ -156,22 +156,23 @@ describe('an audit of a folder @slow', () => {
 
   async function audit(files: Files, packing?: ArchiveForm) {
     const input = packing ? path.join(scratch.path, `logs.${packing}`) : await folderOf(files);
-    if (packing) await writeFile(input, await packed(packing, { ...logFiles(quiet), ...files }));
-    const words = ['audit', input, '--fail-on', 'high', '--format', 'sarif'];
-    const { code, stdout, stderr } = await runOnDisk(words);
+    if (packing)
+      await writeFile(input, await packArchive(packing, { ...logFiles(quiet), ...files }));
+    const args = ['audit', input, '--fail-on', 'high', '--format', 'sarif'];
+    const { code, stdout, stderr } = await runOnDisk(args);
     const { results } = (JSON.parse(stdout) as Sarif).runs[0]!;
     const rules = results.filter(({ level }) => level === 'error').map(({ ruleId }) => ruleId);
-    return { code, rules, complaints: stderr };
+    return { code, rules, stderr };
   }
 
   it('reports a key theft whose events are damaged, or that it could not audit them', () =>
     fc.assert(
-      fc.asyncProperty(thefts, async ({ place, form, damages, packing }) => {
+      fc.asyncProperty(thefts, async ({ place: placement, form, damages, packing }) => {
         const texts = theft.map(({ text }, at) => damages[at]?.(text) ?? text);
-        const isLeft = texts.some((text) => /CN_WRAP_KEY|0x1a\b/.test(text));
-        fc.pre(isLeft);
+        const hasExport = texts.some((text) => /CN_WRAP_KEY|0x1a\b/.test(text));
+        fc.pre(hasExport);
         const { code, rules } = await audit(
-          places[place]!(form === undefined ? texts : texts.map(otherForms[form]!)),
+          placements[placement]!(form === undefined ? texts : texts.map(otherForms[form]!)),
           packing,
         );
         const isFound = rules.includes('key-exported') || rules.includes('not-audited');
@@ -183,32 +184,32 @@ describe('an audit of a folder @slow', () => {
   it('reports as not audited a download that failed before the theft', () =>
     fc.assert(
       fc.asyncProperty(fc.constantFrom(...failedDownloads), packings, async (files, packing) => {
-        const { code, rules, complaints } = await audit(files, packing);
-        assert.ok(code !== 0 && rules.includes('not-audited'), complaints);
+        const { code, rules, stderr } = await audit(files, packing);
+        assert.ok(code !== 0 && rules.includes('not-audited'), stderr);
       }),
       { numRuns: caseCount(40), endOnFailure: true },
     ));
 
   it('passes a quiet cluster, whatever harmless files or text accompany its logs', async () => {
-    const [own, log] = [await folderOf({}), textOf(textsOf(earlier))];
-    const printed = async (...words: string[]): Promise<Files> => {
-      const [name, { stdout }] = [words.join('_'), await runOnDisk([...words, own])];
-      const above = `$ cloudhsm-logs ${words.join(' ')}\ncloudhsm-logs: a: skipped.\n`;
+    const [quietFolder, log] = [await folderOf({}), textOf(textsOf(earlier))];
+    const saveOutput = async (...args: string[]): Promise<Files> => {
+      const [name, { stdout }] = [args.join('_'), await runOnDisk([...args, quietFolder])];
+      const above = `$ cloudhsm-logs ${args.join(' ')}\ncloudhsm-logs: a: skipped.\n`;
       const transcript = `\ufeff${above}${stdout}`.replace(/\r?\n/g, '\r\n');
       return { [`${name}.out`]: stdout, [`${name}.txt`]: Buffer.from(transcript, 'utf16le') };
     };
     const outputs = await Promise.all([
       ...['text', 'html', 'md', 'json', 'csv', 'sarif'].map((one) =>
-        printed('audit', '--format', one),
+        saveOutput('audit', '--format', one),
       ),
-      ...['summary', 'state', 'check', 'checkpoint', 'decode'].map((one) => printed(one)),
-      ...['summary', 'state', 'check'].map((one) => printed(one, '--format', 'json')),
+      ...['summary', 'state', 'check', 'checkpoint', 'decode'].map((one) => saveOutput(one)),
+      ...['summary', 'state', 'check'].map((one) => saveOutput(one, '--format', 'json')),
       ...['text', 'json', 'csv'].map((one) =>
-        printed('life', '--user', 'payments_app', '--format', one),
+        saveOutput('life', '--user', 'payments_app', '--format', one),
       ),
-      printed('decode', '--columns', 'time,opcode,by'),
-      printed('count', '--by', 'opcode'),
-      printed('check', '--shapes'),
+      saveOutput('decode', '--columns', 'time,opcode,by'),
+      saveOutput('count', '--by', 'opcode'),
+      saveOutput('check', '--shapes'),
     ]);
     const noise = Buffer.concat(
       Array.from({ length: 99 }, (_, at) => createHash('sha256').update(String(at)).digest()),
@@ -220,7 +221,7 @@ describe('an audit of a folder @slow', () => {
       .at(-1)!
       .text.replace(/Opcode[^]*/, 'Opcode : UNKNOWN_OPCODE (0xeee2)\nLog type : TIME_INFO_LOG (7)')
       .replace(/^(Sequence No\s*: ).*/m, `$10x${(earlier.at(-1)!.sequence + 1).toString(16)}`);
-    const ownLogs: readonly Files[] = [
+    const logVariants: readonly Files[] = [
       { [`${hsm}.log`]: log },
       { [`${hsm}.log`]: `$ grep -h -A12 CN_LOGIN ${hsm}.log\n${log}Checked. Nothing unusual.\n` },
       { [`${hsm}.log`]: log + clock },
@@ -246,7 +247,7 @@ describe('an audit of a folder @slow', () => {
       { [`${hsm}.log.sha256`]: noise.toString('hex', 0, 32), [`${hsm}.err`]: '' },
       { 'notes.md': '- 09:21:40 CN_WRAP_KEY (0x1a): expected\n'.repeat(9) },
       { 'cloudhsm-2026-03-08.log': '' },
-      { 'logs.zip': zipOf(logFiles(quiet)), 'logs.tgz': await packed('tgz', logFiles(quiet)) },
+      { 'logs.zip': zipOf(logFiles(quiet)), 'logs.tgz': await packArchive('tgz', logFiles(quiet)) },
       { '.gitkeep': '', '.git/HEAD': 'ref', '.git/objects/a': noise, '.git/refs/a': '' },
       { '.cache/a/stream.json': '{}', '.cache/a/used': '', '.cache/a/1.text': noise },
       { 'notes.docx': wordFile('Look for CN_WRAP_KEY (0x1a).') },
@@ -262,13 +263,13 @@ describe('an audit of a folder @slow', () => {
     ];
     const assertPasses = async (all: readonly Files[], packing?: ArchiveForm): Promise<void> => {
       const files = Object.assign({}, ...all) as Files;
-      const { code, rules, complaints } = await audit(files, packing);
-      assert.deepEqual([code, rules], [0, []], complaints);
+      const { code, rules, stderr } = await audit(files, packing);
+      assert.deepEqual([code, rules], [0, []], stderr);
     };
     await assertPasses(clutter);
     await fc.assert(
       fc.asyncProperty(
-        fc.constantFrom(...ownLogs),
+        fc.constantFrom(...logVariants),
         fc.subarray([...clutter]),
         packings,
         (one, others, packing) => assertPasses([one, ...others], packing),

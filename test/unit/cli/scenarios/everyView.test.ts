@@ -7,7 +7,7 @@ import { isoMicroseconds } from '../../../../src/log/time/moments';
 import { applications, randomCluster } from '../../../fixtures/cluster/randomCluster';
 import { eventLinesOf, textOf } from '../../../fixtures/exploredCluster';
 import { shownFindings } from '../../../fixtures/shownFindings';
-import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
+import { explorerWithListings, shownInventory } from '../../../fixtures/shownInventory';
 import { testEnvironment } from '../../../host/testEnvironment';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import { type Outcome, runCommand } from '../fakeIo';
@@ -15,7 +15,7 @@ import { type Outcome, runCommand } from '../fakeIo';
 type Row = Readonly<Record<string, unknown>>;
 
 /** A cluster whose logs may have lost their beginning and some events, and what is asked of it. */
-function sceneOf(seed: number) {
+function buildScenario(seed: number) {
   const { random, hsms, everyKey } = randomCluster(seed);
   const all = hsms
     .flatMap(({ events }) => events)
@@ -50,58 +50,58 @@ function sceneOf(seed: number) {
   };
 }
 
-type Scene = ReturnType<typeof sceneOf>;
+type Scenario = ReturnType<typeof buildScenario>;
 
 /** Queries the views of one scenario, and fails at the first fact on which two of them disagree. */
 class Views {
-  readonly agreed = new Map<string, unknown>();
+  readonly agreedFacts = new Map<string, unknown>();
 
   constructor(
-    readonly scene: Scene,
+    readonly scenario: Scenario,
     readonly model: ExplorerModel,
-    private readonly run: (words: readonly string[]) => Promise<Outcome>,
+    private readonly run: (args: readonly string[]) => Promise<Outcome>,
     readonly isGroup: boolean,
   ) {}
 
-  agree(fact: string, answers: Row): void {
+  assertAgree(fact: string, answers: Row): void {
     const [first] = Object.values(answers);
     assert.notEqual(first, undefined, fact);
-    const alike = Object.fromEntries(Object.keys(answers).map((view) => [view, first]));
-    const { search, terms } = this.scene;
+    const expected = Object.fromEntries(Object.keys(answers).map((view) => [view, first]));
+    const { search, terms } = this.scenario;
     assert.deepEqual(
       answers,
-      alike,
+      expected,
       `${fact} of ${this.isGroup ? 'the group' : 'files'}: ${search} ${terms}`,
     );
-    this.agreed.set(fact, first);
+    this.agreedFacts.set(fact, first);
   }
 
-  async text(...words: readonly string[]): Promise<string> {
-    const { code, stdout, stderr } = await this.run(words);
-    assert.ok(code < 2, `${words.join(' ')}: ${stderr}`);
+  async text(...args: readonly string[]): Promise<string> {
+    const { code, stdout, stderr } = await this.run(args);
+    assert.ok(code < 2, `${args.join(' ')}: ${stderr}`);
     return stdout;
   }
 
-  async json(...words: readonly string[]): Promise<Record<string, Row[]>> {
-    return JSON.parse(await this.text(...words, '--format=json')) as Record<string, Row[]>;
+  async json(...args: readonly string[]): Promise<Record<string, Row[]>> {
+    return JSON.parse(await this.text(...args, '--format=json')) as Record<string, Row[]>;
   }
 
   /** In the period. */
   async count(by: string, search: string): Promise<Row[]> {
-    return (await this.json('count', `--by=${by}`, `--where=${search}`, ...this.scene.options))
+    return (await this.json('count', `--by=${by}`, `--where=${search}`, ...this.scenario.options))
       .rows!;
   }
 
   /** In the period. */
   explore(search: string): ExplorerModel {
-    atOnce(this.model.search(`${search} ${this.scene.terms}`));
+    atOnce(this.model.search(`${search} ${this.scenario.terms}`));
     return this.model;
   }
 }
 
 const sum = (rows: readonly Row[], member: string): number =>
   rows.reduce((total, row) => total + Number(row[member]), 0);
-const listed = (rows: readonly object[], ...members: string[]): string[] =>
+const formatRows = (rows: readonly object[], ...members: string[]): string[] =>
   rows
     .map((row) =>
       members.map((one) => String([(row as Row)[one]].flat().map(String).sort())).join(' '),
@@ -111,36 +111,36 @@ const numberIn = (text: string, pattern: RegExp): number =>
   Number(pattern.exec(text)?.[1]?.replaceAll(',', '') ?? 0);
 
 async function compareEvents(views: Views): Promise<void> {
-  const { search, options, terms } = views.scene;
+  const { search, options, terms } = views.scenario;
   const where = [`--where=${search}`, ...options];
   const decoded = await views.text('decode', '--format=ndjson', ...where);
   const summary = await views.json('summary', ...where);
   const byHsm = await views.count('hsm', search);
   const byTerms = await views.json('count', '--by=opcode', `--where=${search} ${terms}`);
-  views.agree('matching events', {
+  views.assertAgree('matching events', {
     decode: decoded.split('\n').length - 1,
     summary: summary.events,
     count: sum(byHsm, 'events'),
     explorer: views.explore(search).overview.coverage.shown,
   });
-  views.agree('failures', {
+  views.assertAgree('failures', {
     decode: decoded.split('"success":false').length - 1,
     summary: summary.failures,
     count: sum(await views.count('hsm', `${search} is:failed`), 'events'),
     explorer: views.explore(`${search} is:failed`).overview.coverage.shown,
   });
-  views.agree('events by HSM', {
-    summary: listed(summary.streams!, 'name', 'events'),
-    count: listed(byHsm, 'hsm', 'events'),
+  views.assertAgree('events by HSM', {
+    summary: formatRows(summary.streams!, 'name', 'events'),
+    count: formatRows(byHsm, 'hsm', 'events'),
   });
-  views.agree('events by opcode', {
-    summary: listed(summary.opcodes!, 'name', 'events'),
-    count: listed(byTerms.rows!, 'opcode', 'events'),
+  views.assertAgree('events by opcode', {
+    summary: formatRows(summary.opcodes!, 'name', 'events'),
+    count: formatRows(byTerms.rows!, 'opcode', 'events'),
   });
 }
 
 async function compareLives(views: Views): Promise<void> {
-  const { user, key, options } = views.scene;
+  const { user, key, options } = views.scenario;
   const state = await views.json('state');
   const subjects = [
     ['user', user, state.users!],
@@ -148,17 +148,17 @@ async function compareLives(views: Views): Promise<void> {
   ] as const;
   for (const [field, name, current] of subjects) {
     const { events, lives } = await views.json('life', `--${field}=${name}`, ...options);
-    views.agree(`commands of the ${field}`, {
+    views.assertAgree(`commands of the ${field}`, {
       life: events!.length,
       count: sum(await views.count('opcode', `${field}:${name}`), 'commands'),
     });
     const members = ['made', 'madeBy', 'on', 'sure'];
-    views.agree(`the ${field}`, {
-      life: listed(
+    views.assertAgree(`the ${field}`, {
+      life: formatRows(
         lives!.filter(({ deleted }) => deleted === null),
         ...members,
       ),
-      state: listed(
+      state: formatRows(
         current.filter((one) => (one.name ?? one.handle) === name),
         ...members,
       ),
@@ -167,7 +167,7 @@ async function compareLives(views: Views): Promise<void> {
 }
 
 async function compareLogins(views: Views, audit: Record<string, Row[]>): Promise<void> {
-  const { user, options, mayCutCommand } = views.scene;
+  const { user, options, mayCutCommand } = views.scenario;
   const story = (await views.text('life', `--user=${user}`, ...options)).split('\n');
   const rows = eventLinesOf(views.explore(`user:${user}`)).map(
     ({ what, repeated }) => `${textOf(what)} ${repeated?.times ?? ''}`,
@@ -176,53 +176,56 @@ async function compareLogins(views: Views, audit: Record<string, Row[]>): Promis
     ['logins', 'ok', 'Logged in'],
     ['refused', 'failed', 'Login failed'],
   ] as const;
-  for (const [member, outcome, words] of kinds) {
-    const told = (lines: readonly string[]): number =>
+  for (const [member, outcome, phrase] of kinds) {
+    const countLogins = (lines: readonly string[]): number =>
       lines
-        .filter((line) => line.includes(words))
+        .filter((line) => line.includes(phrase))
         .reduce((total, line) => total + (numberIn(line, /(\d+)×/) || 1), 0);
-    views.agree(member, {
+    views.assertAgree(member, {
       count: sum(
         await views.count('user', `user:${user} opcode:CN_LOGIN is:${outcome}`),
         'commands',
       ),
       audit: audit.logins!.find((row) => row.user === user)?.[member] ?? 0,
       // A copy whose command came just before the period has a line, but is no command.
-      ...(!mayCutCommand && { life: told(story) }),
+      ...(!mayCutCommand && { life: countLogins(story) }),
     });
-    views.agree(`lines of ${member}`, { life: told(story), explorer: told(rows) });
+    views.assertAgree(`lines of ${member}`, {
+      life: countLogins(story),
+      explorer: countLogins(rows),
+    });
   }
 }
 
 async function compareStates(views: Views, audit: Record<string, Row[]>): Promise<void> {
-  const until = views.scene.options.filter((one) => one.startsWith('--until'));
+  const until = views.scenario.options.filter((one) => one.startsWith('--until'));
   const [state, text] = [await views.json('state', ...until), await views.text('state', ...until)];
   const search = until.join().replace('--until=', 'until:');
   const users = shownInventory(views.model, 'users', search).rows;
-  const lasting = (keys: readonly Row[]) => keys.filter(({ kind }) => kind !== 'session');
-  const ofUser = ['name', 'role', 'made', 'madeBy', 'lastLogin', 'on'];
-  const ofKey = ['handle', 'kind', 'origin', 'made', 'madeBy', 'on'];
-  views.agree('users', {
-    state: listed(state.users!, ...ofUser),
-    audit: listed(audit.usersAfter!, ...ofUser),
+  const persistentKeys = (keys: readonly Row[]) => keys.filter(({ kind }) => kind !== 'session');
+  const userMembers = ['name', 'role', 'made', 'madeBy', 'lastLogin', 'on'];
+  const keyMembers = ['handle', 'kind', 'origin', 'made', 'madeBy', 'on'];
+  views.assertAgree('users', {
+    state: formatRows(state.users!, ...userMembers),
+    audit: formatRows(audit.usersAfter!, ...userMembers),
   });
-  views.agree('keys', {
-    state: listed(lasting(state.keys!), ...ofKey),
-    audit: listed(lasting(audit.keysAfter!), ...ofKey),
+  views.assertAgree('keys', {
+    state: formatRows(persistentKeys(state.keys!), ...keyMembers),
+    audit: formatRows(persistentKeys(audit.keysAfter!), ...keyMembers),
   });
-  views.agree('numbers of users and keys', {
-    state: [state.users!.length, lasting(state.keys!).length],
+  views.assertAgree('numbers of users and keys', {
+    state: [state.users!.length, persistentKeys(state.keys!).length],
     explorer: [users.length, shownInventory(views.model, 'keys', search).rows.length],
   });
-  views.agree('locked users', {
+  views.assertAgree('locked users', {
     state: [
       ...(text.split('\nKeys')[0]!.match(/(?<=^ {2})\w+(?=.*yes \(inferred\))/gm) ?? []),
     ].sort(),
-    audit: listed(
+    audit: formatRows(
       audit.usersAfter!.filter(({ lockedOut }) => lockedOut !== null),
       'name',
     ),
-    explorer: listed(
+    explorer: formatRows(
       users.filter(({ locked }) => locked?.startsWith('Yes')),
       'name',
     ),
@@ -230,28 +233,28 @@ async function compareStates(views: Views, audit: Record<string, Row[]>): Promis
 }
 
 async function compareReports(views: Views, audit: Record<string, Row[]>): Promise<void> {
-  const { options, inPeriod } = views.scene;
+  const { options, inPeriod } = views.scenario;
   const output = await views.text('audit', ...options);
   const report = await views.text('audit', '--format=md', ...options);
-  views.agree('events in the period', {
+  views.assertAgree('events in the period', {
     truth: inPeriod,
     summary: (await views.json('summary', ...options)).events,
     report: numberIn(report, /Completeness\.\*\* ([\d,]+) event/),
     explorer: views.explore('').overview.coverage.shown,
   });
-  views.agree('missing events', {
+  views.assertAgree('missing events', {
     text: numberIn(output, /Missing events: (\d+)/),
     report: numberIn(report, /(\d+) sequence numbers? (?:is|are) missing/),
   });
-  views.agree('audit: untested rules', {
+  views.assertAgree('audit: untested rules', {
     text: numberIn(output, /^Not tested \((\d+)/m),
-    json: new Set(listed(audit.notTested!, 'rule')).size,
+    json: new Set(formatRows(audit.notTested!, 'rule')).size,
     report: numberIn(report, /(\d+) rules? neither passed/),
     appendix: report.split('## Appendix B')[1]!.split('| Not tested |').length - 1,
   });
-  views.agree('audit: incidents', {
+  views.assertAgree('audit: incidents', {
     text: [...(output.match(/(?<=Incident: +)[\w-]+/g) ?? [])].sort(),
-    json: listed(audit.incidents!, 'id'),
+    json: formatRows(audit.incidents!, 'id'),
   });
   if (audit.usersAfter!.some(({ lockedOut }) => lockedOut !== null))
     assert.ok(!(output + report).includes('Nothing is failing'), 'a user is locked');
@@ -259,34 +262,35 @@ async function compareReports(views: Views, audit: Record<string, Row[]>): Promi
 
 /** The explorer judges the whole log, and a search chooses among its incidents. */
 async function compareVerdicts(views: Views): Promise<void> {
-  const { search } = views.scene;
+  const { search } = views.scenario;
   const text = await views.text('audit', `--where=${search}`);
   const { incidents, notTested } = await views.json('audit');
-  const shown = (terms: string) => {
+  const findingsFor = (terms: string) => {
     atOnce(views.model.search(terms));
     return shownFindings(views.model, { lengths: { incidents: 1000 } }).verdict!;
   };
   // The rules that need AWS have no events.
-  const ofEvents = incidents!.filter(({ id }) => /^\d/.test(String(id)));
-  const dated = (terms: string) => shown(terms).incidents.items.filter(({ id }) => /^\d/.test(id));
-  views.agree('audit: all incidents', {
-    audit: listed(ofEvents, 'id', 'level'),
-    explorer: listed(dated(''), 'id', 'level'),
+  const eventIncidents = incidents!.filter(({ id }) => /^\d/.test(String(id)));
+  const datedIncidents = (terms: string) =>
+    findingsFor(terms).incidents.items.filter(({ id }) => /^\d/.test(id));
+  views.assertAgree('audit: all incidents', {
+    audit: formatRows(eventIncidents, 'id', 'level'),
+    explorer: formatRows(datedIncidents(''), 'id', 'level'),
   });
-  views.agree('audit: matching incidents', {
+  views.assertAgree('audit: matching incidents', {
     audit: [...(text.match(/(?<=Incident: +)\d[\w-]+/g) ?? [])].sort(),
-    explorer: listed(dated(search), 'id'),
+    explorer: formatRows(datedIncidents(search), 'id'),
   });
   if (views.isGroup) return;
-  views.agree('audit: all untested rules', {
+  views.assertAgree('audit: all untested rules', {
     audit: notTested!.length,
-    explorer: parseInt(shown('').notTested.total),
+    explorer: parseInt(findingsFor('').notTested.total),
   });
 }
 
 /** @returns the facts that do not depend on what AWS says about a log group, or on when it is read */
 async function compareAll(views: Views): Promise<Row> {
-  const audit = await views.json('audit', ...views.scene.options);
+  const audit = await views.json('audit', ...views.scenario.options);
   for (const compare of [
     compareEvents,
     compareLives,
@@ -296,7 +300,7 @@ async function compareAll(views: Views): Promise<Row> {
     compareVerdicts,
   ])
     await compare(views, audit);
-  return Object.fromEntries([...views.agreed].filter(([fact]) => !fact.startsWith('audit:')));
+  return Object.fromEntries([...views.agreedFacts].filter(([fact]) => !fact.startsWith('audit:')));
 }
 
 describe('every view of a random cluster, as files and as a log group @slow', () => {
@@ -305,16 +309,18 @@ describe('every view of a random cluster, as files and as a log group @slow', ()
 
   for (const seed of fc.sample(fc.noBias(fc.nat()), { numRuns })) {
     it(`gives the same numbers and statuses for seed ${seed}`, async () => {
-      const scene = sceneOf(seed);
-      const { streams } = scene;
+      const scenario = buildScenario(seed);
+      const { streams } = scenario;
       const files = Object.fromEntries(streams.map(({ name, text }) => [`logs/${name}.log`, text]));
       const model = (readAt?: number) =>
-        listedExplorer(streams.map(({ name, text }) => ({ name, readAt, log: AuditLog.of(text) })));
-      const onFiles = (words: readonly string[]) => runCommand([...words, 'logs'], files);
+        explorerWithListings(
+          streams.map(({ name, text }) => ({ name, readAt, log: AuditLog.of(text) })),
+        );
+      const onFiles = (args: readonly string[]) => runCommand([...args, 'logs'], files);
       group.seed(...streams);
       assert.deepEqual(
-        await compareAll(new Views(scene, model(), onFiles, false)),
-        await compareAll(new Views(scene, model(Date.now()), group.run, true)),
+        await compareAll(new Views(scenario, model(), onFiles, false)),
+        await compareAll(new Views(scenario, model(Date.now()), group.run, true)),
       );
     });
   }

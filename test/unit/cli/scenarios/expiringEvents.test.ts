@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { once } from '../../../../src/cluster/series';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
-import { daily, exportKeys, play, visit } from '../../cluster/findings/scenarios/scenario';
+import { daily, exportKeys, play, asUser } from '../../cluster/findings/scenarios/scenario';
 import { runCommand } from '../fakeIo';
 import { firstReview } from '../firstReview';
 
@@ -11,19 +11,19 @@ type Files = Record<string, string>;
 
 /** Plays 45 days, and gives the logs of the days [from, to), optionally without one of them. */
 function logsOf(work: (cluster: SimulatedCluster, day: number) => unknown) {
-  const played = once(() => {
+  const simulate = once(() => {
     const starts: number[][] = [];
     const { hsms } = play((cluster) =>
       daily(cluster, 45, (day) => {
         starts.push(cluster.hsms.map(({ events }) => events.length));
-        visit(cluster, 'archive_app');
+        asUser(cluster, 'archive_app');
         work(cluster, day);
       }),
     );
     return { hsms, starts };
   });
   return (from: number, to: number, lost = to): Files => {
-    const { hsms, starts } = played();
+    const { hsms, starts } = simulate();
     return Object.fromEntries(
       hsms.map(({ name, events }, at) => {
         const days = (first: number, end: number) =>
@@ -35,47 +35,51 @@ function logsOf(work: (cluster: SimulatedCluster, day: number) => unknown) {
   };
 }
 
-function audit(files: Files, ...words: readonly string[]) {
+function audit(files: Files, ...args: readonly string[]) {
   const options = ['baseline', 'rules'].flatMap((name) =>
     name in files ? [`--${name}`, name] : [],
   );
-  return runCommand(['audit', 'logs', '--fail-on', 'medium', ...options, ...words], files);
+  return runCommand(['audit', 'logs', '--fail-on', 'medium', ...options, ...args], files);
 }
 
-const sarif = async (files: Files, ...words: readonly string[]) =>
-  (await audit(files, '--format', 'sarif', ...words)).stdout;
+const sarif = async (files: Files, ...args: readonly string[]) =>
+  (await audit(files, '--format', 'sarif', ...args)).stdout;
 
-const reviewed = (files: Files) => firstReview(['logs'], files);
+const reviewFirstIncident = (files: Files) => firstReview(['logs'], files);
 
 function temporaryAccount(cluster: SimulatedCluster, day: number, isThief = false): void {
-  visit(cluster, 'security_officer', (client) => client.createUser(`ci_${day}`));
-  visit(cluster, `ci_${day}`, (client) => isThief && client.exportKey(7, 77));
-  visit(cluster, 'security_officer', (client) => client.deleteUser(`ci_${day}`));
+  asUser(cluster, 'security_officer', (client) => client.createUser(`ci_${day}`));
+  asUser(cluster, `ci_${day}`, (client) => isThief && client.exportKey(7, 77));
+  asUser(cluster, 'security_officer', (client) => client.deleteUser(`ci_${day}`));
 }
 
 describe('a daily activity whose first day expires @slow', () => {
-  const habit = logsOf(temporaryAccount);
+  const dailyAccountLogs = logsOf(temporaryAccount);
 
   it('stays known to the baseline, even after every event of the first baseline has expired', async () => {
-    let baseline = await sarif(habit(0, 15));
+    let baseline = await sarif(dailyAccountLogs(0, 15));
     for (const day of [1, 2, 10, 20]) {
-      const night = await audit({ ...habit(day, day + 15), baseline }, '--format', 'sarif');
-      assert.equal(night.code, 0, `day ${day}`);
-      baseline = night.stdout;
+      const result = await audit(
+        { ...dailyAccountLogs(day, day + 15), baseline },
+        '--format',
+        'sarif',
+      );
+      assert.equal(result.code, 0, `day ${day}`);
+      baseline = result.stdout;
     }
-    assert.equal((await audit(habit(20, 35))).code, 1);
+    assert.equal((await audit(dailyAccountLogs(20, 35))).code, 1);
   });
 
   it('stays known to a baseline that does not record what it audited', async () => {
-    const baseline = (await sarif(habit(0, 30))).replace('"judged"', '"unknown"');
-    assert.equal((await audit({ ...habit(1, 31), baseline })).code, 0);
+    const baseline = (await sarif(dailyAccountLogs(0, 30))).replace('"judged"', '"unknown"');
+    assert.equal((await audit({ ...dailyAccountLogs(1, 31), baseline })).code, 0);
   });
 
   it('stays reviewed while the last reviewed event is in the log', async () => {
-    const rules = await reviewed(habit(0, 15));
+    const rules = await reviewFirstIncident(dailyAccountLogs(0, 15));
     const codes = [];
     for (const day of [1, 7, 14, 15])
-      codes.push((await audit({ ...habit(day, day + 15), rules })).code);
+      codes.push((await audit({ ...dailyAccountLogs(day, day + 15), rules })).code);
     assert.deepEqual(codes, [0, 0, 0, 1]);
   });
 
@@ -151,7 +155,7 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
   }
 
   it('is new if a review was withdrawn, but not if one was added', async () => {
-    const rules = await reviewed(logs(1, 31));
+    const rules = await reviewFirstIncident(logs(1, 31));
     assert.equal(await codeWith(await sarif({ ...logs(1, 30), rules }), logs(2, 31)), 1);
     assert.equal(await codeWith(await sarif(logs(0, 30)), { ...logs(1, 31), rules }), 0);
   });
@@ -159,14 +163,14 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
 
 describe('a log of 30 days @slow', () => {
   it('does not report a login every four weeks as the return of a dormant account', async () => {
-    const logs = logsOf((cluster, day) => day % 28 === 1 && visit(cluster, 'signing_app'));
+    const logs = logsOf((cluster, day) => day % 28 === 1 && asUser(cluster, 'signing_app'));
     assert.equal((await audit(logs(0, 30))).code, 0);
   });
 });
 
 describe('events without a result @slow', () => {
   const logs = logsOf((cluster, day) => day === 20 && exportKeys(cluster, [7], 77));
-  const stripped = (files: Files, before: Files = {}): Files =>
+  const stripResponses = (files: Files, before: Files = {}): Files =>
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
         name,
@@ -175,12 +179,12 @@ describe('events without a result @slow', () => {
     );
 
   it('do not count as already audited by a baseline', async () => {
-    const baseline = await sarif(stripped(logs(0, 30)));
+    const baseline = await sarif(stripResponses(logs(0, 30)));
     assert.equal((await audit({ ...logs(1, 31), baseline })).code, 1);
   });
 
   it('at the end of the log give an unknown status, not a stopped job or an all-clear', async () => {
-    const { stdout } = await audit(stripped(logs(39, 43), logs(0, 39)));
+    const { stdout } = await audit(stripResponses(logs(39, 43), logs(0, 39)));
     assert.match(stdout, /Unresolved when the log ends\n {2}Unknown, because some/);
     assert.doesNotMatch(stdout, /routine-stopped/);
   });
@@ -188,13 +192,16 @@ describe('events without a result @slow', () => {
   it('fail --fail-on if they are new since the baseline', async () => {
     const baseline = await sarif(logs(0, 41));
     assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
-    const { code, stdout } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
+    const { code, stdout } = await audit({
+      ...stripResponses(logs(41, 43), logs(0, 41)),
+      baseline,
+    });
     assert.equal(code, 1);
     assert.match(stdout, /^high: .* the result cannot be read/m);
   });
 
   it('keep the report from giving an all-clear', async () => {
-    const { stdout } = await audit(stripped(logs(0, 30)), '--format', 'md');
+    const { stdout } = await audit(stripResponses(logs(0, 30)), '--format', 'md');
     assert.match(stdout, /The log was audited only in part/);
     assert.doesNotMatch(stdout, /No incident needs attention|none was created/);
   });

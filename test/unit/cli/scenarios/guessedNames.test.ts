@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
-import { listedExplorer } from '../../../fixtures/shownInventory';
+import { explorerWithListings } from '../../../fixtures/shownInventory';
 import { runCommand } from '../fakeIo';
 
 const script = [
@@ -20,8 +20,8 @@ for (const [title, files] of Object.entries<Record<string, string>>({
   'beside another log': { 'all.log': mixed, 'hsm-ccccccccccc.log': third },
 })) {
   describe(`a guessed HSM of a file ${title} @slow`, () => {
-    const run = (words: readonly string[], more = {}) =>
-      runCommand([...words, ...Object.keys(files)], { ...files, ...more });
+    const run = (args: readonly string[], more = {}) =>
+      runCommand([...args, ...Object.keys(files)], { ...files, ...more });
     const searches = {
       'hsm:hsm-0xa': 3,
       'hsm:"all.log 0xa"': 3,
@@ -32,9 +32,9 @@ for (const [title, files] of Object.entries<Record<string, string>>({
 
     for (const [search, events] of Object.entries(searches)) {
       it(`has ${events} events for ${search} in every view`, async () => {
-        const printed = async (...words: string[]) =>
-          (await run([...words, '--where', search])).stdout;
-        const model = listedExplorer(
+        const stdoutOf = async (...args: string[]) =>
+          (await run([...args, '--where', search])).stdout;
+        const model = explorerWithListings(
           Object.entries(files).map(([fileName, text]) => ({
             name: undefined,
             fileName,
@@ -43,13 +43,13 @@ for (const [title, files] of Object.entries<Record<string, string>>({
         );
         atOnce(model.search(search));
         const counts = [
-          (await printed('decode', '--format=ndjson')).split('\n').length - 1,
-          /"events":(\d+)/.exec(await printed('summary', '--format=json'))?.[1],
-          /"events":(\d+)/.exec(await printed('count', '--by=hsm', '--format=json'))?.[1] ?? 0,
+          (await stdoutOf('decode', '--format=ndjson')).split('\n').length - 1,
+          /"events":(\d+)/.exec(await stdoutOf('summary', '--format=json'))?.[1],
+          /"events":(\d+)/.exec(await stdoutOf('count', '--by=hsm', '--format=json'))?.[1] ?? 0,
           model.overview.coverage.shown,
         ];
         assert.deepEqual(counts.map(Number), [events, events, events, events]);
-        assert.equal((await printed('audit')).includes('exported key 7'), events === 3);
+        assert.equal((await stdoutOf('audit')).includes('exported key 7'), events === 3);
       });
     }
 

@@ -18,10 +18,10 @@ interface Entry {
 
 const endMarker = 'END_MARKER_OPCODE (0xffff)';
 
-function logOf(hsm: string, own: Partial<Entry> = {}, length = 100): readonly Entry[] {
+function logOf(hsm: string, overrides: Partial<Entry> = {}, length = 100): readonly Entry[] {
   return Array.from({ length }, (_, sequence) => ({
-    ...{ hsm, sequence, boot: 35, partition: 3, ...own },
-    minute: (own.minute ?? 0) + sequence,
+    ...{ hsm, sequence, boot: 35, partition: 3, ...overrides },
+    minute: (overrides.minute ?? 0) + sequence,
     opcode: sequence % 2 === 0 ? 'CN_LOGIN (0xd)' : 'CN_LOGOUT (0xe)',
   }));
 }
@@ -45,32 +45,32 @@ User Type : CN_CRYPTO_USER (1)`;
 
 type Damage = (log: readonly Entry[], at: number) => readonly Entry[];
 
-function fromThere(change: (entry: Entry, at: number) => Partial<Entry>): Damage {
+function changeFrom(change: (entry: Entry, at: number) => Partial<Entry>): Damage {
   return (log, at) => log.map((one, row) => (row < at ? one : { ...one, ...change(one, at) }));
 }
 
-function onlyThere(change: (entry: Entry) => Partial<Entry>): Damage {
+function changeAt(change: (entry: Entry) => Partial<Entry>): Damage {
   return (log, at) => log.with(at, { ...log[at]!, ...change(log[at]!) });
 }
 
 const damages: Readonly<Record<string, Damage>> = {
   'no other damage': (log) => log,
-  'a clock that is set back five minutes': fromThere(({ minute }) => ({ minute: minute - 5 })),
-  'a clock that is set back a day': fromThere(({ minute }) => ({ minute: minute - 1440 })),
-  'one event with a wrong time': onlyThere(({ minute }) => ({ minute: minute + 9000 })),
-  'a number that is used twice': fromThere(({ sequence }) => ({ sequence: sequence - 1 })),
-  'numbers that begin again': fromThere(({ sequence }, at) => ({ sequence: sequence - at })),
-  'a reboot counter that falls': fromThere(({ sequence }, at) => ({
+  'a clock that is set back five minutes': changeFrom(({ minute }) => ({ minute: minute - 5 })),
+  'a clock that is set back a day': changeFrom(({ minute }) => ({ minute: minute - 1440 })),
+  'one event with a wrong time': changeAt(({ minute }) => ({ minute: minute + 9000 })),
+  'a number that is used twice': changeFrom(({ sequence }) => ({ sequence: sequence - 1 })),
+  'numbers that begin again': changeFrom(({ sequence }, at) => ({ sequence: sequence - at })),
+  'a reboot counter that falls': changeFrom(({ sequence }, at) => ({
     boot: 7,
     sequence: sequence - at,
   })),
-  'a restart into another partition': fromThere(({ sequence }, at) => ({
+  'a restart into another partition': changeFrom(({ sequence }, at) => ({
     boot: 36,
     partition: 9,
     sequence: sequence - at,
   })),
-  'a damaged session handle': onlyThere(() => ({ partition: 9 })),
-  'events after an end marker': onlyThere(() => ({ opcode: endMarker })),
+  'a damaged session handle': changeAt(() => ({ partition: 9 })),
+  'events after an end marker': changeAt(() => ({ opcode: endMarker })),
   'events that are repeated': (log, at) => log.toSpliced(at, 0, ...log.slice(at - 5, at)),
   'the newest event first': (log) => log.toReversed(),
 };
@@ -104,7 +104,7 @@ const underStreamName = oneFile('logs/all.json', ({ hsm, text }) => ({
 
 async function audit(files: Record<string, Content>, ...options: string[]) {
   const { code, stdout } = await runCommand(['audit', 'logs', ...options], files);
-  return { code, output: stdout };
+  return { code, stdout };
 }
 
 describe('a damaged log that names its HSMs @slow', () => {
@@ -116,7 +116,7 @@ describe('a damaged log that names its HSMs @slow', () => {
         const other = seed % 2 === 0 ? logOf(second, { partition: 5 }) : [];
         const events = [...damaged, ...other].map(print);
         const expected = await audit(underStreamName(events), '--fail-on', 'high');
-        assert.match(expected.output, /events are missing/);
+        assert.match(expected.stdout, /events are missing/);
         for (const [name, form] of Object.entries(forms))
           assert.deepEqual(await audit(form(events), '--fail-on', 'high'), expected, name);
       });
@@ -125,7 +125,7 @@ describe('a damaged log that names its HSMs @slow', () => {
 });
 
 describe('an id that several HSMs share', () => {
-  const ended = onlyThere(() => ({ opcode: endMarker }))(logOf(first), 99);
+  const ended = changeAt(() => ({ opcode: endMarker }))(logOf(first), 99);
   const successor = { minute: 200, partition: 5 };
   const clusters = {
     'logs at the same time': [logOf(first), logOf(second, { partition: 5 })],
@@ -157,15 +157,15 @@ describe('a wrong --stream', () => {
     const files = Object.fromEntries(
       logs.map((name, at) => [`logs/${at}.log`, readFileSync(`${folder}/${name}`)]),
     );
-    const { output } = await audit(files, '--stream', first);
-    assert.match(output, /Findings: /);
+    const { stdout } = await audit(files, '--stream', first);
+    assert.match(stdout, /Findings: /);
   });
 });
 
 describe('a review stored under the other HSM-like id of a record', () => {
   it('closes its incident, unless that id is another HSM’s', async () => {
     const files = forms.twoIds(logOf(first).toSpliced(15, 10).map(print));
-    const [, incident] = /Incident: +(\S+),/.exec((await audit(files)).output) ?? [];
+    const [, incident] = /Incident: +(\S+),/.exec((await audit(files)).stdout) ?? [];
     const exitCode = async (id: string) => {
       const rules = JSON.stringify({
         reviews: [{ incident, cluster: [id], findings: 1, reason: 'Known' }],
@@ -191,9 +191,9 @@ describe('a checkpoint stored under the other HSM-like id of a record', () => {
   });
 
   it('does not accept the events of one HSM under the id of another', async () => {
-    const saved = (hsm: string) => underStreamName(logOf(hsm).map(print));
-    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], saved(first));
-    const words = ['verify', '--against', 'checkpoint', 'logs'];
-    assert.equal((await runCommand(words, { ...saved(second), checkpoint })).code, 1);
+    const filesOf = (hsm: string) => underStreamName(logOf(hsm).map(print));
+    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], filesOf(first));
+    const args = ['verify', '--against', 'checkpoint', 'logs'];
+    assert.equal((await runCommand(args, { ...filesOf(second), checkpoint })).code, 1);
   });
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { smallCluster, work } from '../../../fixtures/cluster/clusterStory';
+import { smallCluster, simulateWork } from '../../../fixtures/cluster/clusterStory';
 import { guideEvents } from '../../../fixtures/guideEvents';
 import {
   filePerHsm,
@@ -12,7 +12,7 @@ import {
   oneFile,
   type SavedEvent,
 } from '../../../fixtures/savedForms';
-import { listedExplorer } from '../../../fixtures/shownInventory';
+import { explorerWithListings } from '../../../fixtures/shownInventory';
 import { caseCount } from '../../../host/caseCount';
 import { type Content, runCommand } from '../fakeIo';
 
@@ -26,7 +26,7 @@ const { events, stored } = JSON.parse(
   stored: Record<string, Record<'checkpoint' | 'rules' | 'baseline', string> & { hsms: string[] }>;
 };
 const [first = '', second = ''] = new Set(events.map(({ hsm }) => hsm));
-const ofFirst = events.filter(({ hsm }) => hsm === first);
+const firstEvents = events.filter(({ hsm }) => hsm === first);
 
 async function decodeStreams(
   files: Files,
@@ -52,24 +52,24 @@ describe('an HSM id that is recognised by its pattern', () => {
     it(`names every event in the form ${name}`, async () => {
       assert.deepEqual(
         await decodeStreams(form(events), '--where', `hsm:${first}`),
-        ofFirst.map(() => first),
+        firstEvents.map(() => first),
       );
       await assertStreams(form(events), [first, second]);
     });
   }
 
-  const beside = (members: object, file = 'logs/all.json') =>
+  const withMembers = (members: object, file = 'logs/all.json') =>
     oneFile(file, ({ text }) => ({ ...members, text }));
   const inFolder = filePerHsm((_, at) => `logs/hsm-investigation/part${at}.log`);
-  const twin = ofFirst.map(({ text }) => ({
+  const twin = firstEvents.map(({ text }) => ({
     hsm: second,
     text: text.replace(/(usecs:\d+)\d/, '$17'),
   }));
-  const ofThird = twin.map(({ text }) => ({ text: text.replace(/(Handle\s*: 0x)\w/, '$1f') }));
+  const thirdEvents = twin.map(({ text }) => ({ text: text.replace(/(Handle\s*: 0x)\w/, '$1f') }));
   for (const [title, files] of Object.entries({
     'the folder name of several HSMs': inFolder(events),
     'the folder name of HSMs that only their sequence numbers tell apart': inFolder([
-      ...ofFirst,
+      ...firstEvents,
       ...twin,
     ]),
     'the file name of several HSMs': oneFile(
@@ -82,19 +82,22 @@ describe('an HSM id that is recognised by its pattern', () => {
     'in a field whose other id covers several HSMs': oneFile('logs/all.json', ({ hsm, text }) => ({
       from: hsm,
       text,
-    }))([...events, ...ofThird.map(({ text }) => ({ hsm: first, text }))]),
-    'in a field that several HSMs share': beside({ index: 'hsm-investigation' })(events),
-    'one of two in a record': beside({ from: first, to: second })(ofFirst),
-    'one of two in a folder’s name': beside({}, `logs/${first}_${second}/all.json`)(ofFirst),
-    'a host that forwards several HSMs': beside({ host: 'hsm-relayprd02a' })(events),
-    'nested inside a host field': beside({ host: { name: first } })(ofFirst),
-    'a user name': beside({ fields: { userName: first } })(ofFirst),
+    }))([...events, ...thirdEvents.map(({ text }) => ({ hsm: first, text }))]),
+    'in a field that several HSMs share': withMembers({ index: 'hsm-investigation' })(events),
+    'one of two in a record': withMembers({ from: first, to: second })(firstEvents),
+    'one of two in a folder’s name': withMembers(
+      {},
+      `logs/${first}_${second}/all.json`,
+    )(firstEvents),
+    'a host that forwards several HSMs': withMembers({ host: 'hsm-relayprd02a' })(events),
+    'nested inside a host field': withMembers({ host: { name: first } })(firstEvents),
+    'a user name': withMembers({ fields: { userName: first } })(firstEvents),
   }))
     it(`is not used as a name if it is ${title}`, () => assertStreams(files, [null]));
 
   it('overrides the file name only if it differs between records', async () => {
     const file = `logs/${first}.json`;
-    await assertStreams(beside({ index: 'hsm-investigation' }, file)(ofFirst), [first]);
+    await assertStreams(withMembers({ index: 'hsm-investigation' }, file)(firstEvents), [first]);
     await assertStreams(oneFile(file, ({ hsm, text }) => ({ from: hsm, text }))(events), [
       first,
       second,
@@ -102,15 +105,19 @@ describe('an HSM id that is recognised by its pattern', () => {
   });
 
   it('is taken from the source field, not from an id-like word in another field', () =>
-    assertStreams(beside({ source: first, index: 'hsm-investigation' })(ofFirst), [first]));
+    assertStreams(withMembers({ source: first, index: 'hsm-investigation' })(firstEvents), [
+      first,
+    ]));
 
   it('is taken from the source or host field if a record has two ids', async () => {
-    await assertStreams(beside({ index: 'hsm-prd01useast', source: first })(ofFirst), [first]);
-    await assertStreams(beside({ host: first, tag: 'hsm-prd01useast' })(ofFirst), [first]);
+    await assertStreams(withMembers({ index: 'hsm-prd01useast', source: first })(firstEvents), [
+      first,
+    ]);
+    await assertStreams(withMembers({ host: first, tag: 'hsm-prd01useast' })(firstEvents), [first]);
   });
 
   it('is taken from the source field, not from a host named with an id-like word', () =>
-    assertStreams(beside({ host: 'hsm-bastionhost', source: first })(ofFirst), [first]));
+    assertStreams(withMembers({ host: 'hsm-bastionhost', source: first })(firstEvents), [first]));
 
   it('is read from JSON rows that are not enclosed in an array', async () => {
     for (const time of [[], [1780390620000]]) {
@@ -129,17 +136,17 @@ describe('an HSM id that is recognised by its pattern', () => {
   });
 
   it('is overridden by --stream if it comes only from a folder name', () =>
-    assertStreams(inFolder(ofFirst), [first], '--stream', first));
+    assertStreams(inFolder(firstEvents), [first], '--stream', first));
 
   it('is not taken from the folder name of a copy of a named HSM’s log', () =>
-    assertStreams({ ...inFolder(ofFirst), ...beside({ logStream: first })(ofFirst) }, [
+    assertStreams({ ...inFolder(firstEvents), ...withMembers({ logStream: first })(firstEvents) }, [
       first,
       null,
     ]));
 
   for (const form of ['folders', 'csv'] as const) {
     it(`is kept in the form ${form} beside a copy in a folder with an id-like name`, () =>
-      assertStreams({ ...formsWithIds[form](events), ...inFolder(ofFirst) }, [
+      assertStreams({ ...formsWithIds[form](events), ...inFolder(firstEvents) }, [
         first,
         second,
         null,
@@ -147,7 +154,7 @@ describe('an HSM id that is recognised by its pattern', () => {
   }
 
   it('reveals that the folders of two HSMs contain the same log', async () => {
-    const twice = [...ofFirst, ...ofFirst.map(({ text }) => ({ hsm: second, text }))];
+    const twice = [...firstEvents, ...firstEvents.map(({ text }) => ({ hsm: second, text }))];
     const { stdout } = await runCommand(['audit', 'logs'], formsWithIds.folders(twice));
     assert.match(stdout, /has the same events as/);
   });
@@ -163,7 +170,7 @@ describe('an HSM id that is recognised by its pattern', () => {
       const audit = async (hsm: string) =>
         (
           await runCommand(['audit', 'logs'], {
-            ...formsWithIds.folders(ofFirst),
+            ...formsWithIds.folders(firstEvents),
             [`logs/${hsm}/${name}`]: '',
           })
         ).stdout;
@@ -175,7 +182,7 @@ describe('an HSM id that is recognised by its pattern', () => {
 
   it('does not mark .gitkeep, or an empty note beside a log, as a failed download', async () => {
     for (const folder of ['hsm-soc2evidence', 'hsm-prd01useast']) {
-      const logs = filePerHsm((hsm) => `logs/${folder}/${hsm}.log`)(ofFirst);
+      const logs = filePerHsm((hsm) => `logs/${folder}/${hsm}.log`)(firstEvents);
       for (const file of [`${folder}/.gitkeep`, `${folder}/notes.md`, `${second}/.gitkeep`]) {
         const { stdout } = await runCommand(['audit', 'logs'], { ...logs, [`logs/${file}`]: '' });
         assert.match(stdout, /Findings: /);
@@ -188,7 +195,7 @@ describe('an HSM id that is recognised by its pattern', () => {
     const audit = async (leftover: string) =>
       (
         await runCommand(['audit', 'logs'], {
-          [`logs/${first}/000000.gz`]: ofFirst.map(({ text }) => text).join('\n\n'),
+          [`logs/${first}/000000.gz`]: firstEvents.map(({ text }) => text).join('\n\n'),
           [`logs/${first}/${leftover}`]: '',
         })
       ).stdout;
@@ -200,27 +207,27 @@ describe('an HSM id that is recognised by its pattern', () => {
 describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
   for (const [name, form] of Object.entries(formsWithIds)) {
     const { hsms, ...saved } = stored[name] ?? assert.fail(name);
-    const run = (words: string[], some = events) =>
-      runCommand([...words, 'logs'], { ...form(some), ...saved });
+    const run = (args: string[], some = events) =>
+      runCommand([...args, 'logs'], { ...form(some), ...saved });
 
     it(`verifies the checkpoint of the form ${name}`, async () => {
-      const words = ['verify', '--against', 'checkpoint'];
-      const { code, stdout } = await run(words);
+      const args = ['verify', '--against', 'checkpoint'];
+      const { code, stdout } = await run(args);
       assert.equal(code, 0, stdout);
-      assert.equal((await run(words, events.toSpliced(3, 1))).code, 1);
+      assert.equal((await run(args, events.toSpliced(3, 1))).code, 1);
     });
 
     it(`applies the reviews and the baseline of the form ${name}`, async () => {
-      const words = ['audit', '--fail-on', 'medium'];
-      assert.match((await run(words)).stdout, /\[not-audited\]/);
-      const reviewed = await run([...words, '--rules', 'rules']);
-      assert.match(reviewed.stdout, /Reviewed findings/);
-      assert.doesNotMatch(reviewed.stdout, /^high: .*\[not-audited\]|New since review/m);
-      const compared = [...words, '--baseline', 'baseline'];
-      const { code, stdout } = await run(compared);
+      const args = ['audit', '--fail-on', 'medium'];
+      assert.match((await run(args)).stdout, /\[not-audited\]/);
+      const withReviews = await run([...args, '--rules', 'rules']);
+      assert.match(withReviews.stdout, /Reviewed findings/);
+      assert.doesNotMatch(withReviews.stdout, /^high: .*\[not-audited\]|New since review/m);
+      const baselineArgs = [...args, '--baseline', 'baseline'];
+      const { code, stdout } = await run(baselineArgs);
       // Where that version could not tell the HSMs apart at all, their gaps count as new.
       assert.equal(code, hsms.length > 1 ? 0 : 1, stdout);
-      assert.equal((await run(compared, events.toSpliced(3, 1))).code, 1);
+      assert.equal((await run(baselineArgs, events.toSpliced(3, 1))).code, 1);
     });
 
     it(`finds each HSM of the form ${name} by its former name`, async () => {
@@ -232,7 +239,7 @@ describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
   }
 
   it('finds an HSM by its former name in the explorer', () => {
-    const model = listedExplorer(
+    const model = explorerWithListings(
       Object.entries(formsWithIds.folders(events)).map(([fileName, text]) => ({
         name: fileName.split('/')[1],
         fileName,
@@ -240,7 +247,7 @@ describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
       })),
     );
     atOnce(model.search(`hsm:"logs/${first}/2026/day.log"`));
-    assert.equal(model.overview.coverage.shown, ofFirst.length);
+    assert.equal(model.overview.coverage.shown, firstEvents.length);
   });
 });
 
@@ -251,7 +258,7 @@ describe('a second copy of a log without HSM names @slow', () => {
   ]);
   for (let seed = 1; seed <= caseCount(10); seed++) {
     const cluster = smallCluster(seed, false);
-    work(cluster, 20);
+    simulateWork(cluster, 20);
     const all = interleavedEvents(
       cluster.hsms.map((hsm) => [hsm.name, hsm.events.map(({ text }) => text).join('\n')]),
     );
@@ -278,17 +285,21 @@ describe('a second copy of a log without HSM names @slow', () => {
       ),
     },
   ];
-  const answer = async (files: Files): Promise<string> =>
+  const auditAndCount = async (files: Files): Promise<string> =>
     (await runCommand(['audit', 'logs'], files)).stdout +
     (await runCommand(['count', 'logs', '--by=hsm'], files)).stdout;
 
   for (const [title, all] of logs) {
     for (const [name, form] of Object.entries(originals)) {
       it(`does not change the counts, HSMs or verdict of ${title} in the form ${name}`, async () => {
-        const alone = await answer(form(all));
+        const alone = await auditAndCount(form(all));
         assert.match(alone, /Findings: /);
         for (const copy of copies(all))
-          assert.equal(await answer({ ...form(all), ...copy }), alone, Object.keys(copy).join());
+          assert.equal(
+            await auditAndCount({ ...form(all), ...copy }),
+            alone,
+            Object.keys(copy).join(),
+          );
       });
     }
   }

@@ -15,26 +15,26 @@ const logs = Object.fromEntries(
 const files = Object.keys(logs);
 
 describe('the inferred facts about users and keys', () => {
-  const printed = async (...words: readonly string[]): Promise<string> =>
-    (await runCommand([...words, ...files], logs)).stdout;
+  const stdoutOf = async (...args: readonly string[]): Promise<string> =>
+    (await runCommand([...args, ...files], logs)).stdout;
 
   it('are marked as inferred in the text of state', async () => {
-    const text = await printed('state');
+    const text = await stdoutOf('state');
     assert.match(text, /Locked\n {2}bob .* yes \(inferred\)\n/);
     assert.match(text, /Last export +Owner +Extractable\n.*:02Z +bob \(inferred\) +yes \(inf/);
   });
 
   it('are in neither the JSON nor the CSV of state', async () => {
     for (const format of ['json', 'csv'])
-      assert.doesNotMatch(await printed('state', '--format', format), /lastExport|lockedOut/);
+      assert.doesNotMatch(await stdoutOf('state', '--format', format), /lastExport|lockedOut/);
   });
 
   it('are in the audit report, and in the last columns of its CSV', async () => {
-    const text = await printed('audit', '--format', 'md');
+    const text = await stdoutOf('audit', '--format', 'md');
     assert.match(text, /\| Role \| Locked \|.*\n.*\n\| bob \| Crypto user \| \WYes\W \|/);
     assert.match(text, /\| Last export \|.*\n.*\n\| 7 .*\Wbob\W \| \WYes\W .* 2 March \| 1 HSM \|/);
     assert.match(
-      await printed('audit', '--format', 'csv'),
+      await stdoutOf('audit', '--format', 'csv'),
       /^.*,lockedOut,labelInferred,neverExtractable,lastExport,inferredOwner\r\n/,
     );
   });
@@ -45,8 +45,8 @@ describe('a cryptoperiod in the rules file', () => {
   const rule = { id: 'old', level: 'critical', title: 'Too old', table: 'currentKeys', where };
   const audit = (format: string, label?: string) => {
     const keys = [verboseKey(7, label ?? '', 'bob'), verboseKey(5, 'payments-first', 'bob')];
-    const words = ['audit', '--rules', 'rules.json', '--fail-on', 'critical', '--format', format];
-    return runCommand([...words, ...files, ...(label === undefined ? [] : ['-'])], {
+    const args = ['audit', '--rules', 'rules.json', '--fail-on', 'critical', '--format', format];
+    return runCommand([...args, ...files, ...(label === undefined ? [] : ['-'])], {
       ...logs,
       '-': keyList(keys),
       'rules.json': JSON.stringify({ rules: [rule] }),

@@ -8,8 +8,8 @@ import { temporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 const files = { 'a.log': labelledCluster.events, '-': labelledCluster.keys };
-const run = (...words: readonly string[]) => runCommand([...words, 'a.log', '-'], files);
-const unlisted = (...words: readonly string[]) => runCommand([...words, 'a.log'], files);
+const run = (...args: readonly string[]) => runCommand([...args, 'a.log', '-'], files);
+const runWithoutList = (...args: readonly string[]) => runCommand([...args, 'a.log'], files);
 
 type Rows = readonly Readonly<Record<string, unknown>>[];
 const rowsIn = (output: string, list: string, ...members: readonly string[]) =>
@@ -41,7 +41,7 @@ describe('labels on the command line', () => {
   it('are refused by life if no key has them', async () => {
     const [unknown, alone] = [
       await run('life', '--key', 'tls-*'),
-      await unlisted('life', '--key', 'a'),
+      await runWithoutList('life', '--key', 'a'),
     ];
     assert.deepEqual([unknown.code, unknown.stdout, alone.code, alone.stdout], [2, '', 2, '']);
     assert.match(unknown.stderr, /No listed key has the label/);
@@ -65,12 +65,12 @@ describe('labels on the command line', () => {
   });
 
   it('do not show a user as locked at a time before a later login', async () => {
-    const locked = async (at: string) => {
+    const lockStateAt = async (at: string) => {
       const { stdout } = await runOnDisk(['state', '--sample', '--format=json', '--at', at]);
       return rowsIn(stdout, 'users', 'name', 'locked')?.find(([name]) => name === 'payments_app');
     };
-    assert.deepEqual(await locked('2026-03-05'), ['payments_app', null]);
-    assert.deepEqual(await locked('2026-04-17T18:39:00Z'), ['payments_app', true]);
+    assert.deepEqual(await lockStateAt('2026-03-05'), ['payments_app', null]);
+    assert.deepEqual(await lockStateAt('2026-04-17T18:39:00Z'), ['payments_app', true]);
   });
 
   it('are credited to the sample’s key list by its file name, without a path', async () => {
@@ -79,8 +79,8 @@ describe('labels on the command line', () => {
   });
 
   it('are used by count to separate the keys of a reused handle', async () => {
-    const words = ['count', '--by', 'key', '--where', 'key:7'];
-    const { stdout, stderr } = await run(...words, '--format', 'json');
+    const args = ['count', '--by', 'key', '--where', 'key:7'];
+    const { stdout, stderr } = await run(...args, '--format', 'json');
     assert.deepEqual(schemaFaults('count', stdout), []);
     assert.deepEqual(
       new Set(rowsIn(stdout, 'rows', 'key', 'label', 'events')),
@@ -90,7 +90,7 @@ describe('labels on the command line', () => {
       ]),
     );
     assert.match(stderr, /this list matches 6 of 6 current keys/);
-    assert.match((await run(...words)).stdout, /^tls-root 7 +2 +2$/m);
+    assert.match((await run(...args)).stdout, /^tls-root 7 +2 +2$/m);
   });
 
   it('appear in the changes between two times', async () => {
@@ -101,14 +101,14 @@ describe('labels on the command line', () => {
   });
 
   it('come last in CSV', async () => {
-    for (const [words, added] of [
+    for (const [args, added] of [
       [['life', '--key', '7'], 'handle,label,labels'],
       [['life', '--user', 'bob'], 'labels'],
       [['count', '--by', 'key,who'], 'label'],
       [compare, 'label'],
     ] as const) {
-      const [before] = (await unlisted(...words, '--format', 'csv')).stdout.split('\r\n');
-      const [after] = (await run(...words, '--format', 'csv')).stdout.split('\r\n');
+      const [before] = (await runWithoutList(...args, '--format', 'csv')).stdout.split('\r\n');
+      const [after] = (await run(...args, '--format', 'csv')).stdout.split('\r\n');
       assert.equal(after, `${before},${added}`);
     }
   });

@@ -2,18 +2,18 @@ import assert from 'node:assert/strict';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { startEndpoint } from '../../../endpoint/server';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
-import { aDay, visit } from '../../cluster/findings/scenarios/scenario';
-import { assertQuiet, group, logGroup, stored, useNightlyJob } from './nightlyJob';
+import { daySeconds, asUser } from '../../cluster/findings/scenarios/scenario';
+import { assertQuiet, clusterId, logGroup, toStoredEvent, useNightlyJob } from './nightlyJob';
 
 /** The tests are consecutive nights of one cluster. */
 describe('the nightly job @slow', () => {
   const job = useNightlyJob((cluster) =>
-    visit(cluster, 'archive_app', (client) => client.deleteKey(6)),
+    asUser(cluster, 'archive_app', (client) => client.deleteKey(6)),
   );
   const { cluster, commands, deliver, night, nextNight, state, steal, work } = job;
-  const argument = (command: string, option: string): string | undefined => {
-    const words = commands.findLast(([name]) => name === command) ?? assert.fail(command);
-    return words.includes(option) ? words[words.indexOf(option) + 1] : undefined;
+  const optionValue = (command: string, option: string): string | undefined => {
+    const args = commands.findLast(([name]) => name === command) ?? assert.fail(command);
+    return args.includes(option) ? args[args.indexOf(option) + 1] : undefined;
   };
   const alerts = async () => {
     const log = JSON.parse(await readFile(state('findings.sarif'), 'utf8')) as Sarif;
@@ -36,9 +36,9 @@ describe('the nightly job @slow', () => {
   });
 
   it('passes a quiet night, and leaves a report and a checkpoint', async () => {
-    const outcome = await nextNight();
-    assertQuiet(outcome);
-    assert.match(outcome.stdout, /Verified against the checkpoint of/);
+    const result = await nextNight();
+    assertQuiet(result);
+    assert.match(result.stdout, /Verified against the checkpoint of/);
     const tonight = (await readdir(state('nights'))).sort().at(-1)!;
     const files = await readdir(state(`nights/${tonight}`));
     assert.deepEqual(files, ['checkpoint.json', 'findings.sarif', 'report.html', 'verify.txt']);
@@ -55,16 +55,16 @@ describe('the nightly job @slow', () => {
     assert.equal(code, 1);
     assert.match(stderr, /^high: signing_app .*exported key 7/m);
     assert.equal(stderr.match(/Incident:/g)?.length, 1);
-    assert.equal(argument('verify', '--since'), String(yesterday - 7 * aDay));
-    assert.equal(argument('checkpoint', '--since'), argument('verify', '--since'));
-    assert.equal(argument('audit', '--since'), String(yesterday));
+    assert.equal(optionValue('verify', '--since'), String(yesterday - 7 * daySeconds));
+    assert.equal(optionValue('checkpoint', '--since'), optionValue('verify', '--since'));
+    assert.equal(optionValue('audit', '--since'), String(yesterday));
     const [first] = await alerts();
     assertQuiet(await nextNight());
     const [again] = await alerts();
     assert.deepEqual([first?.baselineState, again?.baselineState], ['new', 'unchanged']);
     assert.deepEqual(again?.partialFingerprints, first?.partialFingerprints);
     const { uri } = again!.locations[0]!.physicalLocation.artifactLocation;
-    assert.equal(uri, `cloudwatch/${group}/${cluster.hsms[0]!.name}`);
+    assert.equal(uri, `cloudwatch/${clusterId}/${cluster.hsms[0]!.name}`);
   });
 
   it('fails when AWS cannot be reached, and reports the incident of that day later', async () => {
@@ -111,7 +111,7 @@ describe('the nightly job @slow', () => {
   });
 
   it('fails once for an application that has fallen silent, although no event has arrived', async () => {
-    cluster.pass(3 * aDay);
+    cluster.pass(3 * daySeconds);
     const { code, stderr } = await night();
     assert.equal(code, 1);
     assert.match(stderr, /^high, ongoing: payments_app has stopped logging in/m);
@@ -124,11 +124,11 @@ describe('the nightly job @slow', () => {
     const text = events[at]!.text.replace('archive_app', 'another_app');
     const renamed = events.with(at, { ...events[at]!, text });
     job.endpoint().store.deleteStream(logGroup, name);
-    job.endpoint().store.seed(logGroup, name, renamed.map(stored));
+    job.endpoint().store.seed(logGroup, name, renamed.map(toStoredEvent));
     assert.doesNotMatch((await nextNight()).stderr, /has changed/);
     for (const days of [27, 1]) {
       const { code, stderr } = await nextNight(days);
-      assert.deepEqual([code, argument('verify', '--since')], [1, undefined]);
+      assert.deepEqual([code, optionValue('verify', '--since')], [1, undefined]);
       assert.match(stderr, /^changed +hsm-\w+ +0x\w+ +2026-03-02 [^]*has changed since/m);
     }
   });

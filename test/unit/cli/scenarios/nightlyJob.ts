@@ -14,26 +14,26 @@ import { useShortBackoff } from '../../../fixtures/shortBackoff';
 import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import {
-  aDay,
-  anHour,
+  daySeconds,
+  hourSeconds,
   daily,
   type Scenario,
-  visit,
+  asUser,
 } from '../../cluster/findings/scenarios/scenario';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { type Outcome, runOnDisk } from '../fakeIo';
 
 const script = path.resolve('examples/nightly.sh');
-export const group = 'cluster-nightlytest';
-export const logGroup = `/aws/cloudhsm/${group}`;
+export const clusterId = 'cluster-nightlytest';
+export const logGroup = `/aws/cloudhsm/${clusterId}`;
 
 /** Stands in for `cloudhsm-logs` and runs it in the tests' process, which has loaded the AWS SDK. */
 const relay = `#!/usr/bin/env bash
 exec 3<>"/dev/tcp/127.0.0.1/$RELAY"
 printf '%s\\t' "$@" >&3 && echo >&3 && read -r code <&3
-cat "$0.output" && cat "$0.complaints" >&2 && exit "$code"`;
+cat "$0.stdout" && cat "$0.stderr" >&2 && exit "$code"`;
 
-export function stored({ usecs, text: message }: Pick<KnownEvent, 'usecs' | 'text'>) {
+export function toStoredEvent({ usecs, text: message }: Pick<KnownEvent, 'usecs' | 'text'>) {
   return { timestamp: Number(usecs / 1000n), message, ingestionTime: Date.now() };
 }
 
@@ -42,7 +42,7 @@ export function assertQuiet({ code, stderr }: Outcome): void {
 }
 
 /** @param earlierActivity what happens before 20 days of ordinary work */
-export function useNightlyJob(past: Scenario) {
+export function useNightlyJob(earlierActivity: Scenario) {
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
@@ -55,7 +55,7 @@ export function useNightlyJob(past: Scenario) {
   const running = new Set<number>();
   const hooks: {
     /** Called after a command has run, and before the job gets its answer. */
-    afterCommand?: ((words: readonly string[]) => Promise<void> | void) | undefined;
+    afterCommand?: ((args: readonly string[]) => Promise<void> | void) | undefined;
     rules?: string;
   } = {};
 
@@ -71,26 +71,29 @@ export function useNightlyJob(past: Scenario) {
     // A missing permission must not fail a night.
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     folder = await temporaryFolder('nightly');
-    const program = (name: string, content: string) =>
+    const writeProgram = (name: string, content: string) =>
       writeFile(path.join(folder.path, name), content, { mode: 0o755 });
-    await program('cloudhsm-logs', relay);
-    await program('date', '#!/bin/sh\nif [ "$1" = +%s ]; then echo "$NOW"; else echo "$STAMP"; fi');
+    await writeProgram('cloudhsm-logs', relay);
+    await writeProgram(
+      'date',
+      '#!/bin/sh\nif [ "$1" = +%s ]; then echo "$NOW"; else echo "$STAMP"; fi',
+    );
     const serve = async (socket: Socket): Promise<void> => {
       // A killed job hangs up.
       const lines = createInterface(socket).on('error', () => undefined);
       const [line] = (await once(lines, 'line')) as [string];
-      const words = line.split('\t').slice(0, -1);
-      commands.push(words);
-      const { code, stdout, stderr } = await runOnDisk(words, () => Number(cluster.now / 1000n));
-      await program('cloudhsm-logs.output', stdout);
-      await program('cloudhsm-logs.complaints', stderr);
-      await hooks.afterCommand?.(words);
+      const args = line.split('\t').slice(0, -1);
+      commands.push(args);
+      const { code, stdout, stderr } = await runOnDisk(args, () => Number(cluster.now / 1000n));
+      await writeProgram('cloudhsm-logs.stdout', stdout);
+      await writeProgram('cloudhsm-logs.stderr', stderr);
+      await hooks.afterCommand?.(args);
       socket.on('error', () => undefined).end(`${code}\n`);
     };
     server = createServer((socket) => void serve(socket));
     await once(server.listen(0, '127.0.0.1'), 'listening');
-    cluster.pass(2 * aDay);
-    past(cluster);
+    cluster.pass(2 * daySeconds);
+    earlierActivity(cluster);
     work(20);
   });
   after(async () => {
@@ -101,18 +104,18 @@ export function useNightlyJob(past: Scenario) {
   });
   useShortBackoff();
 
-  const work = (days: number): void => daily(cluster, days, () => visit(cluster, 'payments_app'));
+  const work = (days: number): void => daily(cluster, days, () => asUser(cluster, 'payments_app'));
   const state = (name = ''): string => path.join(folder.path, 'the state', name);
   const steal = (key: number, user = 'signing_app'): void => {
-    visit(cluster, user, (client) => client.exportKey(key, 77));
-    cluster.pass(2 * anHour);
+    asUser(cluster, user, (client) => client.exportKey(key, 77));
+    cluster.pass(2 * hourSeconds);
   };
 
   /** @param change rewrites the text of each new event */
   const deliver = (change = (event: KnownEvent): string => event.text): void => {
     for (const { name, events } of cluster.hsms) {
       const fresh = events.filter((one) => !delivered.has(one));
-      const changed = fresh.map((event) => stored({ ...event, text: change(event) }));
+      const changed = fresh.map((event) => toStoredEvent({ ...event, text: change(event) }));
       if (fresh.length > 0) endpoint.store.seed(logGroup, name, changed);
       for (const event of fresh) delivered.add(event);
     }
@@ -127,9 +130,9 @@ export function useNightlyJob(past: Scenario) {
       STAMP: new Date(now * 1000).toISOString().slice(0, 10),
       CLOUDHSM_RULES: hooks.rules,
     };
-    const words = [...mode, group, state(), '--region', 'us-east-1', '--endpoint', url];
+    const args = [...mode, clusterId, state(), '--region', 'us-east-1', '--endpoint', url];
     commands.length = 0;
-    const child = spawn(script, words, { env, detached: true });
+    const child = spawn(script, args, { env, detached: true });
     running.add(child.pid!);
     const [stdout, stderr, [code]] = await Promise.all([
       text(child.stdout),

@@ -17,20 +17,22 @@ const hsms = clusterStory().hsms.map(({ name, events }) => ({
   name,
   events: events.map(({ text }) => text),
 }));
-const joined = (events: readonly string[]): string => `${events.join('\n\n')}\n`;
+const joinEvents = (events: readonly string[]): string => `${events.join('\n\n')}\n`;
 
 const timeOf = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]);
 
 /** The events of each HSM of the sample, and of all by time. */
 function sampleEvents() {
-  const own = [...sampleTexts()]
+  const byHsm = [...sampleTexts()]
     .filter(([name]) => name.includes('hsm-'))
     .map(([file, text]) => ({
       name: path.basename(file, '.log.gz'),
       events: text.trim().split(/\n+(?=Time:)/),
     }));
-  const all = own.flatMap(({ events }) => events).sort((one, other) => timeOf(one) - timeOf(other));
-  return { own, all };
+  const all = byHsm
+    .flatMap(({ events }) => events)
+    .sort((one, other) => timeOf(one) - timeOf(other));
+  return { byHsm, all };
 }
 
 describe('the result of a command on files', () => {
@@ -47,7 +49,7 @@ describe('the result of a command on files', () => {
   beforeEach(async () => {
     scratch = await temporaryFolder('cloudhsm-answers');
     logs = path.join(scratch.path, 'logs');
-    for (const { name, events } of hsms) write(`logs/${name}.log`, joined(events));
+    for (const { name, events } of hsms) write(`logs/${name}.log`, joinEvents(events));
   });
   afterEach(() => scratch.remove());
 
@@ -62,15 +64,15 @@ describe('the result of a command on files', () => {
       });
     }
 
-    for (const words of [
+    for (const args of [
       ['--format', 'json', '--user', 'admin'],
       ['--format', 'csv', '--user', 'admin'],
       ['--format', 'json', '--key', '262155'],
       ['--format', 'csv', '--key', '262155'],
     ]) {
-      it(`is not changed by the output of life ${words.join(' ')}`, async () => {
+      it(`is not changed by the output of life ${args.join(' ')}`, async () => {
         const before = await runOnDisk(['state', logs]);
-        write('logs/history', (await runOnDisk(['life', ...words, '--sample'])).stdout);
+        write('logs/history', (await runOnDisk(['life', ...args, '--sample'])).stdout);
         const { stdout, stderr } = await runOnDisk(['state', logs]);
         assert.equal(stdout, before.stdout);
         assert.match(stderr, /history: skipped: it is the history/);
@@ -106,13 +108,13 @@ describe('the result of a command on files', () => {
     });
 
     it('fails on a compressed file that breaks off before its first event', async () => {
-      write('logs/delivery', gzipSync(joined(hsms[0]!.events)).subarray(0, 30));
+      write('logs/delivery', gzipSync(joinEvents(hsms[0]!.events)).subarray(0, 30));
       assert.equal((await runOnDisk(['audit', logs])).code, 2);
     });
 
     it('reads a log whose events come after megabytes of other text @slow', async () => {
       const { name, events } = hsms[0]!;
-      const late = `${'a line of something else\n'.repeat(100_000)}\n${joined(events)}`;
+      const late = `${'a line of something else\n'.repeat(100_000)}\n${joinEvents(events)}`;
       write('late/export.gz', gzipSync(`${events[0]!.split('\n')[0]}\n\n${late}`));
       const { stdout } = await runOnDisk([
         'summary',
@@ -131,45 +133,45 @@ describe('the result of a command on files', () => {
   });
 
   describe('from overlapping exports', () => {
-    const same = [['audit'], ['state'], ['count', '--by', 'who,opcode']];
+    const commands = [['audit'], ['state'], ['count', '--by', 'who,opcode']];
 
-    for (const words of same) {
-      it(`is the same for ${words[0]} as from one export`, async () => {
+    for (const args of commands) {
+      it(`is the same for ${args[0]} as from one export`, async () => {
         for (const { name, events } of hsms) {
-          write(`both/monday/${name}.log`, joined(events.slice(0, -5)));
-          write(`both/tuesday/${name}.log`, joined(events.slice(5)));
+          write(`both/monday/${name}.log`, joinEvents(events.slice(0, -5)));
+          write(`both/tuesday/${name}.log`, joinEvents(events.slice(5)));
         }
-        const { stdout, stderr } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
-        assert.equal(stdout, (await runOnDisk([...words, logs])).stdout);
+        const { stdout, stderr } = await runOnDisk([...args, path.join(scratch.path, 'both')]);
+        assert.equal(stdout, (await runOnDisk([...args, logs])).stdout);
         const twice = hsms.reduce((sum, { events }) => sum + Math.max(0, events.length - 10), 0);
         assert.match(stderr, new RegExp(`${twice} events are duplicates`));
       });
     }
 
     it('is the same for life as from one export, even if only one names its streams @slow', async () => {
-      const words = ['life', '--user', 'admin'];
-      for (const { name, events } of sampleEvents().own) {
-        write(`both/${name}.log`, joined(events));
+      const args = ['life', '--user', 'admin'];
+      for (const { name, events } of sampleEvents().byHsm) {
+        write(`both/${name}.log`, joinEvents(events));
         const records = events.map((message) => ({ logStreamName: name, message }));
         write(`both/${name}.json`, JSON.stringify({ events: records }));
       }
-      const { stdout } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
-      assert.equal(stdout, (await runOnDisk([...words, '--sample'])).stdout);
+      const { stdout } = await runOnDisk([...args, path.join(scratch.path, 'both')]);
+      assert.equal(stdout, (await runOnDisk([...args, '--sample'])).stdout);
     });
 
     it('assigns an unnamed file to the HSM with which it shares events', async () => {
       const before = await runOnDisk(['state', logs]);
-      write('logs/again.log', joined(hsms[0]!.events.slice(3)));
+      write('logs/again.log', joinEvents(hsms[0]!.events.slice(3)));
       assert.equal((await runOnDisk(['state', logs])).stdout, before.stdout);
     });
 
     for (const name of ['console.txt', 'whole-cluster.txt']) {
       it(`assigns the events of ${name}, which mixes HSMs, to the logs of these HSMs @slow`, async () => {
-        const { own, all } = sampleEvents();
+        const { byHsm, all } = sampleEvents();
         const early = new Set(all.slice(0, 600));
-        for (const hsm of own)
-          write(`both/${hsm.name}.log`, joined(hsm.events.filter((event) => early.has(event))));
-        write(`both/${name}`, joined(all.slice(100)));
+        for (const hsm of byHsm)
+          write(`both/${hsm.name}.log`, joinEvents(hsm.events.filter((event) => early.has(event))));
+        write(`both/${name}`, joinEvents(all.slice(100)));
         const both = path.join(scratch.path, 'both');
         const { stdout } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
         // Only the sample's folder names its cluster, which the proposed review gives.
@@ -179,9 +181,9 @@ describe('the result of a command on files', () => {
     }
   });
 
-  for (const words of [['state'], ['life', '--user', 'admin']]) {
-    it(`has no tables from ${words[0]} if nothing could be read`, async () => {
-      const { stdout, code } = await runOnDisk([...words, path.join(logs, 'absent.log')]);
+  for (const args of [['state'], ['life', '--user', 'admin']]) {
+    it(`has no tables from ${args[0]} if nothing could be read`, async () => {
+      const { stdout, code } = await runOnDisk([...args, path.join(logs, 'absent.log')]);
       assert.deepEqual([stdout, code], ['', 2]);
     });
   }
@@ -194,9 +196,9 @@ describe('the result of a command on files', () => {
   });
 
   it('finds the gap that a lost file leaves among rotated files that name no HSM @slow', async () => {
-    const { events } = sampleEvents().own[0]!;
-    write('rotated/audit.log.2', joined(events.slice(0, 100)));
-    write('rotated/audit.log', joined(events.slice(130)));
+    const { events } = sampleEvents().byHsm[0]!;
+    write('rotated/audit.log.2', joinEvents(events.slice(0, 100)));
+    write('rotated/audit.log', joinEvents(events.slice(130)));
     const { stdout } = await runOnDisk([
       'audit',
       '--format=md',
@@ -207,8 +209,8 @@ describe('the result of a command on files', () => {
 
   it('treats unnamed rotated files as one HSM', async () => {
     const { events } = hsms[0]!;
-    write('rotated/audit.log.1', joined(events.slice(0, 12)));
-    write('rotated/audit.log', joined(events.slice(12)));
+    write('rotated/audit.log.1', joinEvents(events.slice(0, 12)));
+    write('rotated/audit.log', joinEvents(events.slice(12)));
     const { stdout } = await runOnDisk([
       'state',
       '--format',
@@ -231,12 +233,12 @@ describe('the result of a command on files', () => {
         logStream,
         logEvents: messages.map((message) => ({ message })),
       });
-    const own = (group = '/aws/cloudhsm/cluster-aaaaaaaaaaa'): string =>
+    const clusterRecords = (group = '/aws/cloudhsm/cluster-aaaaaaaaaaa'): string =>
       hsms.map(({ name, events }) => record(group, name, events)).join('');
     const lambda = record('/aws/lambda/orders', 'a', ['START RequestId: 1']);
 
     it('counts control records and other log groups, and does not fail on them', async () => {
-      write('s3/1', gzipSync(lambda + own('/centralized/111122223333/audit') + lambda));
+      write('s3/1', gzipSync(lambda + clusterRecords('/centralized/111122223333/audit') + lambda));
       write('s3/2', gzipSync(record('', '', ['CWL CONTROL MESSAGE'], 'CONTROL_MESSAGE')));
       write('s3/3', gzipSync(lambda));
       const { stdout, stderr, code } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
@@ -254,7 +256,7 @@ describe('the result of a command on files', () => {
     it('tells HSMs apart across S3 objects that lack stream names @slow', async () => {
       const { all } = sampleEvents();
       for (let at = 0; at < all.length; at += 25)
-        write(`s3/${1000 + at}`, joined(all.slice(at, at + 25)));
+        write(`s3/${1000 + at}`, joinEvents(all.slice(at, at + 25)));
       const archive = path.join(scratch.path, 's3');
       const totals = async (...operands: string[]) =>
         /^Findings: .*/m.exec((await runOnDisk(['audit', ...operands])).stdout)![0];
@@ -270,9 +272,9 @@ describe('the result of a command on files', () => {
     });
 
     it('says that missing events cannot be counted if the objects of two HSMs look alike @slow', async () => {
-      const { events } = sampleEvents().own[0]!;
+      const { events } = sampleEvents().byHsm[0]!;
       for (let at = 0; at < 60; at += 10) {
-        const text = joined(events.slice(at, at + 10));
+        const text = joinEvents(events.slice(at, at + 10));
         write(`s3/${100 + at}-a`, text);
         write(
           `s3/${100 + at}-b`,
@@ -291,14 +293,17 @@ describe('the result of a command on files', () => {
     });
 
     it('checks objects of one event each as one log @slow', async () => {
-      for (const [at, event] of sampleEvents().own[0]!.events.slice(0, 40).entries())
+      for (const [at, event] of sampleEvents().byHsm[0]!.events.slice(0, 40).entries())
         if (at !== 35) write(`s3/${100 + at}`, event);
       const { stdout } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
       assert.deepEqual(stdout.match(/(?<=warning: .*\[)[\w-]+/g), ['sequence-gap']);
     });
 
     it('is refused if one object holds two clusters', async () => {
-      const file = write('s3/1', own() + own('/aws/cloudhsm/cluster-bbbbbbbbbbb'));
+      const file = write(
+        's3/1',
+        clusterRecords() + clusterRecords('/aws/cloudhsm/cluster-bbbbbbbbbbb'),
+      );
       const { stderr, code } = await runOnDisk(['audit', file]);
       assert.match(stderr, /several clusters/);
       assert.equal(code, 2);
@@ -306,7 +311,7 @@ describe('the result of a command on files', () => {
   });
 
   describe('that change while they are read', () => {
-    const text = joined(hsms[0]!.events);
+    const text = joinEvents(hsms[0]!.events);
     const forged = text.replace(/(User Name\s*: )\w/, '$1X');
     const changes: Readonly<Record<string, (file: string) => void>> = {
       replaced: (file) => renameSync(write('new', text), file),
@@ -316,7 +321,7 @@ describe('the result of a command on files', () => {
     };
 
     /** Changes the first log when the last one is opened. */
-    function runWith(change: (file: string) => void, ...words: string[]) {
+    function runWith(change: (file: string) => void, ...args: string[]) {
       const [first, last] = [hsms[0]!, hsms.at(-1)!].map(({ name }) =>
         path.join(logs, `${name}.log`),
       );
@@ -327,16 +332,16 @@ describe('the result of a command on files', () => {
         isChanged ||= file === last;
         return disk.openRaw(file);
       };
-      return runCommand([...words, logs], {}, { ...disk, openRaw });
+      return runCommand([...args, logs], {}, { ...disk, openRaw });
     }
 
     for (const [what, change] of Object.entries(changes)) {
-      for (const words of [['audit'], ['audit', '--format', 'html'], ['decode', '--who']]) {
-        it(`is exit code 2 from ${words.join(' ')} if a log is ${what}`, async () => {
-          const { stdout, stderr, code } = await runWith(change, ...words);
+      for (const args of [['audit'], ['audit', '--format', 'html'], ['decode', '--who']]) {
+        it(`is exit code 2 from ${args.join(' ')} if a log is ${what}`, async () => {
+          const { stdout, stderr, code } = await runWith(change, ...args);
           assert.match(stderr, /while it was read/);
           assert.equal(code, 2);
-          if (words[0] === 'audit') assert.equal(stdout, '');
+          if (args[0] === 'audit') assert.equal(stdout, '');
         });
       }
     }

@@ -6,7 +6,7 @@ import { oversizedListing } from '../../../../src/sources/files/listingFile';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import type { Sarif } from '../../../fixtures/sarif';
-import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { daySeconds, daily, asUser } from '../../cluster/findings/scenarios/scenario';
 import { type Content, runCommand, systemError } from '../fakeIo';
 import { firstReview } from '../firstReview';
 
@@ -14,8 +14,8 @@ type Files = Record<string, Content>;
 type Edit = (text: string, event: KnownEvent) => string;
 
 const cluster = smallCluster(1, false);
-cluster.pass(2 * aDay);
-daily(cluster, 8, () => [visit(cluster, 'payments_app'), visit(cluster, 'signing_app')]);
+cluster.pass(2 * daySeconds);
+daily(cluster, 8, () => [asUser(cluster, 'payments_app'), asUser(cluster, 'signing_app')]);
 const [hsmA = '', hsmB = ''] = cluster.hsms.map(({ name }) => name);
 const logins = cluster.hsms[0]!.events.filter(({ opcode }) => opcode === 'CN_LOGIN').slice(-16);
 /** One of the two daily logins on the first HSM. */
@@ -29,17 +29,17 @@ const logs = (edit: Edit = (text) => text): Files =>
       events.map((event) => `${edit(event.text, event)}\n\n`).join(''),
     ]),
   );
-const changed = (from: RegExp, to: string, ...events: KnownEvent[]): Files =>
+const editEvents = (from: RegExp, to: string, ...events: KnownEvent[]): Files =>
   logs((text, event) => (events.includes(event) ? text.replace(from, to) : text));
-const noResult = (...events: KnownEvent[]): Files => changed(/^Response.*\n/m, '', ...events);
-const noCommand = (...events: KnownEvent[]): Files => changed(/^Opcode.*\n/m, '', ...events);
+const noResult = (...events: KnownEvent[]): Files => editEvents(/^Response.*\n/m, '', ...events);
+const noCommand = (...events: KnownEvent[]): Files => editEvents(/^Opcode.*\n/m, '', ...events);
 
-const audit = (files: Files, ...words: string[]) =>
-  runCommand(['audit', 'logs', '--fail-on', 'high', ...words], files);
+const audit = (files: Files, ...args: string[]) =>
+  runCommand(['audit', 'logs', '--fail-on', 'high', ...args], files);
 const headlinesOf = (output: string): readonly string[] =>
   output.match(/(?<=^high: ).*(?= \[not-audited\])/gm) ?? [];
-const invocationOf = async (files: Files, ...words: string[]) => {
-  const { code, stdout } = await audit(files, '--format', 'sarif', ...words);
+const invocationOf = async (files: Files, ...args: string[]) => {
+  const { code, stdout } = await audit(files, '--format', 'sarif', ...args);
   const [run] = (JSON.parse(stdout) as Sarif).runs;
   const { exitCode, properties } = run!.invocations[0] as Record<string, unknown>;
   assert.equal(exitCode, code);
@@ -52,58 +52,61 @@ const faultIn = async (files: Files, io?: Partial<Io>): Promise<string | undefin
 
 describe('input that could hide a command', () => {
   const until = '2099-01-01';
-  const own = cluster.hsms[0]!.events;
-  const rows = own.map(({ text }) => `EVENTS\t1772438400000\t${text}\t1772438400000\n`).join('');
+  const hsmEvents = cluster.hsms[0]!.events;
+  const rows = hsmEvents
+    .map(({ text }) => `EVENTS\t1772438400000\t${text}\t1772438400000\n`)
+    .join('');
   const renumbered = logs((text, { hsm, sequence }) => {
     const number = hsm === hsmA && sequence >= 30 ? sequence - 30 : sequence;
     return text.replace(/(?<=^Sequence No\s*: ).*/m, `0x${number.toString(16)}`);
   });
-  const one = (cause: string): string => `1 event of ${hsmA} could not be audited: ${cause}`;
-  const whole = (cause: string, what = `The log of ${hsmA}`): string =>
+  const eventHeadline = (cause: string): string =>
+    `1 event of ${hsmA} could not be audited: ${cause}`;
+  const logHeadline = (cause: string, what = `The log of ${hsmA}`): string =>
     `${what} could not be fully audited: ${cause}`;
   const kinds: readonly (readonly [string, Files, string])[] = [
-    ['no-time', changed(/^Time.*\n/, '', login(3)), one('the time cannot be read')],
-    ['no-result', noResult(login(3)), one('the result cannot be read')],
+    ['no-time', editEvents(/^Time.*\n/, '', login(3)), eventHeadline('the time cannot be read')],
+    ['no-result', noResult(login(3)), eventHeadline('the result cannot be read')],
     [
       'no-name',
-      changed(/^User Name/m, 'Username', login(3)),
-      one('the user or key cannot be read'),
+      editEvents(/^User Name/m, 'Username', login(3)),
+      eventHeadline('the user or key cannot be read'),
     ],
     [
       'contradiction',
-      changed(/\(0xd\)/, '(0x1a)', login(3)),
-      one('the lines contradict each other'),
+      editEvents(/\(0xd\)/, '(0x1a)', login(3)),
+      eventHeadline('the lines contradict each other'),
     ],
     [
       'differing-copies',
       {
         ...logs(),
-        [`logs/z/${hsmA}.log`]: changed(/payments/, 'archive', login(3))[`logs/${hsmA}.log`]!,
+        [`logs/z/${hsmA}.log`]: editEvents(/payments/, 'archive', login(3))[`logs/${hsmA}.log`]!,
       },
-      whole('two copies of an event differ, and only one was audited'),
+      logHeadline('two copies of an event differ, and only one was audited'),
     ],
     [
       'unknown-opcodes',
       logs((text, { hsm }) =>
         hsm === hsmA ? text.replace(/^Opcode.*/m, 'Opcode : X (0x999)') : text,
       ),
-      whole('no opcode is known'),
+      logHeadline('no opcode is known'),
     ],
-    ['renumbered', renumbered, whole('sequence numbers repeat or restart within one boot')],
+    ['renumbered', renumbered, logHeadline('sequence numbers repeat or restart within one boot')],
     [
       'stray-text',
-      changed(/$/, '\n\nop=CN_WRAP_KEY seq=0x99', login(3)),
-      whole('some text may be events in an unknown format'),
+      editEvents(/$/, '\n\nop=CN_WRAP_KEY seq=0x99', login(3)),
+      logHeadline('some text may be events in an unknown format'),
     ],
     [
       'unknown-file',
       { ...logs(), 'logs/more.zip': 'PK\x03\x04' },
-      whole('no event can be read, but it may be a log', 'more.zip'),
+      logHeadline('no event can be read, but it may be a log', 'more.zip'),
     ],
     [
       'next-page',
       { ...logs(), [`logs/${hsmA}.log`]: `${rows}NEXTTOKEN\teyJu\n` },
-      whole('the download is incomplete', `${hsmA}.log`),
+      logHeadline('the download is incomplete', `${hsmA}.log`),
     ],
   ];
 
@@ -121,7 +124,7 @@ describe('input that could hide a command', () => {
     });
 
   it('includes a clock event that has lost its opcode, which a baseline then closes', async () => {
-    const files = changed(
+    const files = editEvents(
       /^Command Type[^]*/m,
       'Command Type(hex) : TIME_INFO_CMD (0xeee2)',
       login(3),
@@ -132,9 +135,9 @@ describe('input that could hide a command', () => {
   });
 
   it('includes any non-audit message in an HSM’s stream, and an unfinished query', async () => {
-    const records = own.map(({ text: message }) => ({ logStreamName: hsmA, message }));
+    const records = hsmEvents.map(({ text: message }) => ({ logStreamName: hsmA, message }));
     const note = { logStreamName: hsmA, message: 'wrapped key 7' };
-    const results = own.map(({ text: value }) => [{ field: '@message', value }]);
+    const results = hsmEvents.map(({ text: value }) => [{ field: '@message', value }]);
     for (const [file, answer, kind] of [
       [`${hsmA}.log`, { events: [...records, note] }, 'stray-text'],
       ['more.json', { events: [note] }, 'unknown-file'],
@@ -194,7 +197,7 @@ describe('input that could hide a command', () => {
         readListing: (file) => (file.endsWith('.json') ? listing : undefined),
       },
     );
-    const headline = whole('part of the list cannot be read', 'keys.json');
+    const headline = logHeadline('part of the list cannot be read', 'keys.json');
     assert.deepEqual([code, headlinesOf(stdout)], [1, [headline]]);
   });
 
@@ -224,15 +227,15 @@ describe('input that could hide a command', () => {
 describe('a data fault that was reported before', () => {
   const other = cluster.hsms[1]!.events.findLast(({ opcode }) => opcode === 'CN_LOGIN')!;
   const before = noCommand(login(3));
-  const closers: Record<string, () => Promise<readonly [string, string]>> = {
+  const dismissals: Record<string, () => Promise<readonly [string, string]>> = {
     baseline: async () => ['--baseline', (await audit(before, '--format', 'sarif')).stdout],
     review: async () => ['--rules', await firstReview(['logs'], before)],
   };
 
-  for (const [name, close] of Object.entries(closers)) {
-    const codeOf = async (files: Files, ...words: string[]): Promise<number> => {
+  for (const [name, close] of Object.entries(dismissals)) {
+    const codeOf = async (files: Files, ...args: string[]): Promise<number> => {
       const [option, closer] = await close();
-      return (await audit({ ...files, closer }, option, 'closer', ...words)).code;
+      return (await audit({ ...files, closer }, option, 'closer', ...args)).code;
     };
 
     it(`passes with its ${name}, in any period, and if it grows on the same day @slow`, async () => {
@@ -277,8 +280,8 @@ describe('a data fault that was reported before', () => {
       ['--since', dateOf(login(5))],
       ['--rules', 'off'],
     ];
-    for (const words of options)
-      assert.equal((await runCommand(['audit', 'logs', ...words], files)).code, 2, words.join(' '));
+    for (const args of options)
+      assert.equal((await runCommand(['audit', 'logs', ...args], files)).code, 2, args.join(' '));
   });
 });
 

@@ -2,22 +2,22 @@ import assert from 'node:assert/strict';
 import { scriptedLogs, scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { eventLinesOf, sentenceOf } from '../../../fixtures/exploredCluster';
 import { keyList, verboseKey } from '../../../fixtures/listings';
-import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
+import { explorerWithListings, shownInventory } from '../../../fixtures/shownInventory';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 type Script = readonly string[];
 
-async function printed(script: Script, ...words: string[]): Promise<string> {
+async function stdoutOf(script: Script, ...args: string[]): Promise<string> {
   const logs = Array.from(
     scriptedTexts(script),
     ([hsm, text]) => [`logs/${hsm}.log`, text] as const,
   );
-  return (await runCommand([...words, 'logs'], Object.fromEntries(logs))).stdout;
+  return (await runCommand([...args, 'logs'], Object.fromEntries(logs))).stdout;
 }
 
-function rows(script: Script, search = ''): readonly string[] {
-  const model = listedExplorer(scriptedLogs(...script));
+function explorerRows(script: Script, search = ''): readonly string[] {
+  const model = explorerWithListings(scriptedLogs(...script));
   model.sort('oldest');
   atOnce(model.search(search));
   return eventLinesOf(model).map(sentenceOf);
@@ -39,25 +39,27 @@ describe('repeated sessions folded into one row', () => {
   ];
 
   it('are counted once each, with the interval between their logins', async () => {
-    assert.deepEqual(rows(sessions()), ['app: Logged in and out 5× until 08:45:00, every 10 min']);
-    assert.match(await printed(sessions(), 'life', '--user', 'app'), /out · 5× .* every 10 min/);
+    assert.deepEqual(explorerRows(sessions()), [
+      'app: Logged in and out 5× until 08:45:00, every 10 min',
+    ]);
+    assert.match(await stdoutOf(sessions(), 'life', '--user', 'app'), /out · 5× .* every 10 min/);
   });
 
   it('are counted once each, even if they use session keys', () => {
     assert.match(
-      rows(sessions(keys)).join(),
+      explorerRows(sessions(keys)).join(),
       /^app: Logged in and out, used session keys 5× .* 10 min$/,
     );
   });
 
   it('add up over days', async () => {
     const script = [0, 1, 2].flatMap((day) => sessions(undefined, day * 86_400));
-    assert.match(await printed(script, 'life', '--user', 'app'), /out · 15× until/);
+    assert.match(await stdoutOf(script, 'life', '--user', 'app'), /out · 15× until/);
   });
 
   it('are replaced by a count of session keys if the search hides the logins', () => {
     assert.match(
-      rows(sessions(keys), '-opcode:CN_LOGIN').join(),
+      explorerRows(sessions(keys), '-opcode:CN_LOGIN').join(),
       /^app: Created and deleted session keys 5× /,
     );
   });
@@ -87,7 +89,7 @@ describe('a search for a wrapping key', () => {
       `${10 * at} a 1.3 WRAP_KEY 7`,
       `${10 * at}.1 a 1.3 NIST_AES_WRAP ${key}`,
     ]);
-    assert.match(await printed(script, 'audit', '--where', 'key:6'), /^high: .*\[key-exported/m);
+    assert.match(await stdoutOf(script, 'audit', '--where', 'key:6'), /^high: .*\[key-exported/m);
   });
 });
 
@@ -99,21 +101,21 @@ describe('a synchronised key', () => {
   const pair = '0 a 1.3 GENERATE_KEY_PAIR | Priv/Secret Key Handle : 7 | Public Key Handle : 6';
 
   it('is part of the creation of its pair, unless one half reached no HSM', () => {
-    assert.deepEqual(rows([pair, ...copy(1, 7), ...copy(2, 6)]), [
+    assert.deepEqual(explorerRows([pair, ...copy(1, 7), ...copy(2, 6)]), [
       'nobody: Created key pair 7, 6 · copied to bbbb',
     ]);
-    assert.deepEqual(rows([pair, copy(1, 7)[0]!, ...copy(2, 6)]), [
+    assert.deepEqual(explorerRows([pair, copy(1, 7)[0]!, ...copy(2, 6)]), [
       'nobody: Created key pair 7, 6 · copied for another HSM, not seen to arrive',
     ]);
   });
 
   it('is not marked as undelivered if the search hides the receiving HSM', () => {
-    assert.deepEqual(rows(copy(0, 7), 'hsm:aaaa'), ['nobody: Synchronised key 7']);
+    assert.deepEqual(explorerRows(copy(0, 7), 'hsm:aaaa'), ['nobody: Synchronised key 7']);
   });
 
   it('does not hide a repeat that reached no HSM', () => {
-    assert.match(rows([...copy(0, 7), ...copy(60, 7)]).join(), /Synchronised key 7 2×/);
-    assert.match(rows([...copy(0, 7), copy(60, 7)[0]!]).join(), /for another HSM 2×/);
+    assert.match(explorerRows([...copy(0, 7), ...copy(60, 7)]).join(), /Synchronised key 7 2×/);
+    assert.match(explorerRows([...copy(0, 7), copy(60, 7)[0]!]).join(), /for another HSM 2×/);
   });
 });
 
@@ -128,34 +130,43 @@ describe('a shared key', () => {
     '30.1 a 1.3 EXTRACT_MASKED_OBJECT_USER 9',
     share(60, 'share', '4 5'),
   ];
-  const whom = (later: Script, listings = {}) =>
-    shownInventory(listedExplorer(scriptedLogs(...shared, ...later), listings), 'keys').rows[0]!
-      .sharedWith;
+  const sharedWithAfter = (later: Script, listings = {}) =>
+    shownInventory(explorerWithListings(scriptedLogs(...shared, ...later), listings), 'keys')
+      .rows[0]!.sharedWith;
 
   it('has its users named in every view @slow', async () => {
     const script = [...shared, share(120, 'unshare', '5')];
     assert.match(
-      await printed(script, 'life', '--key', '9'),
+      await stdoutOf(script, 'life', '--key', '9'),
       /Shared key 9 with bob, eve.*\n.*Stopped sharing key 9 with eve/,
     );
-    assert.match(await printed(script, 'state'), /^ {2}9 .* bob \(inferred\)$/m);
-    assert.match(await printed(script, 'state', '--at', '08:01:30'), /bob, eve \(inferred\)/);
-    assert.match(await printed(script, 'audit', '--format', 'md'), /^\| 9 .*shared with bob \|/m);
+    assert.match(await stdoutOf(script, 'state'), /^ {2}9 .* bob \(inferred\)$/m);
+    assert.match(await stdoutOf(script, 'state', '--at', '08:01:30'), /bob, eve \(inferred\)/);
+    assert.match(await stdoutOf(script, 'audit', '--format', 'md'), /^\| 9 .*shared with bob \|/m);
   });
 
   it('keeps its users after a failed unshare, and loses those who are deleted', () => {
-    assert.equal(whom([share(120, 'unshare', '5', ' !1')]), 'bob, eve');
-    assert.equal(whom(['120 a 4.3 DELETE_USER eve', '180 a 4.3 CREATE_USER eve']), 'bob');
+    assert.equal(sharedWithAfter([share(120, 'unshare', '5', ' !1')]), 'bob, eve');
+    assert.equal(
+      sharedWithAfter(['120 a 4.3 DELETE_USER eve', '180 a 4.3 CREATE_USER eve']),
+      'bob',
+    );
   });
 
   it('does not pass its users on to a new key with the same handle', () => {
-    assert.equal(whom(['120 a 1.3 TOMBSTONE_OBJECT 9', '180 a 1.3 GENERATE_KEY 9']), undefined);
+    assert.equal(
+      sharedWithAfter(['120 a 1.3 TOMBSTONE_OBJECT 9', '180 a 1.3 GENERATE_KEY 9']),
+      undefined,
+    );
   });
 
   it('marks users as uncertain if the log does not fully identify them or the operation', () => {
-    assert.equal(whom([share(120, 'unshare', '4 5'), '180 a 1.3 SHARE_OBJECT 9']), 'nobody known');
     assert.equal(
-      whom([share(120, 'other', '5'), share(180, 'share', '8')]),
+      sharedWithAfter([share(120, 'unshare', '4 5'), '180 a 1.3 SHARE_OBJECT 9']),
+      'nobody known',
+    );
+    assert.equal(
+      sharedWithAfter([share(120, 'other', '5'), share(180, 'share', '8')]),
       'bob, possibly eve, user id 8',
     );
   });
@@ -163,7 +174,7 @@ describe('a shared key', () => {
   it('takes its users from a key list, plus any shares after the list', () => {
     const list = keyList([verboseKey(9, 'tls', 'app')]);
     const later = [share(3 * 86_400, 'share', '5')];
-    assert.equal(whom(later, { 'keys-2026-03-03.json': list }), 'eve');
-    assert.equal(whom(later, { 'keys-2026-03-07.json': list }), '–');
+    assert.equal(sharedWithAfter(later, { 'keys-2026-03-03.json': list }), 'eve');
+    assert.equal(sharedWithAfter(later, { 'keys-2026-03-07.json': list }), '–');
   });
 });

@@ -11,37 +11,37 @@ import { emptyExplorer, eventLinesOf, shownTexts } from '../../../fixtures/explo
 import { typedPasswords } from '../../../fixtures/typedPasswords';
 import { runCommand } from '../fakeIo';
 
-const run = (words: readonly string[], log: string) =>
-  runCommand([...words, 'app.log'], { 'app.log': log });
+const run = (args: readonly string[], log: string) =>
+  runCommand([...args, 'app.log'], { 'app.log': log });
 
-function explored(text: string) {
+function buildExplorer(text: string) {
   const model = emptyExplorer(new SimulatedCluster(1));
   const clients = [{ log: atOnce(indexClientLog(text)), name: 'app.log' }];
   atOnce(model.setLogs([], false, { clients }));
   return model;
 }
 
-const answer = (error_code: number, data: unknown): string[] =>
+const cliResponse = (error_code: number, data: unknown): string[] =>
   JSON.stringify({ error_code, data }, undefined, 2).split('\n');
 const jce = 'com.amazonaws.cloudhsm.jce.jni.exception';
 const inconsistent = { 'cluster-coverage': 'inconsistent' };
 
-interface Pasted {
+interface PastedLog {
   readonly lines: readonly string[];
   /** The lines that `is:failed` finds, from 1. */
   readonly failed: readonly number[];
   /** For each failure, which occurs once: its line, and words of its title or remedy. */
-  readonly failures: readonly (readonly [line: number, words: RegExp])[];
+  readonly failures: readonly (readonly [line: number, expectedText: RegExp])[];
   /** The explorer has one finding for all failures with the same explanation, or with none. */
   readonly findings?: number;
 }
 
-const pasted: Readonly<Record<string, Pasted>> = {
+const pastedLogs: Readonly<Record<string, PastedLog>> = {
   'responses of the CloudHSM CLI': {
     lines: [
-      ...answer(1, 'Nobody has seen this'),
-      ...answer(0, 'Fine'),
-      ...answer(1, 'HSM is disconnected'),
+      ...cliResponse(1, 'Nobody has seen this'),
+      ...cliResponse(0, 'Fine'),
+      ...cliResponse(1, 'HSM is disconnected'),
     ],
     failed: [2, 3, 10, 11],
     failures: [
@@ -64,7 +64,7 @@ const pasted: Readonly<Record<string, Pasted>> = {
   'responses that a script printed again': {
     lines: [
       "the CLI said {'error_code': 1, 'data': 'As Python prints it'}",
-      `FAILED! => ${JSON.stringify({ stdout: answer(1, 'As Ansible prints it').join('\n') })}`,
+      `FAILED! => ${JSON.stringify({ stdout: cliResponse(1, 'As Ansible prints it').join('\n') })}`,
       JSON.stringify({ data: 'With sorted members', error_code: 1 }),
       "the CLI said {'error_code': 0, 'data': 'Fine'}",
     ],
@@ -104,9 +104,9 @@ const pasted: Readonly<Record<string, Pasted>> = {
   },
   'lists of a user, a key and a trust anchor': {
     lines: [
-      ...answer(0, { username: 'bob', mfa: [], ...inconsistent }),
-      ...answer(0, { 'key-reference': '0x1', username: 'bob', ...inconsistent }),
-      ...answer(0, { 'certificate-reference': '0x01', ...inconsistent }),
+      ...cliResponse(0, { username: 'bob', mfa: [], ...inconsistent }),
+      ...cliResponse(0, { 'key-reference': '0x1', username: 'bob', ...inconsistent }),
+      ...cliResponse(0, { 'certificate-reference': '0x01', ...inconsistent }),
     ],
     failed: [6, 14, 21],
     failures: [
@@ -186,7 +186,7 @@ const wrappers: Readonly<Record<string, (line: string) => string>> = {
 };
 
 describe('pasted client output', () => {
-  const explained = async (...lines: readonly string[]): Promise<readonly string[]> =>
+  const explain = async (...lines: readonly string[]): Promise<readonly string[]> =>
     (await explainArguments([lines.join('\n')])).descriptions.map((one) => JSON.stringify(one));
 
   for (const header of [
@@ -194,7 +194,7 @@ describe('pasted client output', () => {
     '[Mon May 04 14:30:00.000123 2026] [ssl:emerg]',
   ]) {
     it(`merges an OpenSSL engine’s messages with the cause that its server logs: ${header}`, async () => {
-      const [only = '', ...others] = await explained(
+      const [only = '', ...others] = await explain(
         'Login to token failed, returning NULL...',
         'The private key was not found at: pkcs11:token=hsm1;object=tls',
         'PKCS11_get_private_key returned NULL',
@@ -206,7 +206,7 @@ describe('pasted client output', () => {
   }
 
   it('keeps the arguments that a usage error lists, without a password', async () => {
-    const [only = '', ...others] = await explained(
+    const [only = '', ...others] = await explain(
       'error: the following required arguments were not provided:',
       '  --role <ROLE>',
       '  --hsm-ca-cert <FILE>',
@@ -218,18 +218,18 @@ describe('pasted client output', () => {
     assert.match(only, /--role <ROLE>.*--hsm-ca-cert <FILE>.*--password/);
     assert.doesNotMatch(only, /unrelated|Maple/);
     const wrong = ["error: invalid value 'cu' for '--role <ROLE>'", '  [possible values: admin]'];
-    assert.match((await explained(...wrong)).join(), /possible values: admin/);
+    assert.match((await explain(...wrong)).join(), /possible values: admin/);
   });
 
   it('explains the response of a failed audit event once', async () => {
-    const all = await explained(
+    const all = await explain(
       'Opcode : CN_LOGIN (0xd)',
       'Response : 163:HSM Error: RET_USER_LOGIN_FAILURE',
     );
     assert.equal(all.filter((one) => one.includes('Usual cause')).length, 1);
   });
 
-  for (const [name, { lines, failed, failures, findings }] of Object.entries(pasted)) {
+  for (const [name, { lines, failed, failures, findings }] of Object.entries(pastedLogs)) {
     for (const [form, wrap] of Object.entries(wrappers)) {
       it(`has the same failures in every view: ${name}, ${form}`, async () => {
         const text = `${lines.map(wrap).join('\n')}\n`;
@@ -266,7 +266,7 @@ describe('pasted client output', () => {
           client.map(({ what }) => what),
         );
 
-        const model = explored(text);
+        const model = buildExplorer(text);
         assert.equal(model.overview.findings.length, findings ?? failures.length);
         atOnce(model.search('is:failed'));
         assert.equal(shownTexts(model).length, failures.length);
@@ -280,21 +280,21 @@ describe('pasted client output', () => {
     const lines = typedPasswords.flatMap((one) => [...one.split('\n'), 'done']);
     const failing = typedPasswords.map((one) => `CKR_GENERAL_ERROR ${one.split('\n')[0]}`);
     const text = `${clientRecord()}\n${`${lines.join('\n')}\n`.repeat(4)}`;
-    const printed = [
+    const results = [
       ...(await Promise.all(
         ['table', 'ndjson', 'csv'].map((format) => run(['decode', '--format', format], text)),
       )),
       await run(['decode', '--where', 'Tr0ub'], text),
       await run(['summary'], failing.map((message) => clientRecord({ message })).join('\n')),
     ];
-    for (const { stdout, stderr } of printed.toSpliced(3, 1))
+    for (const { stdout, stderr } of results.toSpliced(3, 1))
       assert.doesNotMatch(stdout + stderr, /Tr0ub/);
-    assert.doesNotMatch(printed[3]!.stdout, /\*{4}/);
+    assert.doesNotMatch(results[3]!.stdout, /\*{4}/);
     for (const one of typedPasswords) {
-      const explained = await explainArguments([clientRecord({ message: one })]);
-      assert.doesNotMatch(JSON.stringify(explained), /Tr0ub/);
+      const explanation = await explainArguments([clientRecord({ message: one })]);
+      assert.doesNotMatch(JSON.stringify(explanation), /Tr0ub/);
     }
-    const model = explored(lines.join('\n'));
+    const model = buildExplorer(lines.join('\n'));
     assert.doesNotMatch(JSON.stringify([shownTexts(model), eventLinesOf(model)]), /Tr0ub/);
   });
 

@@ -16,7 +16,7 @@ import { program } from '../program';
 
 const group = '/aws/cloudhsm/cluster-a';
 const region = ['--region', 'eu-central-1'];
-const far = [...region, '--endpoint', 'http://logs.test'];
+const remoteEndpoint = [...region, '--endpoint', 'http://logs.test'];
 
 describe('the CloudWatch commands behind a proxy', () => {
   let files: AwsFiles;
@@ -44,24 +44,24 @@ describe('the CloudWatch commands behind a proxy', () => {
     await files.remove();
   });
 
-  const run = (...words: string[]) => runCommand(words, {});
+  const run = (...args: string[]) => runCommand(args, {});
 
   it('send every request through it @slow', async () => {
     files.setEnvironment({ HTTP_PROXY: proxy.url });
-    assert.deepEqual(await run('clusters', ...far), {
+    assert.deepEqual(await run('clusters', ...remoteEndpoint), {
       code: 0,
-      output: `${group}\n`,
-      complaints: '',
+      stdout: `${group}\n`,
+      stderr: '',
     });
-    const fetched = await run('fetch', group, ...far);
+    const fetched = await run('fetch', group, ...remoteEndpoint);
     assert.equal(fetched.stdout.split('\n').length, 10);
-    assert.equal(proxy.asked.length, endpoint.requests.length);
-    assert.deepEqual([...new Set(proxy.asked)], ['POST http://logs.test/']);
+    assert.equal(proxy.requests.length, endpoint.requests.length);
+    assert.deepEqual([...new Set(proxy.requests)], ['POST http://logs.test/']);
   });
 
   it('authenticate with the name and password in its URL', async () => {
     files.setEnvironment({ HTTP_PROXY: proxy.url.replace('//', '//person:secret@') });
-    assert.equal((await run('clusters', ...far)).code, 0);
+    assert.equal((await run('clusters', ...remoteEndpoint)).code, 0);
     assert.equal(proxy.authorization(), `Basic ${Buffer.from('person:secret').toString('base64')}`);
   });
 
@@ -69,7 +69,7 @@ describe('the CloudWatch commands behind a proxy', () => {
     files.setEnvironment({ HTTPS_PROXY: proxy.url });
     const { code, stderr } = await run('clusters', ...region);
     assert.equal(code, 1);
-    assert.deepEqual(proxy.asked, ['CONNECT logs.eu-central-1.amazonaws.com:443']);
+    assert.deepEqual(proxy.requests, ['CONNECT logs.eu-central-1.amazonaws.com:443']);
     assert.match(
       stderr,
       /The server answering for CloudWatch Logs .* \(HTTP status 403\)\. Check the proxy/,
@@ -79,23 +79,23 @@ describe('the CloudWatch commands behind a proxy', () => {
   it('bypass it for localhost and for hosts in NO_PROXY', async () => {
     files.setEnvironment({ HTTP_PROXY: proxy.url, NO_PROXY: 'logs.test' });
     assert.equal((await run('clusters', ...region, '--endpoint', endpoint.url)).code, 0);
-    assert.equal((await run('clusters', ...far)).code, 1);
-    assert.deepEqual(proxy.asked, []);
+    assert.equal((await run('clusters', ...remoteEndpoint)).code, 1);
+    assert.deepEqual(proxy.requests, []);
   });
 
   it('send SSO requests through it too', async () => {
     const home = await temporaryFolder('cloudhsm-home');
     try {
-      const start = 'https://sign-in.test/proxied';
+      const startUrl = 'https://sign-in.test/proxied';
       await files.writeConfig(
-        `[profile person]\nsso_session = corp\nsso_account_id = 111122223333\nsso_role_name = Reader\n[sso-session corp]\nsso_start_url = ${start}\nsso_region = eu-west-1\n`,
+        `[profile person]\nsso_session = corp\nsso_account_id = 111122223333\nsso_role_name = Reader\n[sso-session corp]\nsso_start_url = ${startUrl}\nsso_region = eu-west-1\n`,
       );
       const cache = path.join(home.path, '.aws', 'sso', 'cache');
       await mkdir(cache, { recursive: true });
       await writeFile(
         path.join(cache, `${createHash('sha1').update('corp').digest('hex')}.json`),
         JSON.stringify({
-          startUrl: start,
+          startUrl,
           region: 'eu-west-1',
           accessToken: 'token',
           expiresAt: new Date(Date.now() + 3_600_000).toISOString(),
@@ -104,7 +104,7 @@ describe('the CloudWatch commands behind a proxy', () => {
       files.setEnvironment({ HTTPS_PROXY: proxy.url, HOME: home.path, USERPROFILE: home.path });
       const { stderr } = await run('clusters', ...region, '--profile', 'person');
       assert.deepEqual(
-        [...new Set(proxy.asked)],
+        [...new Set(proxy.requests)],
         ['CONNECT portal.sso.eu-west-1.amazonaws.com:443'],
       );
       assert.notEqual(stderr, '');
@@ -115,31 +115,31 @@ describe('the CloudWatch commands behind a proxy', () => {
 
   it('reject an unsupported proxy URL', async () => {
     files.setEnvironment({ HTTP_PROXY: 'socks5://127.0.0.1:1080' });
-    const { code, stderr } = await run('clusters', ...far);
+    const { code, stderr } = await run('clusters', ...remoteEndpoint);
     assert.equal(code, 1);
     assert.match(stderr, /The proxy address must begin with .* Correct HTTPS_PROXY/);
   });
 
   it('exit when interrupted, even if it never answers @slow', async function () {
     skipOnWindows(this, 'signals');
-    const asked = new EventEmitter();
+    const proxyEvents = new EventEmitter();
     const silent = createServer((socket) => {
       socket.on('error', () => undefined); // the command exits mid-request
-      socket.once('data', () => asked.emit('tunnel'));
+      socket.once('data', () => proxyEvents.emit('tunnel'));
     });
     await once(silent.listen(0, '127.0.0.1'), 'listening');
     const { port } = silent.address() as AddressInfo;
     try {
-      const isAsked = once(asked, 'tunnel');
+      const tunnelRequested = once(proxyEvents, 'tunnel');
       const child = spawn(process.execPath, [program, 'fetch', group, ...region], {
         env: { ...process.env, HTTPS_PROXY: `http://127.0.0.1:${port}`, NODE_NO_WARNINGS: '1' },
       });
-      const complaints = text(child.stderr);
+      const stderr = text(child.stderr);
       const closed = once(child, 'close');
-      await isAsked;
+      await tunnelRequested;
       child.kill('SIGINT');
       assert.deepEqual(await closed, [1, null]);
-      assert.match(await complaints, /^cloudhsm-logs: Interrupted before anything was read\.\n$/);
+      assert.match(await stderr, /^cloudhsm-logs: Interrupted before anything was read\.\n$/);
     } finally {
       silent.close();
     }
@@ -147,7 +147,7 @@ describe('the CloudWatch commands behind a proxy', () => {
 
   it('report that it refuses the connection', async () => {
     files.setEnvironment({ HTTP_PROXY: 'http://127.0.0.1:1' });
-    const { code, stderr } = await run('clusters', ...far);
+    const { code, stderr } = await run('clusters', ...remoteEndpoint);
     assert.equal(code, 1);
     assert.match(stderr, /127\.0\.0\.1:1 refuses the connection\. Check the proxy/);
   });

@@ -18,8 +18,8 @@ describe('the JSON reports', () => {
   for (const [what, input] of Object.entries(inputs)) {
     for (const command of ['summary', 'check']) {
       it(`match the schema of ${command} for ${what}`, async () => {
-        const words = [command, '--format', 'json', ...Object.keys(input)];
-        assert.deepEqual(schemaFaults(command, (await runCommand(words, input)).stdout), []);
+        const args = [command, '--format', 'json', ...Object.keys(input)];
+        assert.deepEqual(schemaFaults(command, (await runCommand(args, input)).stdout), []);
       });
     }
   }

@@ -11,8 +11,8 @@ import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 const hsm = 'hsm-aaaaaaaaaaa';
-const day = 86_400_000;
-const now = Date.now();
+const dayMs = 86_400_000;
+const nowMs = Date.now();
 
 function event(sequence: number, timestamp: number): SeedEvent {
   const usecs = BigInt(timestamp) * 1000n;
@@ -30,9 +30,9 @@ function event(sequence: number, timestamp: number): SeedEvent {
 }
 
 /** One event a day, from some days ago until others, of a log that began 100 days ago. */
-function days(from: number, to = 0): readonly SeedEvent[] {
+function dailyEvents(from: number, to = 0): readonly SeedEvent[] {
   return Array.from({ length: from - to }, (_, at) =>
-    event(100 - from + at, now - (from - at) * day + day / 2),
+    event(100 - from + at, nowMs - (from - at) * dayMs + dayMs / 2),
   );
 }
 
@@ -40,7 +40,7 @@ describe('a log group whose events expire @slow', () => {
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
 
-  const served = useGroupEndpoint(group, (started) => (endpoint = started), {
+  const groupEndpoint = useGroupEndpoint(group, (started) => (endpoint = started), {
     pageLimits: { events: 10 },
     // Only the stream list can reveal an event that arrives later than AWS allows.
     listLagMs: 0,
@@ -53,14 +53,14 @@ describe('a log group whose events expire @slow', () => {
   afterEach(() => folder.remove());
 
   /** From now on, the stream holds just these events, and has just received one. */
-  function holds(
+  function setStream(
     events: readonly SeedEvent[],
     retention?: number,
-    created = now - 100 * day,
+    createdMs = nowMs - 100 * dayMs,
   ): void {
     const { store } = endpoint;
     store.deleteStream(group, hsm);
-    store.createStream(store.group(group), hsm, created);
+    store.createStream(store.group(group), hsm, createdMs);
     store.seed(
       group,
       hsm,
@@ -68,156 +68,163 @@ describe('a log group whose events expire @slow', () => {
     );
     store.group(group).retentionInDays = retention;
   }
-  const run = (words: readonly string[], saved = '') => served.run(words, { saved });
+  const run = (args: readonly string[], saved = '') => groupEndpoint.run(args, { saved });
 
   describe('with checkpoints', () => {
-    const next = (saved: string) => run(['checkpoint', '--previous', 'saved'], saved);
+    const nextCheckpoint = (saved: string) => run(['checkpoint', '--previous', 'saved'], saved);
     const verify = (saved: string) => run(['verify', '--against', 'saved'], saved);
-    async function first(events: readonly SeedEvent[], retention?: number): Promise<string> {
-      holds(events, retention);
+    async function firstCheckpoint(
+      events: readonly SeedEvent[],
+      retention?: number,
+    ): Promise<string> {
+      setStream(events, retention);
       const { stdout } = await run(['checkpoint']);
       assert.deepEqual(schemaFaults('checkpoint', stdout), []);
       return stdout;
     }
 
     /** As if it had been made some days ago, under a retention of 30 days. */
-    const aged = (saved: string, ago: number): string =>
+    const backdate = (saved: string, daysAgo: number): string =>
       saved.replace(
         /"before": ".*"/,
-        `"before": "${new Date(now - (30 + ago) * day).toISOString()}"`,
+        `"before": "${new Date(nowMs - (30 + daysAgo) * dayMs).toISOString()}"`,
       );
 
     for (const raised of [365, undefined]) {
       it(`passes after the retention is raised to ${raised ?? 'no limit'}, but not if more is gone`, async () => {
-        let saved = aged(await first(days(40, 10), 30), 10);
-        holds(days(30), raised);
+        let saved = backdate(await firstCheckpoint(dailyEvents(40, 10), 30), 10);
+        setStream(dailyEvents(30), raised);
         for (const _night of [1, 2]) {
           const { code, stdout } = await verify(saved);
           assert.equal(code, 0, stdout);
           assert.match(stdout, /expired under an earlier retention period/);
-          const made = await next(saved);
-          assert.deepEqual([made.code, made.stderr], [0, '']);
-          assert.deepEqual(schemaFaults('checkpoint', made.stdout), []);
-          saved = made.stdout;
+          const result = await nextCheckpoint(saved);
+          assert.deepEqual([result.code, result.stderr], [0, '']);
+          assert.deepEqual(schemaFaults('checkpoint', result.stdout), []);
+          saved = result.stdout;
         }
-        holds(days(25), raised);
-        assert.deepEqual([(await verify(saved)).code, (await next(saved)).code], [1, 1]);
+        setStream(dailyEvents(25), raised);
+        assert.deepEqual([(await verify(saved)).code, (await nextCheckpoint(saved)).code], [1, 1]);
       });
     }
 
     it('does not blame an earlier retention for missing events if older ones remain', async () => {
-      const saved = aged(await first(days(60, 40), 30), 40);
-      holds([...days(60, 50), ...days(45)], 365);
+      const saved = backdate(await firstCheckpoint(dailyEvents(60, 40), 30), 40);
+      setStream([...dailyEvents(60, 50), ...dailyEvents(45)], 365);
       assert.equal((await verify(saved)).code, 1);
     });
 
     it('fails once when the retention is shortened, whatever CloudTrail shows', async () => {
-      const saved = await first(days(100));
-      holds(days(30), 30);
+      const saved = await firstCheckpoint(dailyEvents(100));
+      setStream(dailyEvents(30), 30);
       const shortened = /shortened from never expire to 30 days\. Events that expire early: 70\./;
       assert.match((await verify(saved)).stdout, shortened);
       const audit = await run(['audit', '--checkpoint', 'saved', '--fail-on', 'medium'], saved);
       assert.equal(audit.code, 1);
       assert.match(audit.stdout, shortened);
-      const { code, stderr, stdout } = await next(saved);
+      const { code, stderr, stdout } = await nextCheckpoint(saved);
       assert.equal(code, 1);
       assert.match(stderr, shortened);
-      assert.equal((await next(stdout)).code, 0);
+      assert.equal((await nextCheckpoint(stdout)).code, 0);
     });
 
     it('passes a retention shortened to a year or more if no event is lost', async () => {
-      const saved = await first(days(100));
-      holds(days(100), 400);
-      assert.equal((await next(saved)).code, 0);
+      const saved = await firstCheckpoint(dailyEvents(100));
+      setStream(dailyEvents(100), 400);
+      assert.equal((await nextCheckpoint(saved)).code, 0);
     });
 
     it('suggests expiry if a checkpoint does not have the retention, and then adds it', async () => {
-      const { retention, ...old } = JSON.parse(await first(days(40), 30)) as { retention: object };
-      holds(days(30), 365);
+      const { retention, ...old } = JSON.parse(await firstCheckpoint(dailyEvents(40), 30)) as {
+        retention: object;
+      };
+      setStream(dailyEvents(30), 365);
       const { code, stdout } = await verify(JSON.stringify(old));
       assert.equal(code, 1);
       assert.match(stdout, /If the retention period used to be shorter/);
-      holds(days(30), 30);
-      const made = await next(JSON.stringify(old));
-      assert.equal(made.code, 0);
+      setStream(dailyEvents(30), 30);
+      const result = await nextCheckpoint(JSON.stringify(old));
+      assert.equal(result.code, 0);
       assert.deepEqual(
-        Object.keys((JSON.parse(made.stdout) as { retention: object }).retention),
+        Object.keys((JSON.parse(result.stdout) as { retention: object }).retention),
         Object.keys(retention),
       );
     });
   });
 
   describe('with --cache', () => {
-    const cached = (...words: readonly string[]) => run([...words, '--cache', folder.path]);
+    const runCached = (...args: readonly string[]) => run([...args, '--cache', folder.path]);
     async function count(): Promise<number> {
-      const { stdout, stderr } = await cached('count', '--by', 'hsm', '--format', 'csv');
+      const { stdout, stderr } = await runCached('count', '--by', 'hsm', '--format', 'csv');
       return Number(/,(\d+)/.exec(stdout)?.[1] ?? assert.fail(stdout + stderr));
     }
     const reads = (): number =>
       endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
 
     it('keeps expired events, even if the start of the log had expired before the first run', async () => {
-      for (const ago of [15, 10, 5, 0]) {
-        holds(days(30 + ago, ago), 30);
-        assert.equal(await count(), 45 - ago);
+      for (const daysAgo of [15, 10, 5, 0]) {
+        setStream(dailyEvents(30 + daysAgo, daysAgo), 30);
+        assert.equal(await count(), 45 - daysAgo);
       }
     });
 
     it('keeps what has expired when a whole stream is read again', async () => {
-      holds(days(100, 1));
+      setStream(dailyEvents(100, 1));
       await count();
-      holds([...days(30, 1), event(500, now - 25 * day)], 30);
+      setStream([...dailyEvents(30, 1), event(500, nowMs - 25 * dayMs)], 30);
       assert.equal(await count(), 100);
     });
 
     it('finds a late event that fills no gap beside a newer one, by reading 14 days again', async () => {
-      holds(days(100, 1));
+      setStream(dailyEvents(100, 1));
       await count();
-      holds([...days(100), event(500, now - 13 * day)]);
+      setStream([...dailyEvents(100), event(500, nowMs - 13 * dayMs)]);
       const before = reads();
       assert.equal(await count(), 101);
       assert.ok(reads() - before <= 3, `${reads() - before} requests`);
     });
 
     it('finds late events in a stream that was empty', async () => {
-      holds([]);
-      await cached('state');
-      holds(days(5));
+      setStream([]);
+      await runCached('state');
+      setStream(dailyEvents(5));
       assert.equal(await count(), 5);
     });
 
     it('reports a gap as missing, not expired, if no time has passed since the last run', async () => {
-      holds(days(80, 50), 30);
+      setStream(dailyEvents(80, 50), 30);
       await count();
-      holds(days(30), 30);
-      assert.match((await cached('audit')).stdout, /^high: 20 events are missing/m);
+      setStream(dailyEvents(30), 30);
+      assert.match((await runCached('audit')).stdout, /^high: 20 events are missing/m);
     });
 
     it('says that a cached stream was deleted or recreated, until its cache folder is removed', async () => {
-      holds(days(20, 10));
+      setStream(dailyEvents(20, 10));
       await count();
-      holds(days(10), undefined, now - 10 * day);
-      const { stderr } = await cached('state');
+      setStream(dailyEvents(10), undefined, nowMs - 10 * dayMs);
+      const { stderr } = await runCached('state');
       const [, old = ''] =
         /hsm-a+ was deleted after it was cached.* read from (.*)\./.exec(stderr) ??
         assert.fail(stderr);
       assert.equal(await count(), 20);
       fs.rmSync(old, { recursive: true });
-      assert.doesNotMatch((await cached('state')).stderr, /was deleted/);
+      assert.doesNotMatch((await runCached('state')).stderr, /was deleted/);
     });
 
     it('keeps the expired events in a cache of version 0.1.0', async () => {
-      holds([]);
-      await cached('state');
+      setStream([]);
+      await runCached('state');
       // The name of a stream's folder depends on the port of the endpoint.
       const root = path.join(folder.path, 'cloudhsm-logs-cache');
-      const own = path.join(root, fs.readdirSync(root)[0]!);
-      fs.rmSync(own, { recursive: true });
-      fs.cpSync(path.join(projectRoot, 'test/fixtures/released/cache'), own, { recursive: true });
-      holds([event(8, now)], 30);
+      const streamFolder = path.join(root, fs.readdirSync(root)[0]!);
+      fs.rmSync(streamFolder, { recursive: true });
+      fs.cpSync(path.join(projectRoot, 'test/fixtures/released/cache'), streamFolder, {
+        recursive: true,
+      });
+      setStream([event(8, nowMs)], 30);
       assert.equal(await count(), 4);
-      assert.doesNotMatch((await cached('state')).stderr, /damaged|expired before/);
-      assert.ok(fs.existsSync(path.join(own, 'stream.json')));
+      assert.doesNotMatch((await runCached('state')).stderr, /damaged|expired before/);
+      assert.ok(fs.existsSync(path.join(streamFolder, 'stream.json')));
     });
   });
 });

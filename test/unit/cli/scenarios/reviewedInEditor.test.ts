@@ -12,16 +12,19 @@ import { atOnce } from '../../../../src/log/collections/slices';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
-import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { daySeconds, daily, asUser } from '../../cluster/findings/scenarios/scenario';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runOnDisk } from '../fakeIo';
-import { stored } from './nightlyJob';
+import { toStoredEvent } from './nightlyJob';
 
 describe('a data fault that is reviewed in the editor', () => {
   const cluster = smallCluster(1, false);
-  cluster.pass(2 * aDay);
-  daily(cluster, 4, () => visit(cluster, 'payments_app'));
-  const streams = cluster.hsms.map(({ name, events }) => ({ name, events: events.map(stored) }));
+  cluster.pass(2 * daySeconds);
+  daily(cluster, 4, () => asUser(cluster, 'payments_app'));
+  const streams = cluster.hsms.map(({ name, events }) => ({
+    name,
+    events: events.map(toStoredEvent),
+  }));
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
@@ -39,7 +42,7 @@ describe('a data fault that is reviewed in the editor', () => {
   after(() => Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]));
 
   /** Whether the command line has an open fault, before and after the editor's reviews. */
-  async function isOpen(logs: readonly NamedLog[], ...words: string[]): Promise<boolean[]> {
+  async function isOpen(logs: readonly NamedLog[], ...args: string[]): Promise<boolean[]> {
     const { incidents } = atOnce(auditLogs(new LogSet(logs), readRules('{}')));
     const file = path.join(folder.path, 'rules.json');
     const open = [];
@@ -48,7 +51,7 @@ describe('a data fault that is reviewed in the editor', () => {
       incidents.reduce((all, one) => withReview(all, one, 'Read'), '{}'),
     ]) {
       await writeFile(file, rules);
-      const { stdout } = await runOnDisk(['audit', ...words, '--rules', file, '--format', 'sarif']);
+      const { stdout } = await runOnDisk(['audit', ...args, '--rules', file, '--format', 'sarif']);
       open.push(stdout.includes('"fault":'));
     }
     return open;
@@ -65,7 +68,7 @@ describe('a data fault that is reviewed in the editor', () => {
   it('is closed for the command line if a stream has an unknown form, or a blank entry', async () => {
     const group = '/aws/cloudhsm/cluster-reviewtests';
     const entry = (days: number, text: string) =>
-      stored({ usecs: cluster.now - BigInt(days * aDay) * 1_000_000n, text });
+      toStoredEvent({ usecs: cluster.now - BigInt(days * daySeconds) * 1_000_000n, text });
     const others = [
       { name: 'hsm-ddddddddddd', events: [entry(3, 'wrap 7'), entry(2, 'wrap 8')] },
       { name: streams[0]!.name, events: [entry(2, ' ')] },

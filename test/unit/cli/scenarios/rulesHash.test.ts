@@ -9,15 +9,21 @@ const logs = { 'short.log': texts.slice(0, 5).join(''), 'long.log': texts.slice(
 async function audit(format: string, rules?: object, ...operands: string[]): Promise<string> {
   const option = rules === undefined ? [] : ['--rules', 'rules.json'];
   const files = { ...logs, 'rules.json': JSON.stringify(rules ?? {}) };
-  const words = ['audit', '--format', format, ...option, 'short.log', ...operands];
-  return (await runCommand(words, files)).stdout;
+  const args = ['audit', '--format', format, ...option, 'short.log', ...operands];
+  return (await runCommand(args, files)).stdout;
 }
 
 async function hashOf(rules?: object, ...operands: string[]): Promise<string> {
   return (JSON.parse(await audit('json', rules, ...operands)) as { rulesHash: string }).rulesHash;
 }
 
-const own = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: { user: 'bob' } };
+const customRule = {
+  id: 'own',
+  level: 'low',
+  title: 'Own',
+  table: 'actions',
+  where: { user: 'bob' },
+};
 const exception = { rule: 'key-exported', reason: 'Escrow', until: '2026-12-31' };
 
 describe('the hash of the rules in a report', () => {
@@ -45,8 +51,8 @@ describe('the hash of the rules in a report', () => {
   it('changes with a rule, a level, a threshold or an exception', async () => {
     const changes = [
       {},
-      { rules: [own] },
-      { rules: [{ ...own, where: { user: 'eve' } }] },
+      { rules: [customRule] },
+      { rules: [{ ...customRule, where: { user: 'eve' } }] },
       { levels: { 'key-exported': 'low' } },
       { levels: { 'key-exported': 'off' } },
       { levels: { 'log-changed': 'low' } },

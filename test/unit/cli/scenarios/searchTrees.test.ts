@@ -17,14 +17,14 @@ import { insightsStreams } from '../../../fixtures/insightsLogs';
 import {
   printSearchTree,
   searchTrees,
-  treeHolds,
+  evaluateTree,
   type SearchTree,
 } from '../../../fixtures/searchTrees';
-import { slowlyFinds } from '../../../fixtures/slowSearch';
+import { matchesNaively } from '../../../fixtures/slowSearch';
 import { makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 
-const parsed = (text: string) => parseSearch(text, clockOfNow(0));
+const parse = (text: string) => parseSearch(text, clockOfNow(0));
 const rowsOf = (length: number): number[] => Array.from({ length }, (_, row) => row);
 
 describe('a random search @slow', () => {
@@ -37,14 +37,14 @@ describe('a random search @slow', () => {
   const has = (pattern: RegExp) => (row: number) => pattern.test(log.eventText(row));
 
   /** What the reference evaluator does not know. */
-  const pasted: Readonly<Record<string, (row: number) => boolean>> = {
+  const pastedTerms: Readonly<Record<string, (row: number) => boolean>> = {
     'User Name : admin': has(/^User Name\s*: admin$/m),
     'Opcode\t\t: CN_LOGOUT (0xe)': has(/^Opcode\s*: CN_LOGOUT /m),
     'User Type : CN_CRYPTO_OFFICER (2)': has(/^User Type\s*: CN_CRYPTO_OFFICER /m),
     '2026-03-12': has(/^Time: 03\/12\/26/),
     '03/02/26 10:06': has(/^Time: 03\/02\/26 10:06/),
   };
-  const printed = [
+  const printedTerms = [
     ...[
       'is:failed',
       'opcode:CN_LOGIN',
@@ -59,23 +59,26 @@ describe('a random search @slow', () => {
       '"HSM Error"',
       'what:backup',
     ],
-    ...Object.keys(pasted),
+    ...Object.keys(pastedTerms),
   ];
-  const terms = [...printed, 'wrap', '0xd', '262155'];
-  const answers = new Map(
+  const terms = [...printedTerms, 'wrap', '0xd', '262155'];
+  const matchesByTerm = new Map(
     terms.map((term) => {
-      const search = parsed(term);
+      const search = parse(term);
       const holds =
-        pasted[term] ?? ((row: number) => slowlyFinds(search, log.event(row), log.eventText(row)));
+        pastedTerms[term] ??
+        ((row: number) => matchesNaively(search, log.event(row), log.eventText(row)));
       return [term, rowsOf(log.length).map(holds)];
     }),
   );
-  const expected = (tree: SearchTree): number[] =>
-    rowsOf(log.length).filter((row) => treeHolds(tree, (term) => answers.get(term)![row]!));
+  const expectedRows = (tree: SearchTree): number[] =>
+    rowsOf(log.length).filter((row) =>
+      evaluateTree(tree, (term) => matchesByTerm.get(term)![row]!),
+    );
 
   it('is made of terms that each find some events, but not all', () => {
     assert.equal(log.length, entries.length);
-    for (const [term, holds] of answers)
+    for (const [term, holds] of matchesByTerm)
       assert.ok(holds.includes(true) && holds.includes(false), term);
   });
 
@@ -84,16 +87,16 @@ describe('a random search @slow', () => {
     fc.assert(
       fc.property(searchTrees(terms), (tree) => {
         const text = printSearchTree(tree);
-        const rows = findMatchingRows(parsed(text), {
+        const rows = findMatchingRows(parse(text), {
           table: log.table,
           textOf: (row) => log.eventText(row),
         });
-        assert.deepEqual([...rows], expected(tree), text);
+        assert.deepEqual([...rows], expectedRows(tree), text);
         atOnce(model.search(text));
         const shown = atOnce(model.selection.found.positions()).map(
           (position) => model.facts.events.eventAt(position).row,
         );
-        assert.deepEqual([...shown.sort()], expected(tree), text);
+        assert.deepEqual([...shown.sort()], expectedRows(tree), text);
       }),
       { numRuns: 300 },
     );
@@ -111,7 +114,7 @@ describe('a random search @slow', () => {
     const client = atOnce(
       indexClientLog(lines.map((message) => clientRecord({ message })).join('\n')),
     );
-    const words: Readonly<Record<string, RegExp>> = {
+    const patterns: Readonly<Record<string, RegExp>> = {
       found: /found/,
       "couldn't": /couldn’t/,
       '"t open file"': /t\s+open\s+file/,
@@ -123,11 +126,11 @@ describe('a random search @slow', () => {
       'what:client': /./,
     };
     fc.assert(
-      fc.property(searchTrees(Object.keys(words)), (tree) => {
+      fc.property(searchTrees(Object.keys(patterns)), (tree) => {
         const text = printSearchTree(tree);
-        const found = atOnce(matchClientRows(client, parsed(text).terms));
+        const found = atOnce(matchClientRows(client, parse(text).terms));
         const holds = lines.map((line) =>
-          Number(treeHolds(tree, (term) => words[term]!.test(line))),
+          Number(evaluateTree(tree, (term) => patterns[term]!.test(line))),
         );
         assert.deepEqual([...found], holds, text);
       }),
@@ -135,13 +138,13 @@ describe('a random search @slow', () => {
     );
   });
 
-  const sendable = [...printed, 'user:admin', 'user:payments_app', 'hsm:a4tz', 'hsm:b6'];
+  const sendable = [...printedTerms, 'user:admin', 'user:payments_app', 'hsm:a4tz', 'hsm:b6'];
 
   it('loses no matching event through its CloudWatch filter pattern or choice of streams', () => {
     let alternatives = 0;
     fc.assert(
       fc.property(searchTrees(sendable), (tree) => {
-        const where = parsed(printSearchTree(tree));
+        const where = parse(printSearchTree(tree));
         const pattern = buildFilterPattern({ where });
         const passes = parseFilterPattern(pattern);
         alternatives += Number(
@@ -183,8 +186,8 @@ describe('a random search @slow', () => {
       '--since=2026-01-01',
       '--until=2026-12-01',
     ];
-    const times = ({ output }: { output: string }) =>
-      output
+    const times = ({ stdout }: { stdout: string }) =>
+      stdout
         .split('\n')
         .filter(Boolean)
         .map((line) => (JSON.parse(line) as { time: string }).time)

@@ -23,9 +23,9 @@ describe('the text output of the commands @slow', () => {
   before(async () => (scratch = await temporaryFolder('stories')));
   after(() => scratch.remove());
 
-  for (const words of [...commands, ['decode']]) {
-    it(`fits a narrow terminal for ${words.join(' ')}`, async () => {
-      const { stdout } = await runOnDisk([...words, '--sample'], undefined, {
+  for (const args of [...commands, ['decode']]) {
+    it(`fits a narrow terminal for ${args.join(' ')}`, async () => {
+      const { stdout } = await runOnDisk([...args, '--sample'], undefined, {
         isTerminal: true,
         width: 60,
         hasColours: true,
@@ -51,11 +51,11 @@ describe('the text output of the commands @slow', () => {
     const checkpoint = path.join(scratch.path, 'checkpoint.json');
     writeFileSync(checkpoint, (await runOnDisk(['checkpoint', '--sample'])).stdout);
     const verify = ['verify', '--sample', '--against', checkpoint];
-    for (const words of [['explain', '163', 'key-exported'], verify]) {
-      const { stdout } = await runOnDisk(words, undefined, { isTerminal: true, width: 74 });
+    for (const args of [['explain', '163', 'key-exported'], verify]) {
+      const { stdout } = await runOnDisk(args, undefined, { isTerminal: true, width: 74 });
       const wide = stdout.split('\n').filter((line) => line.length > 74 && /\S /.test(line));
       assert.deepEqual(wide, []);
-      assert.equal(stdout.includes('Not shown: Boot.'), words === verify);
+      assert.equal(stdout.includes('Not shown: Boot.'), args === verify);
     }
     assert.match((await runOnDisk(verify)).stdout, /^Verdict +HSM +Boot /);
   });
@@ -74,10 +74,10 @@ describe('the text output of the commands @slow', () => {
   it('is not taken for a damaged log if it is saved beside the logs', async () => {
     const folder = path.join(scratch.path, 'saved');
     cpSync(sampleLogFolder, folder, { recursive: true });
-    for (const [at, words] of commands.entries())
+    for (const [at, args] of commands.entries())
       writeFileSync(
         path.join(folder, `${at}.txt`),
-        (await runOnDisk([...words, '--sample'])).stdout,
+        (await runOnDisk([...args, '--sample'])).stdout,
       );
     const { code, stderr } = await runOnDisk(['state', folder]);
     assert.equal(code, 0);

@@ -2,21 +2,21 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import type { Outcome } from '../fakeIo';
-import { visit } from '../../cluster/findings/scenarios/scenario';
-import { assertQuiet, logGroup, stored, useNightlyJob } from './nightlyJob';
+import { asUser } from '../../cluster/findings/scenarios/scenario';
+import { assertQuiet, logGroup, toStoredEvent, useNightlyJob } from './nightlyJob';
 
 /** The tests are consecutive days of one cluster, which the nightly and the frequent job watch together. */
 describe('a week of unattended nightly and frequent jobs @slow', () => {
-  const job = useNightlyJob((cluster) => visit(cluster, 'archive_app'));
+  const job = useNightlyJob((cluster) => asUser(cluster, 'archive_app'));
   const { cluster, commands, deliver, hooks, state, steal, work } = job;
   /** The headline of each incident that has been mailed. */
   const mailed: string[] = [];
   const run = async (...mode: string[]): Promise<Outcome> => {
-    const outcome = await job.night(mode);
-    mailed.push(...(outcome.stderr.match(/^(?:medium|high|critical)\b.*/gm) ?? []));
-    return outcome;
+    const result = await job.night(mode);
+    mailed.push(...(result.stderr.match(/^(?:medium|high|critical)\b.*/gm) ?? []));
+    return result;
   };
-  const frequent = (): Promise<Outcome> => run('--frequent');
+  const runFrequent = (): Promise<Outcome> => run('--frequent');
   const nextNight = (): Promise<Outcome> => {
     work(1);
     deliver();
@@ -32,36 +32,36 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
     assert.equal(code, 1);
     assert.match(stderr, /^high: 1 event of hsm-\w+ could not be audited: the command/m);
     assert.match(stdout, /The report on the time[^]*The new checkpoint/);
-    assertQuiet(await frequent());
+    assertQuiet(await runFrequent());
     assertQuiet(await nextNight());
   });
 
   it('mails an export within minutes, without asking CloudTrail, and not again at night', async () => {
     steal(7);
     deliver();
-    const { code, stderr } = await frequent();
+    const { code, stderr } = await runFrequent();
     assert.equal(code, 1);
     assert.match(stderr, /exported key 7/);
-    assert.ok(commands.every((words) => words.includes('--no-cloudtrail')));
-    assertQuiet(await frequent());
+    assert.ok(commands.every((args) => args.includes('--no-cloudtrail')));
+    assertQuiet(await runFrequent());
     assertQuiet(await nextNight());
   });
 
   it('mails a growing fault once a day', async () => {
     const codes = [];
     for (let count = 0; count < 2; count++) {
-      visit(cluster, 'archive_app');
+      asUser(cluster, 'archive_app');
       deliver(cut);
-      codes.push((await frequent()).code);
+      codes.push((await runFrequent()).code);
     }
     assert.deepEqual(codes, [1, 0]);
     assertQuiet(await nextNight());
   });
 
   it('mails other faults once, and keeps writing checkpoints', async () => {
-    visit(cluster, 'archive_app');
+    asUser(cluster, 'archive_app');
     deliver(({ text, opcode }) => (opcode === 'CN_LOGOUT' ? text.replace(/^Time.*\n/, '') : text));
-    const unknown = stored({ usecs: cluster.now, text: '{"opcode":"wrap","key":7}' });
+    const unknown = toStoredEvent({ usecs: cluster.now, text: '{"opcode":"wrap","key":7}' });
     job.endpoint().store.seed(logGroup, cluster.hsms[1]!.name, [unknown]);
     const { code, stdout } = await nextNight();
     assert.equal(code, 1);
@@ -75,10 +75,10 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
     let others: Promise<Outcome>[] = [];
     hooks.afterCommand = async () => {
       hooks.afterCommand = undefined;
-      others = [frequent(), run()];
+      others = [runFrequent(), run()];
       await others[0];
     };
-    const first = await frequent();
+    const first = await runFrequent();
     const [skipped, night] = await Promise.all(others);
     assert.deepEqual([first.code, skipped?.code, night?.code], [1, 0, 0]);
     assert.match(skipped!.stdout, /is skipped/);
@@ -97,7 +97,7 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
       assert.deepEqual([(await run(...mode)).code, commands.at(-1)?.[0]], [NaN, last]);
     }
     hooks.afterCommand = undefined;
-    assert.match((await frequent()).stderr, /exported key 9/);
+    assert.match((await runFrequent()).stderr, /exported key 9/);
     assertQuiet(await nextNight());
   });
 
@@ -105,17 +105,17 @@ describe('a week of unattended nightly and frequent jobs @slow', () => {
     const where = { opcode: 'CN_WRAP_KYE' };
     const rules = [{ id: 'own', level: 'high', title: 'Own', table: 'actions', where }];
     await writeFile((hooks.rules = state('rules.json')), JSON.stringify({ rules }));
-    const { code, stderr } = await frequent();
+    const { code, stderr } = await runFrequent();
     assert.equal(code, 2);
     assert.match(stderr, /the rule own was not tested.*CN_WRAP_KYE/);
     await writeFile(hooks.rules, '{}');
-    assertQuiet(await frequent());
+    assertQuiet(await runFrequent());
   });
 
   it('mails a deleted stream once, while every night says that the log has changed', async () => {
     job.endpoint().store.deleteStream(logGroup, cluster.hsms[2]!.name);
-    assert.match((await frequent()).stderr, /the log stream was deleted/);
-    assertQuiet(await frequent());
+    assert.match((await runFrequent()).stderr, /the log stream was deleted/);
+    assertQuiet(await runFrequent());
     const { code, stderr } = await run();
     assert.equal(code, 1);
     assert.match(stderr, /has changed since the last checkpoint/);

@@ -1,25 +1,31 @@
 import assert from 'node:assert/strict';
-import { aDay, exportKeys, guess, makeKeys, play } from '../../cluster/findings/scenarios/scenario';
+import {
+  daySeconds,
+  exportKeys,
+  guessPassword,
+  makeKeys,
+  play,
+} from '../../cluster/findings/scenarios/scenario';
 import { runCommand } from '../fakeIo';
 
 describe('the response codes of events', () => {
   const events = play((cluster) => {
     const [wrapping = 0, ...keys] = makeKeys(cluster, 13);
-    cluster.pass(2 * aDay);
-    guess(cluster, 'payments_app', 6);
+    cluster.pass(2 * daySeconds);
+    guessPassword(cluster, 'payments_app', 6);
     exportKeys(cluster, keys, wrapping);
   }).events[0]!;
   const run = (
-    words: readonly string[],
+    args: readonly string[],
     edit: (text: string, at: number) => string,
-    own = events,
+    logEvents = events,
   ) =>
-    runCommand([...words, 'hsm.log'], {
-      'hsm.log': own.map(({ text }, at) => edit(text, at)).join('\n\n'),
+    runCommand([...args, 'hsm.log'], {
+      'hsm.log': logEvents.map(({ text }, at) => edit(text, at)).join('\n\n'),
     });
   const gate = ['audit', '--fail-on', 'critical'];
-  const leftOut = (text: string): string => text.replace(/^Response.*\n/m, '');
-  const reworded = (text: string): string => text.replace(/^Response.*/m, 'Response : done');
+  const removeResponse = (text: string): string => text.replace(/^Response.*\n/m, '');
+  const rewordResponse = (text: string): string => text.replace(/^Response.*/m, 'Response : done');
 
   it('give the same audit in hexadecimal', async () => {
     const expected = await run(gate, (text) => text);
@@ -41,8 +47,8 @@ describe('the response codes of events', () => {
   });
 
   for (const [how, edit, cause] of [
-    ['left out', leftOut, /<no Response line: the result cannot be read>/],
-    ['in an unknown wording', reworded, /Response: <text: the result cannot be read>/],
+    ['left out', removeResponse, /<no Response line: the result cannot be read>/],
+    ['in an unknown wording', rewordResponse, /Response: <text: the result cannot be read>/],
   ] as const)
     it(`fail --fail-on at any level if they are ${how}`, async () => {
       const { code, stdout, stderr } = await run(gate, edit);
@@ -58,15 +64,15 @@ describe('the response codes of events', () => {
     });
 
   it('fail --fail-on at any level once a tenth is missing, and are a finding below that', async () => {
-    const lacking = (count: number) =>
-      run(gate, (text, at) => (at < count ? leftOut(text) : text), events.slice(-40));
-    const [few, tenth] = [await lacking(3), await lacking(4)];
+    const auditWithMissing = (count: number) =>
+      run(gate, (text, at) => (at < count ? removeResponse(text) : text), events.slice(-40));
+    const [few, tenth] = [await auditWithMissing(3), await auditWithMissing(4)];
     assert.deepEqual([few.code, tenth.code], [0, 2]);
     assert.match(few.stdout, /3 events of hsm.log could not be audited/);
   });
 
   it('are noted on page 1 of the report if even one is missing, beside other faults', async () => {
-    const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
+    const edit = (text: string, at: number) => (at === 20 ? removeResponse(text) : text);
     const { stdout } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
     assert.match(stdout, /audited only in part:\*\* in 1 event, the result cannot be read\./);
     assert.match(stdout, /The log may be incomplete:\*\* it is that of one HSM/);
@@ -74,7 +80,8 @@ describe('the response codes of events', () => {
 
   it('are counted as missing relative to the audited period', async () => {
     const since = new Date(Number(events.at(-20)!.usecs / 1000n)).toISOString();
-    const edit = (text: string, at: number) => (at >= events.length - 4 ? leftOut(text) : text);
+    const edit = (text: string, at: number) =>
+      at >= events.length - 4 ? removeResponse(text) : text;
     assert.equal((await run(gate, edit)).code, 0);
     assert.equal((await run([...gate, '--since', since], edit)).code, 2);
   });

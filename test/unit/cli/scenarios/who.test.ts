@@ -8,7 +8,7 @@ import { runCommand, type Content } from '../fakeIo';
 type Files = Readonly<Record<string, Content>>;
 
 const story = clusterStory();
-const known = story.hsms.flatMap(({ events }) => events);
+const knownEvents = story.hsms.flatMap(({ events }) => events);
 const files: Files = Object.fromEntries(
   story.hsms.map(({ name, events }) => [
     `${name}.log`,
@@ -27,17 +27,17 @@ const id = ({ stream, rebootCounter, sequence }: Line): string =>
   [stream, Number(rebootCounter), Number(sequence)].join(' ');
 
 const truth = new Map(
-  known.map((event) => [[event.hsm, event.rebootCounter, event.sequence].join(' '), event]),
+  knownEvents.map((event) => [[event.hsm, event.rebootCounter, event.sequence].join(' '), event]),
 );
 
-async function decoded(given: Files, ...options: readonly string[]): Promise<string> {
-  const { stdout, code } = await runCommand(['decode', ...options, ...Object.keys(given)], given);
+async function runDecode(inputs: Files, ...options: readonly string[]): Promise<string> {
+  const { stdout, code } = await runCommand(['decode', ...options, ...Object.keys(inputs)], inputs);
   assert.equal(code, 0);
   return stdout;
 }
 
-async function lines(given: Files): Promise<readonly Line[]> {
-  const output = await decoded(given, '--who', '--format', 'ndjson');
+async function decodeLines(inputs: Files): Promise<readonly Line[]> {
+  const output = await runDecode(inputs, '--who', '--format', 'ndjson');
   return output
     .trimEnd()
     .split('\n')
@@ -46,9 +46,9 @@ async function lines(given: Files): Promise<readonly Line[]> {
 
 describe('decode --who', () => {
   it('names the sender of each command, and the login that it was inferred from', async () => {
-    const all = await lines(files);
+    const all = await decodeLines(files);
     const logins = new Map(all.map((line) => [id(line), line]));
-    assert.equal(all.length, known.length);
+    assert.equal(all.length, knownEvents.length);
     let inferred = 0;
     for (const line of all) {
       const { by } = line;
@@ -58,11 +58,11 @@ describe('decode --who', () => {
       inferred++;
       assert.equal(by.login && logins.get(id(by.login))?.opcode.name, 'CN_LOGIN');
     }
-    assert.ok(inferred > known.length / 10);
+    assert.ok(inferred > knownEvents.length / 10);
   });
 
   it('names the original event on another HSM for a copy', async () => {
-    const all = await lines(files);
+    const all = await decodeLines(files);
     const logins = all.filter(({ opcode }) => opcode.name === 'CN_LOGIN');
     const copies = logins.filter(({ copyOf }) => copyOf !== null);
     assert.ok(copies.length > logins.length / 2);
@@ -75,18 +75,18 @@ describe('decode --who', () => {
 
   it('matches version 2 of the schema, whatever a log contains @slow', async () => {
     const schema = new PublishedSchema(2);
-    const given = { ...files, 'hostile.log': hostileLog };
-    const output = await decoded(given, '--who', '--format', 'ndjson');
+    const inputs = { ...files, 'hostile.log': hostileLog };
+    const output = await runDecode(inputs, '--who', '--format', 'ndjson');
     for (const line of output.trimEnd().split('\n')) assert.deepEqual(schema.faults(line), []);
   });
 
   it('changes nothing else in JSON lines or CSV @slow', async () => {
-    for (const given of [files, Object.fromEntries(Object.entries(files).slice(0, 1))]) {
-      const plain = await decoded(given, '--format', 'ndjson');
-      const all = await decoded(given, '--format', 'ndjson', '--who');
+    for (const inputs of [files, Object.fromEntries(Object.entries(files).slice(0, 1))]) {
+      const plain = await runDecode(inputs, '--format', 'ndjson');
+      const all = await runDecode(inputs, '--format', 'ndjson', '--who');
       assert.equal(plain, all.replaceAll('{"v":2,', '{"v":1,').replace(/,"by":\{.*$/gm, '}'));
-      const table = await decoded(given, '--format', 'csv');
-      const wide = await decoded(given, '--format', 'csv', '--who');
+      const table = await runDecode(inputs, '--format', 'csv');
+      const wide = await runDecode(inputs, '--format', 'csv', '--who');
       const rows = (text: string): string[][] => parse(text, { record_delimiter: '\r\n' });
       assert.deepEqual(
         rows(wide).map((cells) => cells.slice(0, -8)),
@@ -96,15 +96,18 @@ describe('decode --who', () => {
   });
 
   it('has the same values in CSV, after the other columns @slow', async () => {
-    const cells = parse<Record<string, string>>(await decoded(files, '--who', '--format', 'csv'), {
-      columns: true,
-      record_delimiter: '\r\n',
-    });
+    const cells = parse<Record<string, string>>(
+      await runDecode(files, '--who', '--format', 'csv'),
+      {
+        columns: true,
+        record_delimiter: '\r\n',
+      },
+    );
     const name = (event: Line | null): readonly string[] =>
       event === null ? ['', '', ''] : [event.stream, event.rebootCounter, event.sequence];
     assert.deepEqual(
       cells.map((row) => Object.values(row).slice(-8)),
-      (await lines(files)).map(({ by, copyOf }) => [
+      (await decodeLines(files)).map(({ by, copyOf }) => [
         by.name ?? '',
         by.sure,
         ...name(by.login),
@@ -114,11 +117,11 @@ describe('decode --who', () => {
   });
 
   it('has a By column in the table, in which inferred names are marked', async () => {
-    const output = await decoded(files);
+    const output = await runDecode(files);
     assert.match(output, /^Time \(UTC\) +Outcome +Opcode +By /);
     assert.match(output, / CN_DELETE_USER +security_officer \(inferred\) +user "maintenance"/);
     assert.match(output, / CN_LOGIN +security_officer {2}/);
-    const chosen = await decoded(files, '--columns', 'opcode,by');
+    const chosen = await runDecode(files, '--columns', 'opcode,by');
     assert.match(chosen, /^Opcode +By\n/);
     assert.match(chosen, /^CN_DELETE_USER +security_officer \(inferred\)\n/m);
   });
@@ -134,8 +137,8 @@ describe('decode --who', () => {
 
   it('gives the same names for a pipe as for a file @slow', async () => {
     const [text = ''] = Object.values(files);
-    const piped = await lines({ '-': text });
-    const read = await lines({ [`${hsmNames.first}.log`]: text });
+    const piped = await decodeLines({ '-': text });
+    const read = await decodeLines({ [`${hsmNames.first}.log`]: text });
     const names = (all: readonly Line[]) => all.map(({ by }) => by.name);
     assert.deepEqual(names(piped), names(read));
   });
@@ -143,6 +146,6 @@ describe('decode --who', () => {
   it('does not pair logins across clusters', async () => {
     const [one = '', other = ''] = Object.values(files);
     const apart = { 'cluster-aaaaaaaaaaa/hsm-a.log': one, 'cluster-bbbbbbbbbbb/hsm-b.log': other };
-    assert.ok((await lines(apart)).every(({ copyOf }) => copyOf === null));
+    assert.ok((await decodeLines(apart)).every(({ copyOf }) => copyOf === null));
   });
 });

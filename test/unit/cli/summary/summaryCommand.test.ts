@@ -17,7 +17,7 @@ import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFo
 import { runCommand, runOnDisk, systemError, type Content } from '../fakeIo';
 import { ClientReport } from '../../../../src/cli/client/clientReport';
 
-interface Counted {
+interface CountRow {
   readonly name: string | null;
   readonly events: number;
   readonly failures: number;
@@ -39,22 +39,22 @@ interface Summary {
     readonly recordsWithoutEvents: number;
     readonly complete: boolean;
   }[];
-  readonly streams: readonly Counted[];
-  readonly opcodes: readonly Counted[];
-  readonly users: readonly Counted[];
-  readonly responses: readonly Counted[];
+  readonly streams: readonly CountRow[];
+  readonly opcodes: readonly CountRow[];
+  readonly users: readonly CountRow[];
+  readonly responses: readonly CountRow[];
 }
 
 type Files = Readonly<Record<string, Content>>;
 
-const words = (files: Files, ...options: readonly string[]): readonly string[] => [
+const summaryArgs = (files: Files, ...options: readonly string[]): readonly string[] => [
   'summary',
   ...options,
   ...Object.keys(files),
 ];
 
 async function summaryOf(files: Files, ...options: readonly string[]): Promise<Summary> {
-  const { stdout } = await runCommand(words(files, '--format', 'json', ...options), files);
+  const { stdout } = await runCommand(summaryArgs(files, '--format', 'json', ...options), files);
   return JSON.parse(stdout) as Summary;
 }
 
@@ -72,7 +72,7 @@ describe('the summary of logs', () => {
 
   it('lists each file that names no HSM as a stream of its own', async () => {
     const files = { 'hsm-a.log': login(1, 'bob'), 'hsm-b.log': login(2, 'alice', true) };
-    const { stdout } = await runCommand(words(files), files);
+    const { stdout } = await runCommand(summaryArgs(files), files);
     assert.match(stdout, /1 +0 +\(not named\) hsm-a\.log\n +1 +1 +\(not named\) hsm-b\.log\n/);
   });
 
@@ -131,8 +131,8 @@ describe('the summary of logs', () => {
     const text = events.map(({ message }) => `${message}\n\n`).join('');
     const records = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     for (const both of [text + records, records + text, text + login(1, 'alice') + records]) {
-      const words = ['summary', '--format', 'json', 'a.log'];
-      const { code, stdout, stderr } = await runCommand(words, { 'a.log': both });
+      const args = ['summary', '--format', 'json', 'a.log'];
+      const { code, stdout, stderr } = await runCommand(args, { 'a.log': both });
       assert.equal(code, 2);
       assert.match(stdout, /"complete":false/);
       assert.match(stderr, /from line \d+ on there are events in another form than before/);
@@ -224,7 +224,7 @@ describe('the summary of logs', () => {
         const bytes = Buffer.from(`# \u00e9\u4e16\n${text}end`);
         const log = AuditLog.of(bytes.toString());
         const files = { '-': bytes };
-        const { stdout } = await runCommand(words(files, '--format', 'json'), files, {
+        const { stdout } = await runCommand(summaryArgs(files, '--format', 'json'), files, {
           chunkBytes: chunk,
         });
         const summary = JSON.parse(stdout) as Summary;
@@ -274,7 +274,7 @@ describe('the summary of logs', () => {
   it('escapes control characters in file and user names', async () => {
     const files = { 'a\u001b[2J.log': login(1, '\u001b]0;x\u0007\u202e') };
     for (const format of ['text', 'json']) {
-      const { stdout } = await runCommand(words(files, '--format', format), files);
+      const { stdout } = await runCommand(summaryArgs(files, '--format', format), files);
       // oxlint-disable-next-line no-control-regex -- they are what it looks for
       assert.doesNotMatch(stdout, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
       assert.match(stdout, /\\u001b\]0;x\\u0007/);
@@ -291,25 +291,25 @@ describe('the summary of logs in a container format', () => {
     const file = path.join(folder.path, name);
     await writeFile(file, content);
     const { stdout, stderr, code } = await runOnDisk(['summary', '--format', 'json', file]);
-    return { summary: JSON.parse(stdout) as Summary, complaints: stderr, code };
+    return { summary: JSON.parse(stdout) as Summary, stderr, code };
   }
 
   const events = sampleEvents(1, 12);
   const plain = events.map(({ message }) => `${message}\n\n`).join('');
 
-  for (const { title, write, says } of [...textForms, ...recordForms]) {
+  for (const { title, write, includes } of [...textForms, ...recordForms]) {
     it(`equals that of the plain log for ${title}, compressed or not`, async () => {
       const raw = await summaryOf({ '-': plain });
       const content = write(events);
       for (const bytes of [content, gzipSync(content)]) {
-        const { summary, complaints, code } = await summaryOnDisk('any name', bytes);
+        const { summary, stderr, code } = await summaryOnDisk('any name', bytes);
         const { files, streams: found, ...rest } = summary;
         assert.deepEqual({ ...raw, ...rest }, raw);
-        assert.deepEqual([complaints, code], ['', 0]);
+        assert.deepEqual([stderr, code], ['', 0]);
         assert.equal(sum(found), events.length);
         assert.equal(
           found.length,
-          says.stream ? new Set(events.map(({ stream }) => stream)).size : 1,
+          includes.stream ? new Set(events.map(({ stream }) => stream)).size : 1,
         );
         const { placesInNoEvent, recordsWithoutEvents, complete } = files[0]!;
         assert.deepEqual([placesInNoEvent, recordsWithoutEvents, complete], [0, 0, true]);
@@ -342,12 +342,12 @@ describe('the summary of logs in a container format', () => {
     assert.deepEqual(await counts('packed', gzipSync(text)), await counts('plain.log', text));
   });
 
-  const answer = (messages: readonly string[]): string =>
+  const apiResponse = (messages: readonly string[]): string =>
     JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) });
 
   it('counts every place with text that is not an event', async () => {
     const junk = Array.from({ length: 250 }, (_, index) => `junk ${index}`);
-    const { summary, code } = await summaryOnDisk('a.json', answer([login(1, 'x'), ...junk]));
+    const { summary, code } = await summaryOnDisk('a.json', apiResponse([login(1, 'x'), ...junk]));
     const { placesInNoEvent, bytesInNoEvent } = summary.files[0]!;
     assert.deepEqual([placesInNoEvent, bytesInNoEvent, code], [250, junk.join('').length, 0]);
     const { stderr } = await runOnDisk(['decode', path.join(folder.path, 'a.json')]);
@@ -361,23 +361,23 @@ describe('the summary of logs in a container format', () => {
       logStream: 'hsm-aaaaaaaaaaa',
       logEvents: [{ id: '1', timestamp: 1, message: login(1, 'x') }],
     });
-    const { summary, complaints, code } = await summaryOnDisk('s.json', control + data + control);
+    const { summary, stderr, code } = await summaryOnDisk('s.json', control + data + control);
     assert.equal(summary.files[0]?.recordsWithoutEvents, 2);
-    assert.match(complaints, /s\.json: Skipped 2 control records/);
+    assert.match(stderr, /s\.json: Skipped 2 control records/);
     assert.equal(code, 0);
   });
 
   it('says where a file is damaged and what to do, and counts the rest', async () => {
-    const text = `${answer([login(1, 'x')])}\n{"events": [nonsense}\n${answer([login(2, 'x')])}`;
-    const { summary, complaints, code } = await summaryOnDisk('d.json', text);
+    const text = `${apiResponse([login(1, 'x')])}\n{"events": [nonsense}\n${apiResponse([login(2, 'x')])}`;
+    const { summary, stderr, code } = await summaryOnDisk('d.json', text);
     assert.deepEqual([summary.events, summary.files[0]?.complete, code], [2, false, 2]);
-    assert.match(complaints, /d\.json: line 2, byte \d+: this is not valid JSON\. .* Compare /);
-    assert.doesNotMatch(complaints, /Also: /);
+    assert.match(stderr, /d\.json: line 2, byte \d+: this is not valid JSON\. .* Compare /);
+    assert.doesNotMatch(stderr, /Also: /);
     const bad = await summaryOnDisk(
       'e.json',
-      `${answer([login(1, 'x')])}\n${'{"events": [x]}\n'.repeat(9)}`,
+      `${apiResponse([login(1, 'x')])}\n${'{"events": [x]}\n'.repeat(9)}`,
     );
-    const [one, ...more] = bad.complaints.trimEnd().split('\n');
+    const [one, ...more] = bad.stderr.trimEnd().split('\n');
     assert.match(
       one ?? '',
       /e\.json: line 2, byte \d+: this is not .*\. Also: line 3, byte \d+; line 4, byte \d+; and in \d+ more places\.$/,
@@ -389,9 +389,9 @@ describe('the summary of logs in a container format', () => {
     const bytes = gzipSync(
       Buffer.concat([Buffer.from(`${login(1, 'x')}\n`), Buffer.alloc(40 << 20)]),
     );
-    const { summary, complaints, code } = await summaryOnDisk('b.gz', bytes);
+    const { summary, stderr, code } = await summaryOnDisk('b.gz', bytes);
     assert.deepEqual([summary.events, summary.files[0]?.complete, code], [1, false, 2]);
-    const [bomb, ...more] = complaints.trimEnd().split('\n');
+    const [bomb, ...more] = stderr.trimEnd().split('\n');
     assert.match(
       bomb ?? '',
       /b\.gz: byte \d+: the compressed data here unpacks to more .* unpack it first\.$/,
@@ -400,10 +400,12 @@ describe('the summary of logs in a container format', () => {
   });
 
   it('reports an overlong line once, and lists further ones in the same message @slow', async () => {
-    const tailed = (event: string): string => `2026-03-12T03:12:07+00:00 hsm-aaaaaaaaaaa ${event}`;
-    const long = (mebibytes: number): string => tailed(`Time: ${'x'.repeat(mebibytes << 20)}\n`);
-    const events = tailed(login(1, 'x')) + tailed(login(2, 'x'));
-    const said = 'the text starting here is longer than any log event.';
+    const withTailPrefix = (event: string): string =>
+      `2026-03-12T03:12:07+00:00 hsm-aaaaaaaaaaa ${event}`;
+    const long = (mebibytes: number): string =>
+      withTailPrefix(`Time: ${'x'.repeat(mebibytes << 20)}\n`);
+    const events = withTailPrefix(login(1, 'x')) + withTailPrefix(login(2, 'x'));
+    const sentence = 'the text starting here is longer than any log event.';
     for (const [text, expected] of [
       [
         events + long(9),
@@ -413,11 +415,11 @@ describe('the summary of logs in a container format', () => {
     ] as const) {
       const { stderr } = await runCommand(['summary', '-'], { '-': text });
       assert.match(stderr.split('\n')[0] ?? '', expected);
-      assert.equal(stderr.split(said).length, 2);
+      assert.equal(stderr.split(sentence).length, 2);
     }
   });
 });
 
-function sum(counts: readonly Counted[]): number {
+function sum(counts: readonly CountRow[]): number {
   return counts.reduce((all, { events }) => all + events, 0);
 }

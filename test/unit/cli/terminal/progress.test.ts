@@ -9,7 +9,9 @@ import {
 } from '../../../../src/cli/terminal/progress';
 
 describe('the progress of long work', () => {
-  function tellings(...steps: readonly (readonly [ms: number, amount: number, part?: number])[]) {
+  function statusLines(
+    ...steps: readonly (readonly [ms: number, amount: number, part?: number])[]
+  ) {
     let now = 1000;
     const lines: string[] = [];
     const io = { status: (line: string) => void lines.push(line) };
@@ -22,14 +24,14 @@ describe('the progress of long work', () => {
   }
 
   it('gives the count, the rate and the time left', () => {
-    assert.deepEqual(tellings([100, 10, 0.1], [4000, 5000, 0.25]), [
+    assert.deepEqual(statusLines([100, 10, 0.1], [4000, 5000, 0.25]), [
       '5,000 events (25 %), 1,250 events/s, 12 s left',
     ]);
   });
 
   it('leaves out the percentage and the time left if they are unknown', () => {
     assert.deepEqual(
-      tellings([1000, 5, 0.001], [2000, 500], [4000, 1000, NaN], [5000, 1000, 1.2]),
+      statusLines([1000, 5, 0.001], [2000, 500], [4000, 1000, NaN], [5000, 1000, 1.2]),
       [
         '5 events, 5 events/s',
         '500 events, 250 events/s',
@@ -77,6 +79,6 @@ describe('the progress of long work', () => {
   });
 
   it('is updated at most a few times a second', () => {
-    assert.equal(tellings([3000, 1], [3010, 2], [3100, 3], [3300, 4]).length, 2);
+    assert.equal(statusLines([3000, 1], [3010, 2], [3100, 3], [3300, 4]).length, 2);
   });
 });

@@ -10,12 +10,12 @@ import { runCommand, systemError } from '../fakeIo';
 import {
   bootsIn,
   checkpointOf,
-  edited,
+  withEditedEvent,
   events,
   hsmA,
   rawFiles,
-  verdicts,
-  without,
+  verifyRanges,
+  withoutEvents,
 } from './verifiedLogs';
 import { skip, skipOnWindows } from '../../../host/skips';
 
@@ -49,50 +49,61 @@ describe('checkpoint', () => {
 
   describe('with --until', () => {
     const timeOf = ({ message }: StoredEvent): number => Number(/usecs:(\d+)/.exec(message)?.[1]);
-    const own = events.filter(({ stream }) => stream === hsmA);
+    const hsmEvents = events.filter(({ stream }) => stream === hsmA);
     /** A whole second, just before an event. */
-    const before = (sequence: number): number => Math.floor(timeOf(own[sequence]!) / 1e6);
-    const upTo = (seconds: number) => own.filter((event) => timeOf(event) < seconds * 1e6);
-    const made = (some: readonly StoredEvent[], words: readonly string[], previous = '') => {
+    const secondBefore = (sequence: number): number =>
+      Math.floor(timeOf(hsmEvents[sequence]!) / 1e6);
+    const upTo = (seconds: number) => hsmEvents.filter((event) => timeOf(event) < seconds * 1e6);
+    const runCheckpoint = (
+      some: readonly StoredEvent[],
+      args: readonly string[],
+      previous = '',
+    ) => {
       const files = rawFiles(some);
-      return runCommand(['checkpoint', ...Object.keys(files), ...words], { ...files, previous });
+      return runCommand(['checkpoint', ...Object.keys(files), ...args], { ...files, previous });
     };
 
     it('hashes only earlier events, even within a day, and the whole log still verifies', async () => {
-      const { code, stdout, stderr } = await made(own, ['--until', `${before(13)}`]);
-      assert.deepEqual(bootsIn(stdout), bootsIn(await checkpointOf(rawFiles(upTo(before(13))))));
+      const { code, stdout, stderr } = await runCheckpoint(hsmEvents, [
+        '--until',
+        `${secondBefore(13)}`,
+      ]);
+      assert.deepEqual(
+        bootsIn(stdout),
+        bootsIn(await checkpointOf(rawFiles(upTo(secondBefore(13))))),
+      );
       assert.match(stderr, /Events from 2026-03-02T\S+ on were not added/);
-      const [verified, ...ranges] = await verdicts(rawFiles(own), stdout);
+      const [verified, ...ranges] = await verifyRanges(rawFiles(hsmEvents), stdout);
       assert.deepEqual([code, verified], [0, 0]);
       assert.ok(ranges.length > 0 && ranges.every((range) => `${range}`.startsWith('added')));
-      assert.equal((await verdicts(rawFiles(without(1)), stdout))[0], 1);
+      assert.equal((await verifyRanges(rawFiles(withoutEvents(1)), stdout))[0], 1);
     });
 
     it('continues a day of the previous checkpoint only up to that time', async () => {
-      const previous = await checkpointOf(rawFiles(own.slice(0, 2)));
-      const words = ['--previous', 'previous', '--until', `${before(13)}`];
-      const { stdout } = await made(own, words, previous);
+      const previous = await checkpointOf(rawFiles(hsmEvents.slice(0, 2)));
+      const args = ['--previous', 'previous', '--until', `${secondBefore(13)}`];
+      const { stdout } = await runCheckpoint(hsmEvents, args, previous);
       const counts = bootsIn(stdout).flatMap(({ blocks }) => blocks.map((block) => block.events));
-      assert.deepEqual(counts, [2, upTo(before(13)).length - 2]);
-      assert.equal((await verdicts(rawFiles(own), stdout))[0], 0);
+      assert.deepEqual(counts, [2, upTo(secondBefore(13)).length - 2]);
+      assert.equal((await verifyRanges(rawFiles(hsmEvents), stdout))[0], 0);
     });
 
     it('keeps and compares the later blocks of the previous checkpoint', async () => {
-      const previous = await checkpointOf(rawFiles(own));
-      const words = ['--previous', 'previous', '--until', '2026-03-03'];
-      const { code, stdout } = await made(own.slice(0, -1), words, previous);
+      const previous = await checkpointOf(rawFiles(hsmEvents));
+      const args = ['--previous', 'previous', '--until', '2026-03-03'];
+      const { code, stdout } = await runCheckpoint(hsmEvents.slice(0, -1), args, previous);
       assert.deepEqual([code, bootsIn(stdout)], [1, bootsIn(previous)]);
     });
 
     it('says which days are left out if there is no previous checkpoint', async () => {
-      const { stdout, stderr } = await made(own, ['--since', '2026-03-03']);
+      const { stdout, stderr } = await runCheckpoint(hsmEvents, ['--since', '2026-03-03']);
       const days = bootsIn(stdout).flatMap(({ blocks }) => blocks.map(({ day }) => day));
       assert.equal(days[0], '2026-03-03');
       assert.match(stderr, /Days before 2026-03-03 are left out/);
     });
 
     it('writes nothing if no event is that early', async () => {
-      const { code, stdout, stderr } = await made(own, ['--until', '2026-03-02']);
+      const { code, stdout, stderr } = await runCheckpoint(hsmEvents, ['--until', '2026-03-02']);
       assert.deepEqual([code, stdout], [2, '']);
       assert.match(stderr, /there are no events in this period/);
     });
@@ -151,7 +162,7 @@ describe('checkpoint', () => {
   });
 
   it('fails for events that contradict each other or have no time', async () => {
-    const twice = rawFiles([...events, ...edited(hsmA, 2, 'app_user', 'other')]);
+    const twice = rawFiles([...events, ...withEditedEvent(hsmA, 2, 'app_user', 'other')]);
     const untimed = { 'logs/a': `Opcode : CN_LOGIN (0xd)\n\n${events[0]!.message}` };
     for (const [files, message] of [
       [twice, /sequence number of a different event: 1\./],
@@ -185,14 +196,20 @@ describe('checkpoint', () => {
   });
 
   describe('--previous', () => {
-    const next = async (before: readonly StoredEvent[], now: readonly StoredEvent[]) => {
+    const continueCheckpoint = async (
+      before: readonly StoredEvent[],
+      now: readonly StoredEvent[],
+    ) => {
       const previous = await checkpointOf(rawFiles(before));
-      const words = ['checkpoint', 'logs', '--previous', 'previous'];
-      return { previous, ...(await runCommand(words, { ...rawFiles(now), previous })) };
+      const args = ['checkpoint', 'logs', '--previous', 'previous'];
+      return { previous, ...(await runCommand(args, { ...rawFiles(now), previous })) };
     };
 
     it('continues an unfinished day, and names the previous file by its hash', async () => {
-      const { previous, code, stdout, stderr } = await next(without(0x18, 0x2c), events);
+      const { previous, code, stdout, stderr } = await continueCheckpoint(
+        withoutEvents(0x18, 0x2c),
+        events,
+      );
       assert.deepEqual([code, stderr], [0, '']);
       assert.deepEqual(bootsIn(stdout), bootsIn(await checkpointOf(rawFiles(events))));
       assert.equal((JSON.parse(stdout) as { previous: string }).previous, sha256(previous));
@@ -203,60 +220,69 @@ describe('checkpoint', () => {
       ['the unfinished', 0x14, '03-03 0x13 0x17'],
     ] as const) {
       it(`reports a rewrite of ${day} day, and keeps the original hash`, async () => {
-        const rewritten = edited(hsmA, sequence, 'Handle : 0x', 'Handle : 0x1');
-        const { code, stdout, stderr } = await next(without(0x18, 0x2c), rewritten);
+        const rewritten = withEditedEvent(hsmA, sequence, 'Handle : 0x', 'Handle : 0x1');
+        const { code, stdout, stderr } = await continueCheckpoint(
+          withoutEvents(0x18, 0x2c),
+          rewritten,
+        );
         assert.equal(code, 1);
         assert.match(stderr, /has changed since the previous checkpoint/);
-        assert.deepEqual(await verdicts(rawFiles(rewritten), stdout), [
+        assert.deepEqual(await verifyRanges(rawFiles(rewritten), stdout), [
           1,
           `changed hsm-a ${range}`,
         ]);
-        assert.deepEqual(await verdicts(rawFiles(events), stdout), [0]);
+        assert.deepEqual(await verifyRanges(rawFiles(events), stdout), [0]);
       });
     }
 
     it('covers the old logs too if it is given only the new ones @slow', async () => {
       for (let cut = 1; cut < events.length; cut += 29) {
-        const { code, stdout, stderr } = await next(events.slice(0, cut), events.slice(cut));
+        const { code, stdout, stderr } = await continueCheckpoint(
+          events.slice(0, cut),
+          events.slice(cut),
+        );
         assert.equal(code, 0);
         assert.match(stderr, /Their hashes are kept/);
-        assert.deepEqual(await verdicts(rawFiles(events), stdout), [0]);
+        assert.deepEqual(await verifyRanges(rawFiles(events), stdout), [0]);
       }
     });
 
     it('fails if events are missing from the start, the middle or the end, or a whole HSM is', async () => {
       const alone = events.filter(({ stream }) => stream === hsmA);
-      for (const now of [without(0), without(5), without(0x18, 0x2c), alone]) {
-        const { code, stderr } = await next(events, now);
+      for (const now of [withoutEvents(0), withoutEvents(5), withoutEvents(0x18, 0x2c), alone]) {
+        const { code, stderr } = await continueCheckpoint(events, now);
         assert.equal(code, 1);
         assert.match(stderr, /has changed since the previous checkpoint/);
       }
     });
 
     it('fails once if sequence numbers restart, and then covers the new events too', async () => {
-      const own = events.filter(({ stream }) => stream === hsmA);
-      const last = Math.ceil(own.at(-1)!.timestamp / 86_400_000);
-      const reused = (sequence: number, days: number): StoredEvent => {
+      const hsmEvents = events.filter(({ stream }) => stream === hsmA);
+      const last = Math.ceil(hsmEvents.at(-1)!.timestamp / 86_400_000);
+      const reuseSequence = (sequence: number, days: number): StoredEvent => {
         const timestamp = (last + days) * 86_400_000;
-        const { message, ...event } = own[sequence]!;
+        const { message, ...event } = hsmEvents[sequence]!;
         return {
           ...event,
           timestamp,
           message: message.replace(/usecs:\d+/, `usecs:${timestamp}000`),
         };
       };
-      const restarted = [...own, reused(0, 1), reused(1, 1)];
-      const { code, stdout } = await next(own, restarted);
-      const [later, ...ranges] = await verdicts(rawFiles([...restarted, reused(2, 2)]), stdout);
+      const restarted = [...hsmEvents, reuseSequence(0, 1), reuseSequence(1, 1)];
+      const { code, stdout } = await continueCheckpoint(hsmEvents, restarted);
+      const [later, ...ranges] = await verifyRanges(
+        rawFiles([...restarted, reuseSequence(2, 2)]),
+        stdout,
+      );
       assert.deepEqual([code, later, ranges.length], [1, 0, 1]);
-      assert.equal((await verdicts(rawFiles(restarted.slice(0, -1)), stdout))[0], 1);
+      assert.equal((await verifyRanges(rawFiles(restarted.slice(0, -1)), stdout))[0], 1);
     });
 
     it('gives a late event a block of its own', async () => {
-      const { previous, stdout } = await next(without(5), events);
+      const { previous, stdout } = await continueCheckpoint(withoutEvents(5), events);
       const [first, late] = bootsIn(stdout)[0]!.blocks;
       assert.deepEqual([first, late?.events], [bootsIn(previous)[0]!.blocks[0], 1]);
-      assert.deepEqual(await verdicts(rawFiles(without(5)), stdout), [
+      assert.deepEqual(await verifyRanges(rawFiles(withoutEvents(5)), stdout), [
         1,
         'missing hsm-a 03-02 0x5 0x5',
       ]);

@@ -24,14 +24,14 @@ export function isEvent({ stream, message }: StoredEvent, hsm: string, sequence:
   return stream === hsm && message.includes(`Sequence No : 0x${sequence.toString(16)}\n`);
 }
 
-export function edited(hsm: string, sequence: number, from: string | RegExp, to: string) {
+export function withEditedEvent(hsm: string, sequence: number, from: string | RegExp, to: string) {
   return events.map((event) =>
     isEvent(event, hsm, sequence) ? { ...event, message: event.message.replace(from, to) } : event,
   );
 }
 
 /** The events without those of the first HSM from `first` to `last`. */
-export function without(first: number, last = first): readonly StoredEvent[] {
+export function withoutEvents(first: number, last = first): readonly StoredEvent[] {
   const numbers = Array.from({ length: last - first + 1 }, (_, at) => first + at);
   return events.filter((event) => !numbers.some((number) => isEvent(event, hsmA, number)));
 }
@@ -69,16 +69,16 @@ export function verdictsIn({ code, stdout, stderr }: Outcome): readonly (number 
 export function runVerify(
   files: Files,
   against: string | Uint8Array | readonly StoredEvent[],
-  ...words: readonly string[]
+  ...args: readonly string[]
 ): Promise<Outcome> {
   const isCopy = typeof against !== 'string' && !(against instanceof Uint8Array);
   const reference = isCopy ? rawFiles(against, 'saved') : { saved: against };
-  return runCommand(['verify', ...Object.keys(files), '--against', 'saved', ...words], {
+  return runCommand(['verify', ...Object.keys(files), '--against', 'saved', ...args], {
     ...files,
     ...reference,
   });
 }
 
-export async function verdicts(...[files, against, ...words]: Parameters<typeof runVerify>) {
-  return verdictsIn(await runVerify(files, against, '--format', 'json', ...words));
+export async function verifyRanges(...[files, against, ...args]: Parameters<typeof runVerify>) {
+  return verdictsIn(await runVerify(files, against, '--format', 'json', ...args));
 }

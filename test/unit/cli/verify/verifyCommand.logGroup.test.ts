@@ -5,14 +5,13 @@ import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 import { bootsIn, checkpointOf, type Files, hsmA, rawFiles, verdictsIn } from './verifiedLogs';
 
-const msPerDay = 86_400_000;
+const dayMs = 86_400_000;
 
 /** Two events a day, 9 to 5 days ago. A retention of 7 days ends between 0x4 and 0x5. */
 function recentEvents(): readonly StoredEvent[] {
-  const today = Math.floor(Date.now() / msPerDay) * msPerDay;
+  const todayMs = Math.floor(Date.now() / dayMs) * dayMs;
   return Array.from({ length: 10 }, (_, number): StoredEvent => {
-    const timestamp =
-      today + (Math.floor(number / 2) - 9) * msPerDay + (number % 2) * (msPerDay - 1);
+    const timestamp = todayMs + (Math.floor(number / 2) - 9) * dayMs + (number % 2) * (dayMs - 1);
     const date = new Date(timestamp)
       .toISOString()
       .replace(/^..(..)-(..)-(..)T(.*)Z/, '$2/$3/$1 $4000');
@@ -45,14 +44,14 @@ describe('checkpoint and verify of a log group', () => {
     endpoint.store.seed(logGroup, hsmA, some);
     endpoint.store.group(logGroup).retentionInDays = retention;
   };
-  const run = (...words: readonly string[]) =>
-    runCommand([...words, '--region', 'us-east-1', '--endpoint', endpoint.url], files, {
+  const run = (...args: readonly string[]) =>
+    runCommand([...args, '--region', 'us-east-1', '--endpoint', endpoint.url], files, {
       identify: () => undefined,
     });
   /** Without the days, which depend on the clock. */
-  const verdicts = async (against: string, ...words: readonly string[]) =>
+  const verifyRanges = async (against: string, ...args: readonly string[]) =>
     verdictsIn(
-      await run('verify', logGroup, '--against', against, '--format', 'json', ...words),
+      await run('verify', logGroup, '--against', against, '--format', 'json', ...args),
     ).map((one) => (typeof one === 'string' ? one.replace(/ hsm-a \S+/, '') : one));
 
   it('give the same hashes as for its files, and accept it as log or as reference', async () => {
@@ -60,15 +59,15 @@ describe('checkpoint and verify of a log group', () => {
     const { stdout } = await run('checkpoint', logGroup);
     assert.deepEqual(bootsIn(stdout), bootsIn(files.saved as string));
     assert.match(stdout, /"cluster": "cluster-sampledemo2"/);
-    assert.deepEqual(await verdicts('saved'), [0]);
+    assert.deepEqual(await verifyRanges('saved'), [0]);
     assert.equal((await run('verify', 'logs', '--against', logGroup)).code, 0);
   });
 
   it('pass an expired beginning, and say so', async () => {
     store(events.slice(5), 7);
     const whole = [0, 'expired 0x0 0x1', 'expired 0x2 0x3'];
-    assert.deepEqual(await verdicts('saved'), [...whole, 'expired 0x4 0x5']);
-    assert.deepEqual(await verdicts('logs'), [...whole, 'expired 0x4 0x4']);
+    assert.deepEqual(await verifyRanges('saved'), [...whole, 'expired 0x4 0x5']);
+    assert.deepEqual(await verifyRanges('logs'), [...whole, 'expired 0x4 0x4']);
     const { stdout } = await run('verify', logGroup, '--against', 'saved');
     assert.match(stdout, /4 same, 6 expired\.\nThe log group has a retention period of 7 days/);
     const next = await run('checkpoint', logGroup, '--previous', 'saved');
@@ -78,29 +77,29 @@ describe('checkpoint and verify of a log group', () => {
 
   it('fail if more is missing than has expired', async () => {
     store(events.slice(6), 7);
-    assert.deepEqual((await verdicts('saved')).slice(3), ['missing 0x4 0x5']);
-    assert.deepEqual((await verdicts('logs')).slice(3), ['expired 0x4 0x4', 'missing 0x5 0x5']);
+    assert.deepEqual((await verifyRanges('saved')).slice(3), ['missing 0x4 0x5']);
+    assert.deepEqual((await verifyRanges('logs')).slice(3), ['expired 0x4 0x4', 'missing 0x5 0x5']);
   });
 
   it('fail if the beginning is missing and there is no retention period', async () => {
     store(events.slice(2));
-    assert.deepEqual(await verdicts('saved'), [1, 'missing 0x0 0x1']);
+    assert.deepEqual(await verifyRanges('saved'), [1, 'missing 0x0 0x1']);
   });
 
   it('detect a stream that was deleted or rewritten since the last run', async () => {
     store(events);
-    assert.deepEqual(await verdicts('saved'), [0]);
+    assert.deepEqual(await verifyRanges('saved'), [0]);
     endpoint.store.deleteStream(logGroup, hsmA);
-    assert.deepEqual((await verdicts('saved')).slice(0, 2), [1, 'missing 0x0 0x1']);
+    assert.deepEqual((await verifyRanges('saved')).slice(0, 2), [1, 'missing 0x0 0x1']);
     store(events.with(2, { ...events[2]!, message: events[2]!.message.replace('IN', 'OUT') }));
-    assert.deepEqual(await verdicts('saved'), [1, 'changed 0x2 0x3']);
+    assert.deepEqual(await verifyRanges('saved'), [1, 'changed 0x2 0x3']);
   });
 
   it('exit with 2 if everything has expired, or the log group cannot be read', async () => {
     const { code, stdout } = await run('verify', logGroup, '--against', 'saved');
     assert.deepEqual([code, stdout], [2, '']);
     store([], 1);
-    assert.deepEqual((await verdicts('saved')).slice(0, 2), [2, 'expired 0x0 0x1']);
+    assert.deepEqual((await verifyRanges('saved')).slice(0, 2), [2, 'expired 0x0 0x1']);
   });
 
   it('continue a checkpoint from recent days alone, with the same hashes', async () => {
@@ -122,7 +121,7 @@ describe('checkpoint and verify of a log group', () => {
 
   it('fetch only recent days with --since', async () => {
     store(events);
-    const [code, ...ranges] = await verdicts('saved', '--since', String(events[9]!.timestamp));
+    const [code, ...ranges] = await verifyRanges('saved', '--since', String(events[9]!.timestamp));
     assert.deepEqual([code, ranges.length], [0, 4]);
     const reads = endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents');
     const starts = reads.map(({ input }) => (input as { startTime: number }).startTime);

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
 import {
   checkpointOf,
-  edited,
+  withEditedEvent,
   events,
   type Files,
   hsmA,
@@ -15,14 +15,14 @@ import {
   isEvent,
   rawFiles,
   runVerify,
-  verdicts,
-  without,
+  verifyRanges,
+  withoutEvents,
 } from './verifiedLogs';
 
 describe('verify', () => {
-  const renamed = edited(hsmA, 0xd, 'security_officer', 'backup_officer');
+  const renamed = withEditedEvent(hsmA, 0xd, 'security_officer', 'backup_officer');
   const certificates = events.filter(({ stream }) => stream.startsWith('cluster-'));
-  const ofA = events.filter(({ stream }) => stream === hsmA);
+  const eventsOfA = events.filter(({ stream }) => stream === hsmA);
   const text = (some: typeof events): string => some.map(({ message }) => message).join('\n\n');
   let saved: string;
   before(async () => void (saved = await checkpointOf(rawFiles(events))));
@@ -31,7 +31,7 @@ describe('verify', () => {
   const cases: Record<string, readonly [Files, checkpoint: Expected, copy?: Expected]> = {
     'the same log': [rawFiles(events), [0]],
     'duplicates, in another order and form': [
-      { ...rawFiles(events.toReversed()), firehose: gzipSync(subscriptionRecord(ofA)) },
+      { ...rawFiles(events.toReversed()), firehose: gzipSync(subscriptionRecord(eventsOfA)) },
       [0],
     ],
     'a renamed officer': [
@@ -44,27 +44,30 @@ describe('verify', () => {
       [1, 'changed hsm-a 03-02 0x0 0x12'],
       [1, 'changed hsm-a 03-02 0xd 0xd'],
     ],
-    'a truncated end': [rawFiles(without(0x2b, 0x2c)), [1, 'missing hsm-a 03-05 0x2b 0x2c']],
+    'a truncated end': [rawFiles(withoutEvents(0x2b, 0x2c)), [1, 'missing hsm-a 03-05 0x2b 0x2c']],
     'the shortened copy together with the original': [
-      rawFiles([...without(9, 0x2c), ...events]),
+      rawFiles([...withoutEvents(9, 0x2c), ...events]),
       [0],
     ],
     'an event removed from a day': [
-      rawFiles(without(5)),
+      rawFiles(withoutEvents(5)),
       [1, 'not-compared partial-block hsm-a 03-02 0x0 0x12', 'missing hsm-a 03-02 0x5 0x5'],
       [1, 'missing hsm-a 03-02 0x5 0x5'],
     ],
     'a second version of an event on another day': [
-      rawFiles([...events, ...edited(hsmA, 5, 'usecs:17724', 'usecs:17624')]),
+      rawFiles([...events, ...withEditedEvent(hsmA, 5, 'usecs:17724', 'usecs:17624')]),
       [1, 'changed hsm-a 11-06 0x5 0x5'],
     ],
     'a masked value': [
-      rawFiles(edited(hsmA, 0xd, 'security_officer', '********')),
+      rawFiles(withEditedEvent(hsmA, 0xd, 'security_officer', '********')),
       [2, 'not-compared masked hsm-a 03-02 0x0 0x12'],
       [2, 'not-compared masked hsm-a 03-02 0xd 0xd'],
     ],
     'a file that does not name its HSM': [
-      { ...rawFiles(events.filter((event) => !ofA.includes(event))), 'audit.log': text(ofA) },
+      {
+        ...rawFiles(events.filter((event) => !eventsOfA.includes(event))),
+        'audit.log': text(eventsOfA),
+      },
       [0],
     ],
     'a changed certificate event': [
@@ -81,10 +84,12 @@ describe('verify', () => {
       [1, 'missing certi 03-09'],
     ],
   };
-  for (const [title, [files, ofCheckpoint, ofCopy = ofCheckpoint]] of Object.entries(cases)) {
+  for (const [title, [files, againstCheckpoint, againstCopy = againstCheckpoint]] of Object.entries(
+    cases,
+  )) {
     it(`gives the expected verdict, against a checkpoint and a copy, for ${title}`, async () => {
-      assert.deepEqual(await verdicts(files, saved), ofCheckpoint);
-      assert.deepEqual(await verdicts(files, events), ofCopy);
+      assert.deepEqual(await verifyRanges(files, saved), againstCheckpoint);
+      assert.deepEqual(await verifyRanges(files, events), againstCopy);
     });
   }
 
@@ -101,15 +106,15 @@ describe('verify', () => {
   });
 
   it('passes a late event and new events at the end, and lists them as added', async () => {
-    const earlier = without(0x18, 0x2c).filter((event) => !isEvent(event, hsmA, 5));
+    const earlier = withoutEvents(0x18, 0x2c).filter((event) => !isEvent(event, hsmA, 5));
     for (const against of [await checkpointOf(rawFiles(earlier)), earlier]) {
-      const found = await verdicts(rawFiles(without(0x26, 0x2c)), against);
+      const found = await verifyRanges(rawFiles(withoutEvents(0x26, 0x2c)), against);
       assert.deepEqual(found, [0, 'added hsm-a 03-02 0x5 0x5', 'added hsm-a 03-03 0x18 0x25']);
     }
   });
 
   it('shows the lines that differ from a copy, as text', async () => {
-    const files = rawFiles(edited(hsmA, 0xd, 'security_officer', 'x\u001b[2J'));
+    const files = rawFiles(withEditedEvent(hsmA, 0xd, 'security_officer', 'x\u001b[2J'));
     const { stdout } = await runVerify(files, events);
     assert.match(
       stdout,
@@ -120,8 +125,8 @@ describe('verify', () => {
 
   it('says first, and in red, that a log has changed', async () => {
     const files = rawFiles(renamed);
-    const words = ['verify', '--color', 'always', '--against', 'saved', ...Object.keys(files)];
-    const { stdout } = await runCommand(words, { ...files, saved });
+    const args = ['verify', '--color', 'always', '--against', 'saved', ...Object.keys(files)];
+    const { stdout } = await runCommand(args, { ...files, saved });
     assert.ok(stdout.startsWith('\x1b[31mChanged: the log differs'), stdout);
     assert.ok(stdout.includes('\n\x1b[31mchanged ') && stdout.includes('\nsame '), stdout);
   });
@@ -131,8 +136,8 @@ describe('verify', () => {
     const files = rawFiles(events.filter((event) => event !== late));
     const day = new Date(late.timestamp).toISOString().slice(0, 10);
     for (const against of [saved, events]) {
-      assert.equal((await verdicts(files, against, '--until', `${day}T00:00:01Z`))[0], 1);
-      const [code, ...ranges] = await verdicts(files, against, '--until', day);
+      assert.equal((await verifyRanges(files, against, '--until', `${day}T00:00:01Z`))[0], 1);
+      const [code, ...ranges] = await verifyRanges(files, against, '--until', day);
       assert.equal(code, 0);
       assert.ok(ranges.some((one) => `${one}`.startsWith(`not-compared hsm-a ${day.slice(5)}`)));
       const { stdout } = await runVerify(files, against, '--until', day);
@@ -140,49 +145,54 @@ describe('verify', () => {
       assert.match(stdout, new RegExp(`\nVerified only before ${day}, against .*\n$`));
       const json = await runVerify(files, against, '--until', day, '--format', 'json');
       assert.match(json.stdout, new RegExp(`"Days from ${day} on were not compared`));
-      assert.equal((await verdicts(files, against, '--until', '2026-03-02'))[0], 2);
+      assert.equal((await verifyRanges(files, against, '--until', '2026-03-02'))[0], 2);
     }
   });
 
   it('reports an event as missing that was moved past --until', async () => {
-    const moved = rawFiles(edited(hsmA, 0xd, /usecs:\d+/, `usecs:${Date.UTC(2026, 5)}000`));
+    const moved = rawFiles(
+      withEditedEvent(hsmA, 0xd, /usecs:\d+/, `usecs:${Date.UTC(2026, 5)}000`),
+    );
     for (const against of [saved, events]) {
-      const found = await verdicts(moved, against, '--until', '2026-03-03');
+      const found = await verifyRanges(moved, against, '--until', '2026-03-03');
       assert.ok(found[0] === 1 && found.includes('missing hsm-a 03-02 0xd 0xd'), found.join());
     }
   });
 
   it('compares whole days from --since on, and names the others', async () => {
     for (const against of [saved, events]) {
-      const later = await verdicts(rawFiles(renamed), against, '--since', '2026-03-03T23:00Z');
+      const later = await verifyRanges(rawFiles(renamed), against, '--since', '2026-03-03T23:00Z');
       assert.deepEqual(later.slice(0, 2), [0, 'not-compared before-since hsm-a 03-02 0x0 0x12']);
       assert.equal(
-        (await verdicts(rawFiles(renamed), against, '--since', '2026-03-02T23:00Z'))[0],
+        (await verifyRanges(rawFiles(renamed), against, '--since', '2026-03-02T23:00Z'))[0],
         1,
       );
-      assert.equal((await verdicts(rawFiles(events), against, '--since', '2026-06-01'))[0], 2);
+      assert.equal((await verifyRanges(rawFiles(events), against, '--since', '2026-06-01'))[0], 2);
     }
   });
 
   it('matches a checkpoint that does not name its HSM', async () => {
-    const unnamed = await checkpointOf({ 'audit.log': text(ofA) });
-    assert.equal((await verdicts(rawFiles(events), unnamed))[0], 0);
-    assert.equal((await verdicts(rawFiles(renamed), unnamed))[0], 1);
+    const unnamed = await checkpointOf({ 'audit.log': text(eventsOfA) });
+    assert.equal((await verifyRanges(rawFiles(events), unnamed))[0], 0);
+    assert.equal((await verifyRanges(rawFiles(renamed), unnamed))[0], 1);
   });
 
   it('does not mistake an unnamed file of a new HSM for a known HSM', async () => {
-    const ofB = events.filter(({ stream }) => stream === hsmB);
-    assert.equal((await verdicts({ ...rawFiles(ofA), 'new.log': text(ofB) }, ofA))[0], 0);
+    const eventsOfB = events.filter(({ stream }) => stream === hsmB);
+    assert.equal(
+      (await verifyRanges({ ...rawFiles(eventsOfA), 'new.log': text(eventsOfB) }, eventsOfA))[0],
+      0,
+    );
   });
 
   it('does not call events missing that may be in a mixed or damaged file', async () => {
-    const ofB = gzipSync(text(events.filter(({ stream }) => stream === hsmB)));
-    const damaged = { ...rawFiles(events), [`logs/${hsmB}.log`]: ofB.subarray(0, 900) };
+    const compressedB = gzipSync(text(events.filter(({ stream }) => stream === hsmB)));
+    const damaged = { ...rawFiles(events), [`logs/${hsmB}.log`]: compressedB.subarray(0, 900) };
     for (const [files, reason] of [
       [{ log: text(events) }, 'unnamed'],
       [damaged, 'unread'],
     ] as const) {
-      const [code, ...ranges] = await verdicts(files, saved);
+      const [code, ...ranges] = await verifyRanges(files, saved);
       assert.equal(code, 2);
       assert.match(ranges.join(), new RegExp(`not-compared ${reason} hsm-b`));
       assert.doesNotMatch(ranges.join(), /missing/);
@@ -191,7 +201,7 @@ describe('verify', () => {
 
   it('reads a checkpoint that PowerShell has saved', async () => {
     const bytes = Buffer.from(`\ufeff${saved.replaceAll('\n', '\r\n')}`, 'utf16le');
-    assert.deepEqual(await verdicts(rawFiles(events), bytes), [0]);
+    assert.deepEqual(await verifyRanges(rawFiles(events), bytes), [0]);
   });
 
   it('refuses a reference that it cannot use, and says why', async () => {
@@ -263,14 +273,14 @@ describe('verify', () => {
 
     it('reads a compressed checkpoint', async () => {
       const logs = rawFiles(events);
-      assert.deepEqual(await verdicts(logs, gzipSync(await checkpointOf(logs))), [0]);
+      assert.deepEqual(await verifyRanges(logs, gzipSync(await checkpointOf(logs))), [0]);
     });
 
     it('says which earlier events a checkpoint lacks, in verify and on the report’s first page', async () => {
       const files = {
         ...rawFiles(events),
         hsm: await checkpointOf(rawFiles(events.filter(({ stream }) => stream === hsmA))),
-        event: await checkpointOf(rawFiles(without(5))),
+        event: await checkpointOf(rawFiles(withoutEvents(5))),
         end: await checkpointOf(rawFiles(events.slice(0, -10))),
       };
       const later = { now: () => Date.now() + 86_400_000 };

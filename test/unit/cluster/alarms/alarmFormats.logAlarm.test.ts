@@ -78,10 +78,10 @@ describe('an alarm on a query', () => {
     const scripts = hostileValues.map((query) => writeAwsCliScript(planOf(query)));
     const calls = run(scripts.join('\n'), { QUERY_ROLE: role }).stdout.split('\u0001\0');
     for (const [index, query] of hostileValues.entries()) {
-      const words = calls[index]?.split('\0') ?? [];
-      assert.deepEqual(words.slice(0, 2), ['cloudwatch', 'put-log-alarm']);
-      const given = words[words.indexOf('--scheduled-query-configuration') + 1] ?? '';
-      assert.deepEqual(JSON.parse(given), configuration(query, role));
+      const args = calls[index]?.split('\0') ?? [];
+      assert.deepEqual(args.slice(0, 2), ['cloudwatch', 'put-log-alarm']);
+      const configurationJson = args[args.indexOf('--scheduled-query-configuration') + 1] ?? '';
+      assert.deepEqual(JSON.parse(configurationJson), configuration(query, role));
     }
     const { status, stderr } = run(scripts[0] ?? '', {});
     assert.notEqual(status, 0);

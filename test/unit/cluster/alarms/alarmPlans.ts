@@ -13,7 +13,9 @@ export const cluster = {
 };
 
 /** Each metric of each HSM, as CloudWatch lists it for a cluster. */
-export const published = (...hsms: readonly (string | undefined)[]): readonly PublishedMetric[] =>
+export const publishedMetrics = (
+  ...hsms: readonly (string | undefined)[]
+): readonly PublishedMetric[] =>
   metricNames.flatMap((metric) =>
     hsms.map((hsm) => ({
       metric,
@@ -79,11 +81,11 @@ export const longPlan: AlarmPlan = {
   title: '鍵'.repeat(400),
   alarms: plainPlan.alarms.map((alarm) => ({ ...alarm, why: '鍵'.repeat(400) })),
 };
-export const maxDescriptionLength = '鍵'.repeat(341);
+export const truncatedDescription = '鍵'.repeat(341);
 
 /** Clusters with unknown, per-HSM and cluster-wide metrics. */
 export const plans = [
   [],
   ['hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'],
   [undefined, 'hsm-a', 'hsm-b'],
-].map((places) => planRecommendedAlarms({ ...cluster, published: published(...places) }));
+].map((hsms) => planRecommendedAlarms({ ...cluster, published: publishedMetrics(...hsms) }));

@@ -4,7 +4,7 @@ import { eventText } from '../../../fixtures/sample/eventText';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 
 /** The alarms whose filters match an event. */
-function actsOf(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
+function matchingAlarms(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
   const message = eventText({
     usecs: 1_516_815_699_037_255n,
     sequence: 4,
@@ -22,20 +22,20 @@ function actsOf(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
 
 describe('the filters of the audit log alarms', () => {
   it('match the events that AWS documents and those that firmware prints', () => {
-    assert.deepEqual(actsOf('CN_CREATE_CO'), ['CryptoOfficerCreated']);
-    assert.deepEqual(actsOf('CN_CREATE_USER'), ['UserCreated']);
-    assert.deepEqual(actsOf('CN_DELETE_USER'), ['UserDeleted']);
-    assert.deepEqual(actsOf('CN_LOGIN', 163, 'RET_USER_LOGIN_FAILURE'), ['LoginFailed']);
+    assert.deepEqual(matchingAlarms('CN_CREATE_CO'), ['CryptoOfficerCreated']);
+    assert.deepEqual(matchingAlarms('CN_CREATE_USER'), ['UserCreated']);
+    assert.deepEqual(matchingAlarms('CN_DELETE_USER'), ['UserDeleted']);
+    assert.deepEqual(matchingAlarms('CN_LOGIN', 163, 'RET_USER_LOGIN_FAILURE'), ['LoginFailed']);
     const unknown = "user isn't initialized or user with this name doesn't exist";
-    assert.deepEqual(actsOf('CN_LOGIN', 157, unknown), ['LoginOfUnknownUser']);
+    assert.deepEqual(matchingAlarms('CN_LOGIN', 157, unknown), ['LoginOfUnknownUser']);
     const other = "Error: This user doesn't exist";
-    assert.deepEqual(actsOf('CN_LOGIN', 206, other), ['LoginOfUnknownUser']);
-    assert.deepEqual(actsOf('CN_DESTROY_OBJECT'), ['KeyDestroyed']);
-    assert.deepEqual(actsOf('CN_TOMBSTONE_OBJECT'), ['KeyDestroyed']);
+    assert.deepEqual(matchingAlarms('CN_LOGIN', 206, other), ['LoginOfUnknownUser']);
+    assert.deepEqual(matchingAlarms('CN_DESTROY_OBJECT'), ['KeyDestroyed']);
+    assert.deepEqual(matchingAlarms('CN_TOMBSTONE_OBJECT'), ['KeyDestroyed']);
   });
 
   it('exclude a successful login and a failed key deletion', () => {
-    assert.deepEqual(actsOf('CN_LOGIN'), []);
-    assert.deepEqual(actsOf('CN_DESTROY_OBJECT', 5, 'RET_OBJECT_NOT_FOUND'), []);
+    assert.deepEqual(matchingAlarms('CN_LOGIN'), []);
+    assert.deepEqual(matchingAlarms('CN_DESTROY_OBJECT', 5, 'RET_OBJECT_NOT_FOUND'), []);
   });
 });

@@ -6,7 +6,7 @@ import {
   cluster,
   hostileValues,
   hostilePlan,
-  maxDescriptionLength,
+  truncatedDescription,
   longPlan,
   plans,
 } from './alarmPlans';
@@ -80,8 +80,8 @@ describe('alarms as AWS CLI', () => {
       alarms: [plan.alarms[0]!, plan.alarms.find(({ watched }) => 'expression' in watched)!],
     };
     // Validates the options without sending a request.
-    const checking = 'aws() { command aws "$@" --generate-cli-skeleton output; }\n';
-    const checked = spawnSync('bash', ['-c', checking + writeAwsCliScript(short)], {
+    const validatingStub = 'aws() { command aws "$@" --generate-cli-skeleton output; }\n';
+    const result = spawnSync('bash', ['-c', validatingStub + writeAwsCliScript(short)], {
       encoding: 'utf8',
       env: {
         PATH: process.env.PATH,
@@ -91,18 +91,18 @@ describe('alarms as AWS CLI', () => {
         AWS_ENDPOINT_URL: 'http://127.0.0.1:9',
       },
     });
-    if (checked.status !== 0 && !isInstalled('aws')) skip(this, 'the AWS CLI is not installed');
-    assert.equal(checked.stderr, '');
-    assert.equal(checked.status, 0);
+    if (result.status !== 0 && !isInstalled('aws')) skip(this, 'the AWS CLI is not installed');
+    assert.equal(result.stderr, '');
+    assert.equal(result.status, 0);
   });
 
   it('notify the topic in ALARM_TOPIC @slow', () => {
     const script = writeAwsCliScript(planRecommendedAlarms(cluster));
     const topic = 'arn:aws:sns:eu-central-1:123456789012:on-call';
-    const told = callsOf(script, { ALARM_TOPIC: topic }).flatMap((call) =>
+    const alarmActions = callsOf(script, { ALARM_TOPIC: topic }).flatMap((call) =>
       call[0] === 'cloudwatch' ? [optionsOf(call)['--alarm-actions']] : [],
     );
-    assert.ok(told.length > 0 && told.every((action) => action === topic));
+    assert.ok(alarmActions.length > 0 && alarmActions.every((action) => action === topic));
   });
 
   it('keep hostile text literal', () => {
@@ -125,6 +125,6 @@ describe('alarms as AWS CLI', () => {
 
   it('truncate descriptions to CloudWatch’s limit @slow', () => {
     const [, alarm = {}] = callsOf(writeAwsCliScript(longPlan)).map(optionsOf);
-    assert.equal(alarm['--alarm-description'], maxDescriptionLength);
+    assert.equal(alarm['--alarm-description'], truncatedDescription);
   });
 });

@@ -10,8 +10,8 @@ import {
   hostileValues,
   hostilePlan,
   plans,
-  published,
-  maxDescriptionLength,
+  publishedMetrics,
+  truncatedDescription,
   longPlan,
 } from './alarmPlans';
 import { isInstalled } from './isInstalled';
@@ -34,7 +34,7 @@ describe('alarms as CloudFormation', () => {
   it('are a template of metric filters and alarms whose names and references exist', () => {
     const plan = planRecommendedAlarms({
       ...cluster,
-      published: published(undefined, 'hsm-a', 'hsm-b'),
+      published: publishedMetrics(undefined, 'hsm-a', 'hsm-b'),
     });
     const { Resources, Parameters, Conditions } = templateOf(plan);
     const properties = {
@@ -127,24 +127,24 @@ describe('alarms as CloudFormation', () => {
 
   it('pass cfn-lint, if it is installed @slow', function () {
     // Its alarms are on a metric and on several, with and without dimensions.
-    const linted = spawnSync('cfn-lint', ['--non-zero-exit-code', 'informational'], {
+    const result = spawnSync('cfn-lint', ['--non-zero-exit-code', 'informational'], {
       input: writeCloudFormation(plans[2]!),
       encoding: 'utf8',
     });
-    if (linted.status !== 0 && !isInstalled('cfn-lint')) skip(this, 'cfn-lint is not installed');
-    assert.equal(linted.stdout + linted.stderr, '');
-    assert.equal(linted.status, 0);
+    if (result.status !== 0 && !isInstalled('cfn-lint')) skip(this, 'cfn-lint is not installed');
+    assert.equal(result.stdout + result.stderr, '');
+    assert.equal(result.status, 0);
   });
 
   it('name their account and region, and need a bucket if the template is too large', () => {
-    const ofHsms = (count: number): string =>
+    const templateForHsms = (count: number): string =>
       writeCloudFormation(
         planRecommendedAlarms({
           ...cluster,
-          published: published(...[...Array(count).keys()].map((index) => `hsm-${index}`)),
+          published: publishedMetrics(...[...Array(count).keys()].map((index) => `hsm-${index}`)),
         }),
       );
-    const [small, large] = [ofHsms(2), ofHsms(9)];
+    const [small, large] = [templateForHsms(2), templateForHsms(9)];
     assert.match(small, /^# For account 123456789012, eu-central-1: elsewhere/m);
     const command =
       /^# aws cloudformation deploy --region eu-central-1 --profile 'audit or' --stack/m;
@@ -172,7 +172,7 @@ describe('alarms as CloudFormation', () => {
 
   it('truncate descriptions to the limits of CloudWatch and CloudFormation', () => {
     const { Resources, Description } = templateOf(longPlan);
-    assert.equal(Resources.BAlarm?.Properties.AlarmDescription, maxDescriptionLength);
-    assert.equal(Description, maxDescriptionLength);
+    assert.equal(Resources.BAlarm?.Properties.AlarmDescription, truncatedDescription);
+    assert.equal(Description, truncatedDescription);
   });
 });

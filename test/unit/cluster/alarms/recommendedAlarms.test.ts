@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { metricAlarmsOf } from '../../../../src/cluster/alarms/alarmPlan';
 import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
-import { cluster, published } from './alarmPlans';
+import { cluster, publishedMetrics } from './alarmPlans';
 
 describe('the recommended alarms', () => {
   it('use the metrics, filter patterns and thresholds that AWS recommends', () => {
@@ -55,7 +55,7 @@ describe('the recommended alarms', () => {
   it('use the cluster-wide metric, with all its dimensions, if CloudWatch publishes one', () => {
     const { alarms } = planRecommendedAlarms({
       ...cluster,
-      published: published(undefined, 'hsm-a', 'hsm-b'),
+      published: publishedMetrics(undefined, 'hsm-a', 'hsm-b'),
     });
     assert.deepEqual(
       alarms.filter(({ id }) => id.startsWith('HsmUnhealthy')).map(({ watched }) => watched),
@@ -74,7 +74,7 @@ describe('the recommended alarms', () => {
   it('cover each HSM if CloudWatch has only per-HSM metrics, with a note that lists the HSMs', () => {
     const { alarms, notes } = planRecommendedAlarms({
       ...cluster,
-      published: published('hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'),
+      published: publishedMetrics('hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'),
     });
     assert.deepEqual(
       alarms.map(({ id }) => id).filter((id) => /^HsmUnhealthy|^HsmKeys/.test(id)),
@@ -95,12 +95,12 @@ describe('the recommended alarms', () => {
   });
 
   it('compare key and user counts across HSMs, but not for fewer than 2 or more than 10 HSMs', () => {
-    const differ = (count: number) =>
+    const planForHsms = (count: number) =>
       planRecommendedAlarms({
         ...cluster,
-        published: published(...[...Array(count).keys()].map((index) => `hsm-${index}`)),
+        published: publishedMetrics(...[...Array(count).keys()].map((index) => `hsm-${index}`)),
       });
-    const [keys, users, ...more] = differ(3).alarms.filter(({ id }) => id.endsWith('Differ'));
+    const [keys, users, ...more] = planForHsms(3).alarms.filter(({ id }) => id.endsWith('Differ'));
     assert.deepEqual(more, []);
     assert.equal(users?.id, 'HsmUsersAvailableDiffer');
     assert.ok(keys && 'expression' in keys.watched);
@@ -110,7 +110,7 @@ describe('the recommended alarms', () => {
       ['hsm-0', 'hsm-1', 'hsm-2'],
     );
     for (const count of [0, 1, 11]) {
-      const { alarms, notes } = differ(count);
+      const { alarms, notes } = planForHsms(count);
       assert.ok(!alarms.some(({ id }) => id.endsWith('Differ')));
       assert.match(notes.join(' '), /compare them under Health/);
     }
@@ -119,7 +119,7 @@ describe('the recommended alarms', () => {
   it('borrow the dimensions of other metrics for a metric without recent points', () => {
     const { alarms } = planRecommendedAlarms({
       ...cluster,
-      published: published('hsm-a').filter(({ metric }) => metric === 'HsmSessionCount'),
+      published: publishedMetrics('hsm-a').filter(({ metric }) => metric === 'HsmSessionCount'),
     });
     const unhealthy = alarms.filter(({ id }) => id.startsWith('HsmUnhealthy'));
     assert.deepEqual(

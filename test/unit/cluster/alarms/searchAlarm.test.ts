@@ -13,15 +13,15 @@ import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventRow, eventsIn } from '../../../endpoint/insights/eventRows';
 import { Query } from '../../../endpoint/insights/query';
 import { LogStore } from '../../../endpoint/store';
-import { searched } from '../../../fixtures/filters';
+import { toSearch } from '../../../fixtures/filters';
 import { insightsStreams } from '../../../fixtures/insightsLogs';
 
 const logGroup = '/aws/cloudhsm/cluster-abcdefghij2';
-const place = { region: undefined, account: undefined, profile: undefined };
+const target = { region: undefined, account: undefined, profile: undefined };
 
 function alarmOf(query: SearchQuery | string, stream?: string): AlarmPlan | string {
-  const asked = typeof query === 'string' ? { where: searched(query) } : query;
-  return planSearchAlarm({ logGroup, target: place, stream, query: asked });
+  const searchQuery = typeof query === 'string' ? { where: toSearch(query) } : query;
+  return planSearchAlarm({ logGroup, target, stream, query: searchQuery });
 }
 
 function planOf(query: SearchQuery | string, stream?: string): AlarmPlan {
@@ -46,9 +46,9 @@ describe('the events that the alarm for a search counts', () => {
     eventRow(one, account),
   );
 
-  const found = (search: string): string[] =>
+  const searchMatches = (search: string): string[] =>
     filterByQuery(
-      { where: searched(search) },
+      { where: toSearch(search) },
       entries,
       ({ event }) => event.message,
       ({ name }) => name,
@@ -56,7 +56,7 @@ describe('the events that the alarm for a search counts', () => {
       .map(({ event }) => event.message)
       .sort();
 
-  function counted({ filters: [filter], alarms: [alarm] }: AlarmPlan): string[] {
+  function alarmMatches({ filters: [filter], alarms: [alarm] }: AlarmPlan): string[] {
     if (filter !== undefined) {
       const matches = parseFilterPattern(filter.pattern);
       return entries
@@ -65,8 +65,8 @@ describe('the events that the alarm for a search counts', () => {
         .sort();
     }
     assert.ok(alarm && isLogAlarm(alarm));
-    const left = Query.read(`${alarm.watched.query}\n| display @message`).run(rows).rows;
-    return left.flatMap(({ fields }) => fields.map(([, message]) => message)).sort();
+    const matchingRows = Query.read(`${alarm.watched.query}\n| display @message`).run(rows).rows;
+    return matchingRows.flatMap(({ fields }) => fields.map(([, message]) => message)).sort();
   }
 
   /** The terms that an event satisfies, and some that others do. */
@@ -100,23 +100,23 @@ describe('the events that the alarm for a search counts', () => {
         maxLength: 3,
       }),
     );
-    let telling = 0;
+    let searchesWithMatches = 0;
     fc.assert(
       fc.property(searches, (terms) => {
         const search = terms.map((term) => term.join('')).join(' ');
         const plan = alarmOf(search);
         if (typeof plan === 'string') {
           assert.match(plan, /cannot test -user:|every event|never fire/);
-          if (plan.includes('never fire')) assert.deepEqual(found(search), [], search);
+          if (plan.includes('never fire')) assert.deepEqual(searchMatches(search), [], search);
           return;
         }
-        const expected = found(search);
-        if (expected.length > 0) telling++;
-        assert.deepEqual(counted(plan), expected, search);
+        const expected = searchMatches(search);
+        if (expected.length > 0) searchesWithMatches++;
+        assert.deepEqual(alarmMatches(plan), expected, search);
       }),
       { numRuns: 120 },
     );
-    assert.ok(telling > 60, `only ${telling} searches found something`);
+    assert.ok(searchesWithMatches > 60, `only ${searchesWithMatches} searches found something`);
   });
 
   it('equal the search results for any nested expression of field terms @slow', () => {
@@ -139,10 +139,10 @@ describe('the events that the alarm for a search counts', () => {
         const plan = alarmOf(search);
         if (typeof plan !== 'string') {
           planned++;
-          assert.deepEqual(counted(plan), found(search), search);
+          assert.deepEqual(alarmMatches(plan), searchMatches(search), search);
         } else if (plan.includes('never fire')) {
           refused++;
-          assert.deepEqual(found(search), [], search);
+          assert.deepEqual(searchMatches(search), [], search);
         } else assert.match(plan, /cannot test .*user:admin|too long/);
       }),
       { numRuns: 150 },
@@ -166,7 +166,7 @@ describe('the events that the alarm for a search counts', () => {
         if (first === second && sign === '-') return;
         const plan = planOf(search);
         patterns += plan.filters.length;
-        assert.deepEqual(counted(plan), expected.sort(), search);
+        assert.deepEqual(alarmMatches(plan), expected.sort(), search);
       }),
       { numRuns: 80 },
     );
@@ -185,17 +185,17 @@ describe('the events that the alarm for a search counts', () => {
     'opcode:login AND by:admin OR key:262155',
   ]) {
     it(`equal the search results for ${search}`, () => {
-      const expected = found(search.replace(/^failed/, 'is:failed'));
+      const expected = searchMatches(search.replace(/^failed/, 'is:failed'));
       assert.ok(expected.length > 0);
-      assert.deepEqual(counted(planOf(search)), expected);
+      assert.deepEqual(alarmMatches(planOf(search)), expected);
     });
   }
 
   it('are limited to one stream if the search was', () => {
     const { name } = entries[0]!;
     assert.deepEqual(
-      counted(planOf({ text: 'HSM Error' }, name)),
-      found(`"HSM Error" hsm:"${name}"`),
+      alarmMatches(planOf({ text: 'HSM Error' }, name)),
+      searchMatches(`"HSM Error" hsm:"${name}"`),
     );
   });
 });
@@ -265,10 +265,12 @@ describe('the alarm for a search', () => {
         const plan = planOf(formatTerm(field, value));
         const template = writeCloudFormation(plan);
         assert.doesNotMatch(template, /[\x85\u2028]/);
-        const read = JSON.stringify(load(template));
-        assert.doesNotMatch(read, /\{\{resolve/);
+        const templateJson = JSON.stringify(load(template));
+        assert.doesNotMatch(templateJson, /\{\{resolve/);
         const [alarm] = plan.alarms;
-        assert.ok(alarm && isLogAlarm(alarm) && read.includes(JSON.stringify(alarm.watched.query)));
+        assert.ok(
+          alarm && isLogAlarm(alarm) && templateJson.includes(JSON.stringify(alarm.watched.query)),
+        );
       }
     }
   });

@@ -9,7 +9,7 @@ import {
   hostileValues,
   hostilePlan,
   plans,
-  maxDescriptionLength,
+  truncatedDescription,
   longPlan,
 } from './alarmPlans';
 import { isInstalled } from './isInstalled';
@@ -25,7 +25,7 @@ interface ParsedTerraform {
 const hclParser = ['@cdktn', 'hcl2json'].join('/');
 
 /** Also unescapes template sequences, which the parser leaves escaped. */
-async function parsedTerraform(plan: AlarmPlan): Promise<ParsedTerraform> {
+async function parseTerraform(plan: AlarmPlan): Promise<ParsedTerraform> {
   const { parse } = (await import(hclParser)) as {
     readonly parse: (file: string, text: string) => Promise<unknown>;
   };
@@ -36,7 +36,7 @@ async function parsedTerraform(plan: AlarmPlan): Promise<ParsedTerraform> {
 describe('alarms as Terraform', () => {
   it('are resources with every filter, alarm and number of the plan @slow', async () => {
     for (const plan of plans) {
-      const { resource, variable } = await parsedTerraform(plan);
+      const { resource, variable } = await parseTerraform(plan);
       const { aws_cloudwatch_log_metric_filter: filters, aws_cloudwatch_metric_alarm: alarms } =
         resource;
       assert.deepEqual(Object.keys(variable), ['alarm_actions']);
@@ -106,7 +106,7 @@ describe('alarms as Terraform', () => {
 
   it('keep hostile text literal @slow', async () => {
     for (const hostile of hostileValues) {
-      const { resource } = await parsedTerraform(hostilePlan(hostile));
+      const { resource } = await parseTerraform(hostilePlan(hostile));
       const [filter] = resource.aws_cloudwatch_log_metric_filter!.a!;
       assert.equal(filter?.pattern, hostile);
       const [alarm] = resource.aws_cloudwatch_metric_alarm!.b!;
@@ -119,9 +119,9 @@ describe('alarms as Terraform', () => {
   });
 
   it('truncate descriptions to CloudWatch’s limit @slow', async () => {
-    const { resource } = await parsedTerraform(longPlan);
+    const { resource } = await parseTerraform(longPlan);
     const [alarm] = resource.aws_cloudwatch_metric_alarm!.b!;
-    assert.equal(alarm?.alarm_description, maxDescriptionLength);
+    assert.equal(alarm?.alarm_description, truncatedDescription);
   });
 
   it('name their account, region and profile', () => {

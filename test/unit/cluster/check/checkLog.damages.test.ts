@@ -16,9 +16,9 @@ import {
 /** Each takes the lines of an event and the number of the damaged one. */
 const damages = {
   /** The text ends in the middle of its value. */
-  cut: (lines, at) => [...lines.slice(0, at), shortened(lines[at] ?? '')],
+  cut: (lines, at) => [...lines.slice(0, at), truncateValue(lines[at] ?? '')],
   /** The value is truncated, but later lines remain. */
-  short: (lines, at) => lines.with(at, shortened(lines[at] ?? '')),
+  short: (lines, at) => lines.with(at, truncateValue(lines[at] ?? '')),
   joined: (lines, at) => lines.toSpliced(at, 2, `${lines[at]}${lines[at + 1] ?? ''}`),
   label: (lines, at) => lines.with(at, (lines[at] ?? '').replace(/^./, '#')),
   twice: (lines, at) => lines.toSpliced(at, 0, lines[at] ?? ''),
@@ -26,7 +26,7 @@ const damages = {
 } satisfies Record<string, (lines: readonly string[], at: number) => readonly string[]>;
 
 /** The first half of a value, and at least one character of it. */
-function shortened(line: string): string {
+function truncateValue(line: string): string {
   const from = line.indexOf(':') + 2;
   return line.slice(0, from + Math.ceil((line.length - from) / 2));
 }
@@ -85,7 +85,7 @@ function eventsOf(form: EventForm): readonly string[] {
 const damagedRow = 30;
 
 /** The distinct findings that the undamaged log does not have. */
-function found(texts: readonly string[]): string {
+function findingCodes(texts: readonly string[]): string {
   const log = AuditLog.of(texts.map((text) => `${text}\n\n`).join(''));
   const codes = checkLog(log, { partial: true })
     .filter(({ severity }) => severity !== 'information')
@@ -97,7 +97,7 @@ function found(texts: readonly string[]): string {
 type Expected = Readonly<Partial<Record<string, string>>>;
 
 const cut = 'cut-event';
-const everywhere = `${cut}, ${cut}, ${cut}, ${cut}, ${cut}, ${cut}`;
+const alwaysCut = `${cut}, ${cut}, ${cut}, ${cut}, ${cut}, ${cut}`;
 /** A truncated number or name is still a valid one. */
 const anyValue = `${cut}, -, ${cut}, ${cut}, ${cut}, ${cut}`;
 /** Firmware-specific and not indexed: its absence shows only in the line count. */
@@ -109,15 +109,15 @@ const lastKnown = `-, -, -, ${cut}, ${cut}, ${cut}`;
 
 const common: Expected = {
   Time: `${cut}, time-mismatch, ${cut}, ${cut}, ${cut}, ${cut}`,
-  'Sequence No': everywhere,
+  'Sequence No': alwaysCut,
   'Reboot counter': `${cut}, reboot-decrease sequence-gap, ${cut}, ${cut}, ${cut}, ${cut}`,
-  'Command Type(hex)': everywhere,
-  Opcode: everywhere,
+  'Command Type(hex)': alwaysCut,
+  Opcode: alwaysCut,
   'Session Handle': anyValue,
-  Response: everywhere,
-  'Log type': everywhere,
+  Response: alwaysCut,
+  'Log type': alwaysCut,
   'User Name': anyValue,
-  'User Type': everywhere,
+  'User Type': alwaysCut,
 };
 
 const generations: readonly (readonly [string, EventForm, Expected])[] = [
@@ -146,19 +146,23 @@ describe('the check of a damaged event', () => {
   for (const [generation, form, expected] of generations) {
     it(`reports cut, truncated, joined, mislabelled, repeated or missing lines in a ${generation} log @slow`, () => {
       const whole = eventsOf(form);
-      assert.equal(found(whole), '');
+      assert.equal(findingCodes(whole), '');
       const labels = new Set<string>();
       for (let row = damagedRow; row < damagedRow + commands.length; row++) {
         const lines = (whole[row] ?? '').split('\n');
         lines.forEach((line, at) => {
           const label = line.slice(0, line.indexOf(':')).trim();
           labels.add(label);
-          const wanted = (expected[label] ?? '').split(', ');
+          const expectedCodes = (expected[label] ?? '').split(', ');
           Object.entries(damages).forEach(([damage, change], index) => {
             // The last line has nothing to be joined to.
             if (damage === 'joined' && at === lines.length - 1) return;
-            const codes = found(whole.with(row, change(lines, at).join('\n')));
-            assert.equal(codes, (wanted[index] ?? '').replace(/^-$/, ''), `${line}: ${damage}`);
+            const codes = findingCodes(whole.with(row, change(lines, at).join('\n')));
+            assert.equal(
+              codes,
+              (expectedCodes[index] ?? '').replace(/^-$/, ''),
+              `${line}: ${damage}`,
+            );
           });
         });
       }
@@ -172,13 +176,17 @@ describe('the check of a damaged event', () => {
     const newer = eventsOf(newerForm);
     for (const line of lines) {
       for (const row of [3, 4, 5, 11]) {
-        assert.equal(found(classic.with(row, `${classic[row]}\n${line}`)), 'added-line', line);
+        assert.equal(
+          findingCodes(classic.with(row, `${classic[row]}\n${line}`)),
+          'added-line',
+          line,
+        );
       }
-      assert.equal(found(classic.map((text) => `${text}\n${line}`)), '', line);
+      assert.equal(findingCodes(classic.map((text) => `${text}\n${line}`)), '', line);
     }
     for (const line of lines.slice(2)) {
       for (const row of [3, 4, 5]) {
-        assert.equal(found(newer.with(row, `${newer[row]}\n${line}`)), 'added-line', line);
+        assert.equal(findingCodes(newer.with(row, `${newer[row]}\n${line}`)), 'added-line', line);
       }
     }
   });
@@ -188,13 +196,13 @@ describe('the check of a damaged event', () => {
       '0 a 1.1 GENERATE_KEY 6 | Version No : 1.0 | Mechanism : 4224',
       ...[1, 2, 3, 4].map((second) => `${second} a 1.1 MODIFY_OBJECT 6 | Version No : 1.0`),
     ]);
-    assert.doesNotMatch(found([...texts.values()]), /added-line/);
+    assert.doesNotMatch(findingCodes([...texts.values()]), /added-line/);
   });
 
   it('accepts a change of firmware at a restart', () => {
     const before = eventsOf(classicForm)
       .slice(0, 3)
       .map((text) => text.replace('0x107', '0x106'));
-    assert.equal(found([...before, ...eventsOf(newerForm).slice(3)]), '');
+    assert.equal(findingCodes([...before, ...eventsOf(newerForm).slice(3)]), '');
   });
 });

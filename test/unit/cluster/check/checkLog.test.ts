@@ -6,12 +6,12 @@ import { checkLog, checkLogInSteps } from '../../../../src/cluster/check/checkLo
 import { type EventFacts, clockText } from '../../../fixtures/sample/eventText';
 import { streamLogs, type StreamLog } from '../../../fixtures/streamLogs';
 
-function joined(texts: readonly string[]): AuditLog {
+function logOf(texts: readonly string[]): AuditLog {
   return AuditLog.of(texts.map((text) => `${text}\n\n`).join(''));
 }
 
-function written({ write }: StreamLog, events: readonly EventFacts[]): AuditLog {
-  return joined(events.map(write));
+function logFromFacts({ write }: StreamLog, events: readonly EventFacts[]): AuditLog {
+  return logOf(events.map(write));
 }
 
 /** The findings that a person must look at, as `code@row`. */
@@ -26,7 +26,7 @@ function codes(findings: readonly CheckFinding[]): readonly string[] {
 }
 
 /** A log and the index of an event in the middle of its last boot. */
-const logWithPlace = streamLogs.chain((log) => {
+const logWithIndex = streamLogs.chain((log) => {
   const { rebootCounter } = log.events.at(-1)!;
   const first = log.events.findIndex((event) => event.rebootCounter === rebootCounter);
   return fc.record({
@@ -35,7 +35,7 @@ const logWithPlace = streamLogs.chain((log) => {
   });
 });
 
-interface Written {
+interface EventOptions {
   readonly sequence?: string;
   readonly reboot?: string;
   readonly opcode?: string;
@@ -50,7 +50,7 @@ function event({
   opcode = 'CN_INIT_DONE (0x95)',
   usecs = 1_773_285_120_000_000 + Number(sequence) * 1_000_000,
   more = '',
-}: Written): string {
+}: EventOptions): string {
   return [
     `Time: ${clockText(BigInt(usecs))}, usecs:${usecs}`,
     `Sequence No : ${sequence}`,
@@ -63,7 +63,7 @@ function event({
   ].join('\n');
 }
 
-const numbered = (...sequences: readonly number[]): readonly string[] =>
+const numberedEvents = (...sequences: readonly number[]): readonly string[] =>
   sequences.map((number) => event({ sequence: `0x${number.toString(16)}` }));
 
 const upTo = (count: number, from = 0): readonly number[] =>
@@ -73,7 +73,7 @@ describe('the check of a log', () => {
   it('gives no warning for an intact log in any format @slow', () => {
     fc.assert(
       fc.property(streamLogs, (log) => {
-        assert.deepEqual(alarms(written(log, log.events)), []);
+        assert.deepEqual(alarms(logFromFacts(log, log.events)), []);
       }),
     );
   });
@@ -81,7 +81,7 @@ describe('the check of a log', () => {
   it('reports newest-first order as information only @slow', () => {
     fc.assert(
       fc.property(streamLogs, (log) => {
-        const findings = checkLog(written(log, [...log.events].reverse()));
+        const findings = checkLog(logFromFacts(log, [...log.events].reverse()));
         assert.ok(codes(findings).includes('newest-first'));
         assert.ok(findings.every(({ severity }) => severity === 'information'));
       }),
@@ -90,40 +90,42 @@ describe('the check of a log', () => {
 
   it('reports a dropped event as a sequence gap, and nothing else @slow', () => {
     fc.assert(
-      fc.property(logWithPlace, ({ log, at }) => {
-        assert.deepEqual(alarms(written(log, log.events.toSpliced(at, 1))), [`sequence-gap@${at}`]);
+      fc.property(logWithIndex, ({ log, at }) => {
+        assert.deepEqual(alarms(logFromFacts(log, log.events.toSpliced(at, 1))), [
+          `sequence-gap@${at}`,
+        ]);
       }),
     );
   });
 
   it('reports a repeated event as a duplicate, and nothing else @slow', () => {
     fc.assert(
-      fc.property(logWithPlace, ({ log, at }) => {
+      fc.property(logWithIndex, ({ log, at }) => {
         const events = log.events.toSpliced(at, 0, log.events[at]!);
-        assert.deepEqual(alarms(written(log, events)), [`duplicate-event@${at + 1}`]);
+        assert.deepEqual(alarms(logFromFacts(log, events)), [`duplicate-event@${at + 1}`]);
       }),
     );
   });
 
   it('reports two swapped events as a sequence decrease, and nothing else @slow', () => {
     fc.assert(
-      fc.property(logWithPlace, ({ log, at }) => {
+      fc.property(logWithIndex, ({ log, at }) => {
         const events = log.events.toSpliced(at, 2, log.events[at + 1]!, log.events[at]!);
-        assert.deepEqual(alarms(written(log, events)), [`sequence-decrease@${at + 1}`]);
+        assert.deepEqual(alarms(logFromFacts(log, events)), [`sequence-decrease@${at + 1}`]);
       }),
     );
   });
 
   it('finds changed usecs, and any backward jump in time that they cause @slow', () => {
     fc.assert(
-      fc.property(logWithPlace, fc.integer({ min: 1, max: 10 ** 9 }), ({ log, at }, later) => {
+      fc.property(logWithIndex, fc.integer({ min: 1, max: 10 ** 9 }), ({ log, at }, later) => {
         const texts = log.events.map(log.write);
         const { usecs } = log.events[at]!;
         const changed = usecs + BigInt(later);
         texts[at] = texts[at]!.replace(`usecs:${usecs}`, `usecs:${changed}`);
         const passes = changed > log.events[at + 1]!.usecs;
         assert.deepEqual(
-          alarms(joined(texts)),
+          alarms(logOf(texts)),
           [`time-mismatch@${at}`].concat(passes ? [`time-backwards@${at + 1}`] : []),
         );
       }),
@@ -137,41 +139,41 @@ describe('the check of a log', () => {
       (text) => text.replace(/\d\d\/\d\d\//, '13/45/'),
     ];
     fc.assert(
-      fc.property(logWithPlace, fc.constantFrom(...damages), ({ log, at }, damage) => {
+      fc.property(logWithIndex, fc.constantFrom(...damages), ({ log, at }, damage) => {
         const texts = log.events.map(log.write);
         texts[at] = damage(texts[at]!);
-        assert.deepEqual(alarms(joined(texts)), [`time-mismatch@${at}`]);
+        assert.deepEqual(alarms(logOf(texts)), [`time-mismatch@${at}`]);
       }),
     );
   });
 
   it('reports missing usecs only once if many events lack them', () => {
-    const texts = numbered(...upTo(20));
-    const halves = (most: number): readonly string[] =>
+    const texts = numberedEvents(...upTo(20));
+    const alarmsWithoutUsecs = (count: number): readonly string[] =>
       alarms(
-        joined(texts.map((text, at) => (at < most ? text.replace(/,[ \t]*usecs:\d+/, '') : text))),
+        logOf(texts.map((text, at) => (at < count ? text.replace(/,[ \t]*usecs:\d+/, '') : text))),
       );
-    assert.deepEqual(halves(2), ['time-mismatch@0', 'time-mismatch@1']);
-    assert.deepEqual(halves(6), ['time-mismatch@0']);
-    assert.deepEqual(halves(19), ['time-mismatch@0']);
+    assert.deepEqual(alarmsWithoutUsecs(2), ['time-mismatch@0', 'time-mismatch@1']);
+    assert.deepEqual(alarmsWithoutUsecs(6), ['time-mismatch@0']);
+    assert.deepEqual(alarmsWithoutUsecs(19), ['time-mismatch@0']);
   });
 
   it('reports no time mismatch in a log that never prints usecs', () => {
-    const texts = numbered(...upTo(12)).map((text) => text.replace(/,[ \t]*usecs:\d+/, ''));
-    assert.deepEqual(alarms(joined(texts)), []);
+    const texts = numberedEvents(...upTo(12)).map((text) => text.replace(/,[ \t]*usecs:\d+/, ''));
+    assert.deepEqual(alarms(logOf(texts)), []);
   });
 
   it('finds an event that was cut anywhere after its first line, and only that', () => {
     fc.assert(
-      fc.property(logWithPlace, fc.double({ min: 0, max: 1, noNaN: true }), ({ log, at }, part) => {
+      fc.property(logWithIndex, fc.double({ min: 0, max: 1, noNaN: true }), ({ log, at }, part) => {
         const texts = log.events.map(log.write);
         const whole = texts[at]!;
         const lines = [...whole.matchAll(/\r?\n/g)].map(({ index }) => index);
         texts[at] = whole.slice(0, lines[Math.floor(part * (lines.length - 1))]);
         // Missing last lines go unnoticed without another event of the same log type.
-        const found = alarms(joined(texts));
-        if (found.length > 0 || /Log type/.exec(texts[at]) === null) {
-          assert.deepEqual(found, [`cut-event@${at}`]);
+        const actual = alarms(logOf(texts));
+        if (actual.length > 0 || /Log type/.exec(texts[at]) === null) {
+          assert.deepEqual(actual, [`cut-event@${at}`]);
         }
       }),
     );
@@ -179,7 +181,7 @@ describe('the check of a log', () => {
 
   it('finds a log that ends within its last event', () => {
     const last = event({ sequence: '0x9' });
-    const before = numbered(...upTo(9))
+    const before = numberedEvents(...upTo(9))
       .map((text) => `${text}\n\n`)
       .join('');
     // Anything shorter than the date is not an event.
@@ -193,21 +195,23 @@ describe('the check of a log', () => {
   });
 
   it('finds a log that begins within its first event', () => {
-    const [first = '', ...rest] = numbered(...upTo(10));
-    const log = joined([first.slice(first.indexOf('Command')), ...rest]);
+    const [first = '', ...rest] = numberedEvents(...upTo(10));
+    const log = logOf([first.slice(first.indexOf('Command')), ...rest]);
     assert.deepEqual(alarms(log), ['cut-event@0']);
     assert.match(checkLog(log)[0]?.sentence ?? '', /lacks its beginning/);
   });
 
   it('reports once which lines are missing from every event', () => {
-    const texts = numbered(...upTo(9)).map((text) => text.replace(/\n(Response|Session).*/g, ''));
-    const [missing, ...others] = checkLog(joined(texts));
+    const texts = numberedEvents(...upTo(9)).map((text) =>
+      text.replace(/\n(Response|Session).*/g, ''),
+    );
+    const [missing, ...others] = checkLog(logOf(texts));
     assert.deepEqual(others, []);
     assert.match(missing?.sentence ?? '', /in each: Session Handle, Response\. /);
   });
 
   it('reports a gap once, however large, and points to the event before it', () => {
-    const [gap, ...others] = checkLog(joined(numbered(...upTo(20), 40)));
+    const [gap, ...others] = checkLog(logOf(numberedEvents(...upTo(20), 40)));
     assert.deepEqual(others, []);
     assert.deepEqual(
       [gap?.code, gap?.row, gap?.related, gap?.field],
@@ -222,14 +226,14 @@ describe('the check of a log', () => {
   it('counts a gap exactly for sequence numbers above 2^53', () => {
     const far = ['0x1fffffffffffff', '0x20000000000000', '0x20000000000001', '0x20000000000003'];
     const findings = checkLog(
-      joined(far.map((sequence) => event({ sequence, usecs: 1_773_285_120_000_000 }))),
+      logOf(far.map((sequence) => event({ sequence, usecs: 1_773_285_120_000_000 }))),
     );
     assert.deepEqual(codes(findings), ['late-start', 'sequence-gap']);
     assert.match(findings[1]!.sentence, /^1 event between 0x20000000000001 and 0x20000000000003/);
   });
 
   it('reports a start above 0x0, but does not warn of it in a partial log', () => {
-    const log = joined(numbered(5, 6, 7));
+    const log = logOf(numberedEvents(5, 6, 7));
     assert.deepEqual(alarms(log), ['late-start@0']);
     assert.match(checkLog(log)[0]!.sentence, /the 5 events before it/);
     assert.deepEqual(alarms(log, { partial: true }), []);
@@ -238,26 +242,26 @@ describe('the check of a log', () => {
 
   it('ignores order and a late start in lenient mode, except a late start after a reboot', () => {
     const restarted = event({ sequence: '0x9', reboot: '0x2' });
-    const log = joined([...numbered(4, 5, 7, 6, 8), restarted]);
+    const log = logOf([...numberedEvents(4, 5, 7, 6, 8), restarted]);
     assert.deepEqual(alarms(log), ['late-start@0', 'sequence-decrease@3', 'late-start@5']);
     assert.deepEqual(alarms(log, { lenient: true }), ['late-start@5']);
     for (const { sentence } of checkLog(log)) assert.doesNotMatch(sentence, /normal/);
   });
 
   it('reports once that a log looks filtered, instead of reporting every gap', () => {
-    const log = joined(numbered(...upTo(30).map((index) => index * 3 + 1)));
+    const log = logOf(numberedEvents(...upTo(30).map((index) => index * 3 + 1)));
     const [finding, ...others] = checkLog(log);
     assert.deepEqual([finding?.code, finding?.severity, others], ['filtered-log', 'warning', []]);
     assert.match(finding?.sentence ?? '', /^58 events are missing in 29 places, not counting 1 /);
     assert.deepEqual(alarms(log, { filtered: true }), []);
-    assert.deepEqual(codes(checkLog(joined(numbered(0, 1, 9)), { filtered: true })), [
+    assert.deepEqual(codes(checkLog(logOf(numberedEvents(0, 1, 9)), { filtered: true })), [
       'filtered-log',
     ]);
   });
 
   it('distinguishes one changed event from two logs in one text', () => {
     const changed = event({ sequence: '0x5', opcode: 'CN_LOGOUT (0xe)' });
-    const one = joined(numbered(...upTo(10)).toSpliced(6, 0, changed));
+    const one = logOf(numberedEvents(...upTo(10)).toSpliced(6, 0, changed));
     const findings = checkLog(one);
     assert.deepEqual(
       findings.map(({ code, severity, row, related }) => [code, severity, row, related]),
@@ -266,7 +270,9 @@ describe('the check of a log', () => {
     const other = upTo(10).map((index) =>
       event({ sequence: `0x${index.toString(16)}`, opcode: 'CN_LOGOUT (0xe)' }),
     );
-    assert.deepEqual(alarms(joined([...numbered(...upTo(10)), ...other])), ['mixed-streams@10']);
+    assert.deepEqual(alarms(logOf([...numberedEvents(...upTo(10)), ...other])), [
+      'mixed-streams@10',
+    ]);
   });
 
   it('finds any line that no other event of the same command has', () => {
@@ -276,36 +282,36 @@ describe('the check of a log', () => {
         'MINIMAL_LOG_ENTRY (0)',
         'MGMT_KEY_DETAILS_LOG (1)',
       );
-    const found = (more: string): readonly string[] =>
-      alarms(joined(numbered(...upTo(10)).with(5, onKey(key + more))));
-    assert.deepEqual(found(''), []);
+    const alarmsWith = (more: string): readonly string[] =>
+      alarms(logOf(numberedEvents(...upTo(10)).with(5, onKey(key + more))));
+    assert.deepEqual(alarmsWith(''), []);
     for (const line of ['hello', 'Note : hello', 'User Name : mallory']) {
-      assert.deepEqual(found(`\n${line}`), ['added-line@5'], line);
+      assert.deepEqual(alarmsWith(`\n${line}`), ['added-line@5'], line);
     }
   });
 
   it('does not report a line as added if every event has it', () => {
     const lines = ['Firmware : 3', 'User Name : alice', '2026-03-12T03:12:07.140Z'];
     for (const line of lines) {
-      const events = numbered(...upTo(10)).map((text) => `${text}\n${line}`);
-      assert.deepEqual(alarms(joined(events)), [], line);
+      const events = numberedEvents(...upTo(10)).map((text) => `${text}\n${line}`);
+      assert.deepEqual(alarms(logOf(events)), [], line);
     }
   });
 
   it('says that an event was changed only if both copies are certainly from one HSM', () => {
-    const events = numbered(...upTo(10));
+    const events = numberedEvents(...upTo(10));
     const other = event({
       sequence: '0x5',
       opcode: 'CN_LOGOUT (0xe)',
       usecs: 1_773_285_125_500_000,
     });
     const conflict = (texts: readonly string[], options?: CheckOptions): CheckFinding | undefined =>
-      checkLog(joined(texts), options).find(({ code }) => code === 'sequence-conflict');
+      checkLog(logOf(texts), options).find(({ code }) => code === 'sequence-conflict');
     const both = events.toSpliced(6, 0, other);
     const named = both.map((text) => `2026-03-12T03:12:07+00:00 hsm-aaaaaaaaaaa ${text}`);
-    for (const sure of [conflict(both, { oneStream: 'known' }), conflict(named)]) {
-      assert.equal(sure?.severity, 'error');
-      assert.match(sure.sentence, /was changed/);
+    for (const certain of [conflict(both, { oneStream: 'known' }), conflict(named)]) {
+      assert.equal(certain?.severity, 'error');
+      assert.match(certain.sentence, /was changed/);
     }
     for (const guess of [conflict(both, { oneStream: 'assumed' }), conflict(both)]) {
       assert.equal(guess?.severity, 'warning');
@@ -314,7 +320,7 @@ describe('the check of a log', () => {
   });
 
   it('reports overlapping pages as one duplicate finding', () => {
-    const [finding, ...others] = checkLog(joined(numbered(...upTo(9), ...upTo(6, 3))));
+    const [finding, ...others] = checkLog(logOf(numberedEvents(...upTo(9), ...upTo(6, 3))));
     assert.deepEqual(
       [finding?.code, finding?.row, finding?.related, others],
       ['duplicate-event', 9, 3, []],
@@ -323,60 +329,60 @@ describe('the check of a log', () => {
   });
 
   it('finds a duplicate despite different whitespace and export prefixes', () => {
-    const [first = '', second = ''] = numbered(0, 1);
+    const [first = '', second = ''] = numberedEvents(0, 1);
     const again = `2026-03-12T03:12:00.000Z ${second.replaceAll(' : ', '\t: ')}`;
-    assert.deepEqual(alarms(joined([first, second, again])), ['duplicate-event@2']);
+    assert.deepEqual(alarms(logOf([first, second, again])), ['duplicate-event@2']);
   });
 
   it('reports shuffled events only once', () => {
     const shuffled = upTo(40).map((index) => (index * 7) % 40);
-    assert.deepEqual(codes(checkLog(joined(numbered(...shuffled)))), ['sequence-decrease']);
+    assert.deepEqual(codes(checkLog(logOf(numberedEvents(...shuffled)))), ['sequence-decrease']);
   });
 
   it('does not mistake a shuffled log for one that is newest first', () => {
     const shuffled = [5, 2, 8, 7, 1, 0, 9, 4, 3, 6];
-    assert.deepEqual(codes(checkLog(joined(numbered(...shuffled)))), ['sequence-decrease']);
+    assert.deepEqual(codes(checkLog(logOf(numberedEvents(...shuffled)))), ['sequence-decrease']);
     const nearly = [9, 8, 7, 6, 4, 5, 3, 2, 1, 0];
-    const found = codes(checkLog(joined(numbered(...nearly))));
-    assert.deepEqual(found, ['newest-first', 'sequence-decrease']);
+    const actual = codes(checkLog(logOf(numberedEvents(...nearly))));
+    assert.deepEqual(actual, ['newest-first', 'sequence-decrease']);
   });
 
   it('distinguishes a restart from a reboot counter that decreases', () => {
-    const starts = (later: number): AuditLog =>
-      joined([
-        ...numbered(0, 1, 2),
+    const twoBoots = (later: number): AuditLog =>
+      logOf([
+        ...numberedEvents(0, 1, 2),
         event({ reboot: '0x2', usecs: later }),
         event({ reboot: '0x2', sequence: '0x1', usecs: later + 1 }),
       ]);
-    assert.deepEqual(codes(checkLog(starts(1_773_285_130_000_000))), ['reboot-change']);
-    const findings = checkLog(starts(1_773_285_000_000_000));
+    assert.deepEqual(codes(checkLog(twoBoots(1_773_285_130_000_000))), ['reboot-change']);
+    const findings = checkLog(twoBoots(1_773_285_000_000_000));
     assert.deepEqual(codes(findings), ['reboot-decrease']);
     assert.deepEqual([findings[0]?.row, findings[0]?.related], [3, 2]);
   });
 
   it('warns of missing events if the reboot counter skips values', () => {
-    const restarted = (reboot: string): string => {
+    const restartMessage = (reboot: string): string => {
       const later = event({ reboot, usecs: 1_773_285_500_000_000 });
-      return checkLog(joined([...numbered(0, 1), later]))[0]?.sentence ?? '';
+      return checkLog(logOf([...numberedEvents(0, 1), later]))[0]?.sentence ?? '';
     };
-    assert.match(restarted('0x2'), /from 0x1 to 0x2.*cannot show whether/);
-    assert.match(restarted('0x4'), /from 0x1 to 0x4.*all their events are missing/);
+    assert.match(restartMessage('0x2'), /from 0x1 to 0x2.*cannot show whether/);
+    assert.match(restartMessage('0x4'), /from 0x1 to 0x4.*all their events are missing/);
   });
 
   it('reports one time mismatch for a log that was converted to another time zone', () => {
-    const moved = numbered(...upTo(12)).map((text) => text.replace(' 03:', ' 04:'));
-    assert.deepEqual(alarms(joined(moved)), ['time-mismatch@0']);
-    assert.match(checkLog(joined(moved))[0]!.sentence, /in 12 events/);
+    const moved = numberedEvents(...upTo(12)).map((text) => text.replace(' 03:', ' 04:'));
+    assert.deepEqual(alarms(logOf(moved)), ['time-mismatch@0']);
+    assert.match(checkLog(logOf(moved))[0]!.sentence, /in 12 events/);
   });
 
   it('does not report truncated usecs as a wrong time', () => {
-    const [first = '', ...rest] = numbered(...upTo(10));
+    const [first = '', ...rest] = numberedEvents(...upTo(10));
     const cut = first.slice(0, first.indexOf('usecs:') + 12);
-    assert.deepEqual(alarms(joined([...rest, cut])), ['late-start@0', 'cut-event@9']);
+    assert.deepEqual(alarms(logOf([...rest, cut])), ['late-start@0', 'cut-event@9']);
   });
 
   it('gives the same result in steps as in one run', () => {
-    const log = joined(numbered(...upTo(20), 40));
+    const log = logOf(numberedEvents(...upTo(20), 40));
     const steps = checkLogInSteps(log);
     let count = 0;
     for (let step = steps.next(); ; step = steps.next(), count++) {
@@ -394,20 +400,18 @@ describe('the check of a log', () => {
         opcode: `CN_LOGIN (${index < 3 ? '0xe' : '0xd'})`,
       }),
     );
-    const [finding, ...others] = checkLog(joined(wrong));
+    const [finding, ...others] = checkLog(logOf(wrong));
     assert.deepEqual([finding?.code, finding?.row, others], ['opcode-mismatch', 0, []]);
     assert.match(finding?.sentence ?? '', /CN_LOGIN is printed with 0xe.* 0xd .*affected: 3/);
-    assert.deepEqual(alarms(joined([event({ opcode: 'CN_NEW_ONE (0xd)' })])), [
-      'opcode-mismatch@0',
-    ]);
-    const [nameless] = checkLog(joined([event({ opcode: '(0xd)' })]));
+    assert.deepEqual(alarms(logOf([event({ opcode: 'CN_NEW_ONE (0xd)' })])), ['opcode-mismatch@0']);
+    const [nameless] = checkLog(logOf([event({ opcode: '(0xd)' })]));
     assert.match(nameless?.sentence ?? '', /has no name; its number 0xd .* CN_LOGIN .*affected: 1/);
   });
 
   it('reports a truncated or altered line even in a log of three events', () => {
     const user =
       'Log type : MGMT_USER_DETAILS_LOG (2)\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)';
-    const texts = numbered(...upTo(3)).map((text) => text.replace(/Log type.*/, user));
+    const texts = numberedEvents(...upTo(3)).map((text) => text.replace(/Log type.*/, user));
     const success = '0:HSM Return: SUCCESS';
     const changes: readonly (readonly [RegExp | string, string, ...string[]])[] = [
       [success, '0:HSM Retu', 'cut-event@1'],
@@ -422,71 +426,75 @@ describe('the check of a log', () => {
       [/Opcode : .*/, 'Opcode : -', 'cut-event@1'],
       [/Opcode : .*/, 'Opcode : CN_GENERATE_KEY (0x17)', 'added-line@1'],
     ];
-    assert.deepEqual(alarms(joined(texts)), []);
-    for (const [part, change, ...found] of changes) {
+    assert.deepEqual(alarms(logOf(texts)), []);
+    for (const [part, change, ...expected] of changes) {
       const changed = texts.with(1, texts[1]!.replace(part, change));
       assert.notDeepEqual(changed, texts);
-      assert.deepEqual(alarms(joined(changed)), found);
+      assert.deepEqual(alarms(logOf(changed)), expected);
     }
   });
 
   it('does not treat a name as truncated if the firmware prints no numbers, or the name is unknown', () => {
-    const bare = numbered(...upTo(12)).map((text) => text.replace(/(?<=Log type.*) \(0\)/, ''));
-    assert.deepEqual(alarms(joined(bare)), []);
-    const longer = numbered(...upTo(12)).map((text, at) =>
+    const bare = numberedEvents(...upTo(12)).map((text) =>
+      text.replace(/(?<=Log type.*) \(0\)/, ''),
+    );
+    assert.deepEqual(alarms(logOf(bare)), []);
+    const longer = numberedEvents(...upTo(12)).map((text, at) =>
       text.replace(/MINIMAL.*/, at === 3 ? 'NEW_LOG (40)' : 'NEW_LOG_ENTRY (41)'),
     );
-    assert.deepEqual(alarms(joined(longer)), []);
-    const named = (name: string): readonly string[] =>
+    assert.deepEqual(alarms(logOf(longer)), []);
+    const alarmsForLogType = (name: string): readonly string[] =>
       alarms(
-        joined(
-          numbered(...upTo(12)).map((text, at) =>
+        logOf(
+          numberedEvents(...upTo(12)).map((text, at) =>
             at === 4 ? text.replace(/MINIMAL.*/, name) : text,
           ),
         ),
       );
-    assert.deepEqual(named('UNHEARD_OF'), []);
-    assert.deepEqual(named('MINIMAL_LOG_ENTRY'), ['cut-event@4']);
+    assert.deepEqual(alarmsForLogType('UNHEARD_OF'), []);
+    assert.deepEqual(alarmsForLogType('MINIMAL_LOG_ENTRY'), ['cut-event@4']);
   });
 
   it('expects no key lines in failed events or events of another log type', () => {
     const keys = 'MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 7\nPublic Key Handle : 0';
-    const texts = Array.from(numbered(...upTo(30)), (text) => text.replace(/MINIMAL.*/, keys));
+    const texts = Array.from(numberedEvents(...upTo(30)), (text) =>
+      text.replace(/MINIMAL.*/, keys),
+    );
     texts[20] = texts[20]!
       .replace('0:HSM Return: SUCCESS', '163:HSM Error: RET_USER_LOGIN_FAILURE')
       .replace(/\nPriv[^]*/, '');
     texts[21] = texts[21]!.replace(keys, 'MINIMAL_LOG_ENTRY (0)');
-    assert.deepEqual(alarms(joined(texts)), []);
+    assert.deepEqual(alarms(logOf(texts)), []);
     texts[22] = texts[22]!.replace(/\nPublic.*/, '');
-    assert.deepEqual(alarms(joined(texts)), ['cut-event@22']);
+    assert.deepEqual(alarms(logOf(texts)), ['cut-event@22']);
   });
 
   it('reports a missing third key line only if fewer than one event in twenty lacks it', () => {
     const keys = 'MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 7\nPublic Key Handle : 0';
-    const texts = (often: number): readonly string[] =>
-      numbered(...upTo(60)).map((text, at) =>
-        text.replace(/MINIMAL.*/, at % often === 7 ? keys : `${keys}\nKey Handle : 9`),
+    const texts = (interval: number): readonly string[] =>
+      numberedEvents(...upTo(60)).map((text, at) =>
+        text.replace(/MINIMAL.*/, at % interval === 7 ? keys : `${keys}\nKey Handle : 9`),
       );
-    assert.deepEqual(alarms(joined(texts(20))), []);
-    assert.deepEqual(alarms(joined(texts(100))), ['cut-event@7']);
+    assert.deepEqual(alarms(logOf(texts(20))), []);
+    assert.deepEqual(alarms(logOf(texts(100))), ['cut-event@7']);
   });
 
   it('accepts key events as complete, whichever key lines their firmware prints', () => {
     for (const keys of ['Key Handle : 7', 'Priv/Secret Key Handle : 7\nPublic Key Handle : 0']) {
       const details = `Log type : MGMT_KEY_DETAILS_LOG (1)\n${keys}`;
-      const texts = numbered(...upTo(3)).map((text) => text.replace(/Log type.*/, details));
-      assert.deepEqual(alarms(joined(texts)), []);
+      const texts = numberedEvents(...upTo(3)).map((text) => text.replace(/Log type.*/, details));
+      assert.deepEqual(alarms(logOf(texts)), []);
     }
   });
 
   it('accepts an end marker only at the end of the log', () => {
     const marker = (sequence: string) => event({ sequence, opcode: 'END_MARKER_OPCODE (0xffff)' });
-    const last = checkLog(joined([...numbered(0, 1), marker('0x2')]));
+    const last = checkLog(logOf([...numberedEvents(0, 1), marker('0x2')]));
     assert.deepEqual(
       last.map(({ code, severity }) => [code, severity]),
       [['end-marker', 'information']],
     );
-    assert.deepEqual(alarms(joined([event({}), marker('0x1'), ...numbered(2)])), [
+    assert.deepEqual(alarms(logOf([event({}), marker('0x1'), ...numberedEvents(2)])), [
       'events-after-end@1',
     ]);
   });
@@ -500,7 +508,7 @@ describe('the check of a log', () => {
   });
 
   it('escapes terminal control characters in an opcode', () => {
-    const log = joined([event({ opcode: 'CN_\u001b[31m\u202e (0xd)' })]);
+    const log = logOf([event({ opcode: 'CN_\u001b[31m\u202e (0xd)' })]);
     // oxlint-disable-next-line no-control-regex -- they are what it looks for
     assert.doesNotMatch(checkLog(log)[0]!.sentence, /[\u0000-\u001f\u202e]/);
   });

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { eventsContradict } from '../../../../src/cluster/check/contradiction';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 
-interface Said {
+interface EventCopy {
   readonly time?: string;
   readonly user?: string;
 }
 
 const exact = '03/12/26 03:12:07.140812, usecs:1773285127140812';
 
-function areApart(one: Said, other: Said): boolean {
+function contradict(one: EventCopy, other: EventCopy): boolean {
   const texts = [one, other].map(({ time = exact, user = 'alice' }) =>
     [`Time: ${time}`, 'Sequence No : 0x1', 'Opcode : CN_LOGIN (0xd)', `User Name : ${user}`].join(
       '\n',
@@ -28,8 +28,8 @@ describe('two copies of an event', () => {
       '03/12/26 03:12',
       exact,
     ]) {
-      assert.equal(areApart({ time }, {}), false, time);
-      assert.equal(areApart({}, { time }), false, time);
+      assert.equal(contradict({ time }, {}), false, time);
+      assert.equal(contradict({}, { time }), false, time);
     }
   });
 
@@ -40,14 +40,14 @@ describe('two copies of an event', () => {
       '03/12/26 03:12:09',
       '03/12/26 03:14',
     ]) {
-      assert.equal(areApart({ time }, {}), true, time);
+      assert.equal(contradict({ time }, {}), true, time);
     }
   });
 
   it('agree if one has lost the non-ASCII letters of a name', () => {
-    assert.equal(areApart({ user: 'Müller' }, { user: 'M\ufffdller' }), false);
-    assert.equal(areApart({ user: '田中' }, { user: '??' }), false);
-    assert.equal(areApart({ user: 'Müller' }, { user: 'Möller' }), true);
-    assert.equal(areApart({ user: 'Maller' }, { user: 'M\ufffdller' }), true);
+    assert.equal(contradict({ user: 'Müller' }, { user: 'M\ufffdller' }), false);
+    assert.equal(contradict({ user: '田中' }, { user: '??' }), false);
+    assert.equal(contradict({ user: 'Müller' }, { user: 'Möller' }), true);
+    assert.equal(contradict({ user: 'Maller' }, { user: 'M\ufffdller' }), true);
   });
 });

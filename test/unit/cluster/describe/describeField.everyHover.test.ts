@@ -25,7 +25,7 @@ interface Hover extends HoverDescription {
 
 const failures = responses.filter(({ code }) => code !== 0n);
 
-function inTurn<Row>(rows: readonly Row[], at: number): Row {
+function cycle<Row>(rows: readonly Row[], at: number): Row {
   return rows[at % rows.length]!;
 }
 
@@ -33,21 +33,21 @@ function inTurn<Row>(rows: readonly Row[], at: number): Row {
 function event(at: number, isFailure: boolean): string {
   const usecs = BigInt(Date.UTC(2026, 2, 11 - at)) * 1000n;
   const time = `${clockText(usecs)}, usecs:${usecs}`;
-  const named = ({ name, code = 777n }: { name: string; code?: bigint }) => `${name} (${code})`;
-  const inHex = ({ name, code = 777n }: { name: string; code?: bigint }) =>
+  const withCode = ({ name, code = 777n }: { name: string; code?: bigint }) => `${name} (${code})`;
+  const withHexCode = ({ name, code = 777n }: { name: string; code?: bigint }) =>
     `${name} (0x${code.toString(16)})`;
-  const { code = 999n, name } = inTurn(failures, at);
+  const { code = 999n, name } = cycle(failures, at);
   return Object.entries({
     Time: time,
     'Version No': at,
     'Sequence No': `0x${at.toString(16)}`,
     'Reboot counter': `0x${at.toString(16)}`,
-    'Command Type(hex)': inHex(inTurn(commandTypes, at)),
-    Opcode: inHex(inTurn(opcodes, at)),
+    'Command Type(hex)': withHexCode(cycle(commandTypes, at)),
+    Opcode: withHexCode(cycle(opcodes, at)),
     'User id': at,
     'Session Handle': `0x${(at * 0x4000).toString(16)}`,
     Response: isFailure ? `${code}:HSM Error: ${name}` : '0:HSM Return: SUCCESS',
-    'Log type': named(inTurn(logTypes, at)),
+    'Log type': withCode(cycle(logTypes, at)),
     'Priv/Secret Key Handle': 1000 + at,
     'Public Key Handle': at % 2 === 0 ? 0 : 2000 + at,
     'Key Handle': at % 3 === 0 ? 0 : 1000 + at,
@@ -55,15 +55,15 @@ function event(at: number, isFailure: boolean): string {
     'host time': time,
     'propagation delay': `usec:${at}`,
     'User Name': `user${at}`,
-    'User Type': named(inTurn(userTypes, at)),
+    'User Type': withCode(cycle(userTypes, at)),
     Mechanism: at,
     ...(at % 2 === 1 && {
       'Target User Name': `target${at}`,
-      'Target User Type': named(inTurn(userTypes, at)),
+      'Target User Type': withCode(cycle(userTypes, at)),
       'Target User id': at,
     }),
-    'Mfa enabled': inTurn(['Yes', 'No'], at),
-    Operation: inTurn(['SHARE (1)', 'UNSHARE (0)'], at),
+    'Mfa enabled': cycle(['Yes', 'No'], at),
+    Operation: cycle(['SHARE (1)', 'UNSHARE (0)'], at),
     'Number of Users': at,
     UserIDs: `3,${at}`,
     [`New ${at}`]: at,
@@ -75,7 +75,7 @@ function event(at: number, isFailure: boolean): string {
 function certificateEvent(at: number): string {
   return JSON.stringify({
     object_handle: at === 1 ? null : at + 1,
-    op_code: inTurn(certificateOperations, at).name,
+    op_code: cycle(certificateOperations, at).name,
     response: at < certificateResponses.length ? certificateResponses[at]!.name : 'OK',
     attributes: at % 3 === 2 ? ['Label'] : null,
     timestamp: Date.UTC(2026, 2, 11 - at),
@@ -97,7 +97,7 @@ function hoversIn(text: string, isFailure = false): readonly Hover[] {
 
 describe('the hovers of every opcode, type, response and field @slow', () => {
   let hovers: readonly Hover[] = [];
-  const of = (field: string) => hovers.filter((hover) => hover.field === field);
+  const hoversOfField = (field: string) => hovers.filter((hover) => hover.field === field);
   before(() => {
     hovers = [
       ...opcodes.flatMap((_, at) => [
@@ -113,7 +113,7 @@ describe('the hovers of every opcode, type, response and field @slow', () => {
       ...Object.keys(fieldFacts).map((id) => `audit ${id}`),
       ...Object.keys(certificateFieldFacts).map((id) => `certificate ${id}`),
     ])
-      assert.ok(of(field).length > 0, field);
+      assert.ok(hoversOfField(field).length > 0, field);
   });
 
   it('begin with the meaning and the value, and end with a link', () => {
@@ -134,7 +134,7 @@ describe('the hovers of every opcode, type, response and field @slow', () => {
   });
 
   it('keep “probably” for an uncertain opcode, and mark opcodes that AWS does not document', () => {
-    for (const { text, opcode, paragraphs, isFailure } of of('audit opcode')) {
+    for (const { text, opcode, paragraphs, isFailure } of hoversOfField('audit opcode')) {
       const { meaning, confidence } = opcodes.find(({ name }) => name === opcode)!;
       assert.equal(/not documented by AWS/i.test(text), confidence !== 'documented', text);
       if (!isFailure)
@@ -147,7 +147,7 @@ describe('the hovers of every opcode, type, response and field @slow', () => {
   });
 
   it('follow the name of a sender with a verb', () => {
-    for (const { text } of of('audit opcode'))
+    for (const { text } of hoversOfField('audit opcode'))
       assert.doesNotMatch(
         text,
         /^\*\*user\d+\*\* (?!(?:\(inferred\) |probably )?(?:\w+ed|set|read|sent) )/m,

@@ -64,8 +64,8 @@ describe('the hover of a field', () => {
       /not a valid number/,
     ],
   ];
-  for (const [what, line, id, says] of oddLines)
-    it(what, () => assert.match(hoverOf(`${time}\n${line}`, id), says));
+  for (const [title, line, id, expected] of oddLines)
+    it(title, () => assert.match(hoverOf(`${time}\n${line}`, id), expected));
 
   it('does not attribute an unknown opcode to AWS because of its name', () => {
     const text = logOf(
@@ -90,15 +90,15 @@ describe('the hover of a field', () => {
   });
 
   it('says that a key was exported only if the response is a success', () => {
-    const said = (response: string): string => {
+    const hoversFor = (response: string): string => {
       const event = `${time}\nOpcode : CN_WRAP_KEY (0x1a)\n${response}Priv/Secret Key Handle : 7`;
       return hoverOf(event, 'opcode') + hoverOf(event, 'privateKey');
     };
-    assert.match(said(`${success}\n`), /Exported key `7`[^]*The exported key/);
-    const refused = said('Response : 198:HSM Error: Key Access is denied\n');
+    assert.match(hoversFor(`${success}\n`), /Exported key `7`[^]*The exported key/);
+    const refused = hoversFor('Response : 198:HSM Error: Key Access is denied\n');
     assert.match(refused, /failed for key `7`: no right to the key/);
     assert.doesNotMatch(refused, /exported/i);
-    assert.doesNotMatch(said(''), /exported|failed/i);
+    assert.doesNotMatch(hoversFor(''), /exported|failed/i);
   });
 
   it('does not attribute a login without a response to the user that it names', () => {

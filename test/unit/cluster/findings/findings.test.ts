@@ -9,11 +9,11 @@ import { seededRandom } from '../../../fixtures/sample/random';
 import { clusterStory, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { ordinaryMonth } from '../../../fixtures/cluster/ordinaryMonth';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
-import { aDay, judge, type Scenario } from './scenarios/scenario';
+import { daySeconds, auditScenario, type Scenario } from './scenarios/scenario';
 
 const bundled = { rules: bundledRules, exceptions: [] };
 
-function found(
+function auditFindings(
   events: readonly (readonly KnownEvent[])[],
   rules = bundled,
   from?: number,
@@ -26,8 +26,8 @@ const idsOf = (findings: readonly DescribedFinding[]): readonly string[] =>
   findings.filter(({ level }) => level !== 'low').map(({ rule }) => rule.id);
 
 /** A rule's sentences for a scenario. */
-function sentences(id: string, happens: Scenario): readonly string[] {
-  return judge(happens)
+function sentences(id: string, scenario: Scenario): readonly string[] {
+  return auditScenario(scenario)
     .findings.filter(({ rule }) => rule.id === id)
     .map(({ sentence }) => sentence);
 }
@@ -36,7 +36,7 @@ describe('an ordinary month', () => {
   const seeds = [1, 2, 3];
   const months = seeds.map((seed) => ordinaryMonth(seed));
   /** Correct findings in a damaged log. Without its first event, the set-up is an ordinary change. */
-  const ofDamage = [
+  const damageRules = [
     'admin-changed',
     'quorum-changed',
     'hsm-silent',
@@ -44,23 +44,24 @@ describe('an ordinary month', () => {
     'hsm-restarted',
   ];
   /** These findings say that the work, the backups or the new HSM may be in the missing events. */
-  const ofLacking = ['routine-stopped', 'few-hsms'];
-  const accusations = (events: readonly (readonly KnownEvent[])[]): readonly string[] =>
-    idsOf(found(events)).filter((id) => ![...ofDamage, ...ofLacking].includes(id));
+  const absenceRules = ['routine-stopped', 'few-hsms'];
+  const falseAlarms = (events: readonly (readonly KnownEvent[])[]): readonly string[] =>
+    idsOf(auditFindings(events)).filter((id) => ![...damageRules, ...absenceRules].includes(id));
 
   it('has only low findings, apart from its restart', () => {
-    for (const { events } of months) assert.deepEqual(idsOf(found(events)), ['hsm-restarted']);
+    for (const { events } of months)
+      assert.deepEqual(idsOf(auditFindings(events)), ['hsm-restarted']);
   });
 
   it('raises no false alarm if the log of an HSM is missing, begins late or ends early @slow', () => {
     for (const { events } of months) {
-      for (const [left, own] of events.entries()) {
-        assert.deepEqual(accusations(events.filter((_, index) => index !== left)), []);
-        assert.deepEqual(accusations([own]), []);
-        const half = own.length >> 1;
-        const [late, early] = [own.slice(half), own.slice(0, half)];
+      for (const [left, hsmEvents] of events.entries()) {
+        assert.deepEqual(falseAlarms(events.filter((_, index) => index !== left)), []);
+        assert.deepEqual(falseAlarms([hsmEvents]), []);
+        const half = hsmEvents.length >> 1;
+        const [late, early] = [hsmEvents.slice(half), hsmEvents.slice(0, half)];
         for (const part of [late, early]) {
-          assert.deepEqual(accusations(events.map((one) => (one === own ? part : one))), []);
+          assert.deepEqual(falseAlarms(events.map((one) => (one === hsmEvents ? part : one))), []);
         }
       }
     }
@@ -70,12 +71,14 @@ describe('an ordinary month', () => {
     const random = seededRandom(7);
     for (const { events } of months) {
       for (let time = 0; time < 12; time++) {
-        const left = events.map((own) => {
-          const gaps = [1, 2, 3].map(() => random.integer(0, own.length));
+        const left = events.map((hsmEvents) => {
+          const gaps = [1, 2, 3].map(() => random.integer(0, hsmEvents.length));
           const length = random.integer(1, 15);
-          return own.filter((_, row) => !gaps.some((from) => row >= from && row < from + length));
+          return hsmEvents.filter(
+            (_, row) => !gaps.some((from) => row >= from && row < from + length),
+          );
         });
-        assert.deepEqual(accusations(left), []);
+        assert.deepEqual(falseAlarms(left), []);
       }
     }
   });
@@ -89,7 +92,7 @@ describe('an ordinary month', () => {
       client.leave();
     }
     for (const hsm of cluster.members) cluster.backUp(hsm);
-    assert.deepEqual(idsOf(found(cluster.events)), []);
+    assert.deepEqual(idsOf(auditFindings(cluster.events)), []);
   });
 });
 
@@ -102,20 +105,20 @@ describe('findings', () => {
       const [first = []] = events;
       const backup = first.findLastIndex(({ opcode }) => opcode === 'CN_BACKUP_BEGIN');
       const cut = first.filter((_, row) => row < backup || row > backup + 1);
-      const told = found([cut, ...events.slice(1)])
+      const reportedUsers = auditFindings([cut, ...events.slice(1)])
         .filter(({ rule }) => rule.id === 'user-on-some-hsms')
         .map(({ sentence }) => sentence.split(' ')[0] ?? '');
       const users = states.at(-1)?.users;
-      for (const name of told) {
+      for (const name of reportedUsers) {
         assert.notEqual(users?.get(name)?.length, members.length, `${seed} ${name}`);
       }
     }
   });
 
   it('are limited to the audited period, but take earlier events into account', () => {
-    const all = found(story.events);
+    const all = auditFindings(story.events);
     const login = all.find(({ rule }) => rule.id === 'login-after-failures') ?? assert.fail();
-    const part = found(story.events, bundled, login.last, login.last + 1);
+    const part = auditFindings(story.events, bundled, login.last, login.last + 1);
     assert.ok(part.some(({ sentence }) => sentence === login.sentence));
     assert.ok(part.every(({ last }) => last === login.last));
   });
@@ -125,12 +128,12 @@ describe('findings', () => {
     const admin = cluster.connect(cluster.hsms[0]).logIn('admin');
     admin.lose(cluster.hsms[2]!);
     admin.createUser('half');
-    cluster.pass(100 * aDay);
+    cluster.pass(100 * daySeconds);
     for (const hsm of cluster.members) cluster.backUp(hsm);
     const end = Number(cluster.now) - 1e6;
     admin.deleteUser('half');
     assert.deepEqual(
-      found(cluster.events, bundled, undefined, end)
+      auditFindings(cluster.events, bundled, undefined, end)
         .filter(({ subject, rule }) => subject.user === 'half' && rule.table === 'users')
         .map(({ sentence }) => sentence),
       [
@@ -143,14 +146,14 @@ describe('findings', () => {
   it('report a user as dormant across a gap only if another HSM would have logged a login', () => {
     const cluster = smallCluster(1, false);
     for (let round = 0; round < 2; round++) {
-      cluster.pass(50 * aDay);
+      cluster.pass(50 * daySeconds);
       for (const hsm of cluster.members) cluster.backUp(hsm);
     }
     const [first = [], ...others] = cluster.events;
     const cut = first.toSpliced(-4, 1);
     const isDormant = ({ rule }: DescribedFinding): boolean => rule.id === 'dormant-user';
-    assert.ok(found([cut, ...others]).some(isDormant));
-    assert.ok(!found([cut]).some(isDormant));
+    assert.ok(auditFindings([cut, ...others]).some(isDormant));
+    assert.ok(!auditFindings([cut]).some(isDormant));
   });
 
   it('name a key that one HSM lacks, even if another HSM’s log ends with the copy of that key', () => {
@@ -162,27 +165,27 @@ describe('findings', () => {
     client.makeTokenKey();
     cluster.pass(15);
     cluster.backUp(cluster.hsms[2]!);
-    assert.deepEqual(idsOf(found(cluster.events)), ['key-not-copied']);
+    assert.deepEqual(idsOf(auditFindings(cluster.events)), ['key-not-copied']);
   });
 
   it('count an approved token for one command only', () => {
-    const said = sentences('user-without-quorum', (cluster) => {
+    const reported = sentences('user-without-quorum', (cluster) => {
       const admin = cluster.connect().logIn('admin');
       admin.setQuorum();
       admin.askApproval(['admin']);
       admin.createUser('approved');
       admin.createUser('alone');
     });
-    assert.deepEqual(said, ['admin created alone.']);
+    assert.deepEqual(reported, ['admin created alone.']);
   });
 
   it('from any part of one HSM’s log also appear in the audit of the whole cluster', () => {
     const key = ({ rule, subject }: DescribedFinding): readonly string[] =>
       [subject.key ?? subject.user ?? ''].flat().map((one) => `${rule.id} ${JSON.stringify(one)}`);
-    const whole = new Set(found(story.events).flatMap(key));
-    const ofParts = story.events.flatMap((own) =>
+    const whole = new Set(auditFindings(story.events).flatMap(key));
+    const ofParts = story.events.flatMap((hsmEvents) =>
       [0, 10, 20, 30, 40, 50].flatMap((from) => {
-        const record = new ClusterRecord(recordLogs([own.slice(from, from + 40)]));
+        const record = new ClusterRecord(recordLogs([hsmEvents.slice(from, from + 40)]));
         return atOnce(buildVerdict(record, bundled, { isPart: true }))
           .findings.filter(({ level }) => level !== 'low')
           .flatMap(key);
@@ -219,13 +222,13 @@ describe('findings', () => {
         }
       ]
     }`);
-    const own = atOnce(
+    const findings = atOnce(
       buildVerdict(new ClusterRecord(recordLogs(story.events)), rules),
     ).findings.filter(({ rule }) => rule.id === 'shared-account');
-    const reasons = own.map(({ exception, sentence, time }) => {
-      const isMeant =
+    const reasons = findings.map(({ exception, sentence, time }) => {
+      const isCovered =
         sentence.includes('hsm-a') && time < Date.parse('2026-03-02T08:18:00Z') * 1000;
-      assert.equal(exception?.reason, isMeant ? 'Break glass' : undefined);
+      assert.equal(exception?.reason, isCovered ? 'Break glass' : undefined);
       return exception?.reason;
     });
     assert.equal(new Set(reasons).size, 2);

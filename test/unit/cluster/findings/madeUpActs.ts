@@ -1,13 +1,13 @@
 import { describeClause, type Wording } from '../../../../src/cluster/findings/activity/wording';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { once } from '../../../../src/cluster/series';
-import { commandsIn, scripted } from './scriptedAudit';
+import { commandsIn, contextOfLines } from './scriptedAudit';
 
 /** bob exports at seconds 100, 200, 300 and 900, and at 400 in another login. Then he resets a password. */
 export const acts = once(() => {
   const lines = [100, 200, 300, 900].map((second) => `${second} a 1.1 WRAP_KEY 7`);
   const [first, next, third, ofOtherLogin, late, reset] = commandsIn(
-    scripted([
+    contextOfLines([
       '0 a 1.1 LOGIN bob',
       '5 a 2.1 LOGIN bob',
       ...lines,
@@ -26,6 +26,10 @@ export const acts = once(() => {
 });
 
 /** The wording of a finding in which a user did something. */
-export function saying(user: string, did: string, more: Partial<Wording> = {}): Partial<Finding> {
-  return { describe: () => ({ ...describeClause(user, did), ...more }) };
+export function wordingOf(
+  user: string,
+  action: string,
+  more: Partial<Wording> = {},
+): Partial<Finding> {
+  return { describe: () => ({ ...describeClause(user, action), ...more }) };
 }

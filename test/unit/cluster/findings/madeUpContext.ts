@@ -7,12 +7,12 @@ import { finding, quietContext } from './madeUpFindings';
 type Limits = Partial<Pick<RecordFacts, 'from' | 'first' | 'caughtUp' | 'expiredUntil'>>;
 
 /** A context whose log has other limits in time. */
-export function contextWith(limits: Limits, context = quietContext()): AuditContext {
+export function contextWithLimits(limits: Limits, context = quietContext()): AuditContext {
   const facts = Object.assign(Object.create(context.facts) as RecordFacts, limits);
   return Object.assign(Object.create(context) as AuditContext, { facts });
 }
 
 /** A built-in rule whose level the rules file sets. */
-export function setRule(id: RuleId): Finding['rule'] {
+export function ruleWithLevelSet(id: RuleId): Finding['rule'] {
   return { ...finding(id, []).rule, isLevelSet: true };
 }

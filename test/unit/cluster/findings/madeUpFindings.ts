@@ -8,25 +8,33 @@ import { bundledRules, type RuleId } from '../../../../src/cluster/findings/rule
 import { once } from '../../../../src/cluster/series';
 import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { hourUsecs } from '../../../../src/log/time/units';
-import { judge } from './scenarios/scenario';
+import { auditScenario } from './scenarios/scenario';
 
 /** The audit context of a small cluster in which nothing happens. */
-export const quietContext: () => AuditContext = once(() => judge(() => undefined).context);
+export const quietContext: () => AuditContext = once(() => auditScenario(() => undefined).context);
 
 /** The time `hours` after a midnight that is long after the start of that cluster's log. Unix µs. */
-export function at(hours: number): number {
+export function atHour(hours: number): number {
   return Date.parse('2030-01-01T00:00Z') * 1000 + hours * hourUsecs;
 }
 
 export function hoursOf(rows: readonly FactRow[]): readonly number[] {
-  return rows.map(({ time }) => (time - at(0)) / hourUsecs);
+  return rows.map(({ time }) => (time - atHour(0)) / hourUsecs);
 }
 
 /** Rows at the same hour stand for the same event. */
 export function row(hours: number, involved: Involved = {}): FactRow {
   const event = toEventRef(0, Math.round(hours * 3600));
   const value = (column: string) => (column === 'by' ? involved.users?.[0] : undefined);
-  return { time: at(hours), event, events: [event], involved, value, sure: 'recorded', gaps: [] };
+  return {
+    time: atHour(hours),
+    event,
+    events: [event],
+    involved,
+    value,
+    sure: 'recorded',
+    gaps: [],
+  };
 }
 
 export function finding(
@@ -37,7 +45,10 @@ export function finding(
   return {
     ...gradeFinding(bundledRules.find((rule) => rule.id === id)!),
     rows: rows.map((one) => (typeof one === 'number' ? row(one) : one)),
-    describe: (own) => ({ headline: id, sentence: `${id} at ${hoursOf(own).join()}.` }),
+    describe: (findingRows) => ({
+      headline: id,
+      sentence: `${id} at ${hoursOf(findingRows).join()}.`,
+    }),
     ...more,
   };
 }

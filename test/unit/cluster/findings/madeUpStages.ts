@@ -8,24 +8,27 @@ import { rankFindings, type Verdict } from '../../../../src/cluster/findings/ver
 import { DescribedFinding } from '../../../../src/cluster/findings/wording/describedFinding';
 import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../src/log/collections/slices';
-import { activity, at, finding } from './madeUpFindings';
-import { judge } from './scenarios/scenario';
+import { activity, atHour, finding } from './madeUpFindings';
+import { auditScenario } from './scenarios/scenario';
 
-export function described(...given: Parameters<typeof finding>): DescribedFinding {
-  return new DescribedFinding(finding(...given));
+export function describedFinding(...args: Parameters<typeof finding>): DescribedFinding {
+  return new DescribedFinding(finding(...args));
 }
 
 /** An activity of alice with an act at each of these hours. */
 export function actsAt(hours: readonly number[], verb: Act['verb'] = 'export'): Activity {
   const acts = activity('alice', verb, 'persistent keys');
-  for (const one of hours) acts.add(toEventRef(0, 0), at(one));
+  for (const one of hours) acts.add(toEventRef(0, 0), atHour(one));
   return acts;
 }
 
-const quietVerdict = once(() => judge(() => undefined));
+const quietVerdict = once(() => auditScenario(() => undefined));
 
 /** Groups and ranks findings that are written by hand. */
-export function verdictOf(findings: readonly Finding[], reviews: readonly Review[] = []): Verdict {
+export function verdictOfFindings(
+  findings: readonly Finding[],
+  reviews: readonly Review[] = [],
+): Verdict {
   const { context } = quietVerdict();
   const grouped = atOnce(groupFindings(findings, reviews, context));
   const all = grouped.findings.map((one) => new DescribedFinding(one));

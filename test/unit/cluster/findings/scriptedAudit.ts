@@ -9,26 +9,26 @@ import {
 import type { FactRow, TableRows } from '../../../../src/cluster/findings/activity/tables/factRow';
 import type { EventRef } from '../../../../src/cluster/record/recordLog';
 import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
-import { contextOn, secondOf, type Scope } from './detect/contexts';
+import { contextOfLogs, secondOf, type Scope } from './detect/contexts';
 
 /** The HSMs that a script calls a, b and c. */
 export const [hsmA, hsmB, hsmC] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'];
 
 /** The lines may be in any order. */
-export function scripted(lines: readonly string[], scope?: Scope): AuditContext {
+export function contextOfLines(lines: readonly string[], scope?: Scope): AuditContext {
   const sorted = lines.toSorted((one, other) => parseFloat(one) - parseFloat(other));
-  return contextOn(scriptedLogs(...sorted), scope);
+  return contextOfLogs(scriptedLogs(...sorted), scope);
 }
 
 /** A command of the service on each of some HSMs, which shows that they were there at that second. */
-export function alive(second: number, hsms = 'a'): readonly string[] {
+export function heartbeat(second: number, hsms = 'a'): readonly string[] {
   return Array.from(hsms, (hsm) => `${second} ${hsm} 0.1 FIPS_RAND`);
 }
 
 /** One event of each of these HSMs is missing between two seconds. */
 export function gap(from: number, to = from + 2, hsms = 'a'): readonly string[] {
   const missing = Array.from(hsms, (hsm) => `${(from + to) / 2} ${hsm} 0.1 -`);
-  return [...alive(from, hsms), ...missing, ...alive(to, hsms)];
+  return [...heartbeat(from, hsms), ...missing, ...heartbeat(to, hsms)];
 }
 
 /** The first event of HSM a is missing, so that its connections may have logged in before the log. */

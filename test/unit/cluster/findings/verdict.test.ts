@@ -19,11 +19,11 @@ import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
-import { second, secondOf, type Scope } from './detect/contexts';
-import { at, finding } from './madeUpFindings';
-import { aDay, times } from './scenarios/scenario';
-import { described, verdictOf } from './madeUpStages';
-import { alive, lateStart, scripted } from './scriptedAudit';
+import { atSecond, secondOf, type Scope } from './detect/contexts';
+import { atHour, finding } from './madeUpFindings';
+import { daySeconds, times } from './scenarios/scenario';
+import { describedFinding, verdictOfFindings } from './madeUpStages';
+import { heartbeat, lateStart, contextOfLines } from './scriptedAudit';
 
 /** A command that ends in `!9` has no response. */
 function audit(lines: readonly string[], scope: VerdictScope = {}, rules: object = {}): Verdict {
@@ -36,40 +36,40 @@ function audit(lines: readonly string[], scope: VerdictScope = {}, rules: object
 }
 
 const login = '0 a 1.1 LOGIN bob';
-const unreadable = (at: number) => `${at} a 1.1 WRAP_KEY 7 !9`;
+const unreadableExport = (at: number) => `${at} a 1.1 WRAP_KEY 7 !9`;
 /** bob exports key 7 on each of some days. */
 const routine = (days: number, from = 0) =>
-  times(days, (day) => `${(from + day) * aDay + 60} a 1.1 WRAP_KEY 7`);
+  times(days, (day) => `${(from + day) * daySeconds + 60} a 1.1 WRAP_KEY 7`);
 
 describe('a verdict', () => {
   it('gives its period, and whether only a part was loaded', () => {
-    const covered = ({ from, to, isPart }: Verdict) => ({ from, to, isPart });
-    const scope = { from: second(0), to: second(5), isPart: true };
+    const scopeOf = ({ from, to, isPart }: Verdict) => ({ from, to, isPart });
+    const scope = { from: atSecond(0), to: atSecond(5), isPart: true };
     assert.deepEqual(
-      [covered(audit([login])), covered(audit([login], scope))],
+      [scopeOf(audit([login])), scopeOf(audit([login], scope))],
       [{ from: -Infinity, to: Infinity, isPart: false }, scope],
     );
   });
 
   it('waits for late HSMs only in a whole log group', () => {
-    const readAt = second(9);
+    const readAt = atSecond(9);
     assert.deepEqual(
       [{ readAt }, { readAt, isPart: true }, {}].map(
         (scope) => audit([login], scope).facts.caughtUp,
       ),
-      [second(0), Infinity, Infinity],
+      [atSecond(0), Infinity, Infinity],
     );
   });
 
   it('applies a rule on observations only if some source tests it', () => {
     const observed = [{ rules: ['log-deleted'] }, { rules: [] }];
     const { rules, rulesWithoutInput } = audit([login], { observed });
-    const among = (all: Verdict['rulesWithoutInput']) =>
+    const idsAmong = (all: Verdict['rulesWithoutInput']) =>
       ['burst', 'assumption-fails', 'log-deleted', 'log-changed'].filter((id) =>
         all.some((rule) => rule.id === id),
       );
     assert.deepEqual(
-      [among(rules.rules), among(rulesWithoutInput)],
+      [idsAmong(rules.rules), idsAmong(rulesWithoutInput)],
       [['burst', 'assumption-fails', 'log-deleted'], ['log-changed']],
     );
   });
@@ -103,7 +103,7 @@ describe('a verdict', () => {
   });
 
   it('adds a note about a reviewed incident that no longer exists', () => {
-    const incident = idFromTime(second(0));
+    const incident = idFromTime(atSecond(0));
     const { notes } = audit([login], {}, { reviews: [{ incident, reason: 'Drill', findings: 1 }] });
     assert.equal(notes.at(-1), `Reported earlier, and no longer an incident: ${incident}.`);
   });
@@ -112,7 +112,7 @@ describe('a verdict', () => {
     verdict.routine.find(({ verb }) => verb === 'export')?.count;
 
   it('leaves the commands of a burst out of the routine', () => {
-    const burst = times(30, (index) => `${20 * aDay + index} a 1.1 WRAP_KEY ${100 + index}`);
+    const burst = times(30, (index) => `${20 * daySeconds + index} a 1.1 WRAP_KEY ${100 + index}`);
     assert.equal(exportCount(audit([login, ...routine(20), ...burst])), 20);
   });
 
@@ -124,7 +124,7 @@ describe('a verdict', () => {
       audit([
         login,
         ...routine(20),
-        ...times(30, (day) => `${day * aDay + 99} a ${day + 2}.1 LOGIN ann`),
+        ...times(30, (day) => `${day * daySeconds + 99} a ${day + 2}.1 LOGIN ann`),
       ]),
     ];
     assert.deepEqual(
@@ -138,7 +138,7 @@ describe('a verdict', () => {
   });
 
   it('lists the findings of all incidents by level', () => {
-    const { incidents, findings } = verdictOf([
+    const { incidents, findings } = verdictOfFindings([
       finding('flood', [1], { isOngoing: true }),
       finding('key-created', [1]),
       finding('burst', [50]),
@@ -151,30 +151,30 @@ describe('a verdict', () => {
 
   it('does not count a reviewed incident as open', () => {
     const findings = [finding('burst', [1]), finding('spree', [50])];
-    const review = { incident: idFromTime(at(1)), reason: 'Drill', findings: 1 };
+    const review = { incident: idFromTime(atHour(1)), reason: 'Drill', findings: 1 };
     assert.deepEqual(
-      openIncidents(verdictOf(findings, [review])).map(({ time }) => time),
-      [at(50)],
+      openIncidents(verdictOfFindings(findings, [review])).map(({ time }) => time),
+      [atHour(50)],
     );
   });
 
   it('keeps a finding or a routine under a search that matches any one of its events', () => {
     const found = narrowVerdict(
-      verdictOf([finding('burst', [1, 2, 3])]),
+      verdictOfFindings([finding('burst', [1, 2, 3])]),
       (event) => event === 7200,
     );
     assert.deepEqual([found.incidents.length, found.isNarrowed], [1, true]);
     const verdict = audit([login, ...routine(8)]);
     assert.deepEqual(
       [verdict.routine[0]!.events[3], -1].map(
-        (place) => narrowVerdict(verdict, (event) => event === place).routine.length,
+        (eventRef) => narrowVerdict(verdict, (event) => event === eventRef).routine.length,
       ),
       [1, 0],
     );
   });
 
   it('says how many findings the baseline has reported', () => {
-    const verdict = verdictOf([finding('burst', [1]), finding('burst', [50])]);
+    const verdict = verdictOfFindings([finding('burst', [1]), finding('burst', [50])]);
     const { isNews, notes } = withoutReported(verdict, new Set(verdict.findings));
     assert.deepEqual(
       [isNews, notes],
@@ -183,7 +183,7 @@ describe('a verdict', () => {
   });
 
   it('makes the gate “untested” if a rule or an input is at fault, but not if the log is too short', () => {
-    const verdict = verdictOf([finding('burst', [1])]);
+    const verdict = verdictOfFindings([finding('burst', [1])]);
     const gateWith = (...causes: NotTested['cause'][]) =>
       decideGate(
         {
@@ -250,7 +250,7 @@ describe('the groups of incidents', () => {
     groupIncidents([], verdict, clock)
       .map(({ title, note }) => `${title}: ${note}`)
       .join();
-  const lines = [login, ...alive(100)];
+  const lines = [login, ...heartbeat(100)];
 
   it('come most urgent first, each with its count', () => {
     const listed = (['confirm', 'attention', 'now', 'confirm'] as const).map((group) => ({
@@ -276,7 +276,7 @@ describe('the groups of incidents', () => {
 
   it('say that nothing is failing at the end of the log, the period or the loaded part', () => {
     assert.deepEqual(
-      [{}, { to: second(50) }, { isPart: true }].map((scope) => noteOn(audit(lines, scope))),
+      [{}, { to: atSecond(50) }, { isPart: true }].map((scope) => noteOn(audit(lines, scope))),
       [
         'Unresolved when the log ends: Nothing is failing at the end of the audit log, second 100.',
         'Unresolved when the period ends: Nothing is failing at the end of the period, second 50.',
@@ -286,9 +286,9 @@ describe('the groups of incidents', () => {
   });
 
   it('are titled “Happening now” only for a log group whose period reaches the time of reading', () => {
-    const readAt = second(200);
+    const readAt = atSecond(200);
     assert.deepEqual(
-      [{ readAt }, { readAt, to: second(300) }, { readAt, to: second(150) }].map(
+      [{ readAt }, { readAt, to: atSecond(300) }, { readAt, to: atSecond(150) }].map(
         (scope) => groupIncidents([], audit(lines, scope), clock)[0]?.title,
       ),
       ['Happening now', 'Happening now', 'Unresolved when the period ends'],
@@ -302,7 +302,9 @@ describe('the groups of incidents', () => {
       {},
     ];
     assert.deepEqual(
-      closed.map((more) => noteOn({ ...audit(lines), failing: described('flood', [1], more) })),
+      closed.map((more) =>
+        noteOn({ ...audit(lines), failing: describedFinding('flood', [1], more) }),
+      ),
       ['Reviewed', 'Excepted', 'Not listed'].map(
         (why) =>
           `Unresolved when the log ends: ${why}, but unresolved at the end of the audit log, second 100: flood.`,
@@ -314,14 +316,15 @@ describe('the groups of incidents', () => {
     noteOn(audit([login, ...all], scope)).endsWith(
       'Unknown, because some of the latest events could not be audited.',
     );
-  const readable = (from: number) => times(20, (index) => `${from + index} a 1.1 WRAP_KEY 7`);
+  const readableExports = (from: number) =>
+    times(20, (index) => `${from + index} a 1.1 WRAP_KEY 7`);
 
   it('say “Unknown” if responses in the log’s last day cannot be read', () => {
     assert.deepEqual(
       [
-        isUnknown([unreadable(100), ...alive(9 * aDay)]),
-        ...[100 + aDay, 101 + aDay].map((end) =>
-          isUnknown([...readable(1), unreadable(100), ...alive(end)]),
+        isUnknown([unreadableExport(100), ...heartbeat(9 * daySeconds)]),
+        ...[100 + daySeconds, 101 + daySeconds].map((end) =>
+          isUnknown([...readableExports(1), unreadableExport(100), ...heartbeat(end)]),
         ),
       ],
       [false, true, false],
@@ -329,7 +332,10 @@ describe('the groups of incidents', () => {
   });
 
   it('ignore unreadable responses from before the period', () => {
-    assert.equal(isUnknown([unreadable(100), ...alive(300)], { from: second(200) }), false);
+    assert.equal(
+      isUnknown([unreadableExport(100), ...heartbeat(300)], { from: atSecond(200) }),
+      false,
+    );
   });
 });
 
@@ -341,7 +347,7 @@ describe('an incident of an earlier audit', () => {
     notTested: readonly NotTested[] = [],
   ) =>
     noteFormerIncidents(
-      { incidents: [], context: scripted([lateStart, ...lines], scope), notTested },
+      { incidents: [], context: contextOfLines([lateStart, ...lines], scope), notTested },
       [id],
     ).map((note) => note.replace(id, 'ID'));
   const gone = ['Reported earlier, and no longer an incident: ID.'];
@@ -349,21 +355,21 @@ describe('an incident of an earlier audit', () => {
 
   it('is not mentioned if it is before the period, or if only a part was loaded', () => {
     assert.deepEqual(
-      [{ from: second(5) }, { from: second(6) }, { isPart: true }].map((scope) =>
-        notes(idFromTime(second(5)), lines, scope),
+      [{ from: atSecond(5) }, { from: atSecond(6) }, { isPart: true }].map((scope) =>
+        notes(idFromTime(atSecond(5)), lines, scope),
       ),
       [gone, [], []],
     );
   });
 
   it('that has no time is noted as gone only if its rule was tested', () => {
-    const untested = (id: 'key-gone' | 'flood') =>
+    const notTestedEntry = (id: 'key-gone' | 'flood') =>
       ({ rule: finding(id, [0]).rule, cause: 'log', reason: '' }) as const;
     const id = `key-gone-${hashOf('7')}`;
     assert.deepEqual(
       [
-        notes(id, lines, {}, [untested('flood')]),
-        notes(id, lines, {}, [untested('flood'), untested('key-gone')]),
+        notes(id, lines, {}, [notTestedEntry('flood')]),
+        notes(id, lines, {}, [notTestedEntry('flood'), notTestedEntry('key-gone')]),
         notes(id, lines, { rules: { levels: { 'key-gone': 'off' } } }),
       ],
       [gone, [], []],
@@ -371,13 +377,14 @@ describe('an incident of an earlier audit', () => {
   });
 
   it('is not mentioned if it has no time and still exists', () => {
-    const { incidents, context } = verdictOf([
+    const { incidents, context } = verdictOfFindings([
       finding('burst', [1], { anchor: { subject: '7', isDated: false } }),
     ]);
     const ids = incidents.map(({ id }) => id);
     assert.deepEqual(
       [incidents, []].map(
-        (own) => noteFormerIncidents({ incidents: own, context, notTested: [] }, ids).length,
+        (current) =>
+          noteFormerIncidents({ incidents: current, context, notTested: [] }, ids).length,
       ),
       [0, 1],
     );

@@ -11,23 +11,23 @@ import {
 import { formatUtcDay } from '../../../../src/log/time/moments';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import {
-  aDay,
+  daySeconds,
   alarms,
   daily,
   exportKeys,
-  guess,
+  guessPassword,
   makeKeys,
   play,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenarios/scenario';
 
 /** Audits a scenario, with or without some proposed exceptions. */
-function audit(happens: Scenario): (...proposals: readonly ExceptionProposal[]) => Verdict {
-  const { events } = play(happens);
+function audit(scenario: Scenario): (...proposals: readonly ExceptionProposal[]) => Verdict {
+  const { events } = play(scenario);
   return (...proposals) =>
-    verdictOn(events, {
+    auditEvents(events, {
       exceptions: proposals.map(({ rule, where, since }) => ({
         ...{ rule: rule.id, where, reason: 'Normal' },
         ...{ since: formatUtcDay(since), until: '2099-01-01' },
@@ -43,22 +43,22 @@ function findingOf({ findings }: Verdict, id: string, user: string) {
 function tenants(cluster: SimulatedCluster): readonly (readonly number[])[] {
   const keys: number[][] = [];
   daily(cluster, 6, (day) => {
-    visit(cluster, 'admin', (client) => client.createUser(`tenant_${day}`));
+    asUser(cluster, 'admin', (client) => client.createUser(`tenant_${day}`));
     keys.push(
-      visit(cluster, `tenant_${day}`, (client) => [client.makeTokenKey(), client.makeTokenKey()]),
+      asUser(cluster, `tenant_${day}`, (client) => [client.makeTokenKey(), client.makeTokenKey()]),
     );
   });
-  cluster.pass(3 * aDay);
+  cluster.pass(3 * daySeconds);
   daily(cluster, 2, (day) =>
-    visit(cluster, `tenant_${day}`, (client) => client.deleteKey(keys[day]![0]!)),
+    asUser(cluster, `tenant_${day}`, (client) => client.deleteKey(keys[day]![0]!)),
   );
   return keys;
 }
 
 describe('an exception for a family of accounts', () => {
   it('covers the same command by any of its accounts, from the first such finding', () => {
-    const under = audit(tenants);
-    const verdict = under();
+    const auditWith = audit(tenants);
+    const verdict = auditWith();
     const [first, last] = ['tenant_0', 'tenant_1'].map((user) =>
       findingOf(verdict, 'key-deleted', user),
     );
@@ -67,7 +67,7 @@ describe('an exception for a family of accounts', () => {
     assert.deepEqual([wide.where.by, wide.since], ['tenant_*', first!.time]);
     const open = openIncidents(verdict).length;
     assert.deepEqual(
-      [proposeException(last!), wide].map((one) => formatEffect(verdict, under(one))),
+      [proposeException(last!), wide].map((one) => formatEffect(verdict, auditWith(one))),
       [
         `Closes 0 incidents, silences part of 1 more, and leaves ${open} open.`,
         `Closes 1 incident and leaves ${open - 1} open.`,
@@ -77,7 +77,7 @@ describe('an exception for a family of accounts', () => {
 
   it('names the other accounts that its pattern matches', () => {
     const verdict = audit((cluster) => {
-      visit(cluster, 'admin', (client) => client.createUser('tenant_backup'));
+      asUser(cluster, 'admin', (client) => client.createUser('tenant_backup'));
       tenants(cluster);
     })();
     const { family } = proposeFamilyException(
@@ -89,13 +89,13 @@ describe('an exception for a family of accounts', () => {
 
   it('is not offered for an export, a guessed password, a minor finding or another account', () => {
     const verdict = audit((cluster) => {
-      const [own = 0] = makeKeys(cluster, 1);
+      const [paymentsKey = 0] = makeKeys(cluster, 1);
       const [key = 0, wrapping = 0] = tenants(cluster)[3]!;
-      visit(cluster, 'tenant_3', (client) => client.exportKey(key, wrapping));
-      guess(cluster, 'tenant_4', 7);
-      visit(cluster, 'tenant_4');
-      visit(cluster, 'admin', (client) => client.deleteUser('tenant_5'));
-      visit(cluster, 'payments_app', (client) => client.deleteKey(own));
+      asUser(cluster, 'tenant_3', (client) => client.exportKey(key, wrapping));
+      guessPassword(cluster, 'tenant_4', 7);
+      asUser(cluster, 'tenant_4');
+      asUser(cluster, 'admin', (client) => client.deleteUser('tenant_5'));
+      asUser(cluster, 'payments_app', (client) => client.deleteKey(paymentsKey));
     })();
     for (const [id, user] of [
       ['key-exported', 'tenant_3'],
@@ -109,45 +109,48 @@ describe('an exception for a family of accounts', () => {
 
 describe('the effect of a proposed exception', () => {
   it('leaves open an export of the same key with another wrapping key', () => {
-    const under = audit((cluster) => {
+    const auditWith = audit((cluster) => {
       const [key = 0, ...wrapping] = makeKeys(cluster, 3);
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
       daily(cluster, 2, (day) => exportKeys(cluster, [key], wrapping[day]!));
     });
-    const exports = under().findings.filter(({ rule }) => rule.id === 'key-exported');
-    const after = under(
+    const exports = auditWith().findings.filter(({ rule }) => rule.id === 'key-exported');
+    const after = auditWith(
       proposeException(exports.toSorted((one, other) => one.time - other.time)[0]!),
     );
     assert.ok(alarms(after).includes('high key-exported'));
-    assert.match(formatEffect(under(), after), /^Closes 1 incident \(1 urgent\) and/);
+    assert.match(formatEffect(auditWith(), after), /^Closes 1 incident \(1 urgent\) and/);
   });
 
   it('does not count an incident that only loses its first finding', () => {
-    const under = audit((cluster) => {
+    const auditWith = audit((cluster) => {
       const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
-      cluster.pass(aDay);
-      guess(cluster, 'payments_app', 7);
+      cluster.pass(daySeconds);
+      guessPassword(cluster, 'payments_app', 7);
       exportKeys(cluster, [key], wrapping);
     });
-    const login = proposeException(findingOf(under(), 'login-after-failures', 'payments_app'));
+    const login = proposeException(findingOf(auditWith(), 'login-after-failures', 'payments_app'));
     assert.match(
-      formatEffect(under(), under(login)),
+      formatEffect(auditWith(), auditWith(login)),
       /^Closes 0 incidents, silences part of 1 more/,
     );
   });
 
   it('counts a habit as closed only if the exception covers all its occasions', () => {
-    const under = audit((cluster) => {
+    const auditWith = audit((cluster) => {
       const keys = makeKeys(cluster, 25);
-      cluster.pass(20 * aDay);
+      cluster.pass(20 * daySeconds);
       daily(cluster, 25, (day) =>
-        visit(cluster, 'payments_app', (client) => client.deleteKey(keys[day]!)),
+        asUser(cluster, 'payments_app', (client) => client.deleteKey(keys[day]!)),
       );
     });
-    const habit = findingOf(under(), 'key-deleted', 'payments_app');
+    const habit = findingOf(auditWith(), 'key-deleted', 'payments_app');
     const whole = proposeException(habit);
     assert.equal([whole.where.key].flat().length, 25);
-    assert.match(formatEffect(under(), under(whole)), /^Closes 1 incident and/);
-    assert.match(formatEffect(under(), under({ ...whole, where: habit.subject })), /^Closes 0/);
+    assert.match(formatEffect(auditWith(), auditWith(whole)), /^Closes 1 incident and/);
+    assert.match(
+      formatEffect(auditWith(), auditWith({ ...whole, where: habit.subject })),
+      /^Closes 0/,
+    );
   });
 });

@@ -17,22 +17,22 @@ import { scriptedLogs, scriptedRecord, scriptedTexts } from '../../../fixtures/c
 import { LogSet } from '../../../../src/answers/logSet/logSet';
 
 /** The events of one HSM, a second apart. */
-const onOne = (...lines: readonly string[]): string[] =>
+const onOneHsm = (...lines: readonly string[]): string[] =>
   lines.map((line, second) => `${second} a ${line}`);
 
 describe('a quorum token', () => {
   /** For each event that used a token, its row and the row of the approval. */
-  const approved = (lines: readonly string[]): readonly (readonly number[])[] => {
+  const approvalRows = (lines: readonly string[]): readonly (readonly number[])[] => {
     const record = scriptedRecord(...lines);
     return lines.flatMap((_, row) =>
       record.approvalsOf(toEventRef(0, row)).map(({ event }) => [row, rowOf(event)]),
     );
   };
-  const submitted = ['1.2 LOGIN admin', '1.2 GET_TOKEN admin', '1.2 APPROVE_TOKEN admin'];
+  const tokenApproval = ['1.2 LOGIN admin', '1.2 GET_TOKEN admin', '1.2 APPROVE_TOKEN admin'];
 
   it('approves the first command that succeeds, and no other', () => {
     const commands = ['1.2 CREATE_USER one !200', '1.2 CREATE_USER one', '1.2 DELETE_USER one'];
-    assert.deepEqual(approved(onOne(...submitted, ...commands)), [[4, 2]]);
+    assert.deepEqual(approvalRows(onOneHsm(...tokenApproval, ...commands)), [[4, 2]]);
   });
 
   for (const [title, ...between] of [
@@ -47,13 +47,17 @@ describe('a quorum token', () => {
     ],
   ]) {
     it(`approves no command ${title}`, () => {
-      assert.deepEqual(approved(onOne(...submitted, ...between)), []);
+      assert.deepEqual(approvalRows(onOneHsm(...tokenApproval, ...between)), []);
     });
   }
 
   it('approves nothing if the HSM refused it', () => {
-    const lines = onOne('1.2 LOGIN admin', '1.2 APPROVE_TOKEN admin !200', '1.2 CREATE_USER one');
-    assert.deepEqual(approved(lines), []);
+    const lines = onOneHsm(
+      '1.2 LOGIN admin',
+      '1.2 APPROVE_TOKEN admin !200',
+      '1.2 CREATE_USER one',
+    );
+    assert.deepEqual(approvalRows(lines), []);
   });
 
   it('of a crypto user approves one export, although two HSMs record it', () => {
@@ -74,53 +78,62 @@ describe('a quorum token', () => {
 
 describe('the kind of a key', () => {
   /** The kind of key 7, and whether it is in the inventory at the end. */
-  const fate = (...lines: readonly string[]): unknown => {
-    const record = scriptedRecord(...onOne('1.2 LOGIN app', ...lines));
+  const kindAndPresence = (...lines: readonly string[]): unknown => {
+    const record = scriptedRecord(...onOneHsm('1.2 LOGIN app', ...lines));
     const isKept = buildClusterState(record, record.last).keys.some(({ handle }) => handle === '7');
     return [summariseLifetimes(record, { key: 7 })[0]?.kind, isKept];
   };
-  const used = (key: number): string[] => [`1.2 GENERATE_KEY ${key}`, `1.2 DESTROY_OBJECT ${key}`];
-  const left = ['1.2 GENERATE_KEY 7', '1.2 LOGOUT app'];
+  const createAndDestroy = (key: number): string[] => [
+    `1.2 GENERATE_KEY ${key}`,
+    `1.2 DESTROY_OBJECT ${key}`,
+  ];
+  const createAndLogOut = ['1.2 GENERATE_KEY 7', '1.2 LOGOUT app'];
 
   it('is session if its own connection destroys it', () => {
-    assert.deepEqual(fate(...used(7)), ['session', false]);
+    assert.deepEqual(kindAndPresence(...createAndDestroy(7)), ['session', false]);
   });
 
   it('is session if its creator destroys most of its keys', () => {
-    assert.deepEqual(fate(...used(1), ...used(2), ...left), ['session', false]);
-    assert.deepEqual(fate(...used(1), ...left), [null, true]);
+    assert.deepEqual(
+      kindAndPresence(...createAndDestroy(1), ...createAndDestroy(2), ...createAndLogOut),
+      ['session', false],
+    );
+    assert.deepEqual(kindAndPresence(...createAndDestroy(1), ...createAndLogOut), [null, true]);
   });
 
   it('is unknown if it is not copied, whether or not other keys are', () => {
     const copied = ['1.2 GENERATE_KEY 1', '1.2 EXTRACT_MASKED_OBJECT_USER 1'];
-    assert.deepEqual(fate(...left), [null, true]);
-    assert.deepEqual(fate(...copied, ...left), [null, true]);
+    assert.deepEqual(kindAndPresence(...createAndLogOut), [null, true]);
+    assert.deepEqual(kindAndPresence(...copied, ...createAndLogOut), [null, true]);
   });
 
   it('is unknown if it is older than the log, or another connection destroys it', () => {
-    assert.deepEqual(fate('1.2 DESTROY_OBJECT 7'), [null, false]);
+    assert.deepEqual(kindAndPresence('1.2 DESTROY_OBJECT 7'), [null, false]);
     const other = ['2.2 LOGIN app', '2.2 DESTROY_OBJECT 7'];
-    assert.deepEqual(fate('1.2 GENERATE_KEY 7', ...other), [null, false]);
+    assert.deepEqual(kindAndPresence('1.2 GENERATE_KEY 7', ...other), [null, false]);
   });
 
   it('is token if it is seen after its connection or session has ended', () => {
     const later = ['2.2 LOGIN app', '2.2 WRAP_KEY 7'];
-    assert.deepEqual(fate(...used(1), ...used(2), ...left, ...later), ['token', true]);
+    assert.deepEqual(
+      kindAndPresence(...createAndDestroy(1), ...createAndDestroy(2), ...createAndLogOut, ...later),
+      ['token', true],
+    );
     const closed = ['1.3 GENERATE_KEY 7', '1.4 CLOSE_SESSION app', '1.3 CLOSE_SESSION app'];
-    assert.deepEqual(fate(...closed, '1.2 WRAP_KEY 7'), ['token', true]);
+    assert.deepEqual(kindAndPresence(...closed, '1.2 WRAP_KEY 7'), ['token', true]);
   });
 });
 
 describe('the sender of a command', () => {
-  const open = (...lines: readonly string[]): number => {
-    const record = scriptedRecord(...onOne('1.2 LOGIN app', ...lines));
+  const openLoginCount = (...lines: readonly string[]): number => {
+    const record = scriptedRecord(...onOneHsm('1.2 LOGIN app', ...lines));
     return buildClusterState(record, record.last).logins.length;
   };
 
   it('is never a user for a backup or a restore, even on a user’s connection', () => {
     const commands = ['BACKUP_BEGIN', 'BACKUP_END', 'RESTORE_BEGIN', 'RESTORE_END', 'WRAP_KEY 7'];
     const record = scriptedRecord(
-      ...onOne('1.2 LOGIN app', ...commands.map((one) => `1.2 ${one}`)),
+      ...onOneHsm('1.2 LOGIN app', ...commands.map((one) => `1.2 ${one}`)),
     );
     assert.deepEqual(
       commands.map((_, index) => record.senderAt(0, index + 1).name),
@@ -129,7 +142,7 @@ describe('the sender of a command', () => {
   });
 
   it('is still known after a growing log closes another session of its connection', () => {
-    const lines = onOne('1.2 LOGIN app', '1.3 CLOSE_SESSION app', '1.2 WRAP_KEY 7');
+    const lines = onOneHsm('1.2 LOGIN app', '1.3 CLOSE_SESSION app', '1.2 WRAP_KEY 7');
     const before = scriptedRecord(...lines.slice(0, 1));
     assert.equal(
       atOnce(ClusterRecord.buildInSteps(scriptedLogs(...lines), before)).senderAt(0, 2).name,
@@ -138,15 +151,18 @@ describe('the sender of a command', () => {
   });
 
   it('is logged out when its last session is closed', () => {
-    assert.equal(open('1.2 CLOSE_SESSION app'), 0);
-    assert.equal(open('1.3 CLOSE_SESSION app'), 1);
-    assert.equal(open('1.3 GENERATE_KEY 7', '1.2 CLOSE_SESSION app'), 1);
-    assert.equal(open('1.3 GENERATE_KEY 7', '1.2 CLOSE_SESSION app', '1.3 CLOSE_SESSION app'), 0);
+    assert.equal(openLoginCount('1.2 CLOSE_SESSION app'), 0);
+    assert.equal(openLoginCount('1.3 CLOSE_SESSION app'), 1);
+    assert.equal(openLoginCount('1.3 GENERATE_KEY 7', '1.2 CLOSE_SESSION app'), 1);
+    assert.equal(
+      openLoginCount('1.3 GENERATE_KEY 7', '1.2 CLOSE_SESSION app', '1.3 CLOSE_SESSION app'),
+      0,
+    );
   });
 });
 
 describe('a user name that appears in different letter cases', () => {
-  const lines = onOne(
+  const lines = onOneHsm(
     '1.2 LOGIN LEDGER !163',
     '1.2 LOGIN Ledger',
     '1.2 GENERATE_KEY 7',
@@ -189,12 +205,15 @@ describe('a user name that appears in different letter cases', () => {
   });
 
   it('is a different user if it differs by a look-alike Unicode character', () => {
-    assert.equal(scriptedRecord(...onOne('1.2 LOGIN kms', '2.2 LOGIN \u212ams')).users.length, 2);
+    assert.equal(
+      scriptedRecord(...onOneHsm('1.2 LOGIN kms', '2.2 LOGIN \u212ams')).users.length,
+      2,
+    );
   });
 });
 
 describe('missing events', () => {
-  const lines = onOne('1.2 -', '1.2 -', '1.2 LOGIN app', '1.2 -', '1.2 LOGOUT app');
+  const lines = onOneHsm('1.2 -', '1.2 -', '1.2 LOGIN app', '1.2 -', '1.2 LOGOUT app');
 
   it('do not include the beginning of a log that has expired', () => {
     const { gaps } = scriptedRecord(...lines);
@@ -205,7 +224,7 @@ describe('missing events', () => {
   });
 
   it('do not include the late start of a file that continues another file without an HSM name', () => {
-    const [text = ''] = scriptedTexts(onOne('1.2 LOGIN app', '1.2 LOGOUT app')).values();
+    const [text = ''] = scriptedTexts(onOneHsm('1.2 LOGIN app', '1.2 LOGOUT app')).values();
     const logs = text
       .split(/(?=Time)/)
       .map((event, day) => ({ name: `day ${day}`, log: AuditLog.of(event) }));
@@ -214,11 +233,11 @@ describe('missing events', () => {
   });
 
   it('are reported only for HSMs that are known by name if another log mixes HSMs', () => {
-    const [own = ''] = scriptedTexts(lines).values();
+    const [namedText = ''] = scriptedTexts(lines).values();
     const others = scriptedTexts(['0 b 0.1 FIPS_RAND', '9 c 0.1 FIPS_RAND']).values();
     const mixed = { name: 'monday', table: AuditLog.of([...others].join('')).table };
     const gapsOf = (name: string): number => {
-      const record = new ClusterRecord([mixed, { name, table: AuditLog.of(own).table }]);
+      const record = new ClusterRecord([mixed, { name, table: AuditLog.of(namedText).table }]);
       assert.ok(record.isMixed);
       return record.gaps.length;
     };

@@ -3,7 +3,11 @@ import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { buildClusterState } from '../../../../src/cluster/record/clusterState';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { recordLogs, twinClients } from '../../../fixtures/cluster/clusterStory';
-import { scriptedLogs, scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
+import {
+  scriptedLogs,
+  scriptedRecord,
+  scriptStartUsecs,
+} from '../../../fixtures/cluster/scriptedLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 
 const lastSender = (record: ClusterRecord, log: number): string | undefined =>
@@ -121,7 +125,7 @@ describe('near-simultaneous logins of one user on HSMs whose clocks differ', () 
     const record = scriptedRecord('2 a 1.2 LOGIN app', '0 b 1.2 LOGIN app', '9 a 1.2 LOGOUT app');
     assert.deepEqual(
       Array.from(record.logins, ({ hsm, since }) => [hsm.at(-1), since]),
-      [['a', scriptStart + 2e6]],
+      [['a', scriptStartUsecs + 2e6]],
     );
   });
 

@@ -12,26 +12,26 @@ describe('the combined logs of several HSMs', () => {
   let cluster: SimulatedCluster;
   let first: SimulatedHsm;
   /** The time before the test's actions, Unix µs. */
-  let before: number;
+  let beforeUsecs: number;
 
   beforeEach(() => {
     cluster = smallCluster(1, false);
     first = cluster.hsms[0]!;
-    before = Number(cluster.now);
+    beforeUsecs = Number(cluster.now);
     cluster.pass(60);
   });
 
-  const without = (isLost: (event: KnownEvent) => boolean): ClusterRecord =>
+  const recordWithout = (isLost: (event: KnownEvent) => boolean): ClusterRecord =>
     new ClusterRecord(
-      recordLogs(cluster.events, (event) => event.usecs < before || !isLost(event)),
+      recordLogs(cluster.events, (event) => event.usecs < beforeUsecs || !isLost(event)),
     );
 
   it('show who created a key during a gap, and that it did not exist before', () => {
     const client = cluster.connect(first).logIn('payments_app');
     client.makeTokenKey();
     client.leave();
-    const record = without(({ opcode }) => /GENERATE|EXTRACT/.test(opcode));
-    assert.deepEqual(buildClusterState(record, before).keys, []);
+    const record = recordWithout(({ opcode }) => /GENERATE|EXTRACT/.test(opcode));
+    assert.deepEqual(buildClusterState(record, beforeUsecs).keys, []);
     assert.deepEqual(
       buildClusterState(record, record.last).keys.map(({ madeBy, origin, sure, on }) => [
         madeBy,
@@ -46,10 +46,10 @@ describe('the combined logs of several HSMs', () => {
   it('list a user from its first login if no log has its creation', () => {
     cluster.connect(first).logIn('admin').createUser('unseen');
     cluster.connect().logIn('unseen');
-    const record = without(({ opcode }) => opcode === 'CN_CREATE_USER');
-    assert.ok(buildClusterState(record, before).users.every(({ name }) => name !== 'unseen'));
+    const record = recordWithout(({ opcode }) => opcode === 'CN_CREATE_USER');
+    assert.ok(buildClusterState(record, beforeUsecs).users.every(({ name }) => name !== 'unseen'));
     assert.deepEqual(
-      listStateChanges(record, before, record.last).users.map(({ change, name, by }) => [
+      listStateChanges(record, beforeUsecs, record.last).users.map(({ change, name, by }) => [
         change,
         name,
         by,
@@ -62,8 +62,10 @@ describe('the combined logs of several HSMs', () => {
     const client = cluster.connect(first).logIn('backup_officer');
     client.deleteUser('archive_app');
     const deletion = (): readonly unknown[] => {
-      const record = without(({ opcode, hsm }) => opcode === 'CN_LOGIN' && hsm === first.name);
-      const { by, sure, event } = listStateChanges(record, before, record.last).users[0]!;
+      const record = recordWithout(
+        ({ opcode, hsm }) => opcode === 'CN_LOGIN' && hsm === first.name,
+      );
+      const { by, sure, event } = listStateChanges(record, beforeUsecs, record.last).users[0]!;
       const evidence = record.findSenderEvidence(event);
       return [by, sure, ...evidence.map((one) => record.tableOf(one).opcode(rowOf(one)))];
     };
@@ -76,9 +78,9 @@ describe('the combined logs of several HSMs', () => {
     cluster.backUp(first);
     cluster.restart(first);
     cluster.backUp(first);
-    const record = without(({ sequence }) => sequence === 0);
+    const record = recordWithout(({ sequence }) => sequence === 0);
     assert.deepEqual(
-      [before, record.last].map((at) => buildClusterState(record, at).gaps.length),
+      [beforeUsecs, record.last].map((at) => buildClusterState(record, at).gaps.length),
       [0, 1],
     );
   });
@@ -91,7 +93,7 @@ describe('the combined logs of several HSMs', () => {
         : event;
     const record = new ClusterRecord(recordLogs(cluster.events.map((events) => events.map(slow))));
     assert.deepEqual(
-      listStateChanges(record, before, record.last).keys.map(({ change, by }) => [change, by]),
+      listStateChanges(record, beforeUsecs, record.last).keys.map(({ change, by }) => [change, by]),
       [['made', 'payments_app']],
     );
   });

@@ -13,7 +13,7 @@ import { scriptedRecord } from '../../../fixtures/cluster/scriptedLog';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent, SimulatedHsm } from '../../../fixtures/cluster/simulatedHsm';
 
-const all = [hsmNames.first, hsmNames.second, hsmNames.third];
+const allHsms = [hsmNames.first, hsmNames.second, hsmNames.third];
 
 function threeHsms(): {
   cluster: SimulatedCluster;
@@ -26,12 +26,15 @@ function threeHsms(): {
 }
 
 /** The state at the end of the log. */
-function endOf(cluster: SimulatedCluster, isLeft?: (event: KnownEvent) => boolean): ClusterState {
-  const record = new ClusterRecord(recordLogs(cluster.events, isLeft));
+function finalState(
+  cluster: SimulatedCluster,
+  isKept?: (event: KnownEvent) => boolean,
+): ClusterState {
+  const record = new ClusterRecord(recordLogs(cluster.events, isKept));
   return buildClusterState(record, record.last);
 }
 
-const onOf = (state: ClusterState, user: string): readonly string[] | undefined =>
+const hsmsOfUser = (state: ClusterState, user: string): readonly string[] | undefined =>
   state.users.find(({ name }) => name === user)?.on;
 
 describe('the replay of a cluster', () => {
@@ -40,18 +43,18 @@ describe('the replay of a cluster', () => {
     const admin = cluster.connect(hsms[0]).logIn('admin');
     admin.lose(hsms[2]);
     admin.deleteUser('archive_app');
-    assert.equal(onOf(endOf(cluster), 'archive_app'), undefined, 'its log may go on');
+    assert.equal(hsmsOfUser(finalState(cluster), 'archive_app'), undefined, 'its log may go on');
     cluster.connect(hsms[2]).logIn('payments_app');
-    assert.deepEqual(onOf(endOf(cluster), 'archive_app'), [hsmNames.third]);
+    assert.deepEqual(hsmsOfUser(finalState(cluster), 'archive_app'), [hsmNames.third]);
   });
 
   it('treats a log named after an HSM as that HSM’s log, even if sequence numbers are missing', () => {
-    const isLeft = ({ sequence }: KnownEvent): boolean => sequence < 40 || sequence > 43;
-    const logs = recordLogs(clusterStory().events, isLeft);
-    const named = (name: string): RecordLog[] =>
+    const isKept = ({ sequence }: KnownEvent): boolean => sequence < 40 || sequence > 43;
+    const logs = recordLogs(clusterStory().events, isKept);
+    const logsNamed = (name: string): RecordLog[] =>
       logs.map(({ table }, index) => ({ table, name: `${name}${index}` }));
-    assert.equal(new ClusterRecord(named('hsm-0000000000')).isMixed, false);
-    assert.equal(new ClusterRecord(named('log')).isMixed, true);
+    assert.equal(new ClusterRecord(logsNamed('hsm-0000000000')).isMixed, false);
+    assert.equal(new ClusterRecord(logsNamed('log')).isMixed, true);
   });
 
   it('assumes that a deletion reached an HSM whose log has a gap at that time', () => {
@@ -59,11 +62,11 @@ describe('the replay of a cluster', () => {
     const admin = cluster.connect(hsms[0]).logIn('admin');
     admin.deleteUser('archive_app');
     admin.changePassword('signing_app');
-    const state = endOf(
+    const state = finalState(
       cluster,
       ({ hsm, opcode }) => hsm !== hsmNames.third || opcode !== 'CN_DELETE_USER',
     );
-    assert.equal(onOf(state, 'archive_app'), undefined);
+    assert.equal(hsmsOfUser(state, 'archive_app'), undefined);
     assert.deepEqual(
       state.gaps.map(({ hsm, count }) => [hsm, count]),
       [[hsmNames.third, 1n]],
@@ -84,7 +87,7 @@ describe('the replay of a cluster', () => {
       text: event.text.replace(new RegExp(`(?<=Handle\\s*: )${second}\\b`), String(first)),
     });
     const { keys } = new ClusterRecord(
-      recordLogs(cluster.events.map((own) => own.map(withOneHandle))),
+      recordLogs(cluster.events.map((hsmEvents) => hsmEvents.map(withOneHandle))),
     );
     assert.deepEqual(
       [...keys.withHandle(first)]
@@ -109,9 +112,9 @@ describe('the replay of a cluster', () => {
     const payments = cluster.connect(hsms[0]).logIn('payments_app');
     const token = payments.makeTokenKey();
     const unknown = payments.makeSessionKey();
-    assert.equal(endOf(cluster).keys.length, 2);
+    assert.equal(finalState(cluster).keys.length, 2);
     payments.leave(opcodes.appFinalize);
-    const { keys } = endOf(cluster, ({ opcode }) => opcode !== 'CN_INSERT_MASKED_OBJECT_USER');
+    const { keys } = finalState(cluster, ({ opcode }) => opcode !== 'CN_INSERT_MASKED_OBJECT_USER');
     assert.deepEqual(
       keys.map(({ handle, kind, on }) => [handle, kind, on]),
       [
@@ -143,12 +146,12 @@ describe('the replay of a cluster', () => {
     const one = cluster.connect(hsms[0]).logIn('admin');
     cluster.connect(hsms[1]).logIn('admin');
     assert.deepEqual(
-      endOf(cluster).logins.map(({ hsm }) => hsm),
-      all.slice(0, 2),
+      finalState(cluster).logins.map(({ hsm }) => hsm),
+      allHsms.slice(0, 2),
     );
     one.leave();
     assert.deepEqual(
-      endOf(cluster).logins.map(({ hsm }) => hsm),
+      finalState(cluster).logins.map(({ hsm }) => hsm),
       [hsmNames.second],
     );
   });
@@ -159,7 +162,7 @@ describe('the replay of a cluster', () => {
     cluster.connect(hsms[1]).logIn('payments_app');
     cluster.restart(hsms[1]);
     admin.createUser('late_officer', userTypes.cryptoOfficer);
-    const { logins, users } = endOf(cluster);
+    const { logins, users } = finalState(cluster);
     assert.deepEqual(
       logins.map(({ user }) => user),
       ['admin'],
@@ -172,34 +175,39 @@ describe('the replay of a cluster', () => {
     const admin = cluster.connect(hsms[0]).logIn('admin');
     admin.setQuorum();
     admin.setQuorum();
-    assert.equal(endOf(cluster).quorum.length, 2);
+    assert.equal(finalState(cluster).quorum.length, 2);
   });
 });
 
 describe('a new HSM', () => {
-  const hour = 3600;
-  const day = 86_400;
+  const hourSeconds = 3600;
+  const daySeconds = 86_400;
   const join = (time: number, hsm: string): string => `${time} ${hsm} 0.1 RESTORE_BEGIN`;
   const leave = (time: number, hsm: string): string => `${time} ${hsm} 0.1 END_MARKER_OPCODE`;
   /** `c for a` for each HSM that replaced another. */
   const replacements = (...lines: string[]): readonly string[] =>
-    scriptedRecord(join(-9 * day, 'a'), join(-9 * day, 'b'), ...lines).hsms.flatMap(
+    scriptedRecord(join(-9 * daySeconds, 'a'), join(-9 * daySeconds, 'b'), ...lines).hsms.flatMap(
       ({ name, replaces }) =>
         replaces === undefined ? [] : `${name.at(-1)} for ${replaces.at(-1)}`,
     );
 
   it('replaces an HSM that ended less than a day before', () => {
-    assert.deepEqual(replacements(leave(0, 'a'), join(day - 1, 'c')), ['c for a']);
-    assert.deepEqual(replacements(leave(0, 'a'), join(day, 'c')), []);
+    assert.deepEqual(replacements(leave(0, 'a'), join(daySeconds - 1, 'c')), ['c for a']);
+    assert.deepEqual(replacements(leave(0, 'a'), join(daySeconds, 'c')), []);
   });
 
   it('does not replace an HSM whose successor was added before it ended', () => {
-    const lines = [join(0, 'c'), leave(60, 'a'), join(hour, 'd'), leave(hour + 60, 'b')];
+    const lines = [
+      join(0, 'c'),
+      leave(60, 'a'),
+      join(hourSeconds, 'd'),
+      leave(hourSeconds + 60, 'b'),
+    ];
     assert.deepEqual(replacements(...lines), []);
   });
 
   it('does not replace an HSM that already has a successor', () => {
-    const lines = [leave(0, 'a'), leave(1, 'a'), join(60, 'c'), join(hour, 'd')];
+    const lines = [leave(0, 'a'), leave(1, 'a'), join(60, 'c'), join(hourSeconds, 'd')];
     assert.deepEqual(replacements(...lines), ['c for a']);
   });
 });

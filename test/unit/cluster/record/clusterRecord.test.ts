@@ -14,11 +14,11 @@ import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 const seeds = [1, 2, 3, 4, 5];
 
 /** The reported and the true sender of each event. */
-function named(
+function senderNames(
   cluster: SimulatedCluster,
-  isLeft?: (event: KnownEvent) => boolean,
+  isKept?: (event: KnownEvent) => boolean,
 ): readonly { readonly event: KnownEvent; readonly name: string | undefined }[] {
-  const logs = recordLogs(cluster.events, isLeft);
+  const logs = recordLogs(cluster.events, isKept);
   const record = new ClusterRecord(logs);
   return logs.flatMap(({ events }, log) =>
     events.map((event, row) => ({ event, name: record.senderAt(log, row).name })),
@@ -28,7 +28,7 @@ function named(
 describe('the record of a cluster', () => {
   it('names the sender of each event', () => {
     for (const seed of seeds) {
-      for (const { event, name } of named(clusterStory(seed))) {
+      for (const { event, name } of senderNames(clusterStory(seed))) {
         assert.equal(name, event.by, `${event.opcode} ${event.hsm} ${event.sequence}`);
       }
     }
@@ -58,7 +58,7 @@ describe('the record of a cluster', () => {
     let names = 0;
     for (const seed of seeds) {
       const random = seededRandom(seed);
-      for (const { event, name } of named(clusterStory(seed), () => !random.chance(0.1))) {
+      for (const { event, name } of senderNames(clusterStory(seed), () => !random.chance(0.1))) {
         if (name === undefined) continue;
         names++;
         assert.equal(name, event.by, `${event.opcode} ${event.hsm} ${event.sequence}`);
@@ -73,7 +73,7 @@ describe('the record of a cluster', () => {
     const from = cluster.now;
     payments.makeTokenKey();
     payments.leave();
-    for (const { event, name } of named(cluster, ({ usecs }) => usecs > from)) {
+    for (const { event, name } of senderNames(cluster, ({ usecs }) => usecs > from)) {
       const isCopy = event.opcode === 'CN_INSERT_MASKED_OBJECT_USER';
       assert.ok(name === 'payments_app' || isCopy, event.opcode);
     }
@@ -157,24 +157,24 @@ describe('the record of a cluster', () => {
     for (const seed of seeds) {
       const cluster = clusterStory(seed);
       const record = new ClusterRecord(recordLogs(cluster.events));
-      const held = (
-        lives: readonly (Lifetime & { readonly id: unknown })[],
+      const holdings = (
+        lifetimes: readonly (Lifetime & { readonly id: unknown })[],
         time: number,
       ): unknown =>
-        lives
-          .flatMap((life) => {
-            const on = findHoldingHsms(life, record.hsms, time);
+        lifetimes
+          .flatMap((lifetime) => {
+            const on = findHoldingHsms(lifetime, record.hsms, time);
             return on === undefined
               ? []
               : [
-                  `${String(life.id)} ${on
+                  `${String(lifetime.id)} ${on
                     .map(({ name }) => name)
                     .sort()
                     .join()}`,
                 ];
           })
           .sort();
-      const truth = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
+      const expectedHoldings = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
         [...on].map(([id, hsms]) => `${String(id)} ${[...hsms].sort().join()}`).sort();
       const users = record.users.map((user) =>
         Object.assign(Object.create(user) as typeof user, { id: user.name }),
@@ -183,12 +183,12 @@ describe('the record of a cluster', () => {
         Object.assign(Object.create(key) as typeof key, { id: key.handle }),
       );
       for (const { time, ...state } of cluster.states) {
-        assert.deepEqual(held(users, time), truth(state.users));
+        assert.deepEqual(holdings(users, time), expectedHoldings(state.users));
         // A session key that nobody destroyed cannot be told from a token key, so it stays.
-        const left = keys.filter(
+        const comparableKeys = keys.filter(
           ({ id, kind }) => kind !== undefined || state.keys.has(Number(id)),
         );
-        assert.deepEqual(held(left, time), truth(state.keys));
+        assert.deepEqual(holdings(comparableKeys, time), expectedHoldings(state.keys));
         const logins = record.logins
           .filter(({ known, until = Infinity }) => known <= time && time < until)
           .map(({ user, hsm }) => `${user} ${hsm}`);

@@ -12,7 +12,7 @@ import { findSubjectOrigin, findSubjectRows } from '../../../../src/cluster/subj
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { caseCount } from '../../../host/caseCount';
 
-interface Written {
+interface EventOptions {
   readonly opcode: string;
   readonly session?: string;
   readonly response?: string;
@@ -20,17 +20,20 @@ interface Written {
   readonly user?: string;
   readonly target?: string;
   /** Seconds after the others. */
-  readonly later?: number;
+  readonly laterSeconds?: number;
 }
 
 /** Unix µs. */
-const firstTime = 1773285127140812;
+const firstUsecs = 1773285127140812;
 
-function logOf(...events: readonly Written[]): AuditLog {
+function logOf(...events: readonly EventOptions[]): AuditLog {
   const texts = events.map(
-    ({ opcode, session, response = '0:HSM Return: SUCCESS', key, user, target, later = 0 }, row) =>
+    (
+      { opcode, session, response = '0:HSM Return: SUCCESS', key, user, target, laterSeconds = 0 },
+      row,
+    ) =>
       [
-        `Time: 03/12/26 03:12:07.140812, usecs:${firstTime + later * 1e6}`,
+        `Time: 03/12/26 03:12:07.140812, usecs:${firstUsecs + laterSeconds * 1e6}`,
         `Sequence No : 0x${row.toString(16)}`,
         'Reboot counter : 0x1',
         `Opcode : ${opcode} (0xd)`,
@@ -73,14 +76,14 @@ describe('the subject of an event', () => {
             const subject: EventSubject | undefined = findSubjectOfKind(log, row, kind);
             if (subject === undefined) continue;
             assert.ok(findSubjectRows(log, subject).includes(row));
-            const places = findSubjectSpans(log, row, subject);
+            const subjectSpans = findSubjectSpans(log, row, subject);
             const spans: readonly TextSpan[] = log
               .event(row)
               .fields.map(({ valueSpan }) => valueSpan);
-            assert.ok(places.length > 0);
-            for (const place of places) {
-              assert.ok(spans.some((span) => JSON.stringify(span) === JSON.stringify(place)));
-              assert.deepEqual(findSubjectAt(log, place.offset)?.subject, subject);
+            assert.ok(subjectSpans.length > 0);
+            for (const subjectSpan of subjectSpans) {
+              assert.ok(spans.some((span) => JSON.stringify(span) === JSON.stringify(subjectSpan)));
+              assert.deepEqual(findSubjectAt(log, subjectSpan.offset)?.subject, subject);
             }
           }
         }
@@ -134,7 +137,7 @@ describe('the origin of a subject', () => {
 
   it('is a user’s creation, or else the first event that names the user', () => {
     const user: EventSubject = { kind: 'user', name: 'eve' };
-    const login: Written = { opcode: 'CN_LOGIN', user: 'eve' };
+    const login: EventOptions = { opcode: 'CN_LOGIN', user: 'eve' };
     assert.equal(
       findSubjectOrigin(logOf(login, { opcode: 'CN_CREATE_USER', user: 'eve' }), user)?.row,
       1,
@@ -154,13 +157,17 @@ describe('the origin of a subject', () => {
   });
 
   it('is the latest earlier creation if there are several, whatever the log’s order', () => {
-    const creation = (later: number): Written => ({ opcode: 'CN_CREATE_USER', user: 'eve', later });
+    const creation = (laterSeconds: number): EventOptions => ({
+      opcode: 'CN_CREATE_USER',
+      user: 'eve',
+      laterSeconds,
+    });
     const times = [0, 10, 20];
     const user: EventSubject = { kind: 'user', name: 'eve' };
     for (const order of [times, times.toReversed()]) {
       const log = logOf(...order.map(creation));
       const found = [0, 9, 10, 15, 99].map((seconds) => {
-        const origin = findSubjectOrigin(log, user, firstTime + seconds * 1e6);
+        const origin = findSubjectOrigin(log, user, firstUsecs + seconds * 1e6);
         return order[origin?.row ?? NaN];
       });
       assert.deepEqual(found, [0, 0, 10, 10, 20]);

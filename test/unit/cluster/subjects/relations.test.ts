@@ -8,7 +8,7 @@ import {
   findSession,
 } from '../../../../src/cluster/subjects/relations';
 
-interface Written {
+interface EventOptions {
   readonly opcode?: string;
   readonly sequence?: string;
   readonly reboot?: string;
@@ -22,7 +22,7 @@ interface Written {
 
 const usecs = (second: number): bigint => 1_773_285_120_140_812n + BigInt(second) * 1_000_000n;
 
-function log(...events: readonly Written[]): AuditLog {
+function logOf(...events: readonly EventOptions[]): AuditLog {
   const text = events.map(
     (
       {
@@ -55,13 +55,13 @@ function log(...events: readonly Written[]): AuditLog {
 
 describe('the gap before an event', () => {
   it('does not exist if the previous number is anywhere in the log', () => {
-    const newestFirst = log({ sequence: '0x2' }, { sequence: '0x1' }, { sequence: '0x0' });
+    const newestFirst = logOf({ sequence: '0x2' }, { sequence: '0x1' }, { sequence: '0x0' });
     for (const row of [0, 1, 2]) assert.equal(findSequenceGap(newestFirst, row), undefined);
   });
 
   it('names the nearest lower number and counts what is missing', () => {
     assert.deepEqual(
-      findSequenceGap(log({ sequence: '0x1' }, { sequence: '0x3' }, { sequence: '0x8' }), 2),
+      findSequenceGap(logOf({ sequence: '0x1' }, { sequence: '0x3' }, { sequence: '0x8' }), 2),
       {
         previous: 1,
         missing: 4n,
@@ -70,20 +70,20 @@ describe('the gap before an event', () => {
   });
 
   it('counts from 0x0 if the log has no lower sequence number', () => {
-    assert.deepEqual(findSequenceGap(log({ sequence: '0x3' }), 0), {
+    assert.deepEqual(findSequenceGap(logOf({ sequence: '0x3' }), 0), {
       previous: undefined,
       missing: 3n,
     });
   });
 
   it('looks only at events of the same reboot counter', () => {
-    const restarted = log({ sequence: '0x5', reboot: '0x1' }, { sequence: '0x0', reboot: '0x2' });
+    const restarted = logOf({ sequence: '0x5', reboot: '0x1' }, { sequence: '0x0', reboot: '0x2' });
     assert.equal(findSequenceGap(restarted, 1), undefined);
   });
 
   it('is exact beyond 2^53', () => {
     const gap = findSequenceGap(
-      log({ sequence: '0x20000000000001' }, { sequence: '0x20000000000003' }),
+      logOf({ sequence: '0x20000000000001' }, { sequence: '0x20000000000003' }),
       1,
     );
     assert.deepEqual(gap, { previous: 0, missing: 1n });
@@ -92,7 +92,7 @@ describe('the gap before an event', () => {
 
 describe('the login of a session', () => {
   it('is the nearest earlier successful login on the same connection', () => {
-    const events = log(
+    const events = logOf(
       { session: '0x7004000' },
       { session: '0x7004004' },
       { opcode: 'CN_WRAP_KEY', session: '0x7004003' },
@@ -101,7 +101,7 @@ describe('the login of a session', () => {
   });
 
   it('is found by sequence number in a newest-first log', () => {
-    const newestFirst = log(
+    const newestFirst = logOf(
       { sequence: '0xc', session: '0x7004000' },
       { opcode: 'CN_WRAP_KEY', sequence: '0x5', session: '0x7004003' },
       { sequence: '0x4', session: '0x7004004' },
@@ -110,7 +110,7 @@ describe('the login of a session', () => {
   });
 
   it('is unknown for a login that failed', () => {
-    const events = log(
+    const events = logOf(
       { session: '0x7004004' },
       { session: '0x7004004', response: '163:HSM Error: RET_USER_LOGIN_FAILURE' },
     );
@@ -118,7 +118,7 @@ describe('the login of a session', () => {
   });
 
   it('is never a failed login, or one from another connection or boot', () => {
-    const events = log(
+    const events = logOf(
       { session: '0x7004004', reboot: '0x0' },
       { session: '0x7008004' },
       { session: '0x7004004', response: '163:HSM Error: RET_USER_LOGIN_FAILURE' },
@@ -129,7 +129,7 @@ describe('the login of a session', () => {
 
   it('is never a login that a logout or a disconnection has ended', () => {
     for (const opcode of ['CN_LOGOUT', 'CN_APP_FINALIZE']) {
-      const events = log(
+      const events = logOf(
         { session: '0x7004004' },
         { opcode, session: '0x7004004' },
         { opcode: 'CN_WRAP_KEY', session: '0x7004003' },
@@ -171,7 +171,7 @@ describe('the events of a session', () => {
 
   it('begin with its login or connection, and end when the next session begins', () => {
     const session = '0x7004001';
-    const events = log(
+    const events = logOf(
       { session },
       { opcode: 'CN_WRAP_KEY', session },
       { opcode: 'CN_ENCRYPT_SESSION_V2', session },
@@ -187,50 +187,50 @@ describe('the events of a session', () => {
 
 describe('a session in a log that does not name its HSMs', () => {
   const session = '0x1004001';
-  const used = { opcode: 'CN_TOMBSTONE_OBJECT', session, sequence: '0x20', second: 20 };
+  const tombstone = { opcode: 'CN_TOMBSTONE_OBJECT', session, sequence: '0x20', second: 20 };
 
   it('continues across a gap, but has no login because the user may have changed', () => {
-    const events = log({ user: 'alice', session, sequence: '0x10', second: 10 }, used);
+    const events = logOf({ user: 'alice', session, sequence: '0x10', second: 10 }, tombstone);
     assert.deepEqual(findSession(events, 1)?.rows, [0, 1]);
     assert.equal(findSessionLogin(events, 1), undefined);
   });
 
   it('is identified by the first byte of its handle when several HSMs interleave', () => {
-    const events = log(
+    const events = logOf(
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { opcode: 'CN_WRAP_KEY', session: '0x7004001', sequence: '0x18', second: 18 },
-      used,
+      tombstone,
     );
     assert.deepEqual(findSession(events, 2)?.rows, [0, 2]);
   });
 
-  const signs: Readonly<Record<string, readonly Written[]>> = {
+  const signsOfMixedHsms: Readonly<Record<string, readonly EventOptions[]>> = {
     'the user who logs out is not the last one who logged in': [
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { user: 'mallory', session, sequence: '0x18', second: 18 },
-      used,
+      tombstone,
       { opcode: 'CN_LOGOUT', user: 'alice', session, sequence: '0x21', second: 21 },
     ],
     'a user logs in during another user’s login, and sequence numbers are missing': [
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { user: 'mallory', session, sequence: '0x18', second: 18 },
-      used,
+      tombstone,
     ],
     'two events have the same sequence number': [
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { opcode: 'CN_WRAP_KEY', sequence: '0x10', second: 15 },
-      used,
+      tombstone,
     ],
     'a higher sequence number has an earlier time': [
       { user: 'alice', session, sequence: '0x10', second: 90 },
       { opcode: 'CN_WRAP_KEY', sequence: '0x11', second: 15 },
-      used,
+      tombstone,
     ],
   };
-  for (const [sign, written] of Object.entries(signs)) {
+  for (const [sign, eventOptions] of Object.entries(signsOfMixedHsms)) {
     it(`cannot be determined if ${sign}`, () => {
-      const events = log(...written);
-      const row = written.indexOf(used);
+      const events = logOf(...eventOptions);
+      const row = eventOptions.indexOf(tombstone);
       assert.equal(findSessionLogin(events, row), undefined);
       assert.equal(findSession(events, row), undefined);
       assert.match(
@@ -243,22 +243,22 @@ describe('a session in a log that does not name its HSMs', () => {
   }
 
   it('has its login if many sequence numbers are consecutive, whoever logs out', () => {
-    const written = Array.from({ length: 20 }, (_, at) => ({
+    const eventOptions = Array.from({ length: 20 }, (_, at) => ({
       opcode: at === 19 ? 'CN_WRAP_KEY' : at % 2 === 0 ? 'CN_LOGIN' : 'CN_LOGOUT',
       user: `user${at % 3}`,
       session,
       sequence: `0x${at.toString(16)}`,
       second: at,
     }));
-    assert.equal(findSessionLogin(log(...written), 19), 18);
-    assert.equal(findSessionLogin(log(...written.slice(1)), 18), undefined);
+    assert.equal(findSessionLogin(logOf(...eventOptions), 19), 18);
+    assert.equal(findSessionLogin(logOf(...eventOptions.slice(1)), 18), undefined);
   });
 
   it('has its login if the sequence numbers have no gap, whatever the handles', () => {
-    const events = log(
+    const events = logOf(
       { user: 'alice', session, sequence: '0x1e', second: 18 },
       { opcode: 'CN_WRAP_KEY', session: '0x7004001', sequence: '0x1f', second: 19 },
-      used,
+      tombstone,
     );
     assert.equal(findSessionLogin(events, 2), 0);
   });
@@ -266,7 +266,7 @@ describe('a session in a log that does not name its HSMs', () => {
 
 describe('the events on a key', () => {
   it('are those with its handle on any key line, exact to 64 bits', () => {
-    const events = log(
+    const events = logOf(
       { key: '9007199254740993' },
       { key: '9007199254740992' },
       { key: '9007199254740993' },
@@ -279,6 +279,6 @@ describe('the events on a key', () => {
   });
 
   it('do not treat a missing key line as handle 0', () => {
-    assert.deepEqual([...log({}, { key: '0' }).lookups.onKey(0n)], []);
+    assert.deepEqual([...logOf({}, { key: '0' }).lookups.onKey(0n)], []);
   });
 });

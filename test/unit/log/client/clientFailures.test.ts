@@ -8,9 +8,9 @@ import { findCauseLine } from '../../../../src/log/client/failureCauses';
 import { decodeClientLine } from '../../../../src/log/client/lines/decodeClientLine';
 import { describeClientLine } from '../../../../src/log/client/lines/describeClientLine';
 import { failuresIn } from '../../../fixtures/clientFailures';
-import { clientRecord, connected, connecting } from '../../../fixtures/clientLines';
+import { clientRecord, connectedLine, connectingLine } from '../../../fixtures/clientLines';
 
-const minute = (at: number, hour = '08') =>
+const timeAtMinute = (at: number, hour = '08') =>
   `2026-03-12T${hour}:${String(at).padStart(2, '0')}:00.000+02:00`;
 const unavailable = (key: number) =>
   `Key ${key} does not meet the availability requirements - The key must be available on at least 2 HSMs before being used.`;
@@ -53,7 +53,7 @@ describe('the failures of a client log', () => {
     const unknown = clientRecord({ message: 'The exponent is even' });
     const stale = clientRecord({ thread: 9, message: 'Keep-alive failed for 10.0.1.10.' });
     const lost = 'Error: HSM is disconnected';
-    const later = clientRecord({ time: minute(59, '23'), message: 'HSM is disconnected' });
+    const later = clientRecord({ time: timeAtMinute(59, '23'), message: 'HSM is disconnected' });
     const cases: Readonly<Record<string, readonly [readonly string[], RegExp, boolean]>> = {
       'no guess after an unknown error of the same thread': [
         [unknown, invalid],
@@ -78,12 +78,12 @@ describe('the failures of a client log', () => {
       it(`${name}, both in the list of failures and in the line’s description`, () => {
         const [last = '', ...above] = lines.toReversed();
         const line = decodeClientLine(last);
-        const shown = [
+        const descriptions = [
           describeClientFailure(failuresIn(lines).at(-1)!),
           describeClientLine(line, findCauseLine(line, above)),
         ];
         assert.deepEqual(
-          shown.map((one) => guess.test(String(one?.facts))),
+          descriptions.map((one) => guess.test(String(one?.facts))),
           [isGuessed, isGuessed],
         );
       });
@@ -94,8 +94,8 @@ describe('the failures of a client log', () => {
     const titleOf = (line: string) => describeClientFailure(failuresIn([line])[0]!).title;
     assert.match(titleOf('Cfm2LoginHSM returned 206'), /^Cfm2LoginHSM: .*206.*user doesn't exist$/);
     for (let length = 1; length < 10; length++) {
-      const words = `${'x'.repeat(length)} ${'certificate '.repeat(90)}`;
-      assert.match(titleOf(`CloudHsmServiceException: ${words}`), / certificate…$/);
+      const message = `${'x'.repeat(length)} ${'certificate '.repeat(90)}`;
+      assert.match(titleOf(`CloudHsmServiceException: ${message}`), / certificate…$/);
     }
   });
 
@@ -121,7 +121,7 @@ describe('the failures of a client log', () => {
 
   it('are counted with their start time if they repeat', () => {
     const lines = Array.from({ length: 30 }, (_, at) =>
-      clientRecord({ time: minute(at), message: unavailable(at) }),
+      clientRecord({ time: timeAtMinute(at), message: unavailable(at) }),
     );
     const [failure, ...others] = failuresIn(lines);
     assert.ok(failure);
@@ -157,19 +157,22 @@ describe('the failures of a client log', () => {
 
   it('say since when an HSM is unreachable, and after how many attempts', () => {
     const tries = Array.from({ length: 412 }, (_, at) =>
-      connecting('10.0.1.10', { time: minute(at % 60, at < 60 ? '08' : '09') }),
+      connectingLine('10.0.1.10', { time: timeAtMinute(at % 60, at < 60 ? '08' : '09') }),
     );
     const [failure, ...others] = failuresIn(tries);
     assert.ok(failure);
     assert.deepEqual(others, []);
     assert.equal(formatFailureTitle(failure), '10.0.1.10: connecting since 08:00, 412 attempts');
-    const [ended] = failuresIn([...tries, connected('10.0.1.10', { time: minute(59, '09') })]);
+    const [ended] = failuresIn([
+      ...tries,
+      connectedLine('10.0.1.10', { time: timeAtMinute(59, '09') }),
+    ]);
     assert.ok(ended);
     assert.equal(
       formatFailureTitle(ended),
       '10.0.1.10: connected at 09:59, after 412 attempts since 08:00',
     );
-    const again = connected('10.0.1.10', { time: minute(0, '09') });
+    const again = connectedLine('10.0.1.10', { time: timeAtMinute(0, '09') });
     const [both] = failuresIn([...tries.slice(0, 3), again, ...tries.slice(3, 6)]);
     assert.ok(both);
     assert.equal(formatFailureTitle(both), '10.0.1.10: connecting since 08:00, 6 attempts');
@@ -181,17 +184,19 @@ describe('the failures of a client log', () => {
       message: 'Version handshake with server succeeded.',
     } as const;
     const lines = [1, 2, 3].flatMap((process) => [
-      connecting('10.0.1.10', { process }),
-      connecting('10.0.1.11', { process, thread: 8 }),
+      connectingLine('10.0.1.10', { process }),
+      connectingLine('10.0.1.11', { process, thread: 8 }),
       clientRecord({ ...handshake, process }),
-      connected('10.0.1.11', { process, thread: 9 }),
+      connectedLine('10.0.1.11', { process, thread: 9 }),
     ]);
     assert.deepEqual(failuresIn([...lines, ...lines]), []);
   });
 
   it('do not count a much later attempt as a retry', () => {
     const attempts = (...times: string[]) =>
-      failuresIn(times.map((time) => connecting('10.0.1.10', { time: `2026-03-${time}:00.000Z` })));
+      failuresIn(
+        times.map((time) => connectingLine('10.0.1.10', { time: `2026-03-${time}:00.000Z` })),
+      );
     assert.deepEqual(attempts('12T08:00', '12T09:00', '14T08:00', '10T08:00'), []);
     assert.deepEqual(
       attempts('10T08:00', '12T08:00', '12T08:08', '12T08:16', '14T08:00').map((one) =>
@@ -203,8 +208,8 @@ describe('the failures of a client log', () => {
 
   it('include the date if they span more than one day', () => {
     const [failure] = failuresIn([
-      connecting('10.0.1.10', { time: '2026-03-12T23:59:00.000Z' }),
-      connecting('10.0.1.10', { time: '2026-03-13T00:01:00.000Z' }),
+      connectingLine('10.0.1.10', { time: '2026-03-12T23:59:00.000Z' }),
+      connectingLine('10.0.1.10', { time: '2026-03-13T00:01:00.000Z' }),
     ]);
     assert.ok(failure);
     assert.equal(

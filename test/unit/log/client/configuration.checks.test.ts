@@ -3,32 +3,33 @@ import * as path from 'node:path';
 import { checkAddresses, parseClientConfiguration } from '../../../../src/log/client/configuration';
 import { isUnwritable } from '../../../../src/sources/clusterHealth/clientSetup';
 
-const listed = [
+const listedClusters = [
   { id: 'cluster-a', hsms: [{ id: 'hsm-a', address: '10.0.1.1', addressV6: 'fd00::1' }] },
   { id: 'cluster-b', hsms: [{ id: 'hsm-b', address: '10.0.2.2', addressV6: undefined }] },
 ];
 
-function warned(id: string | undefined, ...addresses: string[]): readonly string[] {
+function warnedValues(id: string | undefined, ...addresses: string[]): readonly string[] {
   const servers = [
     ...addresses.map((hostname) => ({ hostname })),
     { hostname: '10.9.9.9', enable: false },
   ];
   const text = JSON.stringify({ clusters: [{ cluster: { cluster_id: id, servers } }] });
   return parseClientConfiguration(text)
-    .clusters.flatMap((cluster) => checkAddresses(cluster, listed))
+    .clusters.flatMap((cluster) => checkAddresses(cluster, listedClusters))
     .map(({ setting: { offset, length } }) => text.slice(offset + 1, offset + length - 1));
 }
 
 describe('the checks of a client configuration', () => {
   it('warn of enabled addresses that no HSM of the cluster has', () => {
-    assert.deepEqual(warned('cluster-a', '10.0.1.1', 'FD00:0::1', 'hsm.example', '10.0.2.2'), [
-      '10.0.2.2',
-    ]);
-    assert.deepEqual(warned(undefined, '10.0.2.2', '10.0.3.3'), ['10.0.3.3']);
+    assert.deepEqual(
+      warnedValues('cluster-a', '10.0.1.1', 'FD00:0::1', 'hsm.example', '10.0.2.2'),
+      ['10.0.2.2'],
+    );
+    assert.deepEqual(warnedValues(undefined, '10.0.2.2', '10.0.3.3'), ['10.0.3.3']);
   });
 
   it('warn of an unlisted cluster, but not of its addresses', () => {
-    assert.deepEqual(warned('cluster-c', '10.0.3.3'), ['cluster-c']);
+    assert.deepEqual(warnedValues('cluster-c', '10.0.3.3'), ['cluster-c']);
   });
 
   it('find no log file in broken JSON or with logging to the terminal', () => {

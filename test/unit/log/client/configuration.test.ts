@@ -6,14 +6,14 @@ const schema = JSON.parse(
   readFileSync('schemas/client-configuration.schema.json', 'utf8'),
 ) as object;
 
-interface Choices {
+interface Settings {
   readonly hostname?: string;
   readonly unavailable?: boolean;
   readonly level?: string;
 }
 
 /** A configuration as the tools write it. */
-function configuration({ hostname = '10.0.3.7', unavailable = false, level = 'info' }: Choices) {
+function configuration({ hostname = '10.0.3.7', unavailable = false, level = 'info' }: Settings) {
   const cluster = {
     cluster_id: 'cluster-q7w2e4r5t6y',
     servers: [{ hostname, port: 2223, enable: true }],
@@ -29,22 +29,22 @@ function configuration({ hostname = '10.0.3.7', unavailable = false, level = 'in
 describe('the schema of a client configuration', () => {
   // VS Code schemas have non-standard keywords.
   const validate = new Ajv({ strict: false, allErrors: true }).compile(schema);
-  const faults = (choices: Choices) => {
-    validate(configuration(choices));
+  const errorPaths = (settings: Settings) => {
+    validate(configuration(settings));
     return (validate.errors ?? []).map(({ instancePath }) => instancePath);
   };
 
   it('accepts a valid configuration, including unknown members', () => {
-    assert.deepEqual(faults({}), []);
+    assert.deepEqual(errorPaths({}), []);
   });
 
   it('flags a placeholder address, a disabled key availability check and an unknown log level', () => {
-    assert.deepEqual(faults({ hostname: '%%HSM_IP_ADDRESS%%' }), [
+    assert.deepEqual(errorPaths({ hostname: '%%HSM_IP_ADDRESS%%' }), [
       '/clusters/0/cluster/servers/0/hostname',
     ]);
-    assert.deepEqual(faults({ unavailable: true }), [
+    assert.deepEqual(errorPaths({ unavailable: true }), [
       '/clusters/0/cluster/options/disable_key_availability_check',
     ]);
-    assert.deepEqual(faults({ level: 'loud' }), ['/logging/log_level']);
+    assert.deepEqual(errorPaths({ level: 'loud' }), ['/logging/log_level']);
   });
 });

@@ -7,11 +7,11 @@ import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex'
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { failuresIn } from '../../../fixtures/clientFailures';
-import { clientRecord, connected } from '../../../fixtures/clientLines';
+import { clientRecord, connectedLine } from '../../../fixtures/clientLines';
 import { runCommand } from '../../cli/fakeIo';
 
-const healthy = connected('10.0.7.7');
-const logged = (level: string, text: string): string =>
+const healthy = connectedLine('10.0.7.7');
+const logLine = (level: string, text: string): string =>
   `2026-03-12 03:12:09,250 ${level} [main] shop.Checkout - ${text}`;
 const providerFrame = '\tat com.amazonaws.cloudhsm.jce.provider.Signer.run(Signer.java:71)';
 const ownFrame = '\tat shop.Checkout.pay(Checkout.java:12)';
@@ -29,16 +29,16 @@ function failures(...lines: readonly string[]): readonly string[] {
   return whole;
 }
 
-function only(...lines: readonly string[]): string {
+function onlyFailure(...lines: readonly string[]): string {
   const all = failures(...lines);
   assert.equal(all.length, 1, all.join('\n\n'));
   return all[0] ?? '';
 }
 
 describe('an error that is not in the reference tables', () => {
-  const ours: Readonly<Record<string, readonly string[]>> = {
-    'a level and an HSM': [logged('ERROR', 'The HSM went quiet')],
-    'a warning that says what failed': [logged('WARN', 'PKCS#11 login failed and went quiet')],
+  const hsmErrors: Readonly<Record<string, readonly string[]>> = {
+    'a level and an HSM': [logLine('ERROR', 'The HSM went quiet')],
+    'a warning that says what failed': [logLine('WARN', 'PKCS#11 login failed and went quiet')],
     'Serilog’s level': ['[03:12:09 ERR] The HSM went quiet'],
     logfmt: ['level=fatal msg="the pkcs11 module went quiet"'],
     'a JSON record, with its reason': [
@@ -71,17 +71,17 @@ describe('an error that is not in the reference tables', () => {
     'a crash of a tool': ['Loading the PKCS#11 engine', 'Segmentation fault: it went quiet'],
     'the words of a tool': ['signer: cannot use libcloudhsm_pkcs11.so, it went quiet'],
   };
-  for (const [name, lines] of Object.entries(ours)) {
+  for (const [name, lines] of Object.entries(hsmErrors)) {
     it(`is quoted if it has ${name}`, () => {
-      assert.match(only(healthy, ...lines), /went quiet/);
-      assert.match(only(healthy, ...lines), /not known[^]*What to do/);
+      assert.match(onlyFailure(healthy, ...lines), /went quiet/);
+      assert.match(onlyFailure(healthy, ...lines), /not known[^]*What to do/);
       if (!name.endsWith('indented message')) assert.ok(looksLikeClientLog(lines.join('\n')));
     });
   }
 
   it('is combined with its log message, stack frame and causes into one failure', () => {
-    const text = only(
-      logged('ERROR', 'Payment 7 was not signed'),
+    const text = onlyFailure(
+      logLine('ERROR', 'Payment 7 was not signed'),
       'java.lang.IllegalStateException: no signature',
       providerFrame,
       'Caused by: java.io.EOFException: cut short',
@@ -93,23 +93,26 @@ describe('an error that is not in the reference tables', () => {
 
   it('is one failure with the exceptions that it wraps or suppresses', () => {
     const [outer, inner] = ['java.io.IOException: no signature', 'java.io.IOException: no HSM'];
-    only(inner, ownFrame, `Wrapped by: ${outer}`, providerFrame);
+    onlyFailure(inner, ownFrame, `Wrapped by: ${outer}`, providerFrame);
     const suppressed = '\tSuppressed: java.io.EOFException';
-    assert.match(only(outer, ownFrame, suppressed, `Caused by: ${inner}`), /no signature/);
+    assert.match(onlyFailure(outer, ownFrame, suppressed, `Caused by: ${inner}`), /no signature/);
     const dotNet = [
       'System.InvalidOperationException: no signature',
       ' ---> Shop.HsmException: it went quiet',
       '   at Shop.Signer.Run()',
       '   --- End of inner exception stack trace ---',
     ];
-    assert.match(only(...dotNet), /went quiet[^]*no signature/);
+    assert.match(onlyFailure(...dotNet), /went quiet[^]*no signature/);
   });
 
   it('is shown by its last PKCS #11 frame if a traceback ends without an error message', () => {
     const frames = ['open', 'sign'].map((name) => `  File "/srv/pkcs11/a.py", line 8, in ${name}`);
-    assert.match(only(...frames, 'Silence: 30 s'), /^File .* in sign/);
-    assert.match(only(...frames, 'Silence: 30 s', logged('ERROR', 'No order')), /^File .* in sign/);
-    assert.match(only(...frames, 'PyKCS11Error: CKR_PIN_LOCKED'), /^PyKCS11Error/);
+    assert.match(onlyFailure(...frames, 'Silence: 30 s'), /^File .* in sign/);
+    assert.match(
+      onlyFailure(...frames, 'Silence: 30 s', logLine('ERROR', 'No order')),
+      /^File .* in sign/,
+    );
+    assert.match(onlyFailure(...frames, 'PyKCS11Error: CKR_PIN_LOCKED'), /^PyKCS11Error/);
   });
 
   it('is shown with its own reason, however long its structured record is', () => {
@@ -126,23 +129,26 @@ describe('an error that is not in the reference tables', () => {
 
   it('is shown as the cause of a failure that is known', () => {
     const known = 'java.security.ProviderException: Failed to create a SunPKCS11 provider';
-    assert.match(only(known, ownFrame, 'Caused by: java.io.IOException: bad ELF'), /bad ELF/);
+    assert.match(
+      onlyFailure(known, ownFrame, 'Caused by: java.io.IOException: bad ELF'),
+      /bad ELF/,
+    );
   });
 
   it('is shown if it ends a tool’s output, and each repeat that names the HSM is counted', () => {
     const ending = ['Unable to enumerate private keys', 'Invalid image: setup.exe'];
     assert.match(failures(...ending).join(), /Invalid image/);
-    assert.match(only('Error: the HSM went quiet', 'Error: the HSM went quiet'), /2 times/);
+    assert.match(onlyFailure('Error: the HSM went quiet', 'Error: the HSM went quiet'), /2 times/);
   });
 
   it('is counted under “Other errors” if it is unrelated to the HSM', async () => {
     const others = [
-      logged('ERROR', 'The order table is locked'),
-      logged('ERROR', 'Invalid token: the JWT has no subject'),
-      logged('ERROR', 'Cannot read the PKCS12 file'),
+      logLine('ERROR', 'The order table is locked'),
+      logLine('ERROR', 'Invalid token: the JWT has no subject'),
+      logLine('ERROR', 'Cannot read the PKCS12 file'),
       'java.sql.SQLException: closed',
       ownFrame,
-      logged('INFO', 'HSM errors so far: none. Handler: HsmException').replace(',250', ',900'),
+      logLine('INFO', 'HSM errors so far: none. Handler: HsmException').replace(',250', ',900'),
       '   pkcs11 is loaded',
     ];
     const log = [healthy, ...others].join('\n');
@@ -155,7 +161,7 @@ describe('an error that is not in the reference tables', () => {
     assert.ok(!looksLikeClientLog('Response : 163:HSM Error: RET_USER_LOGIN_FAILURE'));
     assert.ok(!looksLikeClientLog('opcode,result\nCN_LOGIN,RET_USER_LOGIN_FAILURE'));
     assert.ok(looksLikeClientLog('login: RET_USER_LOGIN_FAILURE'));
-    assert.ok(!looksLikeClientLog(logged('ERROR', 'Invalid token')));
+    assert.ok(!looksLikeClientLog(logLine('ERROR', 'Invalid token')));
   });
 
   it('is quoted by explain even if it names no HSM, but does not count as explained', async () => {
@@ -184,7 +190,7 @@ describe('the output of a tool', () => {
 
   for (const [form, wrap] of Object.entries(wrappers)) {
     it(`is one failure that leads with its cause and quotes the rest once, ${form}`, () => {
-      const text = only(...refused.map(wrap));
+      const text = onlyFailure(...refused.map(wrap));
       assert.match(text, /^.*PIN incorrect[^]*Before it: .*Login failed[^]*user:password/);
       assert.equal(text.match(/Before it/g)?.length, 4);
       assert.doesNotMatch(text, /not known|key list/);
@@ -193,7 +199,7 @@ describe('the output of a tool', () => {
     it(`takes its cause from Java’s last exception, ${form}`, () => {
       const failed = 'java.security.ProviderException: Initialization failed';
       const cause = 'Caused by: sun.security.pkcs11.wrapper.PKCS11Exception: CKR_SLOT_ID_INVALID';
-      const text = only(...[`keytool error: ${failed}`, failed, ownFrame, cause].map(wrap));
+      const text = onlyFailure(...[`keytool error: ${failed}`, failed, ownFrame, cause].map(wrap));
       assert.match(text, /^.*CKR_SLOT_ID_INVALID/);
       assert.equal(text.match(/Initialization failed/g)?.length, 1);
     });
@@ -201,7 +207,7 @@ describe('the output of a tool', () => {
 
   it('counts a missing token once, although libp11 says it twice', () => {
     const line = 'No matching initialized token was found for private key';
-    assert.match(only(line, line, ...noKey), /^No matching.*key\n[^]*hsm1/);
+    assert.match(onlyFailure(line, line, ...noKey), /^No matching.*key\n[^]*hsm1/);
   });
 
   it('is split into two failures at a prompt, at a blank line or by different error codes', () => {
@@ -240,46 +246,52 @@ describe('the output of a tool', () => {
   for (const [name, [first, second]] of Object.entries(pairs)) {
     it(`gives both remedies for two tools without a prompt between them: ${name}`, () => {
       const remedy = (text: string) => /What to do.*/.exec(text)?.[0];
-      const alone = [only(...first), only(...second)];
+      const alone = [onlyFailure(...first), onlyFailure(...second)];
       assert.deepEqual(failures(...first, ...second).map(remedy), alone.map(remedy));
     });
   }
 
   it('is combined into one failure with a stack trace that results from it', () => {
-    assert.match(only(keytool, ...javaTrace), /^.*CKR_PIN_LOCKED/);
-    only('C_OpenSession failed with error CKR_SLOT_ID_INVALID', ...traceback, wrongSlot);
+    assert.match(onlyFailure(keytool, ...javaTrace), /^.*CKR_PIN_LOCKED/);
+    onlyFailure('C_OpenSession failed with error CKR_SLOT_ID_INVALID', ...traceback, wrongSlot);
     const missing = 'libcloudhsm_pkcs11.so: cannot open shared object file';
-    assert.match(only(missing, ...traceback, 'PyKCS11.PyKCS11Error: Load (a.so)'), /^libcloudhsm/);
+    assert.match(
+      onlyFailure(missing, ...traceback, 'PyKCS11.PyKCS11Error: Load (a.so)'),
+      /^libcloudhsm/,
+    );
   });
 
   it('treats a wrong NSS password as a failed login only if the token is not NSS’s own database', () => {
     const line = (token: string) =>
       `certutil: could not authenticate to token ${token}.: SEC_ERROR_BAD_PASSWORD: The password is incorrect.`;
-    assert.match(only(line('hsm1')), /PASSWORD: The password[^]*user:password/);
-    assert.match(only(line('NSS Certificate DB')), /not known/);
+    assert.match(onlyFailure(line('hsm1')), /PASSWORD: The password[^]*user:password/);
+    assert.match(onlyFailure(line('NSS Certificate DB')), /not known/);
   });
 
   it('explains an alias that keytool does not find', () => {
     assert.match(
-      only('keytool error: java.lang.Exception: Alias <web> does not exist'),
+      onlyFailure('keytool error: java.lang.Exception: Alias <web> does not exist'),
       /keytool -list/,
     );
   });
 
   it('keeps an unknown error that follows only a later occurrence of a known one', () => {
     const line = 'login: CKR_PIN_LOCKED';
-    assert.match(only(line, line, 'The HSM cannot hum'), /2 times[^]*cannot hum/);
+    assert.match(onlyFailure(line, line, 'The HSM cannot hum'), /2 times[^]*cannot hum/);
   });
 
   it('is not headed by a failed attempt that may be harmless', () => {
-    assert.match(only('Unable to enumerate private keys', 'Corrupt file'), /^Corrupt file/);
+    assert.match(onlyFailure('Unable to enumerate private keys', 'Corrupt file'), /^Corrupt file/);
   });
 
   it('is combined into one failure with the SDK’s own log lines among it', () => {
-    const own = ['Incorrect authentication credentials', 'C_Login failed, returning 0x000000a0'];
-    const records = own.map((message) => clientRecord({ message }));
+    const sdkMessages = [
+      'Incorrect authentication credentials',
+      'C_Login failed, returning 0x000000a0',
+    ];
+    const records = sdkMessages.map((message) => clientRecord({ message }));
     assert.match(
-      only(...records, ...refused),
+      onlyFailure(...records, ...refused),
       /^C_Login: Incorrect auth[^]*After it: Login failed/,
     );
     assert.equal(failures(...records, 'C_Sign failed: CKR_DATA_INVALID').length, 2);
@@ -291,8 +303,8 @@ describe('the output of a tool', () => {
       'Enter password:',
     ];
     const answer = ['{', '  "error_code": 1,', '  "data": "Incorrect authentication credentials."'];
-    assert.match(only(...login('kmsuser'), ...answer), /key store is connected/);
-    assert.doesNotMatch(only(...login('kmsuser'), ...login('bob'), ...answer), /key store/);
+    assert.match(onlyFailure(...login('kmsuser'), ...answer), /key store is connected/);
+    assert.doesNotMatch(onlyFailure(...login('kmsuser'), ...login('bob'), ...answer), /key store/);
   });
 });
 
@@ -356,10 +368,10 @@ describe('a command that succeeds', () => {
   });
 
   it('does not hide a real failure that resembles its output', () => {
-    assert.match(only('Warning:', 'Cannot reach the HSM'), /Cannot reach/);
-    assert.match(only('HSM error code: 5'), /code: 5/);
-    assert.match(only('Invalid HSM slot: 0'), /slot: 0/);
-    assert.match(only('warning: the HSM cannot sign'), /cannot sign/);
+    assert.match(onlyFailure('Warning:', 'Cannot reach the HSM'), /Cannot reach/);
+    assert.match(onlyFailure('HSM error code: 5'), /code: 5/);
+    assert.match(onlyFailure('Invalid HSM slot: 0'), /slot: 0/);
+    assert.match(onlyFailure('warning: the HSM cannot sign'), /cannot sign/);
   });
 });
 
@@ -375,8 +387,8 @@ describe('the advice on an unknown failure', () => {
   ] as const;
   for (const [at, [line, advice]] of cases.entries()) {
     it(`suits the source of “${line}”`, () => {
-      assert.match(only(line), advice);
-      assert.equal(only(line).includes('Read the SDK’s own log'), at === 0);
+      assert.match(onlyFailure(line), advice);
+      assert.equal(onlyFailure(line).includes('Read the SDK’s own log'), at === 0);
     });
   }
 });
@@ -384,7 +396,7 @@ describe('the advice on an unknown failure', () => {
 describe('a message', () => {
   it('is quoted in full if it ends with its own remedy', () => {
     const reason = 'The HSM has refused this request for a reason of some length. '.repeat(4);
-    assert.match(only(`Error: ${reason}Add a widget.`), /^Error: The HSM.*Add a widget\.\n/);
+    assert.match(onlyFailure(`Error: ${reason}Add a widget.`), /^Error: The HSM.*Add a widget\.\n/);
   });
 
   const record = clientRecord({ message: 'Key 7 does not meet the availability requirements' });
@@ -401,18 +413,18 @@ describe('a message', () => {
       (log) => JSON.stringify({ log, stream: 'stdout', time }),
     );
     for (const lines of [cri, docker]) {
-      assert.match(only(...lines), /^C_Sign: .*the availability requirements\n/);
+      assert.match(onlyFailure(...lines), /^C_Sign: .*the availability requirements\n/);
       const log = atOnce(indexClientLog(`${lines.join('\n')}\n`.repeat(300)));
       assert.deepEqual([log.length, log.failures.map(({ count }) => count)], [600, [300]]);
     }
   });
 
   it('is read from the table of the ECS console, which has the newest first', () => {
-    const earlier = connected('10.0.7.7', { time: '2026-03-12T03:12:01.000Z' });
+    const earlier = connectedLine('10.0.7.7', { time: '2026-03-12T03:12:01.000Z' });
     const rows = [result, record, result, record, earlier].map(
       (line) => `3/12/2026, 3:12:07 AM GMT+1 | ${line} | signer`,
     );
-    assert.match(only(...rows), /^C_Sign: Key 7 .*requirements \(2 times/);
+    assert.match(onlyFailure(...rows), /^C_Sign: Key 7 .*requirements \(2 times/);
   });
 
   it('has the time of a journal in French', () => {
@@ -424,18 +436,18 @@ describe('a message', () => {
 describe('an error with more header fields after the time', () => {
   it('is quoted without the process id of Ruby’s logger', () => {
     const line = 'E, [2026-03-12T03:12:09.000 #12] ERROR -- : the HSM went quiet';
-    assert.match(only(healthy, line), /^ERROR -- : the HSM/);
+    assert.match(onlyFailure(healthy, line), /^ERROR -- : the HSM/);
   });
 
   it('is quoted without klog’s file and line', () => {
     const line = 'E0312 03:12:09.000000       1 signer.go:88] the HSM went quiet';
-    assert.match(only(healthy, line), /^the HSM went quiet\n/);
+    assert.match(onlyFailure(healthy, line), /^the HSM went quiet\n/);
   });
 });
 
 describe('an error from a terminal', () => {
   it('is quoted without the escape sequences of tput', () => {
-    assert.match(only('\u001b[?25lError:\u001b(B\u001b[m no HSM'), /^Error: no HSM\n/);
+    assert.match(onlyFailure('\u001b[?25lError:\u001b(B\u001b[m no HSM'), /^Error: no HSM\n/);
   });
 });
 
@@ -443,10 +455,16 @@ describe('a cause', () => {
   const exception = (text: string) => [`java.security.KeyException: ${text}`, providerFrame];
 
   it('is recognised from the wording of the SDK and of Java', () => {
-    assert.match(only(...exception('An IV cannot be given for GCM')), /12 zero bytes/);
-    assert.match(only(...exception('TemplateIncomplete')), /CKA_VALUE_LEN/);
-    assert.match(only(clientRecord({ message: 'Missing attribute Class' })), /CKA_VALUE_LEN/);
-    assert.match(only(clientRecord({ message: 'Session handle 9 is invalid' })), /new session/);
+    assert.match(onlyFailure(...exception('An IV cannot be given for GCM')), /12 zero bytes/);
+    assert.match(onlyFailure(...exception('TemplateIncomplete')), /CKA_VALUE_LEN/);
+    assert.match(
+      onlyFailure(clientRecord({ message: 'Missing attribute Class' })),
+      /CKA_VALUE_LEN/,
+    );
+    assert.match(
+      onlyFailure(clientRecord({ message: 'Session handle 9 is invalid' })),
+      /new session/,
+    );
   });
 
   it('is recognised from a few words given to explain, but not in an INFO line', async () => {
@@ -454,25 +472,25 @@ describe('a cause', () => {
     for (const text of ['PIN incorrect', 'PIN: incorrect', 'the PIN is incorrect.'])
       assert.equal(await titleOf(text), 'CKR_PIN_INCORRECT', text);
     assert.equal(await titleOf('template incomplete'), 'CKR_TEMPLATE_INCOMPLETE');
-    assert.equal(await titleOf(logged('INFO', 'template incomplete')), undefined);
+    assert.equal(await titleOf(logLine('INFO', 'template incomplete')), undefined);
   });
 
   it('is not inferred from wording that is only similar', () => {
-    assert.match(only(...exception('GCM needs the IV to decrypt')), /not known/);
-    assert.match(only(...exception('The IV for CBC is all zero')), /not known/);
-    assert.deepEqual(failures(healthy, logged('ERROR', 'The mail template is incomplete')), []);
+    assert.match(onlyFailure(...exception('GCM needs the IV to decrypt')), /not known/);
+    assert.match(onlyFailure(...exception('The IV for CBC is all zero')), /not known/);
+    assert.deepEqual(failures(healthy, logLine('ERROR', 'The mail template is incomplete')), []);
   });
 
   it('is listed among several candidates unless a nearby line identifies it', () => {
     const refused = 'C_OpenSession failed with error CKR_ARGUMENTS_BAD : 0x00000007';
-    assert.match(only(refused), /Possible causes: \(1\) .*callback.*\(2\) .*sessions/);
+    assert.match(onlyFailure(refused), /Possible causes: \(1\) .*callback.*\(2\) .*sessions/);
     const full = 'HSM Error: Already maximum number of sessions are issued';
     assert.doesNotMatch(failures(refused, full).join(), /callback/);
     assert.doesNotMatch(failures(full, refused).join(), /callback/);
   });
 
   it('is recognised from the name of a response without its number', () => {
-    assert.match(only('login: RET_USER_LOGIN_FAILURE'), /password was wrong/);
+    assert.match(onlyFailure('login: RET_USER_LOGIN_FAILURE'), /password was wrong/);
   });
 });
 
@@ -500,7 +518,7 @@ describe('a log of several containers', () => {
 
   for (const [form, wrap] of Object.entries(wrappers)) {
     it(`keeps each cause and trace with its own container, from ${form}`, () => {
-      assert.match(only(wrap('red', busy), wrap('red', result)), /^C_Sign: .*queue/);
+      assert.match(onlyFailure(wrap('red', busy), wrap('red', result)), /^C_Sign: .*queue/);
       // Repeated lines are matched by patterns instead of being decoded.
       const mixed = Array<string>(3000).fill(`${wrap('red', busy)}\n${wrap('tan', result)}`);
       const log = atOnce(indexClientLog(mixed.join('\n')));
@@ -514,7 +532,7 @@ describe('a log of several containers', () => {
         wrap('tan', 'java.io.IOException: second'),
         wrap('red', providerFrame),
       ];
-      assert.match(only(...traces), /IOException: first/);
+      assert.match(onlyFailure(...traces), /IOException: first/);
     });
   }
 });
@@ -522,13 +540,13 @@ describe('a log of several containers', () => {
 describe('a row of Logs Insights with the stream before the message', () => {
   it('is shown without its closing quote', () => {
     const line = clientRecord({ message: 'Something new has failed' });
-    assert.match(only(`2026-03-12 03:12:07.140,ecs/red/7,"${line}"`), /has failed$/m);
+    assert.match(onlyFailure(`2026-03-12 03:12:07.140,ecs/red/7,"${line}"`), /has failed$/m);
   });
 
   it('is read whatever other columns it has, and its header is skipped', () => {
-    const row = `2026-03-12 03:12:07.140,1:/ecs/shop,ecs/red/7,"${logged('ERROR', 'no ""HSM""')}",7`;
+    const row = `2026-03-12 03:12:07.140,1:/ecs/shop,ecs/red/7,"${logLine('ERROR', 'no ""HSM""')}",7`;
     const lines = ['@timestamp,@log,@logStream,@message,@ptr', row];
-    assert.match(only(...lines), /^ERROR .* no "HSM"$/m);
+    assert.match(onlyFailure(...lines), /^ERROR .* no "HSM"$/m);
     assert.equal(atOnce(indexClientLog(lines.join('\n'))).length, 1);
   });
 });

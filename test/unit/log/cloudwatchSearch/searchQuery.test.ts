@@ -12,42 +12,45 @@ import { certificateEvents } from '../../../fixtures/sample/certificates';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventFacts, userNames } from '../../../fixtures/auditLogs';
-import { searched, searchedBy } from '../../../fixtures/filters';
+import { toSearch, filterToSearch } from '../../../fixtures/filters';
 
-const found = (query: SearchQuery, messages: readonly string[]): readonly string[] =>
+const matchingMessages = (query: SearchQuery, messages: readonly string[]): readonly string[] =>
   filterByQuery(query, messages, (message) => message);
 
 describe('the pattern of a search', () => {
   const rows: readonly (readonly [query: SearchQuery, pattern: string])[] = [
     [{}, ''],
-    [{ filter: searchedBy({ opcodes: ['CN_LOGIN'] }) }, '"CN_LOGIN"'],
-    [{ filter: searchedBy({ opcodes: ['CN_LOGIN', 'CN_LOGOUT'] }) }, '?"CN_LOGIN" ?"CN_LOGOUT"'],
-    [{ filter: searchedBy({ outcomes: ['failure'] }) }, '?"HSM Error" ?"response"'],
+    [{ filter: filterToSearch({ opcodes: ['CN_LOGIN'] }) }, '"CN_LOGIN"'],
     [
-      { filter: searchedBy({ outcomes: ['failure'], opcodes: ['CN_LOGIN'] }) },
+      { filter: filterToSearch({ opcodes: ['CN_LOGIN', 'CN_LOGOUT'] }) },
+      '?"CN_LOGIN" ?"CN_LOGOUT"',
+    ],
+    [{ filter: filterToSearch({ outcomes: ['failure'] }) }, '?"HSM Error" ?"response"'],
+    [
+      { filter: filterToSearch({ outcomes: ['failure'], opcodes: ['CN_LOGIN'] }) },
       '"HSM Error" "CN_LOGIN"',
     ],
-    [{ filter: searchedBy({ outcomes: ['success'] }) }, ''],
-    [{ filter: searchedBy({ users: ['bob'], keys: [131_079n] }) }, '"bob" "131079"'],
-    [{ filter: searchedBy({ users: ['bob', 'eve'], opcodes: ['CN_LOGIN'] }) }, '"CN_LOGIN"'],
-    [{ filter: searchedBy({ users: ['LEDGER'] }) }, '?"LEDGER" ?"ledger"'],
+    [{ filter: filterToSearch({ outcomes: ['success'] }) }, ''],
+    [{ filter: filterToSearch({ users: ['bob'], keys: [131_079n] }) }, '"bob" "131079"'],
+    [{ filter: filterToSearch({ users: ['bob', 'eve'], opcodes: ['CN_LOGIN'] }) }, '"CN_LOGIN"'],
+    [{ filter: filterToSearch({ users: ['LEDGER'] }) }, '?"LEDGER" ?"ledger"'],
     // CloudWatch might misread this name, so it is filtered locally.
-    [{ filter: searchedBy({ users: ['a"b'] }) }, ''],
-    [{ filter: searchedBy({ users: ['bob', 'a\\b'] }) }, ''],
-    [{ filter: searchedBy({ categories: ['login'] }) }, ''],
-    [{ filter: searchedBy({ sessions: [0x7014006n] }) }, '"0x7014006"'],
+    [{ filter: filterToSearch({ users: ['a"b'] }) }, ''],
+    [{ filter: filterToSearch({ users: ['bob', 'a\\b'] }) }, ''],
+    [{ filter: filterToSearch({ categories: ['login'] }) }, ''],
+    [{ filter: filterToSearch({ sessions: [0x7014006n] }) }, '"0x7014006"'],
     [
-      { filter: searchedBy({ sessions: [0xc008002n], opcodes: ['CN_LOGIN'] }) },
+      { filter: filterToSearch({ sessions: [0xc008002n], opcodes: ['CN_LOGIN'] }) },
       '"CN_LOGIN" "0xc008002"',
     ],
-    [{ filter: searchedBy({ connections: [0x1c05n] }) }, ''],
-    [{ where: searched('who:bob outcome:failed opcode:login') }, '"HSM Error" "CN_LOGIN" "bob"'],
+    [{ filter: filterToSearch({ connections: [0x1c05n] }) }, ''],
+    [{ where: toSearch('who:bob outcome:failed opcode:login') }, '"HSM Error" "CN_LOGIN" "bob"'],
     // "led" would miss Ledger.
-    [{ where: searched('user:bob,led* opcode:*wrap*') }, ''],
-    [{ where: searched('user:led* who:bob') }, '"bob"'],
-    [{ filter: searchedBy({ users: ['led*'] }) }, '"led*"'],
+    [{ where: toSearch('user:bob,led* opcode:*wrap*') }, ''],
+    [{ where: toSearch('user:led* who:bob') }, '"bob"'],
+    [{ filter: filterToSearch({ users: ['led*'] }) }, '"led*"'],
     [{ text: 'exist' }, '"exist"'],
-    [{ filter: searchedBy({ opcodes: ['CN_LOGIN'] }), pattern: '{ $.a = 1 }' }, '{ $.a = 1 }'],
+    [{ filter: filterToSearch({ opcodes: ['CN_LOGIN'] }), pattern: '{ $.a = 1 }' }, '{ $.a = 1 }'],
   ];
   for (const [query, pattern] of rows) {
     it(`is ${pattern || 'none'} for ${formatSearchQuery(query)}`, () => {
@@ -57,9 +60,9 @@ describe('the pattern of a search', () => {
 
   it('never exceeds CloudWatch’s length limit', () => {
     const opcodes = Array.from({ length: 200 }, (_, index) => `CN_OPCODE_NUMBER_${index}`);
-    assert.equal(buildFilterPattern({ filter: searchedBy({ opcodes }) }), '');
+    assert.equal(buildFilterPattern({ filter: filterToSearch({ opcodes }) }), '');
     assert.ok(
-      buildFilterPattern({ filter: searchedBy({ opcodes: opcodes.slice(0, 40) }) }).length <=
+      buildFilterPattern({ filter: filterToSearch({ opcodes: opcodes.slice(0, 40) }) }).length <=
         maxFilterPatternLength,
     );
   });
@@ -81,7 +84,7 @@ describe('the pattern of a search', () => {
         queries,
         (events, { ofSession, ...fields }) => {
           const session = events[0]?.sessionHandle;
-          const filter = searchedBy(
+          const filter = filterToSearch(
             ofSession && session !== undefined
               ? { ...fields, sessions: [BigInt(session)] }
               : fields,
@@ -91,7 +94,7 @@ describe('the pattern of a search', () => {
             eventText(facts, newerForm),
           ]);
           const passes = parseFilterPattern(buildFilterPattern({ filter }));
-          for (const message of found({ filter }, messages)) {
+          for (const message of matchingMessages({ filter }, messages)) {
             count++;
             assert.ok(passes(message), `${buildFilterPattern({ filter })} misses ${message}`);
           }
@@ -119,54 +122,62 @@ describe('a search', () => {
 
   it('drops events that match the pattern but not the fields', () => {
     const messages = [event('bob', 1), event('bobby', 1), event('bob', 0), event('CN_LOGOUT', 1)];
-    assert.deepEqual(found({ filter: searchedBy({ users: ['bob'] }) }, messages), [
+    assert.deepEqual(matchingMessages({ filter: filterToSearch({ users: ['bob'] }) }, messages), [
       messages[0],
       messages[2],
     ]);
-    assert.deepEqual(found({ filter: searchedBy({ opcodes: ['CN_LOGOUT'] }) }, messages), []);
     assert.deepEqual(
-      found({ filter: searchedBy({ users: ['bob'], outcomes: ['failure'] }) }, messages),
+      matchingMessages({ filter: filterToSearch({ opcodes: ['CN_LOGOUT'] }) }, messages),
+      [],
+    );
+    assert.deepEqual(
+      matchingMessages(
+        { filter: filterToSearch({ users: ['bob'], outcomes: ['failure'] }) },
+        messages,
+      ),
       [messages[0]],
     );
-    assert.deepEqual(found({ text: 'bobb' }, messages), [messages[1]]);
+    assert.deepEqual(matchingMessages({ text: 'bobb' }, messages), [messages[1]]);
   });
 
   it('treats * as a wildcard, except in quotes', () => {
     const names = ['ledger', 'LEDGER_2', 'led', 'sled', 'led*', '***'];
     const messages = names.map((name) => event(name, 0));
-    const named = (search: string): string =>
-      found({ where: searched(search) }, messages)
+    const matchingNames = (search: string): string =>
+      matchingMessages({ where: toSearch(search) }, messages)
         .map((message) => names[messages.indexOf(message)])
         .join(' ');
-    assert.equal(named('user:led*'), 'ledger LEDGER_2 led led*');
-    assert.equal(named('who:*led'), 'led sled');
-    assert.equal(named('-user:l*r*,*d'), 'led* ***');
-    assert.equal(named('user:"led*"'), 'led*');
-    assert.equal(named('edg*2'), 'LEDGER_2');
-    assert.equal(named('**'), '***');
-    assert.equal(named('user:sled opcode:log* what:l*n'), 'sled');
-    assert.equal(named('opcode:ogin*'), '');
+    assert.equal(matchingNames('user:led*'), 'ledger LEDGER_2 led led*');
+    assert.equal(matchingNames('who:*led'), 'led sled');
+    assert.equal(matchingNames('-user:l*r*,*d'), 'led* ***');
+    assert.equal(matchingNames('user:"led*"'), 'led*');
+    assert.equal(matchingNames('edg*2'), 'LEDGER_2');
+    assert.equal(matchingNames('**'), '***');
+    assert.equal(matchingNames('user:sled opcode:log* what:l*n'), 'sled');
+    assert.equal(matchingNames('opcode:ogin*'), '');
   });
 
   it('finds a name that looks like an address, and nothing for an impossible key', () => {
     const messages = [event('//x', 1), event('bob', 1)];
-    assert.deepEqual(found({ filter: searchedBy({ users: ['//x'] }) }, messages), [messages[0]]);
-    assert.deepEqual(found({ filter: searchedBy({ keys: [-1n] }) }, messages), []);
+    assert.deepEqual(matchingMessages({ filter: filterToSearch({ users: ['//x'] }) }, messages), [
+      messages[0],
+    ]);
+    assert.deepEqual(matchingMessages({ filter: filterToSearch({ keys: [-1n] }) }, messages), []);
   });
 
   it('finds certificate events that failed', () => {
-    const query: SearchQuery = { filter: searchedBy({ outcomes: ['failure'] }) };
+    const query: SearchQuery = { filter: filterToSearch({ outcomes: ['failure'] }) };
     const certificates = certificateEvents(seededRandom(1)).map(({ message }) => message);
     const failed = certificates.filter((message) => message.includes('MaxObjectsReached'));
     assert.equal(failed.length, 1);
-    assert.deepEqual(found(query, [event('bob', 0), ...certificates]), failed);
+    assert.deepEqual(matchingMessages(query, [event('bob', 0), ...certificates]), failed);
     assert.ok(failed.every(parseFilterPattern(buildFilterPattern(query))));
   });
 
   it('is described in printable text', () => {
     assert.equal(
       formatSearchQuery({
-        filter: searchedBy({ outcomes: ['failure'], users: ['b\u202eob'] }),
+        filter: filterToSearch({ outcomes: ['failure'], users: ['b\u202eob'] }),
         text: 'x\ny',
       }),
       'is:failed user:"b\\u{202e}ob", text "x\\ny"',

@@ -3,21 +3,21 @@ import { memoize } from '../../../../src/log/collections/maps';
 
 describe('a memoized function', () => {
   /** The keys for which it computes a result. */
-  function computed(keys: string, most?: number): string {
+  function computedKeys(keys: string, capacity?: number): string {
     let seen = '';
     const isVowel = memoize((key: string) => {
       seen += key;
       return key === 'a';
-    }, most);
+    }, capacity);
     for (const key of keys) assert.equal(isVowel(key), key === 'a');
     return seen;
   }
 
   it('computes each result once, even if it is false', () => {
-    assert.equal(computed('ababc'), 'abc');
+    assert.equal(computedKeys('ababc'), 'abc');
   });
 
   it('clears its cache when the cache is full', () => {
-    assert.equal(computed('ababcca', 2), 'abca');
+    assert.equal(computedKeys('ababcca', 2), 'abca');
   });
 });

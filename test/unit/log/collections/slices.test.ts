@@ -37,7 +37,7 @@ describe('a computation in slices', () => {
 
   it('runs its clean-up when it is aborted', async () => {
     let isBorrowed = false;
-    function* borrowing(): Generator<undefined, void, undefined> {
+    function* borrowForever(): Generator<undefined, void, undefined> {
       isBorrowed = true;
       try {
         for (;;) yield;
@@ -50,7 +50,7 @@ describe('a computation in slices', () => {
       if (isBorrowed) abort.abort(new Error('enough'));
       return Promise.resolve();
     };
-    const run = inSlices(borrowing(), { now: () => 0, pause, sliceMs: 0 }, abort.signal);
+    const run = inSlices(borrowForever(), { now: () => 0, pause, sliceMs: 0 }, abort.signal);
     await assert.rejects(run, /enough/);
     assert.equal(isBorrowed, false);
   });
@@ -74,7 +74,7 @@ describe('the queue of pauses', () => {
 
   it('resumes low-priority work only when nothing else is waiting', async () => {
     const waiting: (() => void)[] = [];
-    const { pause, pauseLowPriority: pauseBehind } = new PauseQueue((then) => waiting.push(then));
+    const { pause, pauseLowPriority: pauseLow } = new PauseQueue((then) => waiting.push(then));
     const ended: string[] = [];
     const run = async (name: string, wait: () => Promise<void>): Promise<void> => {
       for (const slice of [1, 2]) {
@@ -82,11 +82,7 @@ describe('the queue of pauses', () => {
         ended.push(`${name} ${slice}`);
       }
     };
-    const all = Promise.all([
-      run('outline', pauseBehind),
-      run('check', pause),
-      run('hints', pause),
-    ]);
+    const all = Promise.all([run('outline', pauseLow), run('check', pause), run('hints', pause)]);
     for (let turn = 0; turn < 6; turn++) {
       assert.equal(waiting.length, 1);
       waiting.shift()?.();

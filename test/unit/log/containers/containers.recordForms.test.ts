@@ -19,11 +19,11 @@ describe('record containers', () => {
     assert.equal(read(record.replace('DATA_', 'DAT_')).records.length, 1);
   });
 
-  for (const { title, container, says, write, reread } of recordForms) {
+  for (const { title, container, includes, write, reread } of recordForms) {
     it(`${title}: yields every event of the sample unchanged`, () => {
       const events = sampleEvents();
-      const { container: found, records, reading } = read(write(events));
-      assert.equal(found, container);
+      const { container: detected, records, reading } = read(write(events));
+      assert.equal(detected, container);
       assert.deepEqual(
         records.map(({ message, stream, cluster: of }) => ({
           message,
@@ -32,8 +32,9 @@ describe('record containers', () => {
         })),
         events.map(({ message, stream }) => ({
           message,
-          stream: says.stream ? stream : undefined,
-          cluster: says.cluster || (says.stream && stream === cluster) ? cluster : undefined,
+          stream: includes.stream ? stream : undefined,
+          cluster:
+            includes.cluster || (includes.stream && stream === cluster) ? cluster : undefined,
         })),
       );
       assert.deepEqual([reading.foreign, reading.damaged], [[], []]);
@@ -74,12 +75,13 @@ describe('record containers', () => {
       const isLines = ['csv', 'aws-cli-text', 'aws-cli-table', 'escaped-lines'].includes(container);
       for (let length = 0; length < bytes.length; length++) {
         const { records, reading } = read(bytes.subarray(0, length));
-        const found = records.map(({ message }) => message);
+        const messages = records.map(({ message }) => message);
         // CSV and JSON lines can end between records. Text too short to detect is foreign text.
-        if (isLines && found.length > 0) found.pop();
-        assert.deepEqual(found, whole.slice(0, found.length), `cut at ${length}`);
-        const isSaid = reading.damaged.length > 0 || reading.foreignCount > 0 || records.length > 0;
-        assert.ok(isSaid || length < 40 || title.includes('CSV'), `cut at ${length}`);
+        if (isLines && messages.length > 0) messages.pop();
+        assert.deepEqual(messages, whole.slice(0, messages.length), `cut at ${length}`);
+        const isReported =
+          reading.damaged.length > 0 || reading.foreignCount > 0 || records.length > 0;
+        assert.ok(isReported || length < 40 || title.includes('CSV'), `cut at ${length}`);
       }
     });
   }

@@ -8,7 +8,7 @@ import { caseCount } from '../../../host/caseCount';
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 5 });
 
 describe('text containers', () => {
-  for (const { title, container, says, write } of textForms) {
+  for (const { title, container, includes, write } of textForms) {
     it(`${title}: yields every event of the sample unchanged`, () => {
       const events = sampleEvents();
       const content = write(events);
@@ -22,8 +22,9 @@ describe('text containers', () => {
         })),
         events.map(({ message, stream }) => ({
           message,
-          stream: says.stream ? stream : undefined,
-          cluster: says.cluster || (says.stream && stream === cluster) ? cluster : undefined,
+          stream: includes.stream ? stream : undefined,
+          cluster:
+            includes.cluster || (includes.stream && stream === cluster) ? cluster : undefined,
         })),
       );
       assert.equal(read.reading.foreignCount, 0, JSON.stringify(read.reading.foreign.slice(0, 3)));
@@ -49,20 +50,20 @@ describe('text containers', () => {
       const whole = readBytes(bytes).records.map(({ message }) => message);
       for (let length = 0; length < bytes.length; length++) {
         const { records, reading } = readBytes(bytes.subarray(0, length));
-        const found = records.map(({ message }) => message);
-        const last = found.length - 1;
-        found.forEach((message, index) => {
+        const messages = records.map(({ message }) => message);
+        const last = messages.length - 1;
+        messages.forEach((message, index) => {
           const stored = whole[index] ?? '';
           // A truncated first line can pass for a line of the previous event.
-          const isAllOf =
+          const isComplete =
             message.startsWith(stored) && !message.slice(stored.length + 1).includes('\n');
           if (index < last) assert.equal(message, stored, `cut at ${length}`);
-          else assert.ok(stored.startsWith(message) || isAllOf, `cut at ${length}: ${message}`);
+          else assert.ok(stored.startsWith(message) || isComplete, `cut at ${length}: ${message}`);
         });
-        const isSaid = found.length > 0 || reading.foreignCount > 0;
+        const isReported = messages.length > 0 || reading.foreignCount > 0;
         // Brackets are not reported, as they may belong to a JSON array.
-        const isNothing = !/[^\s[\],]/.test(bytes.subarray(0, length).toString());
-        assert.ok(isSaid || isNothing, `cut at ${length}`);
+        const isBlank = !/[^\s[\],]/.test(bytes.subarray(0, length).toString());
+        assert.ok(isReported || isBlank, `cut at ${length}`);
       }
     });
 
@@ -75,7 +76,7 @@ describe('text containers', () => {
           records.map(({ message, stream }) => [message.replace(/^ {4}/gm, ''), stream]),
           [events[index]!, one, one].map(({ message, stream }) => [
             message,
-            says.stream ? stream : undefined,
+            includes.stream ? stream : undefined,
           ]),
         );
         assert.equal(reading.foreignCount, 0);
@@ -86,8 +87,8 @@ describe('text containers', () => {
       const bytes = Buffer.from(write(sampleEvents()));
       for (const { message, source } of readBytes(bytes).records) {
         const { offset, length, line } = source!;
-        const place = bytes.subarray(offset, offset + length).toString();
-        const unindented = place.replace(/\n(?: {29}\t| {4})/g, '\n');
+        const slice = bytes.subarray(offset, offset + length).toString();
+        const unindented = slice.replace(/\n(?: {29}\t| {4})/g, '\n');
         assert.equal(unindented, message);
         assert.equal(bytes.subarray(0, offset).toString().split('\n').length, line);
       }

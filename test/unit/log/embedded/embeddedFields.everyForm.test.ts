@@ -28,7 +28,7 @@ import { caseCount } from '../../../host/caseCount';
 type Write = (events: readonly StoredEvent[]) => string;
 
 const raw = eachLine(String);
-const audits = (events: readonly StoredEvent[]) =>
+const auditEvents = (events: readonly StoredEvent[]) =>
   events.filter(({ message }) => message.startsWith('Time'));
 
 /** Compressed records have no readable text. */
@@ -48,7 +48,7 @@ function hoverOf({ field, event }: Pick<EmbeddedField, 'field' | 'event'>): stri
 }
 
 /** Whether `decode` reads the events as they were written. */
-function isRead(text: string, events: readonly StoredEvent[]): boolean {
+function roundTrips(text: string, events: readonly StoredEvent[]): boolean {
   const messages = (some: readonly { readonly message: string }[]) =>
     some.map(({ message }) => message.replaceAll('\r', '')).sort();
   return isDeepStrictEqual(messages(readBytes(text).records), messages(events));
@@ -78,7 +78,7 @@ function checkForm(write: Write, select = (events: readonly StoredEvent[]) => ev
   fc.assert(
     fc.property(storedEvents.map(select), fc.constantFrom('\n', '\r\n'), (events, lineEnd) => {
       const text = write(events).replace(/\r?\n/g, lineEnd);
-      fc.pre(isRead(text, events));
+      fc.pre(roundTrips(text, events));
       assertRawHovers(text, events);
     }),
     { numRuns: caseCount(10) },
@@ -89,15 +89,15 @@ describe('each field that decode reads has the same hover as in the raw event @s
   for (const [title, write] of forms) it(`in ${title}`, () => checkForm(write));
 
   for (const [title, write] of Object.entries(lineChanges))
-    it(`with ${title}`, () => checkForm(write, audits));
+    it(`with ${title}`, () => checkForm(write, auditEvents));
 
   it('in the output of aws logs tail, wrapped by a terminal', () => {
     const { write } = textForms.find(({ title }) => title.endsWith('detailed'))!;
-    checkForm((events) => write(events).replace(/.{100}(?=.)/g, '$&\n'), audits);
+    checkForm((events) => write(events).replace(/.{100}(?=.)/g, '$&\n'), auditEvents);
   });
 
   for (const [title, colour] of Object.entries(colourings))
-    it(`with colours for ${title}`, () => checkForm((events) => colour(raw(events)), audits));
+    it(`with colours for ${title}`, () => checkForm((events) => colour(raw(events)), auditEvents));
 
   for (const [title, prefix] of Object.entries(linePrefixes)) {
     it(`in any form, after ${title}`, () => {
@@ -106,7 +106,7 @@ describe('each field that decode reads has the same hover as in the raw event @s
         fc.property(anyForm, storedEvents, ({ write }, events) => {
           let line = 0;
           const text = String(write(events)).replace(/^(?=.)/gm, () => prefix(++line));
-          fc.pre(isRead(text, events));
+          fc.pre(roundTrips(text, events));
           assertRawHovers(text, events);
         }),
         { numRuns: caseCount(50) },

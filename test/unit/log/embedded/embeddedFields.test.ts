@@ -87,19 +87,19 @@ const lineRecords: readonly ((line: string) => string)[] = [
 ];
 
 describe('an event inside another document', () => {
-  for (const [name, [before, changed, after]] of Object.entries(forms)) {
+  for (const [name, [before, encode, after]] of Object.entries(forms)) {
     it(`has the fields of the raw event, each at the right offset, in ${name}`, () => {
-      const records = events.map((event) => before + changed(event) + after);
+      const records = events.map((event) => before + encode(event) + after);
       events.forEach((event, index) => {
         const start = records.slice(0, index).join('').length + before.length;
-        const place = (offset: number): number => start + changed(event.slice(0, offset)).length;
+        const offsetOf = (offset: number): number => start + encode(event.slice(0, offset)).length;
         const expected = AuditLog.of(event)
           .event(0)
           .fields.map(({ id, value, labelSpan, valueSpan }) => ({
             id,
             value,
-            start: place(labelSpan.offset),
-            end: place(valueSpan.offset + valueSpan.length),
+            start: offsetOf(labelSpan.offset),
+            end: offsetOf(valueSpan.offset + valueSpan.length),
           }));
         for (const one of expected) {
           for (const at of [one.start, one.end]) {
@@ -215,7 +215,7 @@ describe('an event inside another document', () => {
 
   it('has colours for its command type, opcode and response', () => {
     for (const text of [
-      ...Object.values(forms).map(([before, changed, after]) => before + changed(refusal) + after),
+      ...Object.values(forms).map(([before, encode, after]) => before + encode(refusal) + after),
       ...lineRecords.map((write) => refusal.replace(/.+/g, write)),
       JSON.stringify(flatObject({ message: refusal, stream: 'a', timestamp: 1 })),
     ])
@@ -252,23 +252,35 @@ describe('an event inside another document', () => {
     const anyForm = fc.constantFrom(...Object.values(forms));
     const noise = fc.string({ unit: fc.constantFrom(...Array.from('\\"|`\n{u')), maxLength: 4 });
     fc.assert(
-      fc.property(anyForm, fc.nat(400), noise, fc.nat(400), ([before, changed], cut, put, at) => {
-        const whole = before + changed(newerText());
-        const text = whole.slice(0, cut) + put + whole.slice(cut * 2);
-        for (const { start, end } of findFields(text, { start: at, end: text.length }))
-          assert.ok(start >= 0 && start <= end && end <= text.length);
-      }),
+      fc.property(
+        anyForm,
+        fc.nat(400),
+        noise,
+        fc.nat(400),
+        ([before, encode], cut, inserted, at) => {
+          const whole = before + encode(newerText());
+          const text = whole.slice(0, cut) + inserted + whole.slice(cut * 2);
+          for (const { start, end } of findFields(text, { start: at, end: text.length }))
+            assert.ok(start >= 0 && start <= end && end <= text.length);
+        },
+      ),
     );
   });
 });
 
 describe('a name on its own', () => {
-  const places = ['@', 'We saw `@`, twice.', '  12 @ (0x1)', 'filter @message like /@/', '"a\\n@"'];
-  const put = (place: string, name: string): string => place.replace(/@(?!m)/, name);
+  const contexts = [
+    '@',
+    'We saw `@`, twice.',
+    '  12 @ (0x1)',
+    'filter @message like /@/',
+    '"a\\n@"',
+  ];
+  const insertName = (context: string, name: string): string => context.replace(/@(?!m)/, name);
 
   it('is recognised, without a colour, if it is a known name', () => {
     for (const name of known.names) {
-      for (const text of places.map((place) => put(place, name))) {
+      for (const text of contexts.map((context) => insertName(context, name))) {
         assert.equal(knownNameAt(text, text.indexOf(name) + 3), name);
         assert.match(String(valuesAt(text, name)), new RegExp(`^\\w+=${name}\\b[^,]*$`));
         assert.deepEqual(coloursIn(text), []);
@@ -293,7 +305,7 @@ describe('a name on its own', () => {
       'CN_LOGINS',
       'cn_login',
     ]) {
-      for (const text of places.map((place) => put(place, name))) {
+      for (const text of contexts.map((context) => insertName(context, name))) {
         assert.equal(knownNameAt(text, text.indexOf(name) + 5), undefined);
         assert.deepEqual(allFields(text), []);
       }
@@ -303,12 +315,12 @@ describe('a name on its own', () => {
 
 describe('a document that contains events', () => {
   it('is not taken for a raw log in any JSON or CSV format with readable events', () => {
-    const shown = recordForms
+    const readableForms = recordForms
       .filter(({ container }) => container === 'json' || container === 'csv')
       .map(({ title, write }) => ({ title, text: String(write(sampleEvents(1, 2))) }))
       .filter(({ text }) => text.includes('CN_'));
-    assert.ok(shown.length > 15);
-    for (const { title, text } of shown)
+    assert.ok(readableForms.length > 15);
+    for (const { title, text } of readableForms)
       assert.deepEqual(
         [holdsEvents(text.slice(0, -200)), isRawLogText(text)],
         [true, false],

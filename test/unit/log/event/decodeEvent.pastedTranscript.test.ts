@@ -4,7 +4,7 @@ import { maskEventSecrets } from '../../../../src/log/event/decodeEvent';
 import { formatEventMarkdown } from '../../../../src/log/export/markdown';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { auditLog, auditText, loginOf, someTime } from '../../../extension/auditTexts';
+import { auditLog, auditText, loginOf, someTimeUsecs } from '../../../extension/auditTexts';
 import { recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { emptyExplorer, linesOf, shownTexts } from '../../../fixtures/exploredCluster';
 import { runCommand } from '../../cli/fakeIo';
@@ -19,16 +19,16 @@ const transcript = [
   'aws-cloudhsm>\u001b[1mloginHSM\u001b[0m CO admin Sekret08',
 ].join('\n');
 
-const pasted = (sequence: number): string =>
+const eventWithTranscript = (sequence: number): string =>
   `${auditText({
     sequence,
-    usecs: someTime + BigInt(sequence),
+    usecs: someTimeUsecs + BigInt(sequence),
     opcode: { name: 'CN_CREATE_USER', code: 3 },
   })}\n${transcript}`;
 
 describe('a transcript directly after an audit event', () => {
   it('is decoded with its passwords masked, and with spans that point to the original text', () => {
-    const log = AuditLog.of(pasted(0));
+    const log = AuditLog.of(eventWithTranscript(0));
     const event = log.event(0);
     assert.doesNotMatch(formatEventMarkdown(event, { stream: undefined }), /Sekret/);
     const { value, valueSpan } = event.fields.find(({ label }) => label === 'Command')!;
@@ -37,7 +37,7 @@ describe('a transcript directly after an audit event', () => {
       log.text.slice(valueSpan.offset, valueSpan.offset + valueSpan.length),
       'loginHSM -u CU -s bob -p Sekret01',
     );
-    assert.equal(log.eventText(0), pasted(0));
+    assert.equal(log.eventText(0), eventWithTranscript(0));
   });
 
   it('is masked in the text for display, where known fields stay as printed', () => {
@@ -50,7 +50,7 @@ describe('a transcript directly after an audit event', () => {
 
   it('is quoted by check without its password', async () => {
     const { stdout } = await runCommand(['check', 'a.log'], {
-      'a.log': auditLog(pasted(0), auditText({ sequence: 1 })),
+      'a.log': auditLog(eventWithTranscript(0), auditText({ sequence: 1 })),
     });
     assert.match(stdout, /loginHSM CO admin \*{4}/);
   });
@@ -69,7 +69,7 @@ describe('a transcript directly after an audit event', () => {
 
   it('is masked in the details of the explorer', () => {
     const model = emptyExplorer(smallCluster());
-    const log = AuditLog.of(pasted(0));
+    const log = AuditLog.of(eventWithTranscript(0));
     atOnce(model.setLogs([{ ...recordLogs(smallCluster().events)[0]!, log, table: log.table }]));
     const [text = ''] = shownTexts(model);
     assert.match(text, /^Command: {2}loginHSM -u CU -s bob -p \*{4}$/m);
@@ -79,7 +79,7 @@ describe('a transcript directly after an audit event', () => {
   });
 
   // Enough events for templates to be learned.
-  const log = auditLog(...Array.from({ length: 400 }, (_, at) => pasted(at)));
+  const log = auditLog(...Array.from({ length: 400 }, (_, at) => eventWithTranscript(at)));
   for (const command of [
     'decode',
     'decode --format ndjson',

@@ -13,20 +13,20 @@ import { decodedText } from '../../../fixtures/decodedText';
 import { eventText } from '../../../fixtures/sample/eventText';
 import { auditLogs, eventFacts, eventForms } from '../../../fixtures/auditLogs';
 
-function audit(text: string): AuditEvent {
+function decodeAudit(text: string): AuditEvent {
   const event = AuditLog.of(text).event(0);
   assert.ok(event.kind === 'audit');
   return event;
 }
 
-function certificate(text: string): CertificateEvent {
+function decodeCertificate(text: string): CertificateEvent {
   const event = AuditLog.of(text).event(0);
   assert.ok(event.kind === 'certificate');
   return event;
 }
 
 /** The text of a span, located by line and column. */
-function at(text: string, { line, column, length }: TextSpan): string {
+function textOfSpan(text: string, { line, column, length }: TextSpan): string {
   const start = text.split('\n').slice(0, line).join('\n').length + (line > 0 ? 1 : 0) + column;
   return text.slice(start, start + length);
 }
@@ -62,7 +62,7 @@ describe('decoding an event', () => {
   it('returns every field that was written, in every variant of the format', () => {
     fc.assert(
       fc.property(eventFacts, eventForms, (facts, form) => {
-        const event = audit(eventText(facts, form));
+        const event = decodeAudit(eventText(facts, form));
         assert.equal(fieldOf(event, 'time')?.usecs, facts.usecs);
         assert.equal(fieldOf(event, 'time')?.textUsecs, facts.usecs);
         assert.equal(fieldOf(event, 'sequence')?.number, BigInt(facts.sequence));
@@ -94,7 +94,7 @@ describe('decoding an event', () => {
       fc.property(auditLogs, ({ text }) => {
         for (const event of AuditLog.of(text).events()) {
           for (const [span, printed] of spansOf(event)) {
-            assert.equal(at(text, span), printed);
+            assert.equal(textOfSpan(text, span), printed);
             assert.equal(text.slice(span.offset, span.offset + span.length), printed);
           }
         }
@@ -104,7 +104,7 @@ describe('decoding an event', () => {
 
   it('reads labels with no blank, with blanks and with tabs before the colon', () => {
     for (const separator of [' : ', ': ', ':', '\t: ', '\t\t:\t', '   :   ']) {
-      const event = audit(
+      const event = decodeAudit(
         `Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode${separator}CN_LOGIN (0xd)`,
       );
       assert.equal(fieldOf(event, 'opcode')?.name, 'CN_LOGIN', JSON.stringify(separator));
@@ -112,7 +112,7 @@ describe('decoding an event', () => {
   });
 
   it('keeps an unknown label and a line without one', () => {
-    const event = audit(`${login}\nFirmware hash : abc:def\nno label here`);
+    const event = decodeAudit(`${login}\nFirmware hash : abc:def\nno label here`);
     assert.deepEqual(
       event.fields.filter(({ id }) => id === 'unknown').map(({ label, value }) => [label, value]),
       [['Firmware hash', 'abc:def']],
@@ -122,17 +122,17 @@ describe('decoding an event', () => {
 
   it('splits a line that a copy from a web page has collapsed', () => {
     const text = login.replace(/\n/g, ' ');
-    const whole = audit(login);
-    const collapsed = audit(text);
+    const whole = decodeAudit(login);
+    const collapsed = decodeAudit(text);
     assert.deepEqual(
       collapsed.fields.map(({ id, value }) => [id, value]),
       whole.fields.map(({ id, value }) => [id, value]),
     );
-    for (const [span, printed] of spansOf(collapsed)) assert.equal(at(text, span), printed);
+    for (const [span, printed] of spansOf(collapsed)) assert.equal(textOfSpan(text, span), printed);
   });
 
   it('keeps sequence, handles and microseconds to all 64 bits', () => {
-    const event = audit(
+    const event = decodeAudit(
       'Time: 03/12/26 03:12:07.140812, usecs:9007199254740993\nSequence No : 0xffffffffffffffff\nKey Handle : 18446744073709551615',
     );
     assert.equal(fieldOf(event, 'time')?.usecs, 9007199254740993n);
@@ -141,7 +141,9 @@ describe('decoding an event', () => {
   });
 
   it('reads an event with non-breaking spaces, and keeps them in a name', () => {
-    const event = audit(login.replaceAll(' ', '\u00a0').replace('backup_officer', 'a\u00a0b'));
+    const event = decodeAudit(
+      login.replaceAll(' ', '\u00a0').replace('backup_officer', 'a\u00a0b'),
+    );
     assert.equal(fieldOf(event, 'time')?.usecs, 1773285127140812n);
     assert.equal(fieldOf(event, 'opcode')?.code, 0xdn);
     assert.equal(fieldOf(event, 'userName')?.value, 'a\u00a0b');
@@ -149,13 +151,13 @@ describe('decoding an event', () => {
   });
 
   it('uses the printed date and time if usecs has lost its last digits', () => {
-    const event = audit('Time: 03/12/26 03:12:07.140812, usecs:1773285127140\nOpcode : x');
+    const event = decodeAudit('Time: 03/12/26 03:12:07.140812, usecs:1773285127140\nOpcode : x');
     assert.equal(fieldOf(event, 'time')?.usecs, undefined);
     assert.equal(fieldOf(event, 'time')?.textUsecs, 1773285127140812n);
   });
 
   it('gives no number for an invalid value, and keeps it as printed', () => {
-    const event = audit(
+    const event = decodeAudit(
       'Time: 13/45/26 99:00:00.000000\nSequence No : 29\nKey Handle : 7f\nResponse : maybe',
     );
     assert.equal(fieldOf(event, 'time')?.textUsecs, undefined);
@@ -166,7 +168,7 @@ describe('decoding an event', () => {
   });
 
   it('reads the clocks of a time event, with and without the comma', () => {
-    const event = audit(
+    const event = decodeAudit(
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nlocal time : 03/12/26 03:12:07.140812, usec:1773285127140812\nhost time : 03/12/26 03:12:07.143037 usec:1773285127143037',
     );
     assert.equal(fieldOf(event, 'localTime')?.usecs, 1773285127140812n);
@@ -174,7 +176,7 @@ describe('decoding an event', () => {
   });
 
   it('derives the outcome from the code or verdict, and from the name only if both are missing', () => {
-    const outcome = (response: string) => outcomeOf(audit(`Time: x\nResponse : ${response}`));
+    const outcome = (response: string) => outcomeOf(decodeAudit(`Time: x\nResponse : ${response}`));
     assert.equal(outcome('0:HSM Return: SUCCESS'), 'success');
     assert.equal(outcome('0: HSM Return: SUCCESS'), 'success');
     assert.equal(outcome('163:HSM Error: SUCCESS'), 'failure');
@@ -234,13 +236,15 @@ describe('a line of a megabyte', () => {
 
 describe('decoding a certificate event', () => {
   it('gives no number for a handle beyond 64 bits', () => {
-    const event = certificate('{"object_handle": 99999999999999999999, "op_code": "CreateObject"}');
+    const event = decodeCertificate(
+      '{"object_handle": 99999999999999999999, "op_code": "CreateObject"}',
+    );
     assert.equal(event.objectHandle, undefined);
     assert.equal(event.fields[0]?.value, '99999999999999999999');
   });
 
   it('normalises full-width characters in labels and values, but not in free text', () => {
-    const event = audit(
+    const event = decodeAudit(
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nCommand Type（hex） : CN_MGMT_CMD （0x0）\nOpcode : ＣＮ_LOGIN (0xd)\nUser Name : Ａ',
     );
     assert.deepEqual(
@@ -251,7 +255,7 @@ describe('decoding a certificate event', () => {
   });
 
   it('keeps handles beyond 2^53 exact', () => {
-    const event = certificate(
+    const event = decodeCertificate(
       '{"object_handle": 463180677312929947, "op_code": "CreateObject", "response": "OK", "attributes": null, "timestamp": 1773285127140}',
     );
     assert.equal(event.objectHandle, 463180677312929947n);
@@ -262,7 +266,7 @@ describe('decoding a certificate event', () => {
   });
 
   it('reads indented objects, attributes and failures', () => {
-    const event = certificate(
+    const event = decodeCertificate(
       '{\n  "object_handle": null,\n  "op_code": "SetAttributeValues",\n  "response": "ObjectNotFound",\n  "attributes": [\n    "Label"\n  ],\n  "more": {"a": 1}\n}',
     );
     assert.equal(event.objectHandle, null);
@@ -275,7 +279,7 @@ describe('decoding a certificate event', () => {
   });
 
   it('reads the fields of a truncated event, and marks it as incomplete', () => {
-    const event = certificate('{"object_handle": 463180677312929947, "op_code": "Create');
+    const event = decodeCertificate('{"object_handle": 463180677312929947, "op_code": "Create');
     assert.equal(event.objectHandle, 463180677312929947n);
     assert.equal(event.complete, false);
   });

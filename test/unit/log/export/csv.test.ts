@@ -23,18 +23,18 @@ describe('events as CSV', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const events = [...AuditLog.of(text).events()];
-        const back = rows(text);
-        assert.equal(back.length, events.length);
+        const parsedRows = rows(text);
+        assert.equal(parsedRows.length, events.length);
         events.forEach((event, index) => {
-          const row = back[index]!;
+          const row = parsedRows[index]!;
           assert.equal(row.kind, event.kind);
           assert.equal(row.stream, 'a,b');
           for (const cell of Object.values(row))
             assert.doesNotMatch(cell, /^[=+\-@\t\r]|[\p{Cc}]/u);
           if (event.kind !== 'audit') return;
           const user = fieldOf(event, 'userName');
-          const shown = printable(user?.value ?? '', Infinity);
-          assert.ok(row.userName === shown || row.userName === `'${shown}`);
+          const printableName = printable(user?.value ?? '', Infinity);
+          assert.ok(row.userName === printableName || row.userName === `'${printableName}`);
           assert.equal(row.sequence, fieldOf(event, 'sequence')?.value);
           assert.equal(row.privateKey, fieldOf(event, 'privateKey')?.value ?? '');
           assert.equal(row.responseCode, fieldOf(event, 'response')?.code?.toString());
@@ -84,10 +84,10 @@ describe('events as CSV', () => {
       ) as Partial<Record<string, unknown>>;
       assert.ok(warnings !== undefined, text);
       const [row] = rows(text);
-      const parsed = (cell: string): unknown => (cell === '' ? undefined : JSON.parse(cell));
-      assert.deepEqual(parsed(row!.other), other, text);
-      assert.deepEqual(parsed(row!.unparsed), unparsed, text);
-      assert.deepEqual(parsed(row!.warnings), warnings, text);
+      const parseCell = (cell: string): unknown => (cell === '' ? undefined : JSON.parse(cell));
+      assert.deepEqual(parseCell(row!.other), other, text);
+      assert.deepEqual(parseCell(row!.unparsed), unparsed, text);
+      assert.deepEqual(parseCell(row!.warnings), warnings, text);
     }
   });
 });

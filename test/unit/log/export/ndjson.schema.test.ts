@@ -14,7 +14,7 @@ const origin = {
 describe('the published schema of the JSON format', () => {
   const schema = new PublishedSchema();
 
-  function assertFits(text: string): void {
+  function assertValid(text: string): void {
     for (const event of AuditLog.of(text).events()) {
       const line = formatNdjsonEvent(event, text, origin);
       assert.deepEqual(schema.faults(line), [], line);
@@ -22,8 +22,8 @@ describe('the published schema of the JSON format', () => {
   }
 
   it('accepts intact events of both log formats, and certificate events @slow', () => {
-    fc.assert(fc.property(auditLogs, ({ text }) => assertFits(text)));
-    fc.assert(fc.property(certificates, assertFits));
+    fc.assert(fc.property(auditLogs, ({ text }) => assertValid(text)));
+    fc.assert(fc.property(certificates, assertValid));
   });
 
   it('accepts the output for damaged events @slow', () => {
@@ -35,11 +35,11 @@ describe('the published schema of the JSON format', () => {
     fc.assert(
       fc.property(auditLogs, fc.array(damage, { maxLength: 5 }), (log, damages) => {
         let { text } = log;
-        for (const { at, cut, put } of damages) {
+        for (const { at, cut, put: inserted } of damages) {
           const from = Math.floor(at * text.length);
-          text = text.slice(0, from) + put + text.slice(from + cut);
+          text = text.slice(0, from) + inserted + text.slice(from + cut);
         }
-        assertFits(text);
+        assertValid(text);
       }),
     );
   });

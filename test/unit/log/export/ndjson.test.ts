@@ -25,14 +25,14 @@ type Line = Readonly<Record<string, unknown>> & {
   readonly warnings?: readonly string[];
 };
 
-function line(text: string): Line {
+function parseLine(text: string): Line {
   const log = AuditLog.of(text);
   assert.equal(log.length, 1);
   return JSON.parse(formatNdjsonEvent(log.event(0), text, origin)) as Line;
 }
 
 /** Characters that drive a terminal or hide text. */
-const live = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u;
+const unsafeCharacter = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u;
 
 /** Any character, including lone surrogates. */
 const anyText = fc.string({
@@ -101,18 +101,20 @@ describe('an event as a line of JSON', () => {
       '{"v":1,"kind":"certificate","cluster":"cluster-likphkxygsn","stream":"hsm-aaaaaaaaaaa","time":"2024-09-04T20:41:23.671000Z","timeMs":"1725482483671","objectHandle":"463180677312929947","opCode":"CreateObject","response":"OK","attributes":["Label"]}',
     );
     assert.ok(source);
-    const failed = line('{"object_handle": null, "op_code": "CreateObject", "attributes": null}');
+    const failed = parseLine(
+      '{"object_handle": null, "op_code": "CreateObject", "attributes": null}',
+    );
     assert.deepEqual([failed.objectHandle, failed.attributes], [null, null]);
   });
 
   it('keeps members of the wrong type as printed, without converting them', () => {
-    const odd = line(
+    const parsed = parseLine(
       '{"object_handle": 1.5e3, "op_code": null, "response": 7, "attributes": ["a", null, {"a":1}], "timestamp": "17", "op_code": "x", "zz": 1, "zz": 2}',
     );
     for (const key of ['objectHandle', 'opCode', 'response', 'attributes', 'timeMs', 'time']) {
-      assert.ok(!Object.hasOwn(odd, key), key);
+      assert.ok(!Object.hasOwn(parsed, key), key);
     }
-    assert.deepEqual(odd.other, {
+    assert.deepEqual(parsed.other, {
       object_handle: '1.5e3',
       op_code: 'null',
       response: '7',
@@ -120,8 +122,8 @@ describe('an event as a line of JSON', () => {
       timestamp: '"17"',
       zz: '1',
     });
-    assert.deepEqual(odd.unparsed, ['"op_code": "x"', '"zz": 2']);
-    assert.deepEqual(odd.warnings, ['unreadable-value', 'repeated-label']);
+    assert.deepEqual(parsed.unparsed, ['"op_code": "x"', '"zz": 2']);
+    assert.deepEqual(parsed.warnings, ['unreadable-value', 'repeated-label']);
   });
 
   it('parses back to the decoder’s values, for every event in every format @slow', () => {
@@ -129,15 +131,15 @@ describe('an event as a line of JSON', () => {
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);
         for (const one of log.events()) {
-          const back = JSON.parse(formatNdjsonEvent(one, text, origin)) as Line;
-          if (one.kind === 'audit') assertSame(one, back);
+          const parsed = JSON.parse(formatNdjsonEvent(one, text, origin)) as Line;
+          if (one.kind === 'audit') assertSame(one, parsed);
           else {
             const handle = one.objectHandle;
-            assert.equal(back.objectHandle, handle === null ? null : handle?.toString());
-            assert.equal(back.opCode, one.opCode);
-            assert.equal(back.response, one.response);
-            assert.deepEqual(back.attributes, one.attributes);
-            assert.equal(back.timeMs, one.timestamp?.toString());
+            assert.equal(parsed.objectHandle, handle === null ? null : handle?.toString());
+            assert.equal(parsed.opCode, one.opCode);
+            assert.equal(parsed.response, one.response);
+            assert.deepEqual(parsed.attributes, one.attributes);
+            assert.equal(parsed.timeMs, one.timestamp?.toString());
           }
         }
       }),
@@ -145,20 +147,20 @@ describe('an event as a line of JSON', () => {
   });
 
   it('keeps values that it cannot read, and adds warnings', () => {
-    const odd = line(
+    const parsed = parseLine(
       'Time: 03/12/26 03:12:07.1\nSequence No : 29\nOpcode : CN_LOGIN (0xe)\nNew Thing : a\nNew Thing : b\nResponse : 99999999999999999999:HSM Error: x\n__proto__ : a\n',
     );
-    assert.deepEqual(odd.warnings?.toSorted(), [
+    assert.deepEqual(parsed.warnings?.toSorted(), [
       'opcode-mismatch',
       'repeated-label',
       'time-from-text',
       'unreadable-value',
     ]);
-    assert.equal(odd.other?.['Sequence No'], '29');
-    assert.ok(Object.hasOwn(odd.other, '__proto__'));
-    assert.deepEqual(odd.unparsed, ['New Thing : b']);
-    assert.equal(odd.timeUsecs, undefined);
-    assert.equal(odd.time, '2026-03-12T03:12:07.100000Z');
+    assert.equal(parsed.other?.['Sequence No'], '29');
+    assert.ok(Object.hasOwn(parsed.other, '__proto__'));
+    assert.deepEqual(parsed.unparsed, ['New Thing : b']);
+    assert.equal(parsed.timeUsecs, undefined);
+    assert.equal(parsed.time, '2026-03-12T03:12:07.100000Z');
   });
 
   it('lists other labels in the order in which they are printed, numbers too', () => {
@@ -171,21 +173,21 @@ describe('an event as a line of JSON', () => {
 
   it('keeps a Time line of which a part cannot be read', () => {
     for (const rest of [', usecs:abc', ', usecs:1773285127140812 x', ' (host)']) {
-      const odd = line(`Time: 03/12/26 03:12:07.140812${rest}\n`);
-      assert.ok(odd.warnings?.includes('unreadable-value'), rest);
-      assert.deepEqual(odd.other, { Time: `03/12/26 03:12:07.140812${rest}` });
+      const parsed = parseLine(`Time: 03/12/26 03:12:07.140812${rest}\n`);
+      assert.ok(parsed.warnings?.includes('unreadable-value'), rest);
+      assert.deepEqual(parsed.other, { Time: `03/12/26 03:12:07.140812${rest}` });
     }
   });
 
   it('keeps the printed time if it disagrees with usecs', () => {
-    const odd = line('Time: 03/12/26 03:12:07.000001, usecs:1773285127000002\n');
-    assert.deepEqual(odd.warnings, ['time-mismatch']);
-    assert.deepEqual(odd.other, { Time: '03/12/26 03:12:07.000001, usecs:1773285127000002' });
+    const parsed = parseLine('Time: 03/12/26 03:12:07.000001, usecs:1773285127000002\n');
+    assert.deepEqual(parsed.warnings, ['time-mismatch']);
+    assert.deepEqual(parsed.other, { Time: '03/12/26 03:12:07.000001, usecs:1773285127000002' });
   });
 
   it('keeps an impossible date as printed, and takes the time from usecs', () => {
     const value = '13/45/26 03:12:07.140812, usecs:1773285127140812';
-    const read = line(`Time: ${value}\nSequence No : 0x1\n`);
+    const read = parseLine(`Time: ${value}\nSequence No : 0x1\n`);
     assert.equal(read.timeUsecs, '1773285127140812');
     assert.deepEqual(read.warnings, ['unreadable-value']);
     assert.deepEqual(read.other, { Time: value });
@@ -194,12 +196,15 @@ describe('an event as a line of JSON', () => {
   it('escapes control and invisible characters without losing them', () => {
     fc.assert(
       fc.property(anyText, (name) => {
-        const shown = name.replace(/[\r\n]/g, '').trim();
-        const text = `Time: 03/12/26 03:12:07.1, usecs:1\nUser Name : a${shown}\u202e\u0007\u009b\u{e0041}b\n`;
+        const singleLine = name.replace(/[\r\n]/g, '').trim();
+        const text = `Time: 03/12/26 03:12:07.1, usecs:1\nUser Name : a${singleLine}\u202e\u0007\u009b\u{e0041}b\n`;
         const event = AuditLog.of(text).event(0) as AuditEvent;
         const json = formatNdjsonEvent(event, text, origin);
-        assert.equal(live.exec(json), null);
-        assert.equal(live.exec(formatEventJson(event, text, origin).replaceAll('\n', '')), null);
+        assert.equal(unsafeCharacter.exec(json), null);
+        assert.equal(
+          unsafeCharacter.exec(formatEventJson(event, text, origin).replaceAll('\n', '')),
+          null,
+        );
         const { user } = JSON.parse(json) as { readonly user: Named };
         assert.equal(user.name, fieldOf(event, 'userName')?.value);
       }),
@@ -220,39 +225,39 @@ describe('an event as a line of JSON', () => {
 });
 
 /** Every field of the event is in the line, and nothing else. */
-function assertSame(event: AuditEvent, back: Line): void {
-  const printed = (id: FieldId): string | undefined => fieldOf(event, id)?.value;
+function assertSame(event: AuditEvent, parsed: Line): void {
+  const printedValue = (id: FieldId): string | undefined => fieldOf(event, id)?.value;
   const time = fieldOf(event, 'time')?.usecs;
-  assert.equal(back.timeUsecs, time?.toString());
-  assert.equal(back.time, time === undefined ? undefined : isoMicroseconds(time));
-  assert.equal(back.sequence, printed('sequence'));
-  assert.equal(back.rebootCounter, printed('rebootCounter'));
-  assert.equal(back.sessionHandle, printed('sessionHandle'));
+  assert.equal(parsed.timeUsecs, time?.toString());
+  assert.equal(parsed.time, time === undefined ? undefined : isoMicroseconds(time));
+  assert.equal(parsed.sequence, printedValue('sequence'));
+  assert.equal(parsed.rebootCounter, printedValue('rebootCounter'));
+  assert.equal(parsed.sessionHandle, printedValue('sessionHandle'));
   const opcode = fieldOf(event, 'opcode')!;
-  assert.deepEqual(back.opcode, {
+  assert.deepEqual(parsed.opcode, {
     name: opcode.name,
     code: `0x${opcode.code!.toString(16)}`,
     known: opcodeByName(opcode.name) !== undefined,
   });
   const type = fieldOf(event, 'commandType')!;
-  assert.deepEqual(back.commandType, { name: type.name, code: `0x${type.code!.toString(16)}` });
+  assert.deepEqual(parsed.commandType, { name: type.name, code: `0x${type.code!.toString(16)}` });
   const logType = fieldOf(event, 'logType')!;
-  assert.deepEqual(back.logType, { name: logType.name, code: Number(logType.code) });
-  const response = back.response as { code: number; text: string; success: boolean };
-  assert.equal(`${response.code}:${response.text}`, printed('response'));
+  assert.deepEqual(parsed.logType, { name: logType.name, code: Number(logType.code) });
+  const response = parsed.response as { code: number; text: string; success: boolean };
+  assert.equal(`${response.code}:${response.text}`, printedValue('response'));
   assert.equal(response.success, fieldOf(event, 'response')?.code === 0n);
-  const keys = back.keys as Readonly<Record<string, string>> | undefined;
-  assert.equal(keys?.private, printed('privateKey'));
-  assert.equal(keys?.public, printed('publicKey'));
-  assert.equal(keys?.key, printed('key'));
-  const user = back.user as { name?: string; type?: Named; id?: string } | undefined;
-  assert.equal(user?.name, printed('userName'));
-  assert.equal(user?.id, printed('userId'));
-  const target = back.targetUser as { name?: string; type?: Named; id?: string } | undefined;
-  assert.equal(target?.name, printed('targetUserName'));
+  const keys = parsed.keys as Readonly<Record<string, string>> | undefined;
+  assert.equal(keys?.private, printedValue('privateKey'));
+  assert.equal(keys?.public, printedValue('publicKey'));
+  assert.equal(keys?.key, printedValue('key'));
+  const user = parsed.user as { name?: string; type?: Named; id?: string } | undefined;
+  assert.equal(user?.name, printedValue('userName'));
+  assert.equal(user?.id, printedValue('userId'));
+  const target = parsed.targetUser as { name?: string; type?: Named; id?: string } | undefined;
+  assert.equal(target?.name, printedValue('targetUserName'));
   assert.equal(target?.type?.name, fieldOf(event, 'targetUserType')?.name);
   for (const id of ['versionNo', 'mechanism', 'operation', 'userIds', 'localTime'] as const) {
     const field = fieldOf(event, id);
-    if (field !== undefined) assert.equal(back.other?.[field.label], field.value);
+    if (field !== undefined) assert.equal(parsed.other?.[field.label], field.value);
   }
 }

@@ -14,13 +14,13 @@ import {
 } from '../../../fixtures/listings';
 
 const [one, two] = [verboseKey(262152, 'clé', 'bob'), verboseKey(262153, 'a "b", {c}', 'bob')];
-const both = [
+const expectedKeys = [
   [262152, 'clé'],
   [262153, 'a "b", {c}'],
 ];
 const list = keyList([one, two]);
 const lines = ['+ cloudhsm-cli key list --verbose', ...list.split('\n')];
-const prefixed = (prefix: (line: number) => string): string =>
+const withPrefix = (prefix: (line: number) => string): string =>
   lines.map((line, at) => prefix(at) + line).join('\n');
 const labelsIn = (text: string) =>
   readListing(text)?.keys.map(({ handle, facts }) => [handle, facts.label]);
@@ -37,12 +37,12 @@ describe('a key or user list', () => {
     'a ceremony': `aws-cloudhsm > key generate-asymmetric-pair ec\n${cliAnswer({ public_key: one, private_key: two })}`,
     'the answers of key replicate':
       cliAnswer({ key: one }) + cliAnswer({ key: two, message: 'ok' }),
-    'a log of CI': prefixed((at) => `build\tlist\t2026-05-04T08:00:${at % 60}.1150960Z `),
-    'a log of Jenkins': prefixed(() => '[2026-05-04T08:00:01.315Z] '),
-    'the journal': prefixed((at) => `May ${at % 20} 08:00:01 ip-10-0-0-1 list.sh[81${at}]: `),
-    'an email': prefixed(() => '> '),
-    'lines that end with CR': prefixed(() => '> ').replaceAll('\n', '\r'),
-    'numbered lines': prefixed((at) => `${String(at).padStart(6)}\t`),
+    'a log of CI': withPrefix((at) => `build\tlist\t2026-05-04T08:00:${at % 60}.1150960Z `),
+    'a log of Jenkins': withPrefix(() => '[2026-05-04T08:00:01.315Z] '),
+    'the journal': withPrefix((at) => `May ${at % 20} 08:00:01 ip-10-0-0-1 list.sh[81${at}]: `),
+    'an email': withPrefix(() => '> '),
+    'lines that end with CR': withPrefix(() => '> ').replaceAll('\n', '\r'),
+    'numbered lines': withPrefix((at) => `${String(at).padStart(6)}\t`),
     'the answer of Run Command': JSON.stringify(
       { Status: 'Success', StandardOutputContent: list },
       null,
@@ -66,26 +66,26 @@ describe('a key or user list', () => {
   };
   for (const [name, text] of Object.entries(forms)) {
     it(`is read from ${name}`, () => {
-      assert.deepEqual(labelsIn(text), both);
+      assert.deepEqual(labelsIn(text), expectedKeys);
       assert.deepEqual([readListing(text)?.problems, readListing(text)?.isClientLog], [[], false]);
     });
   }
 
   it('is read from aligned columns, but not from a sentence with their titles', () => {
-    assert.deepEqual(labelsIn('KeyHandle  Size  Label\n262152     256   clé\n'), [both[0]]);
+    assert.deepEqual(labelsIn('KeyHandle  Size  Label\n262152     256   clé\n'), [expectedKeys[0]]);
     assert.equal(readListing('each handle has a label\n'), undefined);
   });
 
   it('is read in the encodings of Windows', () => {
-    const wide = (text: string) => Buffer.from(text, 'utf16le');
+    const utf16 = (text: string) => Buffer.from(text, 'utf16le');
     for (const bytes of [
       Buffer.from(`\ufeff${list}`),
-      wide(`\ufeff${list}`),
-      wide(`\ufeff${list}`).swap16(),
+      utf16(`\ufeff${list}`),
+      utf16(`\ufeff${list}`).swap16(),
       Buffer.from(list, 'latin1'),
-      Buffer.concat([Buffer.from(keyList([one], 2)), wide(keyList([two], 2))]),
+      Buffer.concat([Buffer.from(keyList([one], 2)), utf16(keyList([two], 2))]),
     ])
-      assert.deepEqual(labelsIn(decodeFileText(bytes)), both);
+      assert.deepEqual(labelsIn(decodeFileText(bytes)), expectedKeys);
   });
 
   it('keeps every digit of a reference, and every character of a label', () => {
@@ -120,7 +120,7 @@ describe('a key or user list', () => {
     ['a truncated response', list.slice(0, list.indexOf('a \\"b')), /cut off or damaged/],
     [
       'a truncated response with prefixed lines',
-      prefixed(() => '> ').split('a \\"b')[0]!,
+      withPrefix(() => '> ').split('a \\"b')[0]!,
       /cut off or damaged/,
     ],
     ['a failed command', cliAnswer('Not logged in', 1) + keyList([one]), /failed.*“Not logged in”/],
@@ -130,7 +130,7 @@ describe('a key or user list', () => {
   ];
   for (const [name, text, sentence] of faults) {
     it(`reports ${name}, and keeps the rest`, () => {
-      assert.deepEqual(labelsIn(text), both.slice(0, 1));
+      assert.deepEqual(labelsIn(text), expectedKeys.slice(0, 1));
       assert.match(readListing(text)?.problems.join() ?? '', sentence);
     });
   }
@@ -184,9 +184,9 @@ describe('a key or user list', () => {
     const cut = first + userTable(1, ['PCO admin'], 3);
     assert.deepEqual(usersIn(cut), usersIn(first));
     assert.match(readListing(cut)?.problems.join() ?? '', /cut off/);
-    const ofKeyTool =
+    const keyToolOutput =
       'Number Of Users found 1\nIndex User ID User Type User Name MofnPubKey\n 1  3  CU  bob  NO  0  NO';
-    assert.deepEqual(usersIn(ofKeyTool), [['bob', 'crypto-user']]);
+    assert.deepEqual(usersIn(keyToolOutput), [['bob', 'crypto-user']]);
   });
 
   it('is not detected in an audit log, or in this product’s own tables', () => {

@@ -26,13 +26,13 @@ import { streamLogs } from '../../../fixtures/streamLogs';
 const formats = {
   'JSON lines': json,
   CSV: csvFormat,
-  'a table': measured(new TableFormat({}, { isMerged: true })),
-  'a table with colours and local times': measured(
+  'a table': withColumnWidths(new TableFormat({}, { isMerged: true })),
+  'a table with colours and local times': withColumnWidths(
     new TableFormat({ hasColours: true }, { isLocal: true }),
   ),
 };
 
-function measured(table: TableFormat): TableFormat {
+function withColumnWidths(table: TableFormat): TableFormat {
   const log = AuditLog.of(auditLogText(1, 15));
   const part = createRawPart(log, new TextBytes(log.text), log.text.length, { record: 0 });
   table.head(new EventBatch(part, { file: 'a.log', stream: 'hsm-abcdefghijk' }), 0, 1);
@@ -40,7 +40,7 @@ function measured(table: TableFormat): TableFormat {
 }
 
 /** Reports each call of the formatter. */
-function watched(format: OutputFormat, onCall: (origin: EventOrigin) => void): EventFormat {
+function spyOnFormat(format: OutputFormat, onCall: (origin: EventOrigin) => void): EventFormat {
   return {
     printName: format.printName,
     printTime: format.printTime,
@@ -60,17 +60,20 @@ describe('the writer of events', () => {
         'with other line ends': auditLogText(1000, 13).replaceAll('\n', '\r\n'),
       };
       for (const [kind, text] of Object.entries(logs)) {
-        const { written, expected, alone } = writtenAndExpected(text, format, 10_000);
+        const { written, expected, alone } = writeAndFormat(text, format, 10_000);
         assert.equal(written, expected, kind);
-        const most = kind === 'changed' ? 0.7 : 0.2;
-        assert.ok(alone < 3000 * most, `${kind}: ${alone} events were printed without a template`);
+        const maxShare = kind === 'changed' ? 0.7 : 0.2;
+        assert.ok(
+          alone < 3000 * maxShare,
+          `${kind}: ${alone} events were printed without a template`,
+        );
       }
     });
   }
 
   it('attributes events to the right file, however often the files alternate @slow', () => {
     for (const run of [1, 7, 200]) {
-      const { written, expected, alone } = writtenAndExpected(auditLogText(3000, 14), json, run);
+      const { written, expected, alone } = writeAndFormat(auditLogText(3000, 14), json, run);
       assert.equal(written, expected);
       assert.ok(alone < 1200, `${alone} events were printed without a template`);
     }
@@ -79,7 +82,7 @@ describe('the writer of events', () => {
   it('uses templates for events that end with a name, even one at a time', () => {
     const [event = ''] = /^[^]*?\nUser Name : .*/.exec(auditLogText(1, 15)) ?? [];
     const text = Array.from({ length: 1000 }, () => event).join('\n\n');
-    const { written, expected, alone } = writtenAndExpected(text, json, 1);
+    const { written, expected, alone } = writeAndFormat(text, json, 1);
     assert.equal(written, expected);
     assert.ok(alone < 100, `${alone} events were printed without a template`);
   });
@@ -107,13 +110,13 @@ describe('the writer of events', () => {
         { stream: one, cluster: names[record + 1], source: { file: 'all.log', record } },
       ]);
       let calls = 0;
-      const writer = new EventWriter(watched(format, () => calls++));
+      const writer = new EventWriter(spyOnFormat(format, () => calls++));
       for (const origin of origins)
         writer.gather({ table, bytes, eventText: () => text, origin: () => origin }, 0);
       const expected = origins.map((origin) =>
         joinPrintedCells(formatEventCells(text, origin, format)),
       );
-      assert.ok(taken(writer) === expected.join(''));
+      assert.ok(takeOutput(writer) === expected.join(''));
       assert.ok(calls < 20, `${calls} calls of the formatter`);
     });
   }
@@ -129,11 +132,11 @@ describe('the writer of events', () => {
     fc.assert(
       fc.property(streamLogs, fc.array(damage, { maxLength: 6 }), (log, damages) => {
         let text = log.events.map((event) => `${log.write(event)}\n\n`).join('');
-        for (const { at, cut, put } of damages) {
+        for (const { at, cut, put: inserted } of damages) {
           const from = Math.floor(at * text.length);
-          text = text.slice(0, from) + put + text.slice(from + cut);
+          text = text.slice(0, from) + inserted + text.slice(from + cut);
         }
-        const { written, expected } = writtenAndExpected(text, json, 50, writer);
+        const { written, expected } = writeAndFormat(text, json, 50, writer);
         assert.equal(written, expected);
       }),
     );
@@ -145,14 +148,19 @@ describe('the writer of events', () => {
     writer.add('before\n');
     writer.add(long);
     writer.add('\nbehind');
-    assert.equal(taken(writer), `before\n${long}\nbehind`);
-    assert.equal(taken(writer), '');
+    assert.equal(takeOutput(writer), `before\n${long}\nbehind`);
+    assert.equal(takeOutput(writer), '');
   });
 });
 
 /** @param run the number of events after which the file alternates */
-function writtenAndExpected(given: string, format: OutputFormat, run: number, known?: EventWriter) {
-  const content = Buffer.from(given);
+function writeAndFormat(
+  input: string,
+  format: OutputFormat,
+  run: number,
+  sharedWriter?: EventWriter,
+) {
+  const content = Buffer.from(input);
   const text = content.toString();
   const bytes = new MemoryBytes(content);
   const table = new EventTable();
@@ -173,10 +181,10 @@ function writtenAndExpected(given: string, format: OutputFormat, run: number, kn
     return { table, bytes, eventText, origin, isInPlace: true };
   });
   let alone = 0;
-  const counting = watched(format, ({ source }) => {
+  const counting = spyOnFormat(format, ({ source }) => {
     if ((source?.offset ?? 0) >= from) alone++;
   });
-  const writer = known ?? new EventWriter(counting);
+  const writer = sharedWriter ?? new EventWriter(counting);
   let [expected, written] = ['', ''];
   for (let row = 0; row < table.length; row += run) {
     const events = files[(row / run) % 2];
@@ -184,19 +192,19 @@ function writtenAndExpected(given: string, format: OutputFormat, run: number, kn
     const next = Math.min(table.length, row + run);
     for (const reached of writer.write(events, row, next)) {
       assert.ok(reached <= next);
-      written += taken(writer);
+      written += takeOutput(writer);
     }
-    for (let its = row; its < next; its++) {
-      const kind = table.kind(its) === RowKind.certificate ? 'certificate' : 'audit';
+    for (let eventRow = row; eventRow < next; eventRow++) {
+      const kind = table.kind(eventRow) === RowKind.certificate ? 'certificate' : 'audit';
       expected += joinPrintedCells(
-        formatEventCells(eventText(its), events.origin(its), format, kind),
+        formatEventCells(eventText(eventRow), events.origin(eventRow), format, kind),
       );
     }
   }
-  return { written: written + taken(writer), expected, alone };
+  return { written: written + takeOutput(writer), expected, alone };
 }
 
-function taken(writer: EventWriter): string {
+function takeOutput(writer: EventWriter): string {
   return writer
     .take()
     .map((part) => Buffer.from(part).toString())

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { suggestColonSyntax } from '../../../../src/log/search/colonSyntax';
 
 describe('the hint for a search with an equals sign', () => {
-  for (const [typed, meant] of [
+  for (const [typed, suggestion] of [
     ['opcode=CN_LOGIN', 'opcode:CN_LOGIN'],
     ['failed User = "a b" since=2h', 'failed user:"a b" since:2h'],
     ["user=='a b' status!=ok -key=7,8", 'user:"a b" -is:ok -key:7,8'],
@@ -11,7 +11,7 @@ describe('the hint for a search with an equals sign', () => {
     ['seq=many', undefined],
     ['user=', undefined],
   ] as const) {
-    it(`suggests ${meant ?? 'nothing'} for ${typed}`, () =>
-      assert.equal(suggestColonSyntax(typed), meant));
+    it(`suggests ${suggestion ?? 'nothing'} for ${typed}`, () =>
+      assert.equal(suggestColonSyntax(typed), suggestion));
   }
 });

@@ -6,17 +6,19 @@ import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogs, userNames } from '../../../fixtures/auditLogs';
-import { slowlyFinds } from '../../../fixtures/slowSearch';
+import { matchesNaively } from '../../../fixtures/slowSearch';
 import { categoryOf } from '../../../../src/log/event/category';
 import { type StoredFilter, searchOfFilter } from '../../../fixtures/filters';
 
 const clock = clockOfNow(Date.UTC(2026, 2, 12, 12) * 1000);
 
-function found(text: string, search: string): readonly number[] {
+function searchRows(text: string, search: string): readonly number[] {
   const log = AuditLog.of(text);
-  const read = parseSearch(search, clock);
-  assert.deepEqual(read.faults, [], search);
-  return [...findMatchingRows(read, { table: log.table, textOf: (row) => log.eventText(row) })];
+  const parsedSearch = parseSearch(search, clock);
+  assert.deepEqual(parsedSearch.faults, [], search);
+  return [
+    ...findMatchingRows(parsedSearch, { table: log.table, textOf: (row) => log.eventText(row) }),
+  ];
 }
 
 /** A log, and a few of its own rows to search for. */
@@ -39,41 +41,41 @@ const kinds = fc.subarray([
 function filterOfRows(
   { table }: AuditLog,
   rows: readonly number[],
-  which: readonly string[],
+  filterKinds: readonly string[],
 ): StoredFilter {
-  const of = <Value>(value: (row: number) => Value | undefined): readonly Value[] =>
+  const valuesOf = <Value>(value: (row: number) => Value | undefined): readonly Value[] =>
     rows.flatMap((row) => value(row) ?? []);
   const times = rows.map((row) => table.time(row)).filter((time) => !isNaN(time));
   const all: StoredFilter = {
-    outcomes: of((row) => (['unknown', 'success', 'failure'] as const)[table.outcome(row)]),
+    outcomes: valuesOf((row) => (['unknown', 'success', 'failure'] as const)[table.outcome(row)]),
     categories: ['login', 'certificate'],
-    opcodes: of((row) => table.opcode(row)),
-    users: of((row) => table.user(row) ?? table.targetUser(row)),
-    keys: of((row) => table.key(row) ?? table.publicKey(row)),
-    sessions: of((row) => table.sessionHandle(row)),
-    connections: of((row) => {
+    opcodes: valuesOf((row) => table.opcode(row)),
+    users: valuesOf((row) => table.user(row) ?? table.targetUser(row)),
+    keys: valuesOf((row) => table.key(row) ?? table.publicKey(row)),
+    sessions: valuesOf((row) => table.sessionHandle(row)),
+    connections: valuesOf((row) => {
       const session = table.sessionHandle(row);
       return session === undefined ? undefined : session >> 14n;
     }),
-    reboots: of((row) => table.rebootCounter(row)),
+    reboots: valuesOf((row) => table.rebootCounter(row)),
     ...(times.length > 0 && {
       from: BigInt(Math.min(...times)),
       to: BigInt(Math.max(...times)),
     }),
   };
-  return Object.fromEntries(Object.entries(all).filter(([kind]) => which.includes(kind)));
+  return Object.fromEntries(Object.entries(all).filter(([kind]) => filterKinds.includes(kind)));
 }
 
 /** Whether a row is in the filter's time and has one of its values of each kind. */
-function isShown(log: AuditLog, row: number, { from, to, ...lists }: StoredFilter): boolean {
+function matchesFilter(log: AuditLog, row: number, { from, to, ...lists }: StoredFilter): boolean {
   const { table } = log;
-  const own: Readonly<Record<string, unknown>> = {
+  const rowValues: Readonly<Record<string, unknown>> = {
     ...filterOfRows(log, [row], Object.keys(lists)),
     categories: [categoryOf(table.opcode(row) ?? '')],
     users: [table.user(row), table.targetUser(row)],
     keys: [table.privateKey(row), table.publicKey(row), table.key(row)],
   };
-  const has = (kind: string, value: unknown) => (own[kind] as unknown[]).includes(value);
+  const has = (kind: string, value: unknown) => (rowValues[kind] as unknown[]).includes(value);
   return (
     (from === undefined || table.time(row) >= from) &&
     (to === undefined || table.time(row) <= to) &&
@@ -86,14 +88,14 @@ function isShown(log: AuditLog, row: number, { from, to, ...lists }: StoredFilte
 describe('a search in a log @slow', () => {
   it('finds the rows that the equivalent stored filter matches, whatever names they contain', () => {
     fc.assert(
-      fc.property(searchedLogs, kinds, ([{ text }, picks], which) => {
+      fc.property(searchedLogs, kinds, ([{ text }, picks], filterKinds) => {
         const log = AuditLog.of(text);
         const rows = picks.map((pick) => pick % log.length);
-        const filter = filterOfRows(log, rows, which);
+        const filter = filterOfRows(log, rows, filterKinds);
         const search = searchOfFilter(filter);
         assert.deepEqual(
-          found(text, search),
-          [...Array(log.length).keys()].filter((row) => isShown(log, row, filter)),
+          searchRows(text, search),
+          [...Array(log.length).keys()].filter((row) => matchesFilter(log, row, filter)),
           search,
         );
       }),
@@ -118,23 +120,23 @@ describe('a search in a log @slow', () => {
     fc.assert(
       fc.property(searchedLogs, searches, ([{ text }, picks], some) => {
         const log = AuditLog.of(text);
-        const own = picks.flatMap((pick) => {
+        const numberTerms = picks.flatMap((pick) => {
           const { table } = log;
           const row = pick % log.length;
           const numbers = [table.key(row), table.sessionHandle(row), table.sequence(row)];
           return pick % 3 === 0 ? (numbers[pick % 4]?.toString() ?? []) : [];
         });
         const search = [
-          ...own,
+          ...numberTerms,
           ...some.map(([isNot, term]) =>
             isNot && !/^(?:since|until)/.test(term) ? `-${term}` : term,
           ),
         ].join(' ');
-        const read = parseSearch(search, clock);
+        const parsedSearch = parseSearch(search, clock);
         const expected = Array.from({ length: log.length }, (_, row) => row).filter((row) =>
-          slowlyFinds(read, log.event(row), log.eventText(row)),
+          matchesNaively(parsedSearch, log.event(row), log.eventText(row)),
         );
-        const actual = findMatchingRows(read, {
+        const actual = findMatchingRows(parsedSearch, {
           table: log.table,
           textOf: (row) => log.eventText(row),
         });

@@ -13,13 +13,13 @@ import { clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory
 import { exploredCluster, textOf } from '../../../fixtures/exploredCluster';
 import { runCommand, runOnDisk } from '../../cli/fakeIo';
 
-const parsed = (text: string) => parseSearch(text, clockOfNow(0));
+const parse = (text: string) => parseSearch(text, clockOfNow(0));
 
 describe('the diagnosis of a search in the sample @slow', () => {
   const decode = (search: string) =>
     runOnDisk(['decode', '--sample', '--format=ndjson', `--where=${search}`]);
 
-  for (const [typed, meant, said] of [
+  for (const [typed, suggestion, message] of [
     [
       'failed -user:payment_app',
       'failed -user:payments_app',
@@ -53,14 +53,14 @@ describe('the diagnosis of a search in the sample @slow', () => {
     ],
     ['user:root user:admin failed', 'user:root failed', /all of .* without “user:admin”/],
   ] as const) {
-    it(`suggests ${meant} for ${typed}, with its count`, async () => {
+    it(`suggests ${suggestion} for ${typed}, with its count`, async () => {
       const { code, stderr } = await decode(typed);
       assert.equal(code, 0);
       assert.match(stderr, /^[^\n]*\n$/);
-      assert.match(stderr, said);
-      const [, offered = '', count] = /--where[ =](.*) \((\d+) found\)/.exec(stderr) ?? [];
-      assert.equal(offered.replace(/^'(.*)'$/, '$1'), meant);
-      assert.equal((await decode(meant)).stdout.trimEnd().split('\n').length, Number(count));
+      assert.match(stderr, message);
+      const [, suggested = '', count] = /--where[ =](.*) \((\d+) found\)/.exec(stderr) ?? [];
+      assert.equal(suggested.replace(/^'(.*)'$/, '$1'), suggestion);
+      assert.equal((await decode(suggestion)).stdout.trimEnd().split('\n').length, Number(count));
     });
   }
 
@@ -136,7 +136,7 @@ describe('the diagnosis of a search', () => {
 
   it('limits its claim to the fetched events, and does not name the scope’s terms', () => {
     const set = new LogSet(logs.map((one) => ({ ...one, isPart: true })));
-    const search = narrowSearch(parsed('user:nobody'), parsed('hsm:elsewhere'));
+    const search = narrowSearch(parse('user:nobody'), parse('hsm:elsewhere'));
     const { sentences } = atOnce(diagnoseLogs([set], search, { isScript: false }));
     assert.deepEqual(sentences, [
       'No event that was fetched matches “user:nobody” in this stream.',
@@ -144,14 +144,14 @@ describe('the diagnosis of a search', () => {
   });
 
   it('suggests corrections without counts if CloudWatch does the filtering', () => {
-    const said = (typed: string) =>
-      formatDiagnosis(diagnoseWithoutEvents(parsed(typed)), (meant) => meant);
+    const diagnose = (typed: string) =>
+      formatDiagnosis(diagnoseWithoutEvents(parse(typed)), (suggestion) => suggestion);
     assert.equal(
-      said('opcode:CN_LOGN'),
+      diagnose('opcode:CN_LOGN'),
       'Perhaps nothing matches “opcode:CN_LOGN”. Did you mean opcode:CN_LOGIN?',
     );
     assert.equal(
-      said('user:bob errors'),
+      diagnose('user:bob errors'),
       'Perhaps nothing matches “errors”. Did you mean user:bob is:failed?',
     );
     for (const typed of [
@@ -168,22 +168,23 @@ describe('the diagnosis of a search', () => {
       '(user:a,b OR !key:1,2)',
       'March 2, 2026',
     ])
-      assert.equal(said(typed), '', typed);
+      assert.equal(diagnose(typed), '', typed);
   });
 
   it('is shown in the explorer after the result, with its suggestion as a link', () => {
     const model = exploredCluster(clusterStory());
-    const isDue = (): boolean => model.needsDiagnosis;
+    const needsDiagnosis = (): boolean => model.needsDiagnosis;
     assert.equal(atOnce(model.search('paymets_app')).diagnosis, undefined);
-    assert.equal(isDue(), true);
+    assert.equal(needsDiagnosis(), true);
     const { diagnosis = [] } = atOnce(model.diagnose());
-    assert.equal(isDue(), false);
-    const meant = parseSearchAction(diagnosis.find(({ action }) => action)?.action ?? '') ?? '';
+    assert.equal(needsDiagnosis(), false);
+    const suggestion =
+      parseSearchAction(diagnosis.find(({ action }) => action)?.action ?? '') ?? '';
     assert.equal(
       textOf(atOnce(model.search('paymets_app ok')).diagnosis),
       'No event matches “paymets_app”.',
     );
-    const { coverage, diagnosis: next } = atOnce(model.search(meant));
+    const { coverage, diagnosis: next } = atOnce(model.search(suggestion));
     assert.equal(next, undefined);
     assert.equal(
       textOf(diagnosis),

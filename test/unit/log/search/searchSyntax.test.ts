@@ -8,7 +8,7 @@ import { formatTerms } from '../../../../src/log/search/searchText';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { printSearchTree, searchTrees, type SearchTree } from '../../../fixtures/searchTrees';
 
-const parsed = (text: string) => parseSearch(text, clockOfNow(Date.UTC(2026, 2, 12) * 1000));
+const parse = (text: string) => parseSearch(text, clockOfNow(Date.UTC(2026, 2, 12) * 1000));
 
 /** A tree in one spelling: `[a b]` for AND, `{a b}` for OR. */
 function outline({ wanted, isNot }: Term): string {
@@ -24,7 +24,7 @@ function outline({ wanted, isNot }: Term): string {
   return `${sign}${wanted.kind}:${values.join()}`;
 }
 
-const read = (text: string): string => parsed(text).terms.map(outline).join(' ');
+const outlineOf = (text: string): string => parse(text).terms.map(outline).join(' ');
 
 describe('the search syntax', () => {
   for (const [text, tree] of [
@@ -52,39 +52,39 @@ describe('the search syntax', () => {
     ['--help -or', '--help -or'],
     ['*', '[]'],
   ] as const) {
-    it(`reads ${text} as ${tree}`, () => assert.equal(read(text), tree));
+    it(`reads ${text} as ${tree}`, () => assert.equal(outlineOf(text), tree));
   }
 
   it('shows how a search was grouped only if it mixes an implicit AND with OR', () => {
-    assert.equal(parsed('failed login or logout').reading, 'failed (login or logout)');
-    assert.equal(parsed('-(a b|c) d').reading, '-(a (b|c)) d');
+    assert.equal(parse('failed login or logout').reading, 'failed (login or logout)');
+    assert.equal(parse('-(a b|c) d').reading, '-(a (b|c)) d');
     for (const text of ['a OR b', 'a (b OR c)', 'a AND b OR c', 'a OR b since:2h', 'a user:b|c'])
-      assert.equal(parsed(text).reading, undefined, text);
+      assert.equal(parse(text).reading, undefined, text);
   });
 
   it('refuses a time inside an OR or a group', () => {
     for (const text of ['a OR since:2h', '(a until:03:00)', 'since:2h AND a OR b']) {
-      const { faults, time } = parsed(text);
+      const { faults, time } = parse(text);
       assert.match(faults[0]?.sentence ?? '', /applies to the whole search/, text);
       assert.deepEqual(time, { from: -Infinity, to: Infinity });
     }
-    assert.deepEqual(parsed('since:2h AND a').faults, []);
+    assert.deepEqual(parse('since:2h AND a').faults, []);
   });
 
   it('refuses a search beyond its limits, and then matches nothing', () => {
     const { characters, terms, depth } = searchLimits;
-    const sized = (more: number) => [
+    const textsOverLimitBy = (more: number) => [
       'x'.repeat(characters + more),
       'x '.repeat(terms + more),
       `${'(a '.repeat(depth + more)}${')'.repeat(depth + more)}`,
     ];
-    for (const text of sized(0)) assert.deepEqual(parsed(text).faults, []);
-    for (const text of sized(1)) {
-      assert.match(parsed(text).faults[0]?.sentence ?? '', /too large.*200,000 characters/);
-      assert.equal(read(text), '{}');
+    for (const text of textsOverLimitBy(0)) assert.deepEqual(parse(text).faults, []);
+    for (const text of textsOverLimitBy(1)) {
+      assert.match(parse(text).faults[0]?.sentence ?? '', /too large.*200,000 characters/);
+      assert.equal(outlineOf(text), '{}');
     }
-    assert.equal(read(`${'NOT '.repeat(20_001)}a`), '-a');
-    assert.deepEqual(parsed('('.repeat(characters)).faults, []);
+    assert.equal(outlineOf(`${'NOT '.repeat(20_001)}a`), '-a');
+    assert.deepEqual(parse('('.repeat(characters)).faults, []);
   });
 
   it('colours only real operators and fields', () => {
@@ -107,12 +107,12 @@ describe('the tree of a search', () => {
   const trees = searchTrees(['a', 'CN_LOGIN', 'user:b,c', '"d OR (e"', 'f(x)', 'is:failed']);
 
   /** The outline that a tree should have. An AND within an AND needs no node of its own. */
-  function expected(tree: SearchTree, isNot = false, isInAnd = true): string {
+  function expectedOutline(tree: SearchTree, isNot = false, isInAnd = true): string {
     const sign = isNot ? '-' : '';
     if (typeof tree === 'string') return `${sign}${tree.replace('failed', 'failure')}`;
-    if ('not' in tree) return expected(tree.not, !isNot, false);
+    if ('not' in tree) return expectedOutline(tree.not, !isNot, false);
     const isOr = tree.operator === 'or';
-    const parts = tree.parts.map((part) => expected(part, false, !isOr)).join(' ');
+    const parts = tree.parts.map((part) => expectedOutline(part, false, !isOr)).join(' ');
     if (isOr) return `${sign}{${parts}}`;
     return isInAnd ? parts : `${sign}[${parts}]`;
   }
@@ -121,8 +121,12 @@ describe('the tree of a search', () => {
     fc.assert(
       fc.property(trees, (tree) => {
         const text = printSearchTree(tree);
-        assert.equal(read(text), expected(tree), text);
-        assert.equal(read(formatTerms(parsed(`since:1h ${text} is:bad`))), read(text), text);
+        assert.equal(outlineOf(text), expectedOutline(tree), text);
+        assert.equal(
+          outlineOf(formatTerms(parse(`since:1h ${text} is:bad`))),
+          outlineOf(text),
+          text,
+        );
       }),
       { numRuns: 500 },
     );
@@ -138,21 +142,22 @@ describe('the tree of a search', () => {
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 14 }), (parts) => {
         const text = parts.join('');
-        const search = parsed(text);
+        const search = parse(text);
         assert.equal(
           splitForColours(text)
             .map(({ from, to }) => text.slice(from, to))
             .join(''),
           text,
         );
-        if (search.faults.length === 0) assert.equal(read(formatTerms(search)), read(text), text);
+        if (search.faults.length === 0)
+          assert.equal(outlineOf(formatTerms(search)), outlineOf(text), text);
       }),
       { numRuns: 3000 },
     );
   });
 
   it('is narrowed as a whole by a scope, and printed with the scope’s terms', () => {
-    const narrowed = narrowSearch(parsed('a OR "b'), parsed('hsm:x since:2026-03-01'));
+    const narrowed = narrowSearch(parse('a OR "b'), parse('hsm:x since:2026-03-01'));
     assert.equal(narrowed.text, 'a OR "b');
     assert.equal(narrowed.time.from, Date.UTC(2026, 2, 1) * 1000);
     assert.equal(formatTerms(narrowed), 'hsm:x a OR "b');

@@ -9,49 +9,49 @@ const values: readonly KnownValue[] = [
   { field: 'by', value: 'auditor', count: 1 },
   { field: 'is', value: 'ok', count: 1 },
 ];
-const offered = (text: string, caret = text.length) => {
+const completions = (text: string, caret = text.length) => {
   const { from, items } = suggestCompletions(text, caret, values);
   return items.map(({ insert }) => text.slice(0, from) + insert + text.slice(caret));
 };
 
 describe('the suggestions for a search', () => {
   it('are the fields if nothing is typed yet', () => {
-    assert.ok(offered('').includes('user:'));
-    assert.ok(offered('failed ').includes('failed since:'));
+    assert.ok(completions('').includes('user:'));
+    assert.ok(completions('failed ').includes('failed since:'));
   });
 
   it('are the matching values, most frequent first, with invisible characters escaped', () => {
-    assert.deepEqual(offered('failed pay'), [
+    assert.deepEqual(completions('failed pay'), [
       'failed user:payments_app ',
       'failed user:"pay \\u{202e}roll" ',
     ]);
-    assert.deepEqual(offered('-user:ad x', 8), ['-user:admin x']);
-    assert.deepEqual(offered('what:'), ['what:"key export" ']);
-    assert.deepEqual(offered('since:2'), ['since:24h ']);
+    assert.deepEqual(completions('-user:ad x', 8), ['-user:admin x']);
+    assert.deepEqual(completions('what:'), ['what:"key export" ']);
+    assert.deepEqual(completions('since:2'), ['since:24h ']);
   });
 
   it('complete one value of a list or a group, and keep the others', () => {
-    assert.deepEqual(offered('user:x,ad'), ['user:x,admin ']);
-    assert.deepEqual(offered('user:x|ad'), ['user:x|admin ']);
-    assert.deepEqual(offered('user:(x OR ad)', 13), ['user:(x OR admin)']);
-    assert.deepEqual(offered('(failed OR !user:ad'), ['(failed OR !user:admin ']);
+    assert.deepEqual(completions('user:x,ad'), ['user:x,admin ']);
+    assert.deepEqual(completions('user:x|ad'), ['user:x|admin ']);
+    assert.deepEqual(completions('user:(x OR ad)', 13), ['user:(x OR admin)']);
+    assert.deepEqual(completions('(failed OR !user:ad'), ['(failed OR !user:admin ']);
   });
 
   it('include an operator where one is allowed', () => {
-    assert.equal(offered('failed O')[0], 'failed OR ');
-    assert.ok(offered('(a b) ').includes('(a b) OR '));
-    assert.ok(!offered('').includes('OR '));
-    assert.ok(offered('').includes('NOT '));
+    assert.equal(completions('failed O')[0], 'failed OR ');
+    assert.ok(completions('(a b) ').includes('(a b) OR '));
+    assert.ok(!completions('').includes('OR '));
+    assert.ok(completions('').includes('NOT '));
   });
 
   it('have one name per field, accept filter headings and expand wildcards', () => {
     assert.deepEqual(
-      offered('').filter((one) => /^(?:by|who|is|outcome):/.test(one)),
+      completions('').filter((one) => /^(?:by|who|is|outcome):/.test(one)),
       ['by:', 'is:'],
     );
-    assert.deepEqual(offered('wh'), ['by:', 'what:']);
-    assert.deepEqual(offered('who:au'), ['who:auditor ']);
-    assert.deepEqual(offered('outcome:succ'), ['outcome:ok ']);
-    assert.deepEqual(offered('user:p*app'), ['user:payments_app ']);
+    assert.deepEqual(completions('wh'), ['by:', 'what:']);
+    assert.deepEqual(completions('who:au'), ['who:auditor ']);
+    assert.deepEqual(completions('outcome:succ'), ['outcome:ok ']);
+    assert.deepEqual(completions('user:p*app'), ['user:payments_app ']);
   });
 });

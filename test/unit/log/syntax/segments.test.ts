@@ -21,7 +21,7 @@ describe('segments', () => {
   });
 
   it('reproduce any text when they are joined, and are never empty', () => {
-    const scraps = fc.constantFrom(
+    const fragments = fc.constantFrom(
       'Time: ',
       '{',
       '"op_code"',
@@ -37,7 +37,7 @@ describe('segments', () => {
     );
     fc.assert(
       fc.property(
-        fc.array(fc.oneof(scraps, fc.string({ maxLength: 8 })), { maxLength: 60 }),
+        fc.array(fc.oneof(fragments, fc.string({ maxLength: 8 })), { maxLength: 60 }),
         (parts) => {
           const text = parts.join('');
           const cut = pieces(text);
@@ -156,8 +156,8 @@ describe('segments', () => {
   });
 
   it('do not start an event at a label that only ends with “Time”', () => {
-    const hosted = `${login}\nHost Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x2`;
-    assert.deepEqual(events(`${hosted}\n`), [hosted]);
+    const withHostTime = `${login}\nHost Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x2`;
+    assert.deepEqual(events(`${withHostTime}\n`), [withHostTime]);
   });
 
   it('do not begin an event inside the value of another one', () => {

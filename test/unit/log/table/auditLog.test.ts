@@ -14,9 +14,9 @@ describe('a log that is re-indexed after its text has changed', () => {
         fc.nat(),
         fc.nat(),
         fc.constantFrom('', '\n', 'x', '\\', '{', 'Time: 0', '\nOpcode : A\n', 'é'),
-        (logs, cut, from, put) => {
+        (logs, cut, from, inserted) => {
           const text = logs.map((log) => log.text).join('');
-          const older = text.slice(0, cut % (text.length + 1)) + put;
+          const older = text.slice(0, cut % (text.length + 1)) + inserted;
           const newer = older.slice(0, from % (older.length + 1)) + text;
           for (const [one, other] of [
             [older, text],
@@ -53,14 +53,14 @@ describe('a log indexed in steps', () => {
     const steps = AuditLog.inSteps(text);
     const first = steps.next();
     assert.equal(first.done, false);
-    const soon = first.value.length;
-    assert.ok(soon > 0 && soon < 5000);
+    const firstCount = first.value.length;
+    assert.ok(firstCount > 0 && firstCount < 5000);
     const rows = tableRows(first.value.table);
     let step = steps.next();
     while (step.done !== true) step = steps.next();
     assert.equal(step.value.length, 5000);
     const all = tableRows(AuditLog.of(text).table);
     assert.deepEqual(tableRows(step.value.table), all);
-    assert.deepEqual(rows, all.slice(0, soon));
+    assert.deepEqual(rows, all.slice(0, firstCount));
   });
 });

@@ -7,12 +7,12 @@ import { findSequenceGap } from '../../../../src/cluster/subjects/relations';
 import { auditLogs } from '../../../fixtures/auditLogs';
 
 /** The matching rows, by linear search. */
-function scanned({ table }: AuditLog, isSo: (row: number) => boolean): number[] {
-  return Array.from({ length: table.length }, (_, row) => row).filter(isSo);
+function scanRows({ table }: AuditLog, matches: (row: number) => boolean): number[] {
+  return Array.from({ length: table.length }, (_, row) => row).filter(matches);
 }
 
 /** Logs with few distinct numbers, so that events share them. */
-const meetingLogs = fc
+const logsWithSharedValues = fc
   .array(
     fc.record({
       opcode: fc.constantFrom('CN_LOGIN', 'CN_LOGOUT', 'CN_APP_FINALIZE', 'CN_WRAP_KEY'),
@@ -49,7 +49,7 @@ const meetingLogs = fc
   .map((text) => AuditLog.of(`${text}\n`));
 
 /** The gap before an event, by linear search. */
-function scannedGap({ table }: AuditLog, row: number): unknown {
+function scanForGap({ table }: AuditLog, row: number): unknown {
   const sequence = table.sequence(row);
   if (sequence === undefined || sequence === 0n) return undefined;
   let previous: number | undefined;
@@ -68,7 +68,7 @@ function scannedGap({ table }: AuditLog, row: number): unknown {
 describe('the lookups', () => {
   it('find the same rows by key and by user as a linear search', () => {
     const logs = fc.oneof(
-      meetingLogs,
+      logsWithSharedValues,
       auditLogs.map(({ text }) => AuditLog.of(text)),
     );
     fc.assert(
@@ -76,7 +76,7 @@ describe('the lookups', () => {
         const { table, lookups } = log;
         const handles = [...lookups.keys()];
         for (const key of [...handles, 0n, 99n]) {
-          const rows = scanned(
+          const rows = scanRows(
             log,
             (row) =>
               key !== 0n &&
@@ -88,7 +88,7 @@ describe('the lookups', () => {
         for (const user of [...lookups.users(), 'nobody else']) {
           assert.deepEqual(
             [...lookups.ofUser(user)],
-            scanned(log, (row) => table.user(row) === user || table.targetUser(row) === user),
+            scanRows(log, (row) => table.user(row) === user || table.targetUser(row) === user),
           );
         }
       }),
@@ -97,11 +97,11 @@ describe('the lookups', () => {
 
   it('find the same gap before an event as a linear search', () => {
     fc.assert(
-      fc.property(meetingLogs, (log) => {
+      fc.property(logsWithSharedValues, (log) => {
         for (let row = 0; row < log.length; row++) {
           assert.deepEqual(
             findSequenceGap(log, row),
-            scannedGap(log, row),
+            scanForGap(log, row),
             `gap before row ${row}`,
           );
         }

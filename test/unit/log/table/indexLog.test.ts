@@ -28,8 +28,8 @@ function assertAgrees(log: AuditLog): void {
       [RowKind[kind === 'certificate' ? 'certificate' : 'audit'], start, end],
     );
     const lineStart = log.text.lastIndexOf('\n', start === 0 ? -1 : start - 1) + 1;
-    const place = [start === 0 ? 0 : countLineEnds(log.text, 0, start), start - lineStart];
-    assert.deepEqual([table.line(row), start === 0 ? place[1] : table.column(row)], place);
+    const position = [start === 0 ? 0 : countLineEnds(log.text, 0, start), start - lineStart];
+    assert.deepEqual([table.line(row), start === 0 ? position[1] : table.column(row)], position);
     assert.equal(event.span.line, table.line(row));
   }
   assert.equal(textBetween(log), '');
@@ -45,10 +45,10 @@ describe('the index', () => {
   });
 
   it('agrees with the decoder on whether the two times of an event are the same, on any day', () => {
-    const begin = Date.UTC(2000, 0, 1);
-    const end = Date.UTC(2100, 0, 1);
+    const beginMs = Date.UTC(2000, 0, 1);
+    const endMs = Date.UTC(2100, 0, 1);
     const moment = fc.record({
-      ms: fc.integer({ min: begin, max: end - 1 }),
+      ms: fc.integer({ min: beginMs, max: endMs - 1 }),
       micros: fc.nat({ max: 999 }),
       later: fc.constantFrom(0, 0, 1, 1_000_000, 3_600_000_000),
       change: fc.constantFrom<[RegExp, string]>(
@@ -60,12 +60,12 @@ describe('the index', () => {
     });
     fc.assert(
       fc.property(fc.array(moment, { minLength: 1, maxLength: 20 }), (moments) => {
-        const times = moments.map(({ ms, micros, later, change: [from, to] }) => {
+        const times = moments.map(({ ms, micros, later: skewUsecs, change: [from, to] }) => {
           const [, year, month, day, clock] =
             /^20(\d\d)-(\d\d)-(\d\d)T(.*)Z$/.exec(new Date(ms).toISOString()) ?? [];
-          const words = `${month}/${day}/${year} ${clock}${String(micros).padStart(3, '0')}`;
-          const usecs = BigInt(ms) * 1000n + BigInt(micros + later);
-          return `Time: ${words.replace(from, to)}, usecs:${usecs}\nSequence No : 0x1\n`;
+          const clockText = `${month}/${day}/${year} ${clock}${String(micros).padStart(3, '0')}`;
+          const usecs = BigInt(ms) * 1000n + BigInt(micros + skewUsecs);
+          return `Time: ${clockText.replace(from, to)}, usecs:${usecs}\nSequence No : 0x1\n`;
         });
         assertAgrees(AuditLog.of(times.join('\n')));
       }),
@@ -125,9 +125,9 @@ describe('the index', () => {
     fc.assert(
       fc.property(auditLogs, fc.array(change, { maxLength: 6 }), ({ text }, changes) => {
         let changed = text;
-        for (const { at, length, put } of changes) {
-          const place = at % (changed.length + 1);
-          changed = changed.slice(0, place) + put + changed.slice(place + length);
+        for (const { at, length, put: inserted } of changes) {
+          const position = at % (changed.length + 1);
+          changed = changed.slice(0, position) + inserted + changed.slice(position + length);
         }
         assertAgrees(AuditLog.of(changed));
       }),
@@ -141,14 +141,14 @@ describe('the index', () => {
       fc.property(named, (text) => {
         const bytes = new TextEncoder().encode(text);
         const table = indexBytes(new MemoryBytes(bytes), bytes.length);
-        const inText = AuditLog.of(text).table;
-        assert.equal(table.length, inText.length);
+        const textTable = AuditLog.of(text).table;
+        assert.equal(table.length, textTable.length);
         const decoder = new TextDecoder();
         for (let row = 0; row < table.length; row++) {
-          assert.deepEqual(tableRow(table, row), tableRow(inText, row));
-          assert.equal(table.line(row), inText.line(row));
-          assert.equal(table.column(row), inText.column(row));
-          const event = text.slice(inText.start(row), inText.end(row));
+          assert.deepEqual(tableRow(table, row), tableRow(textTable, row));
+          assert.equal(table.line(row), textTable.line(row));
+          assert.equal(table.column(row), textTable.column(row));
+          const event = text.slice(textTable.start(row), textTable.end(row));
           assert.equal(decoder.decode(bytes.subarray(table.start(row), table.end(row))), event);
         }
       }),
@@ -169,12 +169,12 @@ describe('the index', () => {
           const bytes = Uint8Array.from(codes);
           const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
           const text = decoder.decode(bytes);
-          const places = mapUtf8Offsets(bytes, text.length);
+          const byteOffsets = mapUtf8Offsets(bytes, text.length);
           for (let unit = 0; unit <= text.length; unit++) {
             if (/[\udc00-\udfff]/.test(text.charAt(unit))) continue; // no character begins here
-            assert.equal(decoder.decode(bytes.subarray(0, places[unit])), text.slice(0, unit));
+            assert.equal(decoder.decode(bytes.subarray(0, byteOffsets[unit])), text.slice(0, unit));
           }
-          assert.equal(places[text.length], bytes.length);
+          assert.equal(byteOffsets[text.length], bytes.length);
         },
       ),
       { numRuns: caseCount(1000) },

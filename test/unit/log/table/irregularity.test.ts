@@ -9,14 +9,14 @@ describe('an irregular event in a large log', () => {
       smallCluster()
         .events.flat()
         .find((one) => one.text.includes(': admin')) ?? {};
-    const doubts = (last: string) => [
+    const irregularEvents = (last: string) => [
       ...findIrregularEvents(AuditLog.of(`${text}\n\n`.repeat(20_000) + last).table),
     ];
-    assert.deepEqual(doubts(text), []);
-    assert.deepEqual(doubts(text.replace(/Opcode.*\n/, '')), [
+    assert.deepEqual(irregularEvents(text), []);
+    assert.deepEqual(irregularEvents(text.replace(/Opcode.*\n/, '')), [
       { row: 20_000, doubt: 'no-command' },
     ]);
-    assert.deepEqual(doubts(text.replace('admin', 'adm\ufffdn')), [
+    assert.deepEqual(irregularEvents(text.replace('admin', 'adm\ufffdn')), [
       { row: 20_000, doubt: 'lost-letters' },
     ]);
   });

@@ -7,7 +7,7 @@ import { auditLogs } from '../../../fixtures/auditLogs';
 
 const head = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\n';
 
-function counted<Value>(values: readonly Value[]): readonly (readonly [Value, number])[] {
+function countValues<Value>(values: readonly Value[]): readonly (readonly [Value, number])[] {
   const counts = new Map<Value, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
   return [...counts];
@@ -23,21 +23,21 @@ function assertTallies(text: string, leftOut = 0): void {
     const rows = Array.from({ length: piece.rows - leftOut }, (_, at) => first + at);
     first += piece.rows;
     const { kinds, names, boots, length, times } = tallyOf(piece, rows.length);
-    const each = (count: 'events' | 'failures'): readonly (string | undefined)[] =>
+    const namesByCount = (count: 'events' | 'failures'): readonly (string | undefined)[] =>
       names.flatMap((one) =>
         Array.from({ length: one[count] }, () => piece.vocabulary.name(one.number)),
       );
     assert.deepEqual(
       kinds.map(({ shape, events }) => [shape.facts, events]),
-      counted(rows.map((row) => table.facts(row))),
+      countValues(rows.map((row) => table.facts(row))),
     );
     assert.deepEqual(
       boots.map(({ number, events }) => [number, events]),
-      counted([...piece.reboots.subarray(0, rows.length)]),
+      countValues([...piece.reboots.subarray(0, rows.length)]),
     );
-    assert.deepEqual(counted(each('events')), counted(rows.flatMap(namesOf)));
+    assert.deepEqual(countValues(namesByCount('events')), countValues(rows.flatMap(namesOf)));
     const failed = rows.filter((row) => table.outcome(row) === OutcomeCode.failure);
-    assert.deepEqual(each('failures').toSorted(), failed.flatMap(namesOf).sort());
+    assert.deepEqual(namesByCount('failures').toSorted(), failed.flatMap(namesOf).sort());
     assert.equal(
       length,
       rows.reduce((sum, row) => sum + table.end(row) - table.start(row), 0),

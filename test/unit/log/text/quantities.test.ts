@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { formatBytes } from '../../../../src/log/text/quantities';
 
 describe('the formatted size of a log group', () => {
-  for (const [bytes, words] of [
+  for (const [bytes, expected] of [
     [0, '0 B'],
     [999, '999 B'],
     [1_000, '1 KB'],
@@ -11,6 +11,6 @@ describe('the formatted size of a log group', () => {
     [999_700_000, '1 GB'],
     [5e18, '5,000 PB'],
   ] as const) {
-    it(`is ${words} for ${bytes} bytes`, () => assert.equal(formatBytes(bytes), words));
+    it(`is ${expected} for ${bytes} bytes`, () => assert.equal(formatBytes(bytes), expected));
   }
 });

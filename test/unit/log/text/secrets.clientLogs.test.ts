@@ -65,7 +65,7 @@ describe('a password or PIN', () => {
   });
 
   it('is hidden up to the end of its block, dump or quotes', () => {
-    for (const [text, shown] of [
+    for (const [text, masked] of [
       ['- pin: |\n    a\n\n    b\n  user: bob', '- pin: |\n    ****\n\n    ****\n  user: bob'],
       [
         '[in] pNewPin[ulNewLen] [size : 0x6 (6)]\n    31323334 3536\nReturned:  0 CKR_OK',
@@ -78,7 +78,7 @@ describe('a password or PIN', () => {
       ['CLOUDHSM_PIN=bob:a cloudhsm-cli key list', 'CLOUDHSM_PIN=**** cloudhsm-cli key list'],
       ['-e "HSM_PIN=a b" -e "HSM_USER=bob"', '-e "HSM_PIN=**** -e "HSM_USER=bob"'],
     ] as const)
-      assert.equal(maskSecrets(text), shown);
+      assert.equal(maskSecrets(text), masked);
   });
 
   it('is masked without preventing a known message from being recognised', () => {
@@ -173,11 +173,14 @@ describe('a password or PIN', () => {
 });
 
 describe('text with several colons beside a PKCS #11 library', () => {
-  const beside = (text: string): string => `&{libcloudhsm_pkcs11.so hsm1 ${text} 0}`;
+  const nextToLibrary = (text: string): string => `&{libcloudhsm_pkcs11.so hsm1 ${text} 0}`;
 
   it('is masked entirely if it looks like a PIN', () => {
     for (const password of ['Xk3:9fjq2', 'a:b:c:long', 'summer:Holidays', '2026:Winter!'])
-      assert.equal(maskSecrets(beside(`app_user:${password}`)), beside('app_user:****'));
+      assert.equal(
+        maskSecrets(nextToLibrary(`app_user:${password}`)),
+        nextToLibrary('app_user:****'),
+      );
   });
 
   it('is left unchanged if it is an ARN, a name, an address or a source position', () => {
@@ -191,7 +194,7 @@ describe('text with several colons beside a PKCS #11 library', () => {
       'routines:ENGINE_by_id:no such engine',
       'Started:2026-03-12T03:12:07Z',
     ])
-      assert.equal(maskSecrets(beside(text)), beside(text));
+      assert.equal(maskSecrets(nextToLibrary(text)), nextToLibrary(text));
   });
 });
 

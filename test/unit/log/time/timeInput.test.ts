@@ -7,9 +7,9 @@ import {
 } from '../../../../src/log/time/timeInput';
 
 /** 2026-03-12T14:30:05.250000Z, the event at the cursor. */
-const near = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
+const nearUsecs = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
 const utc: TimeContext = {
-  near,
+  near: nearUsecs,
   first: Date.UTC(2026, 2, 1) * 1000,
   last: Date.UTC(2026, 2, 31) * 1000,
   now: Date.UTC(2026, 2, 20, 9) * 1000,
@@ -165,7 +165,7 @@ const readings: readonly (readonly [typed: string, read: string, context?: TimeC
 ];
 
 /** Pasted lines and the times in them. */
-const pasted: readonly (readonly [line: string, read: string])[] = [
+const pastedLines: readonly (readonly [line: string, read: string])[] = [
   ['2026-03-12T03:12:07.140000+01:00 hsm-lkpphkxygsn Time: 03/1', '2026-03-12T02:12:07.140000Z'],
   ['[2026-03-12 03:12:07,140] CN_LOGIN failed', '2026-03-12T03:12:07.140000Z'],
   ['  Time: 03/12/26 03:12:07.140812, use', '2026-03-12T03:12:07.140812Z'],
@@ -174,28 +174,28 @@ const pasted: readonly (readonly [line: string, read: string])[] = [
 ];
 
 describe('the parser of a typed time', () => {
-  for (const [typed, read] of [
+  for (const [typed, expected] of [
     ['yesterday local', '2026-03-28T23:00:00.000000Z'],
     ['yesterday 01:59 local', '2026-03-29T00:59:00.000000Z'],
     ['yesterday 03:12 local', '2026-03-29T01:12:00.000000Z'],
     ['2026-03-29 01:30 local', '2026-03-29T00:30:00.000000Z'],
     ['2026-03-29 03:00 local', '2026-03-29T01:00:00.000000Z'],
   ] as const) {
-    it(`reads "${typed}" on the day after the clocks went forward as ${read}`, () => {
-      assert.equal(iso(parseTimeInput(typed, afterChange)), read);
+    it(`reads "${typed}" on the day after the clocks went forward as ${expected}`, () => {
+      assert.equal(iso(parseTimeInput(typed, afterChange)), expected);
     });
   }
 
-  for (const [typed, read, context = utc] of readings) {
-    it(`reads "${typed}"${context === utc ? '' : ' on a clock an hour ahead'} as ${read}`, () => {
-      assert.equal(iso(parseTimeInput(typed, context)), read);
+  for (const [typed, expected, context = utc] of readings) {
+    it(`reads "${typed}"${context === utc ? '' : ' on a clock an hour ahead'} as ${expected}`, () => {
+      assert.equal(iso(parseTimeInput(typed, context)), expected);
     });
   }
 
   it('reads a time correctly or not at all, in any language and date style', () => {
     const styles = ['full', 'long', 'medium', 'short'] as const;
     const times = [Date.UTC(2026, 2, 12, 15, 12, 7), Date.UTC(2025, 10, 5, 0, 12, 7)];
-    let read = 0;
+    let parsedCount = 0;
     for (const language of 'en en-GB de fr fr-CA es es-MX ja ko zh it pt nl sv fi pl th'.split(
       ' ',
     )) {
@@ -206,11 +206,11 @@ describe('the parser of a typed time', () => {
           const typed = format.format(time);
           const usecs = parseTimeInput(typed, utc);
           assert.ok(usecs === undefined || usecs === time * 1000, typed);
-          if (usecs !== undefined) read++;
+          if (usecs !== undefined) parsedCount++;
         }
       }
     }
-    assert.ok(read > 0);
+    assert.ok(parsedCount > 0);
   });
 
   it('puts a time without a date on the day that is nearest to the log', () => {
@@ -264,9 +264,9 @@ describe('the parser of a typed time', () => {
 });
 
 describe('a line that a person pastes', () => {
-  for (const [line, read] of pasted) {
-    it(`yields the time ${read} from “${line}”`, () => {
-      assert.equal(iso(parsePastedTime(line, utc)), read);
+  for (const [line, expected] of pastedLines) {
+    it(`yields the time ${expected} from “${line}”`, () => {
+      assert.equal(iso(parsePastedTime(line, utc)), expected);
       assert.equal(parseTimeInput(line, utc), undefined, 'it is no time by itself');
     });
   }
@@ -288,7 +288,7 @@ describe('a line that a person pastes', () => {
 });
 
 describe('the warning about an ambiguous time', () => {
-  for (const [typed, said] of [
+  for (const [typed, message] of [
     ['12/03/2026', '"12/03/2026" can be 2026-12-03 or 2026-03-12.'],
     ['3/12/2026, 3:12 AM', '"3/12/2026" can be 2026-03-12 or 2026-12-03.'],
     ['12-03-26 03:12', '"12-03-26" can be 2026-12-03 or 2026-03-12.'],
@@ -305,7 +305,7 @@ describe('the warning about an ambiguous time', () => {
     ['03:12 PDT.', 'PDT is not supported:'],
   ] as const) {
     it(`is given for "${typed}"`, () => {
-      assert.equal(ambiguousTimeMessage(typed)?.slice(0, said.length), said);
+      assert.equal(ambiguousTimeMessage(typed)?.slice(0, message.length), message);
     });
   }
 

@@ -3,9 +3,9 @@ import type { TimeContext } from '../../../../src/log/time/timeInput';
 import { parseTimeRange } from '../../../../src/log/time/timeRange';
 
 /** 2026-03-12T14:30:05.250000Z, the event at the cursor. */
-const near = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
+const nearUsecs = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
 const context: TimeContext = {
-  near,
+  near: nearUsecs,
   first: Date.UTC(2026, 2, 1) * 1000,
   last: Date.UTC(2026, 2, 31) * 1000,
   now: Date.UTC(2026, 2, 20, 9) * 1000,
@@ -18,8 +18,8 @@ const inBerlin: TimeContext = {
     ms >= Date.UTC(2026, 2, 29, 1) && ms < Date.UTC(2026, 9, 25, 1) ? 120 : 60,
 };
 
-function words(typed: string, given = context): string | undefined {
-  const range = parseTimeRange(typed, given);
+function parseToIso(typed: string, timeContext = context): string | undefined {
+  const range = parseTimeRange(typed, timeContext);
   const iso = (usecs: number): string =>
     new Date(Math.floor(usecs / 1000)).toISOString().replace(/(?<=:\d\d)\.000Z|Z/, '') +
     (usecs % 1000 === 0 ? '' : String(usecs % 1000));
@@ -67,7 +67,7 @@ describe('the parser of a typed time range', () => {
     ['-2h', '2026-03-30T22:00:00 2026-03-31T00:00:00'],
   ] as const) {
     it(`reads "${typed}" as ${expected}`, () => {
-      assert.equal(words(typed), expected);
+      assert.equal(parseToIso(typed), expected);
     });
   }
 
@@ -79,7 +79,7 @@ describe('the parser of a typed time range', () => {
     ['1773285127', '2026-03-12T03:12:07'],
   ] as const) {
     it(`reads "${typed}" alone as the range from then to the end of the log`, () => {
-      assert.equal(words(typed), `${since} 2026-03-31T00:00:00`);
+      assert.equal(parseToIso(typed), `${since} 2026-03-31T00:00:00`);
     });
   }
 
@@ -89,15 +89,15 @@ describe('the parser of a typed time range', () => {
       ['2026-10-25 local', '2026-10-24T22:00:00 2026-10-25T22:59:59.999999'],
       ['2026-10 local', '2026-09-30T22:00:00 2026-10-31T22:59:59.999999'],
     ] as const) {
-      assert.equal(words(typed, inBerlin), range);
+      assert.equal(parseToIso(typed, inBerlin), range);
     }
   });
 
   it('needs a date if no event in the log has a time', () => {
     const timeless = { near: -Infinity, first: Infinity, last: -Infinity };
-    assert.equal(words('03:12', timeless), undefined);
-    assert.equal(words('2h', timeless), undefined);
-    assert.ok(words('2026-03-12', timeless));
+    assert.equal(parseToIso('03:12', timeless), undefined);
+    assert.equal(parseToIso('2h', timeless), undefined);
+    assert.ok(parseToIso('2026-03-12', timeless));
   });
 
   it('rejects anything else, and an end before the start', () => {
@@ -116,7 +116,7 @@ describe('the parser of a typed time range', () => {
       '1M',
       `03:00${' '.repeat(200_000)}x`,
     ]) {
-      assert.equal(words(typed), undefined, typed);
+      assert.equal(parseToIso(typed), undefined, typed);
     }
   });
 });

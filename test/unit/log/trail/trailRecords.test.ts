@@ -172,11 +172,11 @@ describe('a decoded CloudTrail event', () => {
   });
 
   it('explains the outcome of an asynchronous call, a read-only call and a service event', () => {
-    const ended = (members: Readonly<Record<string, unknown>>): string | undefined =>
+    const outcomeHover = (members: Readonly<Record<string, unknown>>): string | undefined =>
       hoverText(describeTrail(parseTrailEvent(record(members)), 'outcome'));
-    assert.match(ended({}) ?? '', /can still fail/);
-    assert.match(ended({ eventName: 'DescribeClusters' }) ?? '', /changes nothing/);
-    assert.match(ended({ eventType: 'AwsServiceEvent' }) ?? '', /by itself/);
+    assert.match(outcomeHover({}) ?? '', /can still fail/);
+    assert.match(outcomeHover({ eventName: 'DescribeClusters' }) ?? '', /changes nothing/);
+    assert.match(outcomeHover({ eventType: 'AwsServiceEvent' }) ?? '', /by itself/);
   });
 
   it('distinguishes an API call from a service event of the same name', () => {
@@ -327,17 +327,17 @@ describe('a decoded CloudTrail event', () => {
   });
 
   it('is found by its id, even below notes', () => {
-    const shown = renderTrailText(parseTrailEvents(JSON.stringify(records)).events, [
+    const rendered = renderTrailText(parseTrailEvents(JSON.stringify(records)).events, [
       'A note.',
       'Another.',
     ]);
     for (const id of ids) {
-      const place = trailEventOffset(shown, String(id));
-      const line = shown.text.slice(0, place).split('\n').length - 1;
-      assert.equal(shown.eventOfLine[line]?.id, id);
-      assert.equal(place === 0 || shown.text[(place ?? 0) - 1] === '\n', true);
+      const offset = trailEventOffset(rendered, String(id));
+      const line = rendered.text.slice(0, offset).split('\n').length - 1;
+      assert.equal(rendered.eventOfLine[line]?.id, id);
+      assert.equal(offset === 0 || rendered.text[(offset ?? 0) - 1] === '\n', true);
     }
-    assert.equal(trailEventOffset(shown, 'none'), undefined);
+    assert.equal(trailEventOffset(rendered, 'none'), undefined);
   });
 
   it('maps a position in its line to a column', () => {

@@ -48,21 +48,21 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     source.service = () => Promise.resolve({ ...connection, endpoint: url });
     const cluster = clusterFromLogGroup(logGroup);
     const listed = await listAllStreams(source, cluster);
-    const said: string[] = [];
+    const messages: string[] = [];
     const cache = new ArchivedStreams({
       ...{ source, cluster, clock, files, listed, folder: folder.path },
       key: [connection.region, url],
       random: () => 0.5,
-      tell: (sentence) => said.push(sentence),
+      tell: (sentence) => messages.push(sentence),
     });
     let count = 0;
     for await (const events of cache.events()) count += events.length;
     const { unread, report } = cache;
     const notes = archiveNotes(report);
     const damage = notes.filter(({ code }) => code === 'damaged-cache');
-    said.push(...notes.map(({ sentence }) => sentence));
+    messages.push(...notes.map(({ sentence }) => sentence));
     const { lapses, deleted } = report;
-    return { count, said: said.join('\n'), unread, lapses, damage, deleted };
+    return { count, messages: messages.join('\n'), unread, lapses, damage, deleted };
   }
 
   const filesEnding = (ending: string): string[] =>
@@ -71,7 +71,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
       .filter((name) => name.endsWith(ending))
       .map((name) => path.join(folder.path, name));
   const restore = (): void => fs.cpSync(backup.path, folder.path, { recursive: true });
-  const age = (file: string): void => fs.utimesSync(file, 1, 1);
+  const backdate = (file: string): void => fs.utimesSync(file, 1, 1);
 
   function append(firstSequence: number, count: number, boot = 1): void {
     const events = Array.from({ length: count }, (_, at) => {
@@ -152,14 +152,14 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     const [text = ''] = filesEnding('.text');
     const duplicate = path.join(path.dirname(text), 'killed.text');
     fs.copyFileSync(text, duplicate);
-    age(duplicate);
-    assert.deepEqual([(await read()).said, fs.existsSync(duplicate)], ['', false]);
+    backdate(duplicate);
+    assert.deepEqual([(await read()).messages, fs.existsSync(duplicate)], ['', false]);
 
     const texts = filesEnding('.text');
-    texts.forEach(age);
+    texts.forEach(backdate);
     for (const index of filesEnding('.index')) fs.rmSync(index);
     assert.match(
-      (await read()).said,
+      (await read()).messages,
       /events of hsm-a are left out, because their file has no index/,
     );
     assert.deepEqual(filesEnding('.text'), texts);
@@ -207,15 +207,15 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     it(`tells whether events expired uncached when the stream resumes with ${what}`, async () => {
       retain(7);
       append(sequence, 3, boot);
-      for (const { said } of [await read(), await read()]) assert.match(said, message);
+      for (const { messages } of [await read(), await read()]) assert.match(messages, message);
     });
   }
 
   it('warns that an idle stream may have lost events, until its next sequence number arrives', async () => {
     retain(7);
-    assert.match((await read()).said, /may have expired before they were cached/);
+    assert.match((await read()).messages, /may have expired before they were cached/);
     append(30, 1);
-    assert.equal((await read()).said, '');
+    assert.equal((await read()).messages, '');
   });
 
   it('reports no lapse within the retention period, even if events are missing', async () => {
@@ -310,10 +310,10 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
     const where = { logGroup: '/aws/cloudhsm/cluster-abcdefghijk', url: 'http://127.0.0.1:41049' };
     const created = Date.UTC(2024, 2, 1);
-    const own = endpoint.store.createGroup(where.logGroup);
-    own.retentionInDays = 7;
+    const storedGroup = endpoint.store.createGroup(where.logGroup);
+    storedGroup.retentionInDays = 7;
     // The other stream, whose damage was repaired, has expired and is tidied away.
-    endpoint.store.createStream(own, 'hsm-aaaaaaaaaaa', created);
+    endpoint.store.createStream(storedGroup, 'hsm-aaaaaaaaaaa', created);
     clock.time = created + 12 * dayMs;
     for (const _night of [1, 2]) {
       const { count, lapses, damage, deleted } = await read(nodeCacheFiles, where);

@@ -10,7 +10,7 @@ import { allTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { scratchCache, cachedEvents, type ScratchCache } from '../fetch/scratchCache';
 
-const now = 1_750_000_000_000;
+const nowMs = 1_750_000_000_000;
 
 function events(first: number, count: number, text = 'event'): StoredEvent[] {
   return Array.from({ length: count }, (_, index) => ({
@@ -19,7 +19,7 @@ function events(first: number, count: number, text = 'event'): StoredEvent[] {
   }));
 }
 
-async function write(cache: StreamCache, from: number, to: number, text?: string, readAt = now) {
+async function write(cache: StreamCache, from: number, to: number, text?: string, readAt = nowMs) {
   const writer = cache.createWriter(readAt);
   await writer.add(events(from, to - from, text), { from, to });
   await cache.commit(writer);
@@ -31,7 +31,7 @@ describe('the cache', () => {
   let cache: EventCache;
 
   beforeEach(async () => {
-    clock = new EagerClock(now);
+    clock = new EagerClock(nowMs);
     scratch = await scratchCache(clock, { limit: () => 2500 });
     ({ cache } = scratch);
   });
@@ -49,14 +49,14 @@ describe('the cache', () => {
   });
 
   it('refuses a page that would leave a hole in its segment', async () => {
-    const writer = (await cache.open(['a'])).createWriter(now);
+    const writer = (await cache.open(['a'])).createWriter(nowMs);
     await writer.add(events(0, 10), { from: 0, to: 10 });
     await assert.rejects(writer.add(events(20, 10), { from: 20, to: 30 }), /not adjacent/);
   });
 
   it('keeps texts unchanged, whichever direction the pages are written in', async () => {
     const stream = await cache.open(['a']);
-    const writer = stream.createWriter(now);
+    const writer = stream.createWriter(nowMs);
     await writer.add(events(30, 5), { from: 30, to: 40 });
     await writer.add(events(20, 10), { from: 20, to: 30 });
     await writer.add([], { from: 5, to: 20 });
@@ -79,18 +79,18 @@ describe('the cache', () => {
     }));
     const range = { from: 0, to: 200 };
     const stream = await cache.open(['a']);
-    await stream.add(all, range, now);
+    await stream.add(all, range, nowMs);
     const other = new StreamCache(
       nodeCacheFiles,
       stream.folder,
       () => 'other',
-      () => now,
+      () => nowMs,
     );
     const read: StoredEvent[] = [];
     for await (const batch of stream.events(allTime)) {
       if (read.length === 0) {
         await other.refresh();
-        await other.add(all, range, now + 1);
+        await other.add(all, range, nowMs + 1);
         await other.sweep();
       }
       read.push(...batch);
@@ -105,7 +105,7 @@ describe('the cache', () => {
   it('does not join halves of a surrogate pair across two events', async () => {
     const stream = await cache.open(['a']);
     const halves = ['a\ud83d', '\udd11b'].map((message, index) => ({ timestamp: index, message }));
-    const writer = stream.createWriter(now);
+    const writer = stream.createWriter(nowMs);
     await writer.add(halves, { from: 0, to: 2 });
     await stream.commit(writer);
     const texts = (await cachedEvents(stream)).map(({ message }) => message);
@@ -114,7 +114,7 @@ describe('the cache', () => {
 
   it('returns no events of a segment before it is committed', async () => {
     const stream = await cache.open(['a']);
-    const writer = stream.createWriter(now);
+    const writer = stream.createWriter(nowMs);
     await writer.add(events(0, 5), { from: 0, to: 5 });
 
     assert.deepEqual(await cachedEvents(stream), []);
@@ -124,9 +124,9 @@ describe('the cache', () => {
   it('prefers the latest read where two windows overlap, and duplicates no event', async () => {
     const here = await cache.open(['a']);
     const there = await scratch.other().open(['a']);
-    await write(here, 0, 20, 'here', now);
-    await write(there, 10, 30, 'there', now + 1);
-    await write(here, 15, 17, 'again', now + 2);
+    await write(here, 0, 20, 'here', nowMs);
+    await write(there, 10, 30, 'there', nowMs + 1);
+    await write(here, 15, 17, 'again', nowMs + 2);
 
     await here.refresh();
 
@@ -140,14 +140,14 @@ describe('the cache', () => {
 
   it('fetches a range again if it was read before it had settled', async () => {
     const stream = await cache.open(['a']);
-    const writer = stream.createWriter(now);
-    await writer.add([], { from: 0, to: now });
+    const writer = stream.createWriter(nowMs);
+    await writer.add([], { from: 0, to: nowMs });
     await stream.commit(writer);
 
-    assert.deepEqual(stream.rangesToFetch({ from: 0, to: now }), [
-      { from: now - settleMs, to: now },
+    assert.deepEqual(stream.rangesToFetch({ from: 0, to: nowMs }), [
+      { from: nowMs - settleMs, to: nowMs },
     ]);
-    assert.deepEqual(stream.cachedRanges({ from: 0, to: now }), [{ from: 0, to: now }]);
+    assert.deepEqual(stream.cachedRanges({ from: 0, to: nowMs }), [{ from: 0, to: nowMs }]);
   });
 
   it('treats a truncated text file as missing', async () => {
@@ -163,8 +163,8 @@ describe('the cache', () => {
 
   it('deletes segments that newer ones have replaced', async () => {
     const stream = await cache.open(['a']);
-    await write(stream, 5, 10, 'old', now);
-    await write(stream, 0, 20, 'new', now + 1);
+    await write(stream, 5, 10, 'old', nowMs);
+    await write(stream, 0, 20, 'new', nowMs + 1);
 
     await stream.sweep();
 
@@ -174,25 +174,28 @@ describe('the cache', () => {
 
   it('evicts the least recently used stream, but none that is in use', async () => {
     for (const name of ['old', 'older', 'open']) {
-      clock.time = now + { old: 2, older: 1, open: 0 }[name]!;
+      clock.time = nowMs + { old: 2, older: 1, open: 0 }[name]!;
       const stream = await cache.open([name]);
       await write(stream, 0, 30);
       if (name !== 'open') cache.release(stream);
     }
-    clock.time = now + 3_600_000;
+    clock.time = nowMs + 3_600_000;
 
     await cache.makeRoom();
 
-    const left = async (name: string) =>
+    const cachedCount = async (name: string) =>
       (await cachedEvents(await scratch.other().open([name]))).length;
-    assert.deepEqual([await left('old'), await left('older'), await left('open')], [30, 0, 30]);
+    assert.deepEqual(
+      [await cachedCount('old'), await cachedCount('older'), await cachedCount('open')],
+      [30, 0, 30],
+    );
   });
 
   it('evicts parts of an open stream only outside the range being read', async () => {
     const range = { from: 100, to: 130 };
     const stream = await cache.open(['a'], range);
     for (const [index, from] of [0, 30, 60, 100].entries()) {
-      await write(stream, from, from + 30, 'event', now + index);
+      await write(stream, from, from + 30, 'event', nowMs + index);
     }
 
     await cache.makeRoom();
@@ -210,15 +213,15 @@ describe('the cache', () => {
       cache.release(stream);
     }
     await cache.makeRoom();
-    const left = async (name: string) =>
+    const cachedCount = async (name: string) =>
       (await cachedEvents(await scratch.other().open([name]))).length;
-    assert.deepEqual([await left('old'), await left('new')], [0, 50]);
+    assert.deepEqual([await cachedCount('old'), await cachedCount('new')], [0, 50]);
   });
 
   it('does not evict a released stream that another window is writing to', async () => {
     const stream = await cache.open(['a']);
     await write(stream, 0, 100);
-    const writer = (await scratch.other().open(['a'])).createWriter(now);
+    const writer = (await scratch.other().open(['a'])).createWriter(nowMs);
     await writer.add(events(100, 5), { from: 100, to: 105 });
     cache.release(stream);
     await assert.rejects(cache.makeRoom(), HumanError);
@@ -228,9 +231,9 @@ describe('the cache', () => {
   });
 
   it('keeps a segment that is committed during a refresh', async () => {
-    let listed = (): void => undefined;
+    let onListed = (): void => undefined;
     let goOn = (): void => undefined;
-    const isListed = new Promise<void>((resolve) => (listed = resolve));
+    const isListed = new Promise<void>((resolve) => (onListed = resolve));
     const mayGoOn = new Promise<void>((resolve) => (goOn = resolve));
     let isSlow = false;
     const files: CacheFiles = {
@@ -238,7 +241,7 @@ describe('the cache', () => {
       list: async (folder) => {
         const names = await nodeCacheFiles.list(folder);
         if (isSlow) {
-          listed();
+          onListed();
           await mayGoOn;
         }
         return names;
@@ -247,11 +250,11 @@ describe('the cache', () => {
     const stream = await scratch.other({ files }).open(['a']);
     await write(stream, 0, 10);
     isSlow = true;
-    const looking = stream.refresh();
+    const refreshing = stream.refresh();
     await isListed;
     await write(stream, 10, 20);
     goOn();
-    await looking;
+    await refreshing;
     assert.deepEqual(stream.cachedRanges(allTime), [{ from: 0, to: 20 }]);
   });
 
@@ -271,13 +274,13 @@ describe('the cache', () => {
   it('deletes the leftover files of a killed window after a day', async () => {
     const stream = await cache.open(['a']);
     await write(stream, 0, 3);
-    const left = ['killed.text', '0_1_2_3_4_x.index.part'].map((name) =>
+    const leftovers = ['killed.text', '0_1_2_3_4_x.index.part'].map((name) =>
       path.join(stream.folder, name),
     );
-    for (const file of left) {
+    for (const file of leftovers) {
       await writeFile(file, '');
       await appendFile(file, 'half');
-      await utimes(file, now / 1000, now / 1000);
+      await utimes(file, nowMs / 1000, nowMs / 1000);
     }
 
     await cache.makeRoom();

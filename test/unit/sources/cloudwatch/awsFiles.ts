@@ -17,7 +17,7 @@ export async function makeAwsFiles(): Promise<AwsFiles> {
   const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-aws-'));
   const config = path.join(folder, 'config');
   const credentials = path.join(folder, 'credentials');
-  const giveBack = [
+  const restorers = [
     setEnvironment({
       AWS_CONFIG_FILE: config,
       AWS_SHARED_CREDENTIALS_FILE: credentials,
@@ -36,10 +36,10 @@ export async function makeAwsFiles(): Promise<AwsFiles> {
     writeConfig: (text) => writeFile(config, text),
     writeCredentials: (text) => writeFile(credentials, text),
     setEnvironment: (values) => {
-      giveBack.push(setEnvironment(values));
+      restorers.push(setEnvironment(values));
     },
     remove: async () => {
-      for (const back of giveBack.toReversed()) back();
+      for (const restore of restorers.toReversed()) restore();
       await rm(folder, { recursive: true, force: true });
     },
   };

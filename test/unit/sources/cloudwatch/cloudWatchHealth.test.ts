@@ -6,7 +6,7 @@ import type { Cluster } from '../../../../src/sources/model/logGroup';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';
-import { cluster, day, hour, ServedHealth } from './servedHealth';
+import { cluster, lastDay, hourMs, ServedHealth } from './servedHealth';
 
 describe('cluster health from CloudWatch', () => {
   const served = new ServedHealth();
@@ -23,26 +23,28 @@ describe('cluster health from CloudWatch', () => {
 
     const byName = (one: { name: string }, other: { name: string }): number =>
       one.name < other.name ? -1 : 1;
-    const expected = await served.told.alarms(cluster);
+    const expected = await served.expected.alarms(cluster);
     assert.deepEqual([...found].sort(byName), [...expected].sort(byName));
   });
 
   it('returns when each alarm was in ALARM, and requests history only for alarms that changed', async () => {
-    const alarms = await served.told.alarms(cluster);
-    const times = await served.source().alarmTimes(alarms, day);
+    const alarms = await served.expected.alarms(cluster);
+    const times = await served.source().alarmTimes(alarms, lastDay);
 
     assert.ok(times.length > 1, 'it is on every night');
-    assert.deepEqual(times, await served.told.alarmTimes(alarms, day));
+    assert.deepEqual(times, await served.expected.alarmTimes(alarms, lastDay));
     assert.deepEqual(served.operations, ['DescribeAlarmHistory']);
   });
 
   it('skips alarm history that it cannot parse', async () => {
     const other = await startEndpoint({ clock: served.clock });
-    const [alarm] = (await served.told.alarms(cluster)).filter(({ state }) => state === 'ALARM');
+    const [alarm] = (await served.expected.alarms(cluster)).filter(
+      ({ state }) => state === 'ALARM',
+    );
     assert.ok(alarm);
     const item = {
       AlarmName: alarm.name,
-      Timestamp: new Date(day.from + hour),
+      Timestamp: new Date(lastDay.from + hourMs),
       HistoryItemType: 'StateUpdate' as const,
     };
     other.surroundings.alarmHistory.push(
@@ -50,8 +52,8 @@ describe('cluster health from CloudWatch', () => {
       { ...item, HistoryData: 'null' },
       { ...item, HistoryItemType: 'ConfigurationUpdate' },
     );
-    assert.deepEqual(await served.source({}, other.url).alarmTimes([alarm], day), [
-      { alarm: alarm.name, from: alarm.changed, to: day.to },
+    assert.deepEqual(await served.source({}, other.url).alarmTimes([alarm], lastDay), [
+      { alarm: alarm.name, from: alarm.changed, to: lastDay.to },
     ]);
     await other.stop();
   });
@@ -71,30 +73,30 @@ describe('cluster health from CloudWatch', () => {
     }
     const linked = { ...cluster, arn: `arn:aws:logs:eu-central-1:${account}:log-group:a` };
     const connection = { name: 'prod', region: 'eu-central-1', endpoint: monitoring.url };
-    const options = { ...served.usualOptions, hsms: () => Promise.resolve([]) };
-    const told = async (one: AwsConnection, asked: Cluster) => {
-      const { notes, series } = await new CloudWatchHealth(one, options).metrics(asked, day);
+    const options = { ...served.defaultOptions, hsms: () => Promise.resolve([]) };
+    const seriesFor = async (one: AwsConnection, target: Cluster) => {
+      const { notes, series } = await new CloudWatchHealth(one, options).metrics(target, lastDay);
       assert.deepEqual(notes, []);
       return series.map(({ hsm, values }) => [hsm, values]);
     };
 
-    assert.deepEqual(await told({ ...connection, linkedAccounts: true }, linked), [
+    assert.deepEqual(await seriesFor({ ...connection, linkedAccounts: true }, linked), [
       ['hsm-a', [1]],
       ['hsm-b', [1]],
     ]);
-    assert.deepEqual(await told(connection, linked), []);
+    assert.deepEqual(await seriesFor(connection, linked), []);
     await monitoring.stop();
   });
 
   it('describes a cluster and its HSMs, and returns nothing for an unknown cluster', async () => {
-    assert.deepEqual(await served.source().facts(cluster), await served.told.facts(cluster));
+    assert.deepEqual(await served.source().facts(cluster), await served.expected.facts(cluster));
     const unknown = { ...cluster, logGroup: '/aws/cloudhsm/cluster-unknown' };
     assert.equal(await served.source().facts(unknown), undefined);
     assert.equal((await listedItems(served.source().allFacts())).length, 1);
   });
 
   it('finds CloudHSM’s service-linked role, and returns nothing if it is missing', async () => {
-    assert.equal(await served.source().serviceRole(), await served.told.serviceRole());
+    assert.equal(await served.source().serviceRole(), await served.expected.serviceRole());
     const [request] = served.endpoint.requests;
     assert.deepEqual(request?.input, {
       Action: 'GetRole',
@@ -139,7 +141,7 @@ describe('cluster health from CloudWatch', () => {
   });
 
   it('rejects a range older than CloudTrail’s history without making a request', async () => {
-    const pages = served.source().trail({ range: { from: 0, to: sampleNow - 91 * 24 * hour } });
+    const pages = served.source().trail({ range: { from: 0, to: sampleNow - 91 * 24 * hourMs } });
     await assert.rejects(
       pages[Symbol.asyncIterator]().next(),
       /goes back 90 days, and this range is older/,
@@ -148,13 +150,13 @@ describe('cluster health from CloudWatch', () => {
   });
 
   it('asks CloudTrail for no more than the 90 days that it has', async () => {
-    const asked: number[] = [];
+    const startTimes: number[] = [];
     const counting = served.source({
       apis: {
         trail: () =>
           Promise.resolve({
             LookupEvents: ({ StartTime }) => {
-              asked.push(StartTime?.getTime() ?? 0);
+              startTimes.push(StartTime?.getTime() ?? 0);
               return Promise.resolve({ Events: [] });
             },
           }),
@@ -163,7 +165,7 @@ describe('cluster health from CloudWatch', () => {
     for await (const page of counting.trail({ range: { from: 0, to: sampleNow } })) {
       assert.deepEqual(page, { records: [], hasMore: false });
     }
-    assert.deepEqual(asked, [served.clock.time - 90 * 24 * hour]);
+    assert.deepEqual(startTimes, [served.clock.time - 90 * 24 * hourMs]);
   });
 
   const parts: readonly (readonly [
@@ -171,13 +173,13 @@ describe('cluster health from CloudWatch', () => {
     action: string,
     ask: () => Promise<unknown>,
   ])[] = [
-    ['ListMetrics', 'cloudwatch:ListMetrics', () => served.source().metrics(cluster, day)],
-    ['GetMetricData', 'cloudwatch:GetMetricData', () => served.source().metrics(cluster, day)],
+    ['ListMetrics', 'cloudwatch:ListMetrics', () => served.source().metrics(cluster, lastDay)],
+    ['GetMetricData', 'cloudwatch:GetMetricData', () => served.source().metrics(cluster, lastDay)],
     ['DescribeAlarms', 'cloudwatch:DescribeAlarms', () => served.source().alarms(cluster)],
     [
       'DescribeAlarmHistory',
       'cloudwatch:DescribeAlarmHistory',
-      async () => served.source().alarmTimes(await served.told.alarms(cluster), day),
+      async () => served.source().alarmTimes(await served.expected.alarms(cluster), lastDay),
     ],
     ['DescribeClusters', 'cloudhsm:DescribeClusters', () => served.source().facts(cluster)],
     ['GetRole', 'iam:GetRole', () => served.source().serviceRole()],
@@ -221,7 +223,7 @@ describe('cluster health from CloudWatch', () => {
     const nowhere = new CloudWatchHealth(
       { name: 'prod', region: 'eu-central-1' },
       {
-        ...served.usualOptions,
+        ...served.defaultOptions,
         apis: {
           metrics: () =>
             Promise.resolve({
@@ -240,7 +242,7 @@ describe('cluster health from CloudWatch', () => {
     await assert.rejects(nowhere.facts(cluster), { message: noService });
     // These two exist in every region, so an unknown host means no network.
     for (const [service, ask] of [
-      ['CloudWatch', () => nowhere.metrics(cluster, day)],
+      ['CloudWatch', () => nowhere.metrics(cluster, lastDay)],
       ['CloudWatch', () => nowhere.alarms(cluster)],
       ['CloudTrail', () => listedItems(pagesOf(nowhere))],
       ['IAM', () => nowhere.serviceRole()],
@@ -276,7 +278,7 @@ describe('cluster health from CloudWatch', () => {
       rule('inner', `NOT OK(${arn.replace('logs', 'cloudwatch').split(':log')[0]}:alarm:by-arn)`),
       rule('foreign', 'ALARM(by-arnold) OR ALARM(other)'),
     );
-    const time = new Date(sampleNow - hour);
+    const time = new Date(sampleNow - hourMs);
     alarmHistory.push({
       AlarmName: 'all',
       AlarmType: 'CompositeAlarm',
@@ -284,9 +286,11 @@ describe('cluster health from CloudWatch', () => {
       Timestamp: time,
       HistoryData: '{"oldState":{"stateValue":"OK"},"newState":{"stateValue":"ALARM"}}',
     });
-    const told = (await served.source().alarms(cluster)).filter(({ type }) => type !== undefined);
+    const typedAlarms = (await served.source().alarms(cluster)).filter(
+      ({ type }) => type !== undefined,
+    );
     assert.deepEqual(
-      told.map(({ name, type, expression }) => [name, type, expression?.slice(0, 8)]),
+      typedAlarms.map(({ name, type, expression }) => [name, type, expression?.slice(0, 8)]),
       [
         ['by-arn', 'LogAlarm', 'count(*)'],
         ['by-name', 'LogAlarm', 'count(*)'],
@@ -294,14 +298,14 @@ describe('cluster health from CloudWatch', () => {
         ['all', 'CompositeAlarm', 'ALARM("s'],
       ],
     );
-    const times = await served.source().alarmTimes(told, day);
+    const times = await served.source().alarmTimes(typedAlarms, lastDay);
     assert.deepEqual(times, [{ alarm: 'all', from: time.getTime(), to: sampleNow }]);
     compositeAlarms.length = 0;
     logAlarms.length = 0;
   });
 
   it('returns a cluster’s network type and the rollback deadline for its HSM type', async () => {
-    const until = sampleNow + 24 * hour;
+    const until = sampleNow + 24 * hourMs;
     const { clusters } = served.endpoint.surroundings;
     clusters.push({
       ClusterId: 'cluster-moved',

@@ -18,21 +18,24 @@ import { clientOf } from '../../../endpoint/endpointClient';
 import { useShortBackoff } from '../../../fixtures/shortBackoff';
 import { awsErrorOf, isThrottling } from '../../../../src/sources/cloudwatch/errors/awsErrorKind';
 
-const start = Date.UTC(2026, 2, 12);
-const day = 86_400_000;
+const startMs = Date.UTC(2026, 2, 12);
+const dayMs = 86_400_000;
 const groups = ['/aws/cloudhsm/cluster-a', '/aws/cloudhsm/cluster-b'];
 
 /** Bursts: most events fall within a few seconds, and many share a millisecond. */
 const events = Array.from({ length: 3000 }, (_, index) => ({
-  timestamp: start + Math.floor(((index * 7919) % 3000) ** 3 / 340_000) + (index % 3),
+  timestamp: startMs + Math.floor(((index * 7919) % 3000) ** 3 / 340_000) + (index % 3),
   message: `event ${index} é`,
 }));
 
 /** An SDK client without retries, whose backoff would take real time. */
-function openImpatient(endpoint: Endpoint, clock: EagerClock): typeof openLogsApi {
+function openWithoutRetries(endpoint: Endpoint, clock: EagerClock): typeof openLogsApi {
   const client = clientOf(endpoint);
   return (_connection, listener) => {
-    const observed = <Answer>(operation: string, answer: Promise<Answer>): Promise<Answer> => {
+    const reportThrottling = <Answer>(
+      operation: string,
+      answer: Promise<Answer>,
+    ): Promise<Answer> => {
       const sentAt = clock.now();
       return answer.catch((error: unknown) => {
         if (isThrottling(awsErrorOf(error))) listener.onThrottled(operation, sentAt);
@@ -40,9 +43,10 @@ function openImpatient(endpoint: Endpoint, clock: EagerClock): typeof openLogsAp
       });
     };
     const calls: Pick<LogsApi, 'StartQuery' | 'GetQueryResults' | 'StopQuery'> = {
-      StartQuery: (request) => observed('StartQuery', client.send(new StartQueryCommand(request))),
+      StartQuery: (request) =>
+        reportThrottling('StartQuery', client.send(new StartQueryCommand(request))),
       GetQueryResults: (request) =>
-        observed('GetQueryResults', client.send(new GetQueryResultsCommand(request))),
+        reportThrottling('GetQueryResults', client.send(new GetQueryResultsCommand(request))),
       StopQuery: (request) => client.send(new StopQueryCommand(request)),
     };
     return Promise.resolve(calls as LogsApi);
@@ -55,10 +59,10 @@ describe('Logs Insights of a CloudWatch source', () => {
   let source: CloudWatchSource;
   let clock: EagerClock;
 
-  const begin = async (options: EndpointOptions = {}, isPatient = true): Promise<void> => {
+  const begin = async (options: EndpointOptions = {}, hasSdkRetries = true): Promise<void> => {
     process.env.AWS_ACCESS_KEY_ID ??= 'test';
     process.env.AWS_SECRET_ACCESS_KEY ??= 'test';
-    clock = new EagerClock(start + day);
+    clock = new EagerClock(startMs + dayMs);
     endpoint = await startEndpoint({
       clock,
       insights: { scheduledMs: 0, runningMs: 0 },
@@ -66,13 +70,13 @@ describe('Logs Insights of a CloudWatch source', () => {
     });
     // Three streams in each of the two groups.
     for (let stream = 0; stream < 6; stream++) {
-      const its = events.filter((_, index) => index % 6 === stream);
-      endpoint.store.seed(groups[stream % 2] ?? '', `hsm-${stream % 3}`, its);
+      const streamEvents = events.filter((_, index) => index % 6 === stream);
+      endpoint.store.seed(groups[stream % 2] ?? '', `hsm-${stream % 3}`, streamEvents);
     }
     const connection = { name: 'local', region: 'us-east-1', endpoint: endpoint.url };
     source = new CloudWatchSource(connection, {
       rates: new RequestRates(clock),
-      ...(!isPatient && { open: openImpatient(endpoint, clock) }),
+      ...(!hasSdkRetries && { open: openWithoutRetries(endpoint, clock) }),
     });
   };
   afterEach(() => endpoint.stop());
@@ -82,13 +86,13 @@ describe('Logs Insights of a CloudWatch source', () => {
     signal: AbortSignal = new AbortController().signal,
     onProgress: (progress: InsightsProgress) => void = () => undefined,
   ): Promise<InsightsTable> => {
-    const asked = {
+    const fullQuery = {
       logGroups: groups,
       text: 'fields @timestamp, @message',
-      range: { from: start, to: start + 80_000 },
+      range: { from: startMs, to: startMs + 80_000 },
       ...query,
     };
-    const running = runInsights(source.insights, asked, { clock, random: () => 0.5, signal });
+    const running = runInsights(source.insights, fullQuery, { clock, random: () => 0.5, signal });
     for (;;) {
       const { done, value } = await running.next();
       if (done === true) return value;
@@ -97,19 +101,19 @@ describe('Logs Insights of a CloudWatch source', () => {
   };
   const messages = ({ rows, columns }: InsightsTable): readonly string[] =>
     rows.map((cells) => cells[columns.indexOf('@message')] ?? '').sort();
-  const stored = (from = start, to = start + day): readonly string[] =>
+  const storedMessages = (from = startMs, to = startMs + dayMs): readonly string[] =>
     events
       .filter(({ timestamp }) => timestamp >= from && timestamp < to)
       .map(({ message }) => message)
       .sort();
-  const asked = (operation: string): number =>
+  const requestCount = (operation: string): number =>
     endpoint.requests.filter((request) => request.operation === operation).length;
 
   it('returns every event of several log groups once, newest first @slow', async () => {
     await begin();
     const table = await run();
 
-    assert.deepEqual(messages(table), stored());
+    assert.deepEqual(messages(table), storedMessages());
     assert.deepEqual(table.columns, ['@timestamp', '@message']);
     const times = table.rows.map(([time]) => time ?? '');
     assert.deepEqual(times, times.toSorted().reverse());
@@ -118,21 +122,21 @@ describe('Logs Insights of a CloudWatch source', () => {
       recordsScanned: 3000,
       bytesScanned: events.reduce((sum, event) => sum + eventBytes(event), 0),
     });
-    assert.equal(asked('StartQuery'), 1);
+    assert.equal(requestCount('StartQuery'), 1);
   });
 
   it('respects a range to the millisecond, although the service takes seconds @slow', async () => {
     await begin();
-    const range = { from: start + 1234, to: start + 61_777 };
-    assert.deepEqual(messages(await run({ range })), stored(range.from, range.to));
+    const range = { from: startMs + 1234, to: startMs + 61_777 };
+    assert.deepEqual(messages(await run({ range })), storedMessages(range.from, range.to));
     const counted = await run({ range, text: 'stats count(*) as c' });
-    assert.equal(counted.rows[0]?.[0], String(stored(range.from, range.to).length));
+    assert.equal(counted.rows[0]?.[0], String(storedMessages(range.from, range.to).length));
   });
 
   it('returns 25,000 rows from a single StartQuery @slow', async () => {
     await begin();
     const more = Array.from({ length: 22_000 }, (_, index) => ({
-      timestamp: start + 60_000 + (index % 9000),
+      timestamp: startMs + 60_000 + (index % 9000),
       message: `more ${index}`,
     }));
     endpoint.store.seed('paged', 'hsm-a', more);
@@ -142,7 +146,7 @@ describe('Logs Insights of a CloudWatch source', () => {
       assert.equal(new Set(messages(table)).size, 25_000);
       assert.deepEqual(table.unread, []);
     }
-    assert.equal(asked('StartQuery'), 2);
+    assert.equal(requestCount('StartQuery'), 2);
     const limited = await run({ logGroups, text: 'fields @message | limit 12000' });
     assert.deepEqual([limited.rows.length, limited.unread], [12_000, []]);
   });
@@ -165,7 +169,7 @@ describe('Logs Insights of a CloudWatch source', () => {
       await begin({ insights: { runningMs: 60_000 } }, false);
       endpoint.faults.add(fault, scope);
       const table = await run();
-      assert.deepEqual(messages(table), stored());
+      assert.deepEqual(messages(table), storedMessages());
       assert.deepEqual(table.unread, []);
     });
   }
@@ -173,9 +177,9 @@ describe('Logs Insights of a CloudWatch source', () => {
   it('waits while the account is at its limit of concurrent queries @slow', async () => {
     await begin({ insights: { scheduledMs: 0, runningMs: 1000, concurrent: 1 } }, false);
     for (const table of await Promise.all([run(), run(), run()])) {
-      assert.deepEqual(messages(table), stored());
+      assert.deepEqual(messages(table), storedMessages());
     }
-    assert.ok(asked('StartQuery') > endpoint.queries.all.length, 'no query was turned away');
+    assert.ok(requestCount('StartQuery') > endpoint.queries.all.length, 'no query was turned away');
   });
 
   it('reports the limit of concurrent queries if no slot becomes free', async () => {
@@ -199,7 +203,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     await begin();
     endpoint.faults.add({ kind: 'queryFails' }, { next: 1 });
     const table = await run();
-    assert.deepEqual(messages(table), stored());
+    assert.deepEqual(messages(table), storedMessages());
     assert.deepEqual(table.unread, []);
   });
 
@@ -207,7 +211,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     await begin();
     endpoint.faults.add({ kind: 'queryFails' });
     await assert.rejects(run(), /could not finish the query/);
-    assert.equal(asked('StartQuery'), 2);
+    assert.equal(requestCount('StartQuery'), 2);
   });
 
   it('completes many queries at once despite the request quota @slow', async () => {
@@ -215,7 +219,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     const quotas = { StartQuery: { perSecond: 10 }, GetQueryResults: { perSecond: 10 } };
     await begin({ insights: { scheduledMs: 200, runningMs: 3000 }, quotas }, false);
     for (const table of await Promise.all(Array.from({ length: 15 }, () => run()))) {
-      assert.deepEqual(messages(table), stored());
+      assert.deepEqual(messages(table), storedMessages());
     }
   });
 
@@ -278,7 +282,7 @@ describe('Logs Insights of a CloudWatch source', () => {
 
   it('returns no rows for a range before the log groups were created', async () => {
     await begin();
-    const table = await run({ range: { from: start - 9 * day, to: start - 8 * day } });
+    const table = await run({ range: { from: startMs - 9 * dayMs, to: startMs - 8 * dayMs } });
     assert.deepEqual([table.rows, table.unread], [[], []]);
   });
 
@@ -307,7 +311,7 @@ describe('Logs Insights of a CloudWatch source', () => {
 
   it('returns the stored size of any log group, not only a cluster’s', async () => {
     await begin();
-    endpoint.store.seed('/elsewhere/audit', 'hsm-0', [{ timestamp: start, message: 'event' }]);
+    endpoint.store.seed('/elsewhere/audit', 'hsm-0', [{ timestamp: startMs, message: 'event' }]);
     endpoint.store.seed('/elsewhere/audit-2', 'hsm-0', events.slice(0, 9));
     const { storedBytes = 0 } = (await source.insights.stored('/elsewhere/audit')) ?? {};
     assert.ok(storedBytes > 0 && storedBytes < 100, String(storedBytes));

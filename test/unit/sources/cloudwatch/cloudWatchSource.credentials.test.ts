@@ -11,20 +11,20 @@ import { type AwsFiles, makeAwsFiles } from './awsFiles';
 import { type CredentialServices, startCredentialServices } from './credentialServices';
 
 /** The environment in which a credential source is tested. */
-interface Place {
+interface Setup {
   readonly files: AwsFiles;
   readonly services: CredentialServices;
   readonly home: string;
 }
 
-interface Way {
+interface CredentialSource {
   readonly name: string;
   readonly profile?: string;
   /** Prepares it so that it provides no credentials yet. */
-  readonly prepare: (place: Place) => Promise<void>;
+  readonly prepare: (setup: Setup) => Promise<void>;
   /** Simulates the user getting credentials with this access key. */
-  readonly renew: (place: Place, key: string) => Promise<void>;
-  readonly says: RegExp;
+  readonly renew: (setup: Setup, key: string) => Promise<void>;
+  readonly message: RegExp;
   readonly remedy: Remedy;
   readonly terminal?: string;
   /** The failure is a missing permission, so signing in does not help. */
@@ -35,12 +35,12 @@ const role = 'role_arn = arn:aws:iam::111122223333:role/Auditor\n';
 const sso =
   '[profile person]\nsso_session = corp\nsso_account_id = 111122223333\nsso_role_name = Reader\n[sso-session corp]\nsso_start_url = https://sign-in.test/start\nsso_region = eu-west-1\n';
 
-const answer = (place: Place, key: string): Promise<void> => {
-  place.services.key = key;
+const issueKey = (setup: Setup, key: string): Promise<void> => {
+  setup.services.key = key;
   return Promise.resolve();
 };
 
-async function ssoToken({ home }: Place, expiresAt: number): Promise<void> {
+async function writeSsoToken({ home }: Setup, expiresAt: number): Promise<void> {
   const cache = path.join(home, '.aws', 'sso', 'cache');
   await mkdir(cache, { recursive: true });
   const name = createHash('sha1').update('corp').digest('hex');
@@ -51,7 +51,11 @@ async function ssoToken({ home }: Place, expiresAt: number): Promise<void> {
 }
 
 /** Writes the token cache of `aws login`. */
-async function loginToken({ home, files }: Place, expiresAt: number, key: string): Promise<void> {
+async function writeLoginToken(
+  { home, files }: Setup,
+  expiresAt: number,
+  key: string,
+): Promise<void> {
   files.setEnvironment({ AWS_LOGIN_CACHE_DIRECTORY: home });
   const name = createHash('sha256').update('person').digest('hex');
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
@@ -72,32 +76,33 @@ async function loginToken({ home, files }: Place, expiresAt: number, key: string
   );
 }
 
-async function processOutput({ home }: Place, output: string): Promise<void> {
+async function writeProcessOutput({ home }: Setup, output: string): Promise<void> {
   await writeFile(path.join(home, 'output.json'), output);
 }
 
-const ways: readonly Way[] = [
+const credentialSources: readonly CredentialSource[] = [
   {
     name: 'a credential process',
     profile: 'worker',
-    async prepare(place) {
-      const file = JSON.stringify(path.join(place.home, 'output.json'));
-      const script = path.join(place.home, 'process.js');
+    async prepare(setup) {
+      const file = JSON.stringify(path.join(setup.home, 'output.json'));
+      const script = path.join(setup.home, 'process.js');
       await writeFile(
         script,
         `process.stdout.write(require('node:fs').readFileSync(${file}, 'utf8'))`,
       );
-      await processOutput(place, 'not signed in');
-      await place.files.writeConfig(
+      await writeProcessOutput(setup, 'not signed in');
+      await setup.files.writeConfig(
         `[profile worker]\ncredential_process = "${process.execPath}" "${script}"\n`,
       );
     },
-    renew: (place, key) =>
-      processOutput(
-        place,
+    renew: (setup, key) =>
+      writeProcessOutput(
+        setup,
         JSON.stringify({ Version: 1, AccessKeyId: key, SecretAccessKey: 'not-shown' }),
       ),
-    says: /^The credential process of profile "worker" returned no credentials\. Run it in a terminal/,
+    message:
+      /^The credential process of profile "worker" returned no credentials\. Run it in a terminal/,
     remedy: 'retry',
   },
   {
@@ -107,40 +112,42 @@ const ways: readonly Way[] = [
       await files.writeConfig(sso);
       files.setEnvironment({ AWS_ENDPOINT_URL_SSO: services.url });
     },
-    async renew(place, key) {
-      await ssoToken(place, Date.now() + 3_600_000);
-      await answer(place, key);
+    async renew(setup, key) {
+      await writeSsoToken(setup, Date.now() + 3_600_000);
+      await issueKey(setup, key);
     },
-    says: /^The AWS sign-in of profile "person" has expired\. Run: aws sso login --profile person$/,
+    message:
+      /^The AWS sign-in of profile "person" has expired\. Run: aws sso login --profile person$/,
     remedy: 'signIn',
     terminal: 'aws sso login --profile person',
   },
   {
     name: 'IAM Identity Center, with a sign-in that has expired',
     profile: 'person',
-    async prepare(place) {
-      await place.files.writeConfig(sso);
-      await ssoToken(place, Date.now() - 1000);
-      place.files.setEnvironment({ AWS_ENDPOINT_URL_SSO: place.services.url });
+    async prepare(setup) {
+      await setup.files.writeConfig(sso);
+      await writeSsoToken(setup, Date.now() - 1000);
+      setup.files.setEnvironment({ AWS_ENDPOINT_URL_SSO: setup.services.url });
     },
-    async renew(place, key) {
-      await ssoToken(place, Date.now() + 3_600_000);
-      await answer(place, key);
+    async renew(setup, key) {
+      await writeSsoToken(setup, Date.now() + 3_600_000);
+      await issueKey(setup, key);
     },
-    says: /^The AWS sign-in of profile "person" has expired\. Run: aws sso login --profile person$/,
+    message:
+      /^The AWS sign-in of profile "person" has expired\. Run: aws sso login --profile person$/,
     remedy: 'signIn',
     terminal: 'aws sso login --profile person',
   },
   {
     name: 'aws login, with a session that has expired',
     profile: 'person',
-    async prepare(place) {
-      await place.files.writeConfig('[profile person]\nlogin_session = person\n');
-      await loginToken(place, Date.now() - 1000, 'ASIAOLD');
-      place.files.setEnvironment({ AWS_ENDPOINT_URL_SIGNIN: place.services.url });
+    async prepare(setup) {
+      await setup.files.writeConfig('[profile person]\nlogin_session = person\n');
+      await writeLoginToken(setup, Date.now() - 1000, 'ASIAOLD');
+      setup.files.setEnvironment({ AWS_ENDPOINT_URL_SIGNIN: setup.services.url });
     },
-    renew: (place, key) => loginToken(place, Date.now() + 3_600_000, key),
-    says: /^The AWS sign-in of profile "person" has expired\. Run: aws login --profile person$/,
+    renew: (setup, key) => writeLoginToken(setup, Date.now() + 3_600_000, key),
+    message: /^The AWS sign-in of profile "person" has expired\. Run: aws login --profile person$/,
     remedy: 'signIn',
     terminal: 'aws login --profile person',
   },
@@ -154,8 +161,8 @@ const ways: readonly Way[] = [
       );
       files.setEnvironment({ AWS_ENDPOINT_URL_STS: services.url });
     },
-    renew: answer,
-    says: /^The credentials in use do not allow sts:AssumeRole/,
+    renew: issueKey,
+    message: /^The credentials in use do not allow sts:AssumeRole/,
     remedy: 'editConnection',
     isDenied: true,
   },
@@ -170,8 +177,8 @@ const ways: readonly Way[] = [
         AWS_ENDPOINT_URL_STS: services.url,
       });
     },
-    renew: answer,
-    says: /^The credentials in use do not allow sts:AssumeRole/,
+    renew: issueKey,
+    message: /^The credentials in use do not allow sts:AssumeRole/,
     remedy: 'editConnection',
     isDenied: true,
   },
@@ -182,7 +189,7 @@ const ways: readonly Way[] = [
       files.setEnvironment({ AWS_ACCESS_KEY_ID: key, AWS_SECRET_ACCESS_KEY: 'not-shown' });
       return Promise.resolve();
     },
-    says: /^There are no AWS credentials for connection "prod"\. Name a profile/,
+    message: /^There are no AWS credentials for connection "prod"\. Name a profile/,
     remedy: 'signIn',
     terminal: 'aws login',
   },
@@ -192,8 +199,8 @@ const ways: readonly Way[] = [
       files.setEnvironment({ AWS_CONTAINER_CREDENTIALS_FULL_URI: `${services.url}/container` });
       return Promise.resolve();
     },
-    renew: answer,
-    says: /^The container provides no credentials\. Check that its task or pod has a role/,
+    renew: issueKey,
+    message: /^The container provides no credentials\. Check that its task or pod has a role/,
     remedy: 'retry',
   },
   {
@@ -205,15 +212,15 @@ const ways: readonly Way[] = [
       });
       return Promise.resolve();
     },
-    renew: answer,
-    says: /^There are no AWS credentials for connection "prod"\. Name a profile/,
+    renew: issueKey,
+    message: /^There are no AWS credentials for connection "prod"\. Name a profile/,
     remedy: 'signIn',
     terminal: 'aws login',
   },
 ];
 
 describe('credentials', () => {
-  let place: Place;
+  let setup: Setup;
   let home: TemporaryFolder;
   let endpoint: Endpoint;
 
@@ -221,19 +228,28 @@ describe('credentials', () => {
     const files = await makeAwsFiles();
     home = await temporaryFolder('cloudhsm-home');
     files.setEnvironment({ HOME: home.path, USERPROFILE: home.path });
-    place = { files, services: await startCredentialServices(), home: home.path };
+    setup = { files, services: await startCredentialServices(), home: home.path };
     endpoint = await startEndpoint();
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', [{ timestamp: 1, message: 'Time' }]);
   });
   afterEach(async () => {
-    await Promise.all([endpoint.stop(), place.services.stop()]);
-    await place.files.remove();
+    await Promise.all([endpoint.stop(), setup.services.stop()]);
+    await setup.files.remove();
     await home.remove();
   });
 
-  for (const { name, profile, prepare, renew, says, remedy, terminal, isDenied } of ways) {
+  for (const {
+    name,
+    profile,
+    prepare,
+    renew,
+    message,
+    remedy,
+    terminal,
+    isDenied,
+  } of credentialSources) {
     it(`of ${name} report what is missing, and work in the same source once renewed @slow`, async () => {
-      await prepare(place);
+      await prepare(setup);
       const source = new CloudWatchSource({
         name: 'prod',
         region: 'us-east-1',
@@ -243,7 +259,7 @@ describe('credentials', () => {
       const clusters = () => listedItems(source.clusters());
       await assert.rejects(clusters(), (error) => {
         assert.ok(error instanceof HumanError, String(error));
-        assert.match(error.message, says);
+        assert.match(error.message, message);
         assert.equal(error.remedy, remedy);
         assert.equal(error.terminal, terminal);
         // Tails and queries wait for it.
@@ -252,12 +268,12 @@ describe('credentials', () => {
       });
       assert.equal(endpoint.requests.length, 0);
 
-      await renew(place, 'ASIAFIRST');
+      await renew(setup, 'ASIAFIRST');
       const [cluster] = await clusters();
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ASIAFIRST');
 
       // Credentials are cached until the service rejects them.
-      await renew(place, 'ASIASECOND');
+      await renew(setup, 'ASIASECOND');
       await listedItems(source.streams(cluster!));
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ASIAFIRST');
       const end = endpoint.faults.add({ kind: 'expiredToken' });

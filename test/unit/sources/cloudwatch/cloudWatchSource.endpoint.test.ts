@@ -51,7 +51,7 @@ describe('CloudWatch source at an endpoint', () => {
     return stream!;
   }
 
-  function asked(operation: string): number {
+  function requestCount(operation: string): number {
     return endpoint.requests.filter((request) => request.operation === operation).length;
   }
 
@@ -85,8 +85,8 @@ describe('CloudWatch source at an endpoint', () => {
     );
     for (const stream of streams) {
       assert.ok(stream.arn!.endsWith(`:log-stream:${stream.name}`));
-      const there = await all(sample.read(stream, { direction: 'newer' }));
-      const events = there.flatMap((page) => page.events);
+      const samplePages = await all(sample.read(stream, { direction: 'newer' }));
+      const events = samplePages.flatMap((page) => page.events);
       const newer = await all(source.read(stream, { direction: 'newer' }));
       const older = await all(source.read(stream, { direction: 'older' }));
       assert.deepEqual(
@@ -107,14 +107,14 @@ describe('CloudWatch source at an endpoint', () => {
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', events);
     const { cluster } = await firstStream(source);
     const warnings: Error[] = [];
-    const warned = (warning: Error): number => warnings.push(warning);
-    process.on('warning', warned);
+    const onWarning = (warning: Error): number => warnings.push(warning);
+    process.on('warning', onWarning);
     const { signal } = new AbortController();
     const search = { pattern: '', range: { from: 0, to: 10 }, signal };
     const found = await Promise.all(
       Array.from({ length: 15 }, () => listedItems(source.search(cluster, search))),
     );
-    process.off('warning', warned);
+    process.off('warning', onWarning);
     assert.deepEqual(
       found.map(({ length }) => length),
       found.map(() => events.length),
@@ -189,7 +189,7 @@ describe('CloudWatch source at an endpoint', () => {
       endpoint.store.seed(cluster.logGroup, 'hsm-a', [{ timestamp: 1, message: 'Time' }]);
     });
 
-    async function refused(): Promise<void> {
+    async function assertReadsRefused(): Promise<void> {
       const reads = [
         () => all(source.read({ cluster, name: 'hsm-a' }, { direction: 'older' })),
         () => all(source.search(cluster, { pattern: '', range: { from: 0, to: 2 } })),
@@ -207,11 +207,11 @@ describe('CloudWatch source at an endpoint', () => {
     it('offers a query, and makes no request if the class is known from a listing', async () => {
       await listedItems(source.clusters());
       endpoint.requests.length = 0;
-      await refused();
+      await assertReadsRefused();
       assert.deepEqual(endpoint.requests, []);
     });
 
-    it('offers a query even if the log group was never listed', refused);
+    it('offers a query even if the log group was never listed', assertReadsRefused);
 
     it('passes on the service’s error if looking up the class is denied', async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
@@ -303,7 +303,7 @@ describe('CloudWatch source at an endpoint', () => {
       assert.equal(page.events.at(-1)!.timestamp, stream.lastEventTime);
       break;
     }
-    assert.equal(asked('GetLogEvents'), 1);
+    assert.equal(requestCount('GetLogEvents'), 1);
   });
 
   it('resumes from the token of an earlier page @slow', async () => {
@@ -328,7 +328,7 @@ describe('CloudWatch source at an endpoint', () => {
       assert.ok(page.events.length > 0);
       break;
     }
-    assert.equal(asked('GetLogEvents'), 4);
+    assert.equal(requestCount('GetLogEvents'), 4);
   });
 
   for (const kind of [
@@ -342,11 +342,11 @@ describe('CloudWatch source at an endpoint', () => {
       await fillWithSample(endpoint, new SampleSource());
       endpoint.faults.add({ kind }, { next: 1 });
       assert.equal((await listedItems(source.clusters())).length, 1);
-      assert.equal(asked('DescribeLogGroups'), 2);
+      assert.equal(requestCount('DescribeLogGroups'), 2);
     });
   }
 
-  for (const [kind, says] of [
+  for (const [kind, message] of [
     ['serviceUnavailable', /internal error/],
     ['accessDenied', /do not allow logs:DescribeLogGroups on/],
     ['expiredToken', /credentials of profile "auditor" have expired/],
@@ -359,7 +359,7 @@ describe('CloudWatch source at an endpoint', () => {
       endpoint.faults.add({ kind });
       await assert.rejects(all(source.clusters()), (error) => {
         assert.ok(error instanceof HumanError, String(error));
-        assert.match(error.message, says);
+        assert.match(error.message, message);
         return true;
       });
     });
@@ -374,15 +374,15 @@ describe('CloudWatch source at an endpoint', () => {
       const source = sourceAt(`http://127.0.0.1:${port}`);
       const cluster: Cluster = { logGroup: '/aws/cloudhsm/a', name: 'a', arn: undefined };
       const stream = { cluster, name: 'hsm-a' };
-      const hour = { from: 1_750_000_000_000, to: 1_750_003_600_000 };
-      for (const asked of [
+      const hourRange = { from: 1_750_000_000_000, to: 1_750_003_600_000 };
+      for (const pages of [
         source.clusters(),
         source.streams(cluster),
         source.read(stream, { direction: 'older' }),
-        source.search(cluster, { pattern: '', range: hour }),
+        source.search(cluster, { pattern: '', range: hourRange }),
       ]) {
         await assert.rejects(
-          all<unknown>(asked),
+          all<unknown>(pages),
           /^HumanError: The server answering for 127\.0\.0\.1:\d+ is not CloudWatch Logs \(HTTP status 200\)\. Check the proxy/,
         );
       }

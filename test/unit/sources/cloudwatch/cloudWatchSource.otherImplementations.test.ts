@@ -7,7 +7,7 @@ import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
 
-const newest = Date.UTC(2026, 2, 2);
+const newestMs = Date.UTC(2026, 2, 2);
 const id = 'cluster-a';
 const cluster: Cluster = { logGroup: `/aws/cloudhsm/${id}`, name: id, arn: undefined };
 
@@ -27,19 +27,19 @@ describe('an endpoint that behaves differently from AWS', () => {
   async function start(dialect: Dialect): Promise<CloudWatchSource> {
     endpoint = await startEndpoint({ dialect });
     for (const hsm of ['hsm-a', 'hsm-b']) {
-      endpoint.store.seed(cluster.logGroup, hsm, [{ timestamp: newest, message: 'Time: …' }]);
+      endpoint.store.seed(cluster.logGroup, hsm, [{ timestamp: newestMs, message: 'Time: …' }]);
     }
     endpoint.surroundings.clusters.push({
       ClusterId: id,
       State: 'ACTIVE',
       HsmType: 'hsm2m.medium',
-      CreateTimestamp: new Date(newest),
+      CreateTimestamp: new Date(newestMs),
       Hsms: [],
     });
     endpoint.surroundings.alarms.push({
       AlarmName: 'unhealthy',
       StateValue: 'ALARM',
-      StateTransitionedTimestamp: new Date(newest),
+      StateTransitionedTimestamp: new Date(newestMs),
       Namespace: 'AWS/CloudHSM',
       MetricName: 'HsmUnhealthy',
       Dimensions: [{ Name: 'ClusterId', Value: id }],
@@ -53,7 +53,7 @@ describe('an endpoint that behaves differently from AWS', () => {
       const health = await source.health();
       assert.equal((await listedItems(source.clusters())).length, 1);
       assert.equal((await listedItems(source.streams(cluster))).length, 2);
-      const range = { from: newest, to: newest + 1 };
+      const range = { from: newestMs, to: newestMs + 1 };
       assert.equal((await listedItems(source.search(cluster, { pattern: '', range }))).length, 2);
       assert.equal((await health.alarms(cluster)).length, 1);
       assert.equal((await listedItems(health.allFacts())).length, 1);
@@ -84,7 +84,7 @@ describe('an endpoint that behaves differently from AWS', () => {
       ],
     );
     const health = await source.health();
-    assert.equal((await health.facts(cluster))?.created, newest);
-    assert.equal((await health.alarms(cluster))[0]?.changed, newest);
+    assert.equal((await health.facts(cluster))?.created, newestMs);
+    assert.equal((await health.alarms(cluster))[0]?.changed, newestMs);
   });
 });

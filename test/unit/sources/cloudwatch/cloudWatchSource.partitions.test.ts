@@ -78,7 +78,7 @@ describe('the partitions of AWS', () => {
     await proxy.stop();
     await files.remove();
   });
-  beforeEach(() => (proxy.asked.length = 0));
+  beforeEach(() => (proxy.requests.length = 0));
 
   for (const { partition, region, suffix, isAskedForLiveTail, console } of partitions) {
     const arn = `arn:${partition}:logs:${region}:${account}:log-group:${logGroup}`;
@@ -90,10 +90,10 @@ describe('the partitions of AWS', () => {
       );
 
     it(`send each service's requests to their own host: ${partition}`, async () => {
-      const asked = source();
-      const health = await asked.health();
+      const logSource = source();
+      const health = await logSource.health();
       for (const call of [
-        () => listedItems(asked.clusters()),
+        () => listedItems(logSource.clusters()),
         () => health.alarms(cluster),
         () => listedItems(health.allFacts()),
         () => all(health.trail()),
@@ -101,7 +101,7 @@ describe('the partitions of AWS', () => {
         await assert.rejects(call, HumanError);
       }
       assert.deepEqual(
-        proxy.asked.toSorted(),
+        proxy.requests.toSorted(),
         ['cloudhsmv2', 'cloudtrail', 'logs', 'monitoring'].map(
           (service) => `CONNECT ${service}.${region}.${suffix}:443`,
         ),
@@ -117,7 +117,7 @@ describe('the partitions of AWS', () => {
           (isAskedForLiveTail || error.message.includes('has no Live Tail in region')),
       );
       assert.deepEqual(
-        proxy.asked,
+        proxy.requests,
         isAskedForLiveTail ? [`CONNECT stream-logs.${region}.${suffix}:443`] : [],
       );
     });
@@ -150,13 +150,13 @@ describe('the partitions of AWS', () => {
   it('use IAM’s dual-stack address if dual stack is enabled', async () => {
     const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
     const hostIn = async (region: string): Promise<string> => {
-      proxy.asked.length = 0;
+      proxy.requests.length = 0;
       const choice = proxyChoice(() => environmentProxy({ HTTPS_PROXY: proxy.url }));
       const api = await openRolesApi({ name: 'a', region }, { proxy: () => choice });
       await assert.rejects(api.GetRole({ RoleName: 'role' }));
-      return proxy.asked[0] ?? '';
+      return proxy.requests[0] ?? '';
     };
-    const giveBack = process.env.AWS_USE_DUALSTACK_ENDPOINT;
+    const previous = process.env.AWS_USE_DUALSTACK_ENDPOINT;
     process.env.AWS_USE_DUALSTACK_ENDPOINT = 'true';
     try {
       assert.equal(await hostIn('eu-central-1'), 'CONNECT iam.global.api.aws:443');
@@ -166,8 +166,8 @@ describe('the partitions of AWS', () => {
         'CONNECT iam.global.api.amazonwebservices.com.cn:443',
       );
     } finally {
-      if (giveBack === undefined) delete process.env.AWS_USE_DUALSTACK_ENDPOINT;
-      else process.env.AWS_USE_DUALSTACK_ENDPOINT = giveBack;
+      if (previous === undefined) delete process.env.AWS_USE_DUALSTACK_ENDPOINT;
+      else process.env.AWS_USE_DUALSTACK_ENDPOINT = previous;
     }
     assert.equal(await hostIn('eu-central-1'), 'CONNECT iam.amazonaws.com:443');
   });
@@ -183,7 +183,7 @@ describe('the partitions of AWS', () => {
     await assert.rejects(all(source.liveTail({ logGroup, name: 'cluster-a', arn }, {})));
     await assert.rejects(listedItems(source.clusters()));
     assert.deepEqual(
-      [...new Set(proxy.asked)],
+      [...new Set(proxy.requests)],
       [`CONNECT stream-logs.${region}.amazonaws.com:443`, `CONNECT ${vpc}:443`],
     );
   });

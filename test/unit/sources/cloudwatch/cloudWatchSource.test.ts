@@ -16,7 +16,7 @@ const groupArn = `arn:aws:logs:eu-central-1:111122223333:log-group:${logGroup}`;
 const cluster: Cluster = { logGroup, name: 'cluster-likphkxygsn', arn: groupArn };
 const stream = { cluster, name: 'hsm-nwbbiqbj4jk' };
 
-interface Asked {
+interface RecordedCall {
   readonly call: keyof LogsApi;
   readonly request: object;
   readonly signal: AbortSignal | undefined;
@@ -24,13 +24,13 @@ interface Asked {
 
 /** Returns the given responses in order, throwing any that is an `Error`. */
 class FakeApi implements LogsApi {
-  readonly asked: Asked[] = [];
-  opened = 0;
+  readonly calls: RecordedCall[] = [];
+  openCount = 0;
 
   constructor(private readonly answers: unknown[]) {}
 
   readonly open = (): Promise<LogsApi> => {
-    this.opened++;
+    this.openCount++;
     return Promise.resolve(this);
   };
 
@@ -56,7 +56,7 @@ class FakeApi implements LogsApi {
     request: object,
     signal: AbortSignal | undefined,
   ): Promise<Answer> {
-    this.asked.push({ call, request, signal });
+    this.calls.push({ call, request, signal });
     assert.ok(this.answers.length > 0, 'one call too many');
     const answer = this.answers.shift();
     if (answer instanceof Error) return Promise.reject(answer);
@@ -111,7 +111,7 @@ describe('CloudWatch source', () => {
         },
       ]);
       assert.deepEqual(
-        api.asked.map(({ request }) => request),
+        api.calls.map(({ request }) => request),
         [
           { logGroupNamePrefix: '/aws/cloudhsm/', limit: 50 },
           { logGroupNamePrefix: '/aws/cloudhsm/', limit: 50, nextToken: 'more' },
@@ -122,19 +122,19 @@ describe('CloudWatch source', () => {
     it('are fetched lazily, one page at a time', async () => {
       const api = new FakeApi([{ logGroups: [{ logGroupName: logGroup }], nextToken: 'more' }]);
       const pages = source(api).clusters();
-      assert.equal(api.opened, 0);
+      assert.equal(api.openCount, 0);
       for await (const page of pages) {
         assert.equal(page.items.length, 1);
         break;
       }
-      assert.equal(api.asked.length, 1);
+      assert.equal(api.calls.length, 1);
     });
 
     it('use the connection’s prefix, and have a name even if the prefix is the whole log group', async () => {
       const api = new FakeApi([{ logGroups: [{ logGroupName: '/copies/cluster-a' }] }]);
       const of = { ...connection, logGroupPrefix: '/copies/cluster-a' };
       assert.equal((await listedItems(source(api, of).clusters()))[0]!.name, 'cluster-a');
-      assert.deepEqual(api.asked[0]!.request, {
+      assert.deepEqual(api.calls[0]!.request, {
         logGroupNamePrefix: '/copies/cluster-a',
         limit: 50,
       });
@@ -147,7 +147,7 @@ describe('CloudWatch source', () => {
         { logGroups: [{ logGroupName: logGroup }] },
       ]);
       assert.equal((await all(source(api).clusters())).length, 1);
-      assert.equal(api.asked.length, 3);
+      assert.equal(api.calls.length, 3);
     });
   });
 
@@ -177,7 +177,7 @@ describe('CloudWatch source', () => {
           ['else', 'other', `${groupArn}:log-stream:else`, undefined],
         ],
       );
-      assert.deepEqual(api.asked[0]!.request, {
+      assert.deepEqual(api.calls[0]!.request, {
         logGroupName: logGroup,
         orderBy: 'LastEventTime',
         descending: true,
@@ -204,7 +204,7 @@ describe('CloudWatch source', () => {
       );
       assert.deepEqual(pages[0]!.events[0], { timestamp: 3, message: 'event 3' });
       assert.deepEqual(
-        api.asked.map(({ request }) => request),
+        api.calls.map(({ request }) => request),
         [
           { logGroupName: logGroup, logStreamName: stream.name, startFromHead: false },
           {
@@ -229,7 +229,7 @@ describe('CloudWatch source', () => {
         assert.equal(page.events.length, 5);
         break;
       }
-      assert.equal(api.asked.length, 1);
+      assert.equal(api.calls.length, 1);
     });
 
     it('starts at the oldest event and follows the forward tokens', async () => {
@@ -242,7 +242,7 @@ describe('CloudWatch source', () => {
         pages.map(({ next }) => next !== undefined),
         [true, false],
       );
-      assert.deepEqual(api.asked[1]!.request, {
+      assert.deepEqual(api.calls[1]!.request, {
         logGroupName: logGroup,
         logStreamName: stream.name,
         startFromHead: true,
@@ -304,7 +304,7 @@ describe('CloudWatch source', () => {
       const clusters = source(api);
       await all(clusters.clusters());
       await all(clusters.streams(cluster));
-      assert.equal(api.opened, 1);
+      assert.equal(api.openCount, 1);
     });
 
     it('fail with a readable error, and reopen the connection', async () => {
@@ -316,7 +316,7 @@ describe('CloudWatch source', () => {
         return true;
       });
       await all(clusters.clusters());
-      assert.equal(api.opened, 2);
+      assert.equal(api.openCount, 2);
     });
 
     it('fail with a readable error if the connection cannot be opened', async () => {
@@ -335,7 +335,7 @@ describe('CloudWatch source', () => {
         all(source(api).read(stream, { direction: 'older', signal })),
         (error) => error === abort,
       );
-      assert.equal(api.asked[0]!.signal, signal);
+      assert.equal(api.calls[0]!.signal, signal);
     });
 
     it('stop after an abort', async () => {
@@ -351,7 +351,7 @@ describe('CloudWatch source', () => {
         },
         { name: 'AbortError' },
       );
-      assert.equal(api.asked.length, 1);
+      assert.equal(api.calls.length, 1);
     });
 
     it('throw an AbortError if the abort resets the connection', async () => {

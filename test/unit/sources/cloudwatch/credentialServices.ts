@@ -11,7 +11,7 @@ export interface CredentialServices {
   /** `http://127.0.0.1:<port>` */
   readonly url: string;
   /** Requests received, oldest first: `AssumeRole` or `GET /path`. */
-  readonly asked: string[];
+  readonly requests: string[];
   /** The next access key to issue, or undefined to refuse. */
   key: string | undefined;
   stop(): Promise<void>;
@@ -20,12 +20,12 @@ export interface CredentialServices {
 const inAnHour = (): string => new Date(Date.now() + 3_600_000).toISOString();
 
 export async function startCredentialServices(): Promise<CredentialServices> {
-  const asked: string[] = [];
+  const requests: string[] = [];
   const server = createServer((request, response) => {
     void text(request).then((body) => {
       const action = new URLSearchParams(body).get('Action');
       const { method = '', url = '', headers } = request;
-      asked.push(action ?? `${method} ${url}`);
+      requests.push(action ?? `${method} ${url}`);
       const { key } = services;
       if (url === '/v1/token') {
         response.statusCode = 403;
@@ -75,7 +75,7 @@ export async function startCredentialServices(): Promise<CredentialServices> {
   await once(server, 'listening');
   const services: CredentialServices = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    asked,
+    requests,
     key: undefined,
     async stop() {
       server.closeAllConnections();

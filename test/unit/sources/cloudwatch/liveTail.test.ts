@@ -75,14 +75,14 @@ describe('a live tail of CloudWatch', () => {
 
   it('passes stream names to the service only if there are at most a hundred', async () => {
     await start();
-    for (const [count, asked] of [
+    for (const [count, expectedNames] of [
       [100, 100],
       [101, undefined],
     ] as const) {
       const streams = Array.from({ length: count }, (_, index) => `hsm-${index}`);
       await updates({ streams }, () => send('hsm-0', 'a'), 1);
       const { input } = endpoint.requests.at(-1) ?? assert.fail();
-      assert.equal((input as { logStreamNames?: string[] }).logStreamNames?.length, asked);
+      assert.equal((input as { logStreamNames?: string[] }).logStreamNames?.length, expectedNames);
     }
   });
 

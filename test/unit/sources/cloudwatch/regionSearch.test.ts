@@ -91,7 +91,7 @@ describe('the search for clusters in other regions', () => {
         const search = await openRegionSearch({ ...connection, profile: 'auditor' }, { mfa });
         await search(region, signal);
       }
-      assert.deepEqual(services.asked, ['AssumeRole']);
+      assert.deepEqual(services.requests, ['AssumeRole']);
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ASIAEXAMPLE');
     } finally {
       await services.stop();

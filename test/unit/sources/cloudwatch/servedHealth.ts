@@ -14,9 +14,9 @@ export const cluster = {
   name: 'cluster-sampledemo2',
   arn: undefined,
 };
-export const hour = 60 * 60 * 1000;
+export const hourMs = 60 * 60 * 1000;
 /** The sample's last day. */
-export const day = { from: sampleNow - 24 * hour, to: sampleNow };
+export const lastDay = { from: sampleNow - 24 * hourMs, to: sampleNow };
 
 /** A clock whose `sleep` returns immediately. */
 class QuickClock implements Clock {
@@ -32,7 +32,7 @@ class QuickClock implements Clock {
 export class ServedHealth {
   readonly clock = new QuickClock();
   private served: Endpoint | undefined;
-  private own: HealthSource | undefined;
+  private sampleHealth: HealthSource | undefined;
 
   constructor() {
     const sample = new SampleSource();
@@ -40,7 +40,7 @@ export class ServedHealth {
     before(async () => {
       process.env.AWS_ACCESS_KEY_ID = 'AKIDEXAMPLE';
       process.env.AWS_SECRET_ACCESS_KEY = 'secret';
-      this.own = await sample.health();
+      this.sampleHealth = await sample.health();
       this.served = await startEndpoint({ clock: this.clock });
       await fillWithHealth(this.served, sample, 48);
     });
@@ -64,9 +64,9 @@ export class ServedHealth {
   }
 
   /** The expected data, read directly from the sample. */
-  get told(): HealthSource {
-    if (this.own === undefined) throw new Error('It is there inside of a test only.');
-    return this.own;
+  get expected(): HealthSource {
+    if (this.sampleHealth === undefined) throw new Error('It is there inside of a test only.');
+    return this.sampleHealth;
   }
 
   /** The operations called, in order. */
@@ -74,7 +74,7 @@ export class ServedHealth {
     return this.endpoint.requests.map(({ operation }) => operation);
   }
 
-  get usualOptions(): HealthOptions {
+  get defaultOptions(): HealthOptions {
     return {
       clock: this.clock.now,
       rates: new RequestRates(this.clock).for({ region: 'eu-central-1' }),
@@ -87,7 +87,7 @@ export class ServedHealth {
   source(options: Partial<HealthOptions> = {}, url = this.endpoint.url): CloudWatchHealth {
     return new CloudWatchHealth(
       { name: 'prod', region: 'eu-central-1', endpoint: url },
-      { ...this.usualOptions, ...options },
+      { ...this.defaultOptions, ...options },
     );
   }
 }

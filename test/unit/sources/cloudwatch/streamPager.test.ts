@@ -12,7 +12,7 @@ import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 const stream = { cluster: clusterFromLogGroup(group), name: 'hsm-old' };
 const dayMs = 86_400_000;
-const now = Date.now();
+const nowMs = Date.now();
 
 describe('paging through a stream @slow', () => {
   let endpoint: Endpoint;
@@ -46,7 +46,7 @@ describe('paging through a stream @slow', () => {
 
     for (const years of [1, 5]) {
       it(`finds the last events of an HSM in a few requests after ${years} years of silence`, async () => {
-        const events = numberedEvents(300, now - years * 365 * dayMs, 1000);
+        const events = numberedEvents(300, nowMs - years * 365 * dayMs, 1000);
         endpoint.store.seed(group, stream.name, events);
         assert.deepEqual(await readFirstPage(connect(), stream), events.slice(-3));
         assert.equal(endpoint.requests.length, 6);
@@ -54,7 +54,7 @@ describe('paging through a stream @slow', () => {
     }
 
     it('decodes the last hour in a few requests although one HSM has been silent for a year', async () => {
-      endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
+      endpoint.store.seed(group, stream.name, numberedEvents(6, nowMs - 365 * dayMs, 1000));
       endpoint.store.seed(group, 'hsm-new', numberedEvents(2, Date.now(), 1000));
       const { code, stdout } = await run(['decode', '--since', '1h', '--format', 'ndjson']);
       assert.deepEqual([code, stdout.trim().split('\n').length], [0, 2]);
@@ -62,8 +62,8 @@ describe('paging through a stream @slow', () => {
     });
 
     it("finds an event that is newer than the stream's listed last event time", async () => {
-      const late = numberedEvent(now - 10 * dayMs, 6);
-      endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
+      const late = numberedEvent(nowMs - 10 * dayMs, 6);
+      endpoint.store.seed(group, stream.name, numberedEvents(6, nowMs - 365 * dayMs, 1000));
       endpoint.store.seed(group, stream.name, [{ ...late, ingestionTime: Date.now() }]);
       assert.deepEqual(await readFirstPage(connect(), stream), [late]);
     });
@@ -81,7 +81,7 @@ describe('paging through a stream @slow', () => {
       const isWhole = fc.asyncProperty(
         scenario,
         async ({ pauses, direction, emptyPages, searchFault }) => {
-          let time = now - 5 * dayMs - pauses.reduce((sum, pause) => sum + pause, 0);
+          let time = nowMs - 5 * dayMs - pauses.reduce((sum, pause) => sum + pause, 0);
           const events = pauses.map((pause, at) => numberedEvent((time += pause), at));
           endpoint.store.seed(group, stream.name, events);
           endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'GetLogEvents', ...emptyPages });
@@ -103,9 +103,9 @@ describe('paging through a stream @slow', () => {
         pageLimits: { endless },
       });
       beforeEach(() => {
-        endpoint.store.seed(group, 'hsm-new', numberedEvents(2, now, 1000));
-        endpoint.store.seed(group, stream.name, numberedEvents(6, now - 9 * dayMs, 1000));
-        endpoint.store.group(group).streams.get(stream.name)!.events.expire(now);
+        endpoint.store.seed(group, 'hsm-new', numberedEvents(2, nowMs, 1000));
+        endpoint.store.seed(group, stream.name, numberedEvents(6, nowMs - 9 * dayMs, 1000));
+        endpoint.store.group(group).streams.get(stream.name)!.events.expire(nowMs);
       });
 
       it('ends once a search has found nothing', async () => {

@@ -59,7 +59,7 @@ describe('the readings of a cluster', () => {
     ];
     const { hsms } = readingOf('HsmKeysSessionOccupied', keys);
     assert.deepEqual(
-      hsms.map(({ hsm, state: own }) => [hsm, own]),
+      hsms.map(({ hsm, state: hsmState }) => [hsm, hsmState]),
       [
         ['hsm-a', 'concern'],
         ['hsm-b', 'fine'],
@@ -70,19 +70,19 @@ describe('the readings of a cluster', () => {
 
   it('do not report a long-silent HSM as fine', () => {
     const points = [series('HsmTemperature', 'hsm-a', [40, 41])];
-    const hour = 3_600_000;
-    const { hsms } = readingOf('HsmTemperature', points, undefined, hour);
+    const hourMs = 3_600_000;
+    const { hsms } = readingOf('HsmTemperature', points, undefined, hourMs);
     assert.deepEqual(
-      hsms.map(({ value, state: own }) => [value, own]),
+      hsms.map(({ value, state: hsmState }) => [value, hsmState]),
       [[41, 'unknown']],
     );
     const hot = [series('HsmTemperature', 'hsm-a', [95])];
-    assert.equal(readingOf('HsmTemperature', hot, undefined, hour).worst?.state, 'concern');
+    assert.equal(readingOf('HsmTemperature', hot, undefined, hourMs).worst?.state, 'concern');
   });
 
   /** Builds a reading from each HSM's state and points. */
   function unhealthyOf(hsms: Readonly<Record<string, readonly [string, readonly number[]]>>) {
-    const hour = 3_600_000;
+    const hourMs = 3_600_000;
     const [reading] = buildMetricReadings(
       {
         series: Object.entries(hsms)
@@ -90,7 +90,7 @@ describe('the readings of a cluster', () => {
           .map(([hsm, [, at]]) => ({
             metric: 'HsmUnhealthy',
             hsm,
-            times: at.map((minutes) => hour - minutes * 60_000),
+            times: at.map((minutes) => hourMs - minutes * 60_000),
             values: at.map(() => 0),
           })),
         unread: [],
@@ -99,7 +99,7 @@ describe('the readings of a cluster', () => {
         hsmType: 'hsm1.medium',
         hsms: Object.entries(hsms).map(([id, [state]]) => hsmFacts(id, state)),
       },
-      hour,
+      hourMs,
     );
     assert.ok(reading);
     return reading;
@@ -113,7 +113,7 @@ describe('the readings of a cluster', () => {
     });
     assert.deepEqual(silent, ['hsm-b', 'hsm-c']);
     assert.deepEqual(
-      hsms.map(({ hsm, value, state: own }) => [hsm, value, own]),
+      hsms.map(({ hsm, value, state: hsmState }) => [hsm, value, hsmState]),
       [
         ['hsm-a', 0, 'fine'],
         ['hsm-b', 0, 'unknown'],
@@ -128,7 +128,7 @@ describe('the readings of a cluster', () => {
     assert.deepEqual(statesOf(silent), ['fine', 'concern']);
     const { hsms } = unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['DEGRADED', [1]] });
     assert.deepEqual(
-      hsms.map(({ hsm, state: own }) => [hsm, own]),
+      hsms.map(({ hsm, state: hsmState }) => [hsm, hsmState]),
       [
         ['hsm-a', 'fine'],
         ['hsm-b', 'concern'],
@@ -237,9 +237,9 @@ describe('the readings of a cluster', () => {
   });
 
   it('are formatted with the unit of each metric', () => {
-    const words = metricNames.map((name) => formatMetricValue(metrics[name], 1234.56));
+    const texts = metricNames.map((name) => formatMetricValue(metrics[name], 1234.56));
     assert.deepEqual(
-      [...new Set(words)],
+      [...new Set(texts)],
       [
         'unhealthy',
         '1,234.6 °C',

@@ -4,8 +4,8 @@ import type { TrailOptions, TrailPage } from '../../../../src/sources/model/heal
 import { lookUpTrailEvents } from '../../../../src/sources/clusterHealth/trailReading';
 import { HumanError } from '../../../../src/sources/humanError';
 
-const minute = 60_000;
-const end = Date.UTC(2026, 2, 2);
+const minuteMs = 60_000;
+const endMs = Date.UTC(2026, 2, 2);
 
 function record(id: string, eventName: string, time: number, source = 'cloudhsm'): string {
   return JSON.stringify({
@@ -17,13 +17,13 @@ function record(id: string, eventName: string, time: number, source = 'cloudhsm'
 }
 
 /** A trail in which a monitor lists the clusters every minute, plus `others`. */
-function busyTrail(others: readonly string[], denied?: string) {
-  const asked: TrailOptions[] = [];
+function busyTrail(others: readonly string[], failingName?: string) {
+  const requests: TrailOptions[] = [];
   // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
   async function* trail(options: TrailOptions = {}): AsyncGenerator<TrailPage> {
-    asked.push(options);
+    requests.push(options);
     const { name, range } = options;
-    if (name !== undefined && name === denied) throw new HumanError('Too many requests.');
+    if (name !== undefined && name === failingName) throw new HumanError('Too many requests.');
     if (name !== undefined) {
       const records = others.filter((text) => {
         const { eventName, eventTime } = JSON.parse(text) as Record<string, string>;
@@ -35,40 +35,40 @@ function busyTrail(others: readonly string[], denied?: string) {
     for (let page = 0; page < 900; page++) {
       const records = Array.from({ length: 50 }, (_, index) => {
         const place = page * 50 + index;
-        return record(`read-${place}`, 'DescribeClusters', end - place * minute);
+        return record(`read-${place}`, 'DescribeClusters', endMs - place * minuteMs);
       });
       yield { records, hasMore: true };
     }
   }
-  return { asked, source: { trail } };
+  return { asked: requests, source: { trail } };
 }
 
 describe('reading CloudTrail', () => {
-  const deletion = record('deletion', 'DeleteHsm', end - 20 * 24 * 60 * minute);
-  const other = record('other', 'CreateCluster', end - 3 * 24 * 60 * minute, 'eks');
-  const known = record('read-1', 'CreateHsm', end - 5 * minute);
+  const deletion = record('deletion', 'DeleteHsm', endMs - 20 * 24 * 60 * minuteMs);
+  const other = record('other', 'CreateCluster', endMs - 3 * 24 * 60 * minuteMs, 'eks');
+  const known = record('read-1', 'CreateHsm', endMs - 5 * minuteMs);
 
   it('finds changes to a cluster among many read-only calls', async () => {
-    const { asked, source } = busyTrail([deletion, other, known]);
-    const range = { from: end - 30 * 24 * 60 * minute, to: end };
+    const { asked: requests, source } = busyTrail([deletion, other, known]);
+    const range = { from: endMs - 30 * 24 * 60 * minuteMs, to: endMs };
 
     const { events, cutAt, cause } = await lookUpTrailEvents(source, { range }, 3);
 
     assert.equal(cause, undefined);
-    assert.equal(cutAt, end - 149 * minute);
+    assert.equal(cutAt, endMs - 149 * minuteMs);
     assert.deepEqual(
       events.slice(150).map(({ id }) => id),
       ['deletion'],
       'each event once, and none of another service',
     );
     assert.deepEqual(
-      asked.slice(1).map(({ name }) => name),
+      requests.slice(1).map(({ name }) => name),
       changeNames,
     );
     assert.ok(changeNames.length < 20 && changeNames.includes('BackupDeletedPermanently'));
     assert.ok(changeNames.includes('PutResourcePolicy'), 'who shares a backup gives keys away');
-    for (const { range: part } of asked.slice(1)) {
-      assert.deepEqual(part, { from: range.from, to: end - 149 * minute + 1 });
+    for (const { range: part } of requests.slice(1)) {
+      assert.deepEqual(part, { from: range.from, to: endMs - 149 * minuteMs + 1 });
     }
   });
 
@@ -77,9 +77,14 @@ describe('reading CloudTrail', () => {
     let pages = 0;
     const foreign = (page: number): string[] =>
       Array.from({ length: 50 }, (_, index) =>
-        record(`foreign-${page}-${index}`, 'ModifyCluster', end - 4 * 24 * 60 * minute, 'redshift'),
+        record(
+          `foreign-${page}-${index}`,
+          'ModifyCluster',
+          endMs - 4 * 24 * 60 * minuteMs,
+          'redshift',
+        ),
       );
-    const own = record('own', 'DeleteCluster', end - 9 * 24 * 60 * minute);
+    const own = record('own', 'DeleteCluster', endMs - 9 * 24 * 60 * minuteMs);
 
     async function* trail(options: TrailOptions = {}): AsyncGenerator<TrailPage> {
       if (options.name === 'ModifyCluster') {
@@ -100,7 +105,7 @@ describe('reading CloudTrail', () => {
   });
 
   it('keeps what was read when a later request fails', async () => {
-    const early = record('early', changeNames[0]!, end - 20 * 24 * 60 * minute);
+    const early = record('early', changeNames[0]!, endMs - 20 * 24 * 60 * minuteMs);
     const { source } = busyTrail([early, deletion], 'DeleteHsm');
     const { events, cutAt, partNames, cause } = await lookUpTrailEvents(source, {}, 2);
     assert.ok(changeNames.indexOf('DeleteHsm') > 0);
@@ -110,7 +115,7 @@ describe('reading CloudTrail', () => {
       ['early'],
       'what was found by the names before stays',
     );
-    assert.equal(cutAt, end - 99 * minute);
+    assert.equal(cutAt, endMs - 99 * minuteMs);
     assert.ok(cause instanceof HumanError);
   });
 });

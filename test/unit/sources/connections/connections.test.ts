@@ -35,15 +35,15 @@ const staging: AwsConnection = { name: 'staging', region: 'eu-west-1', profile: 
 
 function connect(value: unknown) {
   const settings = new FakeSettings(value);
-  const made: AwsConnection[] = [];
+  const created: AwsConnection[] = [];
   const connections = new Connections(settings, {
     sample: () => new SampleSource(),
     aws: (connection): LogSource => {
-      made.push(connection);
+      created.push(connection);
       return new SampleSource();
     },
   });
-  return { settings, connections, made };
+  return { settings, connections, made: created };
 }
 
 describe('checking connections', () => {
@@ -67,7 +67,7 @@ describe('checking connections', () => {
     assert.deepEqual(problems, []);
   });
 
-  for (const [what, entry, says] of [
+  for (const [what, entry, message] of [
     ['a string', 'production', /Connection 2 is not an object/],
     ['null', null, /Connection 2 is not an object/],
     ['a list', [], /Connection 2 is not an object/],
@@ -105,7 +105,7 @@ describe('checking connections', () => {
       const { connections, problems } = checkConnections([production, entry, staging]);
       assert.deepEqual(connections, [production, staging]);
       assert.equal(problems.length, 1);
-      assert.match(problems[0]!, says);
+      assert.match(problems[0]!, message);
       assert.ok(!problems[0]!.includes('secret'));
     });
   }
@@ -128,12 +128,12 @@ describe('connections', () => {
   });
 
   it('reuse their source while their settings are unchanged', () => {
-    const { settings, connections, made } = connect([production, staging]);
+    const { settings, connections, made: created } = connect([production, staging]);
     const source = connections.source('production');
     assert.equal(connections.source('production'), source);
     settings.set([{ ...production }]);
     assert.equal(connections.source('production'), source);
-    assert.equal(made.length, 1);
+    assert.equal(created.length, 1);
   });
 
   for (const part of ['region', 'profile', 'endpoint', 'logGroupPrefix'] as const) {
@@ -146,10 +146,10 @@ describe('connections', () => {
   }
 
   it('always return the same sample source for the name "sample"', () => {
-    const { connections, made } = connect('nonsense');
+    const { connections, made: created } = connect('nonsense');
     assert.ok(connections.source('sample') instanceof SampleSource);
     assert.equal(connections.source('sample'), connections.source('sample'));
-    assert.equal(made.length, 0);
+    assert.equal(created.length, 0);
   });
 
   it('throw an error that offers to add a connection if the name is unknown', () => {

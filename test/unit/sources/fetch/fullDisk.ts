@@ -1,7 +1,7 @@
 import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/cache/cacheFiles';
 
 /** A disk that is full after `room` bytes, until space is freed. */
-export function fullAfter(room: number): CacheFiles & {
+export function diskFullAfter(room: number): CacheFiles & {
   readonly isFull: () => boolean;
   readonly makeRoom: (bytes: number) => void;
 } {

@@ -4,7 +4,7 @@ import { splitGap, type FetchGap, createGap, pagesLeft } from '../../../../src/s
 const pageBytes = 1000;
 
 /** A one-second gap with the given densities, in bytes per ms. */
-function dense(low: number, high: number): FetchGap {
+function gapWithDensity(low: number, high: number): FetchGap {
   const gap = createGap({ from: 5000, to: 6000 });
   Object.assign(gap.low, { density: low, hasRead: true });
   Object.assign(gap.high, { density: high, hasRead: true });
@@ -20,7 +20,7 @@ describe('a gap', () => {
     [0, 40, 20],
   ] as const) {
     it(`of ${total} pages, with ${low} to ${high} bytes per ms, is split so that its older part fills whole pages`, () => {
-      const gap = dense(low, high);
+      const gap = gapWithDensity(low, high);
       assert.equal(pagesLeft(gap, pageBytes), total);
 
       const newer = splitGap(gap, pageBytes);
@@ -36,7 +36,7 @@ describe('a gap', () => {
   }
 
   it('is not split if nothing is known about it, or it lasts only a millisecond', () => {
-    const moment = { ...dense(4000, 4000), to: 5001 };
+    const moment = { ...gapWithDensity(4000, 4000), to: 5001 };
 
     assert.equal(splitGap(createGap({ from: 5000, to: 6000 }), pageBytes), undefined);
     assert.equal(splitGap(moment, pageBytes), undefined);

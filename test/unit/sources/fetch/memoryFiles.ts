@@ -10,7 +10,7 @@ interface MemoryFile {
 /** In-memory cache files, for tests that write many and do not test the disk. */
 export function memoryFiles(): CacheFiles {
   const files = new Map<string, MemoryFile>();
-  const found = (file: string): MemoryFile => {
+  const getFile = (file: string): MemoryFile => {
     const one = files.get(file);
     if (one === undefined) throw Object.assign(new Error(file), { code: 'ENOENT' });
     return one;
@@ -30,16 +30,16 @@ export function memoryFiles(): CacheFiles {
     append: (file, bytes) =>
       answer(() => put(file, Buffer.concat([files.get(file)?.bytes ?? Buffer.of(), bytes]))),
     truncate: (file, length) =>
-      answer(() => put(file, Buffer.from(found(file).bytes.subarray(0, length)))),
+      answer(() => put(file, Buffer.from(getFile(file).bytes.subarray(0, length)))),
     write: (file, bytes) => answer(() => put(file, Buffer.from(bytes))),
-    rename: (file, newPath) => answer(() => void files.set(newPath, found(file)).delete(file)),
+    rename: (file, newPath) => answer(() => void files.set(newPath, getFile(file)).delete(file)),
     read: (file, position, length) =>
       answer(() => {
-        const { bytes } = found(file);
+        const { bytes } = getFile(file);
         if (bytes.length < position + length) throw new FileTooShort(`${file} ends early`);
         return Buffer.from(bytes.subarray(position, position + length));
       }),
-    size: (file) => answer(() => found(file).bytes.length),
+    size: (file) => answer(() => getFile(file).bytes.length),
     touched: (file) => answer(() => files.get(file)?.time ?? 0),
     touch: (file, time) =>
       answer(() => void files.set(file, { bytes: files.get(file)?.bytes ?? Buffer.of(), time })),

@@ -10,9 +10,9 @@ import { allTime } from '../../../../src/sources/model/timeRange';
 export class MemorySource implements LogSource {
   private readonly events: (StoredEvent & { readonly arrival: number })[] = [];
   /** Pages requested. */
-  asked = 0;
+  requestCount = 0;
   /** Called before each page. Throw to fail the request. */
-  beforePage: (asked: number) => void | Promise<void> = () => undefined;
+  beforePage: (requestCount: number) => void | Promise<void> = () => undefined;
 
   constructor(
     events: readonly StoredEvent[],
@@ -43,29 +43,29 @@ export class MemorySource implements LogSource {
     _stream: unknown,
     { direction, range = allTime, from, pageEvents = Infinity, signal }: StreamReadOptions,
   ): AsyncIterable<EventPage> {
-    let place = from;
+    let token = from;
     for (;;) {
-      this.asked++;
-      await this.beforePage(this.asked);
+      this.requestCount++;
+      await this.beforePage(this.requestCount);
       signal?.throwIfAborted();
-      const page = this.page(direction, range, place, Math.min(this.pageSize, pageEvents));
-      const next = page.next === place ? undefined : page.next;
+      const page = this.page(direction, range, token, Math.min(this.pageSize, pageEvents));
+      const next = page.next === token ? undefined : page.next;
       yield { ...page, next };
       if (next === undefined) return;
-      place = next;
+      token = next;
     }
   }
 
   private page(
     direction: StreamReadOptions['direction'],
     { from, to }: { readonly from: number; readonly to: number },
-    place: string | undefined,
+    token: string | undefined,
     size: number,
   ): EventPage {
-    const [time = 0, arrival = 0] = place?.split('/').map(Number) ?? [];
+    const [time = 0, arrival = 0] = token?.split('/').map(Number) ?? [];
     const open = this.events.filter((event) => {
       if (event.timestamp < from || event.timestamp >= to) return false;
-      if (place === undefined) return true;
+      if (token === undefined) return true;
       const order = event.timestamp - time || event.arrival - arrival;
       return direction === 'older' ? order < 0 : order > 0;
     });
@@ -73,7 +73,7 @@ export class MemorySource implements LogSource {
     const edge = direction === 'older' ? taken[0] : taken.at(-1);
     return {
       events: taken.map(({ timestamp, message }) => ({ timestamp, message })),
-      next: edge === undefined ? (place ?? '0/-1') : `${edge.timestamp}/${edge.arrival}`,
+      next: edge === undefined ? (token ?? '0/-1') : `${edge.timestamp}/${edge.arrival}`,
     };
   }
 }

@@ -15,13 +15,13 @@ import { allTime } from '../../../../src/sources/model/timeRange';
 import type { Fault, FaultScope } from '../../../endpoint/faults';
 import { startEndpoint, type Endpoint, type EndpointOptions } from '../../../endpoint/server';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { essence, seededEvents } from '../../../endpoint/seededEvents';
+import { timeAndMessage, seededEvents } from '../../../endpoint/seededEvents';
 import { makeAwsFiles, type AwsFiles } from '../cloudwatch/awsFiles';
 import { all } from '../pages';
-import { fullAfter } from './fullDisk';
+import { diskFullAfter } from './fullDisk';
 import { scratchCache, cachedEvents, stream, type ScratchCache } from './scratchCache';
 
-const start = 1_600_000_000_000;
+const startMs = 1_600_000_000_000;
 const { logGroup } = stream.cluster;
 const keys = `[auditor]
 aws_access_key_id = AKIAEXAMPLE
@@ -59,10 +59,10 @@ describe('a fetch from an endpoint', () => {
       pageLimits: { events: 50 },
       ...options,
     });
-    endpoint.store.seed(logGroup, stream.name, seededEvents(count, start));
+    endpoint.store.seed(logGroup, stream.name, seededEvents(count, startMs));
   }
 
-  function held(): StoredEvent[] {
+  function endpointEvents(): StoredEvent[] {
     const { store } = endpoint;
     const { events } = store.stream(store.group(logGroup), stream.name);
     return Array.from({ length: events.length }, (_, index) => {
@@ -89,7 +89,7 @@ describe('a fetch from an endpoint', () => {
     });
   }
 
-  async function toEnd(fetch: RangeFetch): Promise<RangeFetch> {
+  async function runToEnd(fetch: RangeFetch): Promise<RangeFetch> {
     await all(fetch.run());
     return fetch;
   }
@@ -97,11 +97,11 @@ describe('a fetch from an endpoint', () => {
   /** Asserts that every event was either fetched or reported as missing. */
   async function assertAccounted(fetch: RangeFetch, all: readonly StoredEvent[]): Promise<void> {
     const kept = await cachedEvents(cache);
-    const told = all.filter(({ timestamp }) =>
+    const reportedMissing = all.filter(({ timestamp }) =>
       fetch.unread.some(({ range }) => timestamp >= range.from && timestamp < range.to),
     );
-    assert.equal(kept.length + told.length, all.length);
-    const rest = all.filter((event) => !told.includes(event));
+    assert.equal(kept.length + reportedMissing.length, all.length);
+    const rest = all.filter((event) => !reportedMissing.includes(event));
     assert.deepEqual(kept, rest);
   }
 
@@ -122,10 +122,10 @@ describe('a fetch from an endpoint', () => {
     }
     client.destroy();
 
-    await toEnd(fetchOf());
+    await runToEnd(fetchOf());
 
-    assert.deepEqual(await cachedEvents(cache), got.map(essence));
-    assert.deepEqual(await cachedEvents(cache), filtered.map(essence));
+    assert.deepEqual(await cachedEvents(cache), got.map(timeAndMessage));
+    assert.deepEqual(await cachedEvents(cache), filtered.map(timeAndMessage));
   });
 
   describe('neither loses nor duplicates events', () => {
@@ -159,11 +159,11 @@ describe('a fetch from an endpoint', () => {
         await serve(600);
         endpoint.faults.add(fault, scope);
 
-        const fetch = await toEnd(fetchOf());
+        const fetch = await runToEnd(fetchOf());
 
         assert.ok(endpoint.faults.happened > 0, 'there was a fault');
         assert.deepEqual(fetch.unread, []);
-        await assertAccounted(fetch, held());
+        await assertAccounted(fetch, endpointEvents());
       });
     }
 
@@ -174,10 +174,10 @@ describe('a fetch from an endpoint', () => {
         endpoint.faults.add(fault, { probability: 0.08 });
       }
 
-      const fetch = await toEnd(fetchOf());
+      const fetch = await runToEnd(fetchOf());
 
       assert.deepEqual(fetch.unread, []);
-      await assertAccounted(fetch, held());
+      await assertAccounted(fetch, endpointEvents());
     });
   });
 
@@ -187,23 +187,23 @@ describe('a fetch from an endpoint', () => {
     const windows = [scratch.other(), scratch.other()];
     const reads = await Promise.all(
       windows.map(async (window) => {
-        const own = await window.open(['stream']);
-        const fetch = fetchOf({ cache: window, streams: [{ stream, cache: own }] });
-        await toEnd(fetch);
-        return { unread: fetch.unread, events: await cachedEvents(own) };
+        const streamCache = await window.open(['stream']);
+        const fetch = fetchOf({ cache: window, streams: [{ stream, cache: streamCache }] });
+        await runToEnd(fetch);
+        return { unread: fetch.unread, events: await cachedEvents(streamCache) };
       }),
     );
     for (const { events, unread } of reads) {
       assert.deepEqual(unread, []);
-      assert.deepEqual(events, held());
+      assert.deepEqual(events, endpointEvents());
     }
 
     endpoint.requests.length = 0;
-    const range = { from: start, to: start + 600_000_000 };
+    const range = { from: startMs, to: startMs + 600_000_000 };
     const third = scratch.other();
-    const own = await third.open(['stream']);
-    await toEnd(fetchOf({ cache: third, streams: [{ stream, cache: own }], range }));
-    assert.deepEqual(await cachedEvents(own, range), held());
+    const streamCache = await third.open(['stream']);
+    await runToEnd(fetchOf({ cache: third, streams: [{ stream, cache: streamCache }], range }));
+    assert.deepEqual(await cachedEvents(streamCache, range), endpointEvents());
     assert.deepEqual(endpoint.requests, []);
   });
 
@@ -215,43 +215,46 @@ describe('a fetch from an endpoint', () => {
     ] as const) {
       it(`${what}, and fetches only the rest once the fault is gone @slow`, async () => {
         await serve(600);
-        const off = endpoint.faults.add({ kind }, { after: 7 });
+        const removeFault = endpoint.faults.add({ kind }, { after: 7 });
 
-        const fetch = await toEnd(fetchOf());
+        const fetch = await runToEnd(fetchOf());
 
         assert.match(fetch.unread[0]?.reason?.message ?? '', sentence);
         assert.ok((await cachedEvents(cache)).length >= 200);
-        await assertAccounted(fetch, held());
+        await assertAccounted(fetch, endpointEvents());
 
-        off();
+        removeFault();
         endpoint.requests.length = 0;
-        const again = await toEnd(fetchOf());
+        const again = await runToEnd(fetchOf());
         assert.deepEqual(again.unread, []);
-        await assertAccounted(again, held());
+        await assertAccounted(again, endpointEvents());
         assert.ok(endpoint.requests.length < 20, `${endpoint.requests.length} requests`);
       });
     }
 
     it('when the cache’s disk is full, and fetches only the rest once there is room', async () => {
       await serve(600);
-      const bytes = held().reduce((sum, { message }) => sum + Buffer.byteLength(message), 0);
-      const disk = fullAfter(bytes / 2);
+      const bytes = endpointEvents().reduce(
+        (sum, { message }) => sum + Buffer.byteLength(message),
+        0,
+      );
+      const disk = diskFullAfter(bytes / 2);
       const window = scratch.other({ files: disk });
       cache = await window.open(['full']);
       const streams = [{ stream, cache }];
 
-      const fetch = await toEnd(fetchOf({ cache: window, streams }));
+      const fetch = await runToEnd(fetchOf({ cache: window, streams }));
 
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^The disk is full/);
       const kept = await cachedEvents(cache);
       assert.ok(kept.length >= 100 && kept.length < 500, `${kept.length} kept`);
-      await assertAccounted(fetch, held());
+      await assertAccounted(fetch, endpointEvents());
 
       disk.makeRoom(1e6);
       endpoint.requests.length = 0;
-      const again = await toEnd(fetchOf({ cache: window, streams }));
+      const again = await runToEnd(fetchOf({ cache: window, streams }));
       assert.deepEqual(again.unread, []);
-      await assertAccounted(again, held());
+      await assertAccounted(again, endpointEvents());
       assert.ok(endpoint.requests.length < 20, `${endpoint.requests.length} requests`);
     });
 
@@ -265,7 +268,7 @@ describe('a fetch from an endpoint', () => {
       await writer.add([{ timestamp: 1, message: 'x'.repeat(1_500_000) }], { from: 0, to: 2 });
       await cache.commit(writer);
 
-      const fetch = await toEnd(fetchOf({ cache: window, streams }));
+      const fetch = await runToEnd(fetchOf({ cache: window, streams }));
 
       assert.equal(
         fetch.unread[0]?.reason?.message,
@@ -274,21 +277,21 @@ describe('a fetch from an endpoint', () => {
       assert.equal((await cachedEvents(cache)).length, 1);
 
       limit = 4e6;
-      const again = await toEnd(fetchOf({ cache: window, streams }));
+      const again = await runToEnd(fetchOf({ cache: window, streams }));
       assert.deepEqual(again.unread, []);
-      assert.equal((await cachedEvents(cache)).length, 1 + held().length);
+      assert.equal((await cachedEvents(cache)).length, 1 + endpointEvents().length);
     });
 
     it('when the stream is deleted in mid-fetch', async () => {
-      let asked = 0;
+      let requestCount = 0;
       await serve(1200, {
         onRequest: () => {
-          if (++asked === 9) endpoint.store.deleteStream(logGroup, stream.name);
+          if (++requestCount === 9) endpoint.store.deleteStream(logGroup, stream.name);
         },
       });
-      const all = held();
+      const all = endpointEvents();
 
-      const fetch = await toEnd(fetchOf());
+      const fetch = await runToEnd(fetchOf());
 
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^Log stream hsm-a does not exist/);
       assert.ok((await cachedEvents(cache)).length > 0);
@@ -297,32 +300,32 @@ describe('a fetch from an endpoint', () => {
   });
 
   it('keeps late events that arrive before their range is read, and finds the rest in the next fetch @slow', async () => {
-    let asked = 0;
+    let requestCount = 0;
     let arriving = true;
     /** When each late event arrived, by its text. Unix ms. */
     const arrivals = new Map<string, number>();
     await serve(1200, {
       onRequest: () => {
         if (!arriving) return;
-        asked++;
+        requestCount++;
         clock.time += 10;
         const late = [1, 400, 1100].map((second) => ({
-          timestamp: start + second * 1000,
-          message: `late ${asked} ${second}`,
+          timestamp: startMs + second * 1000,
+          message: `late ${requestCount} ${second}`,
         }));
         for (const { message } of late) arrivals.set(message, clock.time);
         endpoint.store.seed(logGroup, stream.name, late);
       },
     });
     // The events are recent, so late ones are still expected.
-    clock.time = start + 3_000_000;
-    const old = held();
+    clock.time = startMs + 3_000_000;
+    const old = endpointEvents();
 
-    await toEnd(fetchOf());
+    await runToEnd(fetchOf());
 
     arriving = false;
     const kept = await cachedEvents(cache);
-    const all = held();
+    const all = endpointEvents();
     const texts = kept.map(({ message }) => message);
     assert.equal(new Set(texts).size, texts.length, 'nothing is double');
     assert.deepEqual(
@@ -347,7 +350,7 @@ describe('a fetch from an endpoint', () => {
       'some came in time',
     );
 
-    await toEnd(fetchOf());
+    await runToEnd(fetchOf());
     assert.deepEqual(await cachedEvents(cache), all);
   });
 });

@@ -6,8 +6,8 @@ import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from './memorySource';
 import { scratchCache, stream, type ScratchCache } from './scratchCache';
 
-const start = 1_750_000_000_000;
-const hour = 3_600_000;
+const startMs = 1_750_000_000_000;
+const hourMs = 3_600_000;
 const key = ['a'];
 
 function events(from: number, count: number, step = 60_000, text = ''): StoredEvent[] {
@@ -21,7 +21,7 @@ describe('the range reader', () => {
   let clock: EagerClock;
   let scratch: ScratchCache;
   beforeEach(async () => {
-    clock = new EagerClock(start);
+    clock = new EagerClock(startMs);
     scratch = await scratchCache(clock, { limit: () => 1e9 });
   });
   afterEach(() => scratch.remove());
@@ -29,19 +29,19 @@ describe('the range reader', () => {
   const reader = (): RangeReader => new RangeReader(scratch.cache, clock, () => 0.5);
 
   it('reports every unread part of a range that is too large for a document @slow', async () => {
-    const stored = events(start, 120, 1000, 'x'.repeat(1_000_000));
+    const stored = events(startMs, 120, 1000, 'x'.repeat(1_000_000));
     const source = new MemorySource(stored, 2);
-    const range = { from: start, to: start + 120_000 };
+    const range = { from: startMs, to: startMs + 120_000 };
 
     const {
-      events: shown,
+      events: loaded,
       isTooLong,
       unread,
     } = await reader().read({ source, stream, key, range });
 
     assert.equal(isTooLong, true);
-    assert.ok(shown.length > 30 && shown.length <= 48, `${shown.length} events`);
-    const times = new Set(shown.map(({ timestamp }) => timestamp));
+    assert.ok(loaded.length > 30 && loaded.length <= 48, `${loaded.length} events`);
+    const times = new Set(loaded.map(({ timestamp }) => timestamp));
     for (const { timestamp } of stored) {
       const isNamed = unread.some(({ range: { from, to } }) => timestamp >= from && timestamp < to);
       assert.ok(times.has(timestamp) || isNamed, `${timestamp} is missing and not named`);
@@ -49,22 +49,22 @@ describe('the range reader', () => {
     for (const { reason } of unread) assert.match(reason?.message ?? '', /48 MB/);
   });
 
-  for (const [what, ahead] of [
-    ['ahead of', 2 * hour],
-    ['behind', -2 * hour],
+  for (const [what, aheadMs] of [
+    ['ahead of', 2 * hourMs],
+    ['behind', -2 * hourMs],
   ] as const) {
     it(`finds new events when the local clock is hours ${what} the service’s`, async () => {
-      const log = events(start - hour, 60);
-      const source = Object.assign(new MemorySource(log, 100), { clockAhead: -ahead });
-      const range = { from: start - hour, to: endOfTime };
+      const log = events(startMs - hourMs, 60);
+      const source = Object.assign(new MemorySource(log, 100), { clockAhead: -aheadMs });
+      const range = { from: startMs - hourMs, to: endOfTime };
       const counts: number[] = [];
-      let time = start; // service clock
-      for (const later of [0, hour / 2, 12 * hour]) {
-        if (later === hour / 2) source.add(events(start, 30));
+      let time = startMs; // service clock
+      for (const later of [0, hourMs / 2, 12 * hourMs]) {
+        if (later === hourMs / 2) source.add(events(startMs, 30));
         time += later;
-        clock.time = time + ahead;
-        const { events: shown, unread } = await reader().read({ source, stream, key, range });
-        counts.push(shown.length);
+        clock.time = time + aheadMs;
+        const { events: loaded, unread } = await reader().read({ source, stream, key, range });
+        counts.push(loaded.length);
         assert.deepEqual(unread, []);
       }
       assert.deepEqual(counts, [60, 90, 90]);
@@ -72,55 +72,55 @@ describe('the range reader', () => {
   }
 
   it('keeps the cache bounded when a log is read repeatedly @slow', async () => {
-    const range = { from: start - hour, to: endOfTime };
-    const source = new MemorySource(events(start - hour, 60, 60_000, 'x'.repeat(1000)), 100);
-    let shown: readonly StoredEvent[] = [];
+    const range = { from: startMs - hourMs, to: endOfTime };
+    const source = new MemorySource(events(startMs - hourMs, 60, 60_000, 'x'.repeat(1000)), 100);
+    let loaded: readonly StoredEvent[] = [];
     for (let look = 0; look < 100; look++) {
-      ({ events: shown } = await reader().read({ source, stream, key, range }));
+      ({ events: loaded } = await reader().read({ source, stream, key, range }));
       source.add(events(clock.time, 1, 1, 'x'.repeat(1000)));
       clock.time += 60_000;
     }
-    assert.equal(new Set(shown.map(({ timestamp }) => timestamp)).size, 159);
-    assert.equal(shown.length, 159);
+    assert.equal(new Set(loaded.map(({ timestamp }) => timestamp)).size, 159);
+    assert.equal(loaded.length, 159);
     const cache = await scratch.cache.open(key);
     assert.ok(cache.bytes < 30 * 62_000, `${cache.bytes} bytes of a log of 62 kB an hour`);
   });
 
   it('returns its events even if cleaning up the cache fails', async () => {
-    const source = new MemorySource(events(start - hour, 60), 100);
+    const source = new MemorySource(events(startMs - hourMs, 60), 100);
     scratch.cache.sweep = () => Promise.reject(new Error('no space'));
-    const range = { from: start - hour, to: start };
-    const { events: shown, unread } = await reader().read({ source, stream, key, range });
-    assert.deepEqual([shown.length, unread], [60, []]);
+    const range = { from: startMs - hourMs, to: startMs };
+    const { events: loaded, unread } = await reader().read({ source, stream, key, range });
+    assert.deepEqual([loaded.length, unread], [60, []]);
   });
 
   it('blames another window, not a cancellation, for events that the window evicted', async () => {
-    const range = { from: start - 1000 * hour, to: start - 900 * hour };
-    const source = new MemorySource(events(range.from, 100, hour), 100);
+    const range = { from: startMs - 1000 * hourMs, to: startMs - 900 * hourMs };
+    const source = new MemorySource(events(range.from, 100, hourMs), 100);
     await reader().read({ source, stream, key, range });
     source.beforePage = async () => {
-      const there = await scratch.other().open(key);
-      for (const segment of there.segmentsOutside([])) await there.remove(segment);
+      const otherWindow = await scratch.other().open(key);
+      for (const segment of otherWindow.segmentsOutside([])) await otherWindow.remove(segment);
     };
-    const longer = { from: range.from, to: range.to + hour };
+    const longer = { from: range.from, to: range.to + hourMs };
     const { unread } = await reader().read({ source, stream, key, range: longer });
     assert.ok(unread.length > 0);
     for (const { reason } of unread) assert.match(reason?.message ?? '', /^Another window/);
   });
 
   it('completes a long read while the same stream is opened repeatedly', async () => {
-    const stored = events(start - 1000 * hour, 600, hour);
+    const stored = events(startMs - 1000 * hourMs, 600, hourMs);
     const source = new MemorySource(stored, 7);
     const one = reader();
-    const range = { from: start - 1000 * hour, to: start };
+    const range = { from: startMs - 1000 * hourMs, to: startMs };
     const done = { is: false };
     const long = one.read({ source, stream, key, range }).finally(() => (done.is = true));
     while (!done.is) {
-      const short = { from: range.from, to: range.from + hour };
+      const short = { from: range.from, to: range.from + hourMs };
       await one.read({ source, stream, key, range: short });
     }
-    const { events: shown, unread } = await long;
-    assert.equal(shown.length, 600);
+    const { events: loaded, unread } = await long;
+    assert.equal(loaded.length, 600);
     assert.deepEqual(unread, []);
   });
 });

@@ -29,12 +29,12 @@ export async function scratchCache(
 ): Promise<ScratchCache> {
   const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-cache-'));
   let windows = 0;
-  const open = (own: Partial<EventCacheOptions> = {}): EventCache => {
+  const open = (overrides: Partial<EventCacheOptions> = {}): EventCache => {
     const window = windows++;
     let count = 0;
     const newId = (): string => `w${window}-${count++}`;
     const base = { folder, files: nodeCacheFiles, clock, limit: () => 1e9, newId };
-    return new EventCache({ ...base, ...options, ...own });
+    return new EventCache({ ...base, ...options, ...overrides });
   };
   return {
     folder,

@@ -39,14 +39,14 @@ describe('the folder of a cached stream', () => {
     const url = 'http://127.0.0.1:35505';
     const other = 'http://127.0.0.1:1';
     beforeEach(() => {
-      const own = path.join(scratch.folder, 'cloudhsm-logs-cache');
-      return cp(path.join(released, 'cache-0.4.0'), own, { recursive: true });
+      const target = path.join(scratch.folder, 'cloudhsm-logs-cache');
+      return cp(path.join(released, 'cache-0.4.0'), target, { recursive: true });
     });
 
-    async function read(ofLogs: string, endpoints: readonly string[]) {
-      source.service = () => Promise.resolve({ name: 'test', region, endpoint: ofLogs });
+    async function read(logsEndpoint: string, endpoints: readonly string[]) {
+      source.service = () => Promise.resolve({ name: 'test', region, endpoint: logsEndpoint });
       const listed = await listAllStreams(source, cluster);
-      const said: string[] = [];
+      const messages: string[] = [];
       const cache = new ArchivedStreams({
         source,
         cluster,
@@ -55,13 +55,15 @@ describe('the folder of a cached stream', () => {
         listed,
         clock: systemClock,
         random: () => 0.5,
-        tell: (sentence) => said.push(sentence),
+        tell: (sentence) => messages.push(sentence),
       });
       let count = 0;
       for await (const events of cache.events()) count += events.length;
       return {
         count,
-        said: said.concat(archiveNotes(cache.report).map(({ sentence }) => sentence)).join(),
+        messages: messages
+          .concat(archiveNotes(cache.report).map(({ sentence }) => sentence))
+          .join(),
       };
     }
 
@@ -71,22 +73,22 @@ describe('the folder of a cached stream', () => {
       ['with --endpoint instead', [url]],
     ] as const) {
       it(`opens ${what}, and afterwards with the original settings`, async () => {
-        assert.deepEqual(await read(url, endpoints), { count: 5, said: '' });
-        assert.deepEqual(await read(url, ['', url]), { count: 5, said: '' });
+        assert.deepEqual(await read(url, endpoints), { count: 5, messages: '' });
+        assert.deepEqual(await read(url, ['', url]), { count: 5, messages: '' });
       });
     }
 
     it('is not used for another CloudWatch Logs endpoint, and a note says so', async () => {
-      const { count, said } = await read(other, [other]);
+      const { count, messages } = await read(other, [other]);
       assert.equal(count, 0);
-      assert.match(said, /^This log group was cached through another endpoint/);
+      assert.match(messages, /^This log group was cached through another endpoint/);
     });
   });
 
   describe('that a window up to 0.4.0 named after the connection', () => {
     beforeEach(() => {
-      const own = path.join(scratch.folder, folderName(['prod']));
-      return cp(path.join(released, 'cache'), own, { recursive: true });
+      const target = path.join(scratch.folder, folderName(['prod']));
+      return cp(path.join(released, 'cache'), target, { recursive: true });
     });
 
     async function count(connection = 'prod'): Promise<number> {

@@ -21,7 +21,7 @@ const files = [
 ];
 
 /** The files at or below a path, as Windows finds them from `C:\work`. */
-function below(given: string): readonly string[] {
+function filesBelow(given: string): readonly string[] {
   const place = win32.resolve('C:\\work', given.replace('\\\\?\\', ''));
   const found = files.map((file) => win32.relative(place, file));
   const inside = found.filter((file) => !file.startsWith('..') && !win32.isAbsolute(file));
@@ -31,12 +31,12 @@ function below(given: string): readonly string[] {
 
 const disk: PatternDisk = {
   async readdir(folder) {
-    const inside = await Promise.resolve(folder).then(below);
+    const inside = await Promise.resolve(folder).then(filesBelow);
     if (inside.includes('')) throw Object.assign(new Error(), { code: 'ENOTDIR' });
     if (folder.includes('closed')) throw Object.assign(new Error(), { code: 'EPERM' });
     return [...new Set(inside.map((file) => file.split('\\')[0]!))];
   },
-  lstat: (file) => Promise.resolve(file).then(below),
+  lstat: (file) => Promise.resolve(file).then(filesBelow),
 };
 
 describe('a file pattern of Windows', () => {

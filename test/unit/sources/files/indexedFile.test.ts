@@ -71,7 +71,7 @@ describe('an indexed file', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  function written(name: string, content: string | Uint8Array): string {
+  function writeLog(name: string, content: string | Uint8Array): string {
     const file = path.join(folder, name);
     writeFileSync(file, content);
     return file;
@@ -79,7 +79,7 @@ describe('an indexed file', () => {
 
   it('has the same rows from workers as from one pass @slow', async () => {
     const text = auditLogText(3000, 5);
-    const file = written('workers.log', text);
+    const file = writeLog('workers.log', text);
     const expected = tableRows(AuditLog.of(text).table);
     for (const workers of [0, 1, 3]) {
       const indexed = await new RawFile(file, { workers, partSize: 20_000 }).whole();
@@ -91,7 +91,7 @@ describe('an indexed file', () => {
     const [login] = /Time.*\nSeq(?:.+\n)+User Name.*\n(?:.+\n)*\n/.exec(auditLogText(100, 5))!;
     const names = Array.from({ length: 60_000 }, (_, at) => `payments-${at}-eu-central`);
     const text = names.map((name) => login.replace(/(?<=\nUser Name : ).*/, name)).join('');
-    const file = written('names.log', text);
+    const file = writeLog('names.log', text);
     const raw = new RawFile(file, { workers: 1, partSize: 1 << 22 });
     const found: (string | undefined)[] = [];
     for await (const { log } of raw.parts()) {
@@ -108,7 +108,7 @@ describe('an indexed file', () => {
 
   it('reports its first rows and increasing progress while the rest is indexed @slow', async () => {
     const text = auditLogText(3000, 6);
-    const file = written('progress.log', text);
+    const file = writeLog('progress.log', text);
     const seen: number[] = [];
     const firstRows: unknown[] = [];
     const indexed = await new RawFile(file, { workers: 1, partSize: 50_000 }).whole(
@@ -130,7 +130,7 @@ describe('an indexed file', () => {
     const login =
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\nUser Name : müller';
     const indexed = await new RawFile(
-      written('utf8.log', `\ufeffé\n${login}\n\n${login}\n`),
+      writeLog('utf8.log', `\ufeffé\n${login}\n\n${login}\n`),
     ).whole();
     assert.equal(indexed.table.length, 2);
     assert.equal(indexed.eventText(1), login);
@@ -146,17 +146,17 @@ describe('an indexed file', () => {
 
   it('can read its text after closing, but not from a new file with the same name', async () => {
     const text = auditLogText(3000, 9);
-    const file = written('closed.log', text);
+    const file = writeLog('closed.log', text);
     const open = () => new RawFile(file, { workers: 0, partSize: 100_000 }).whole();
     const [indexed, rotated] = [await open(), await open()];
     assert.equal(indexed.text, text);
     renameSync(file, `${file}.1`);
-    written('closed.log', text);
+    writeLog('closed.log', text);
     assert.throws(() => rotated.eventAlone(0), /rotated/);
   });
 
   it('reports that it was truncated during indexing, whichever thread notices @slow', async () => {
-    const file = written('cut.log', auditLogText(300, 8));
+    const file = writeLog('cut.log', auditLogText(300, 8));
     const opened = new RawFile(file, { workers: 1, partSize: 60_000 }).whole(() => {
       truncateSync(file, 0);
       // Block, so that the worker takes the remaining parts.
@@ -170,7 +170,7 @@ describe('an indexed file', () => {
   });
 
   it("rejects with the signal's reason when it is aborted @slow", async () => {
-    const file = written('abort.log', auditLogText(3000, 8));
+    const file = writeLog('abort.log', auditLogText(3000, 8));
     const abort = new AbortController();
     const opened = new RawFile(file, {
       workers: 2,
@@ -185,7 +185,7 @@ describe('an indexed file', () => {
   });
 
   it('is empty for an empty file', async () => {
-    const indexed = await new RawFile(written('empty.log', '')).whole();
+    const indexed = await new RawFile(writeLog('empty.log', '')).whole();
     assert.equal(indexed.table.length, 0);
   });
 });

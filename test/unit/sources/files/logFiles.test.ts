@@ -26,10 +26,10 @@ describe('the files that paths name', () => {
     }
     const all = names.map((name) => path.join(evidence, name));
     const [events = '', log = ''] = all;
-    assert.deepEqual(await named(evidence), [log]);
-    assert.deepEqual(await named(...all), [log]);
+    assert.deepEqual(await listFiles(evidence), [log]);
+    assert.deepEqual(await listFiles(...all), [log]);
     // The file is read if it is named on its own.
-    assert.deepEqual(await named(events), [events]);
+    assert.deepEqual(await listFiles(events), [events]);
   });
 });
 
@@ -39,7 +39,7 @@ describe('a folder with a link to its parent', () => {
     const log = path.join(scratch.path, '.hsm.log');
     await writeFile(log, '');
     await symlink(scratch.path, path.join(scratch.path, 'again'), 'junction');
-    assert.deepEqual(await named(scratch.path), [log]);
+    assert.deepEqual(await listFiles(scratch.path), [log]);
     await scratch.remove();
   });
 });
@@ -52,12 +52,12 @@ describe('a folder with broken links', () => {
       path.join(scratch.path, name),
     );
     for (const file of [lock, link]) await symlink('me@host.7', file);
-    assert.deepEqual(await named(scratch.path), [link]);
+    assert.deepEqual(await listFiles(scratch.path), [link]);
     await scratch.remove();
   });
 });
 
-async function named(...paths: string[]): Promise<string[]> {
+async function listFiles(...paths: string[]): Promise<string[]> {
   const files: string[] = [];
   for (const given of paths) {
     for await (const file of listLogFiles(given, paths)) files.push(file);

@@ -11,17 +11,17 @@ import {
   events,
   inChunks,
   messages,
-  piped,
+  readPiped,
   raw,
   readAll,
-  stored,
+  storedMessages,
 } from '../../../fixtures/containers/readLog';
 import { subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { storedEvents } from '../../../fixtures/containers/storedEvents';
 import { caseCount } from '../../../host/caseCount';
 
 /** Decompresses truncated gzip. */
-function gunzippedBeginning(bytes: Uint8Array): string {
+function gunzipTruncated(bytes: Uint8Array): string {
   return gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH }).toString();
 }
 
@@ -35,7 +35,7 @@ describe('opening a compressed log', () => {
       fc.asyncProperty(storedEvents, fc.integer({ min: 1, max: 3000 }), async (some, size) => {
         const bytes = Buffer.concat(some.map((event) => gzipSync(subscriptionRecord([event]))));
         assert.deepEqual(
-          messages(await piped(inChunks(bytes, size))),
+          messages(await readPiped(inChunks(bytes, size))),
           some.map(({ message }) => message),
         );
       }),
@@ -45,8 +45,8 @@ describe('opening a compressed log', () => {
 
   it('ignores zero padding after a compressed file, and reports any other trailing data', async () => {
     const padded = Buffer.concat([gzipSync(raw), Buffer.alloc(40)]);
-    assert.equal((await piped([padded])).log.reading.damaged.length, 0);
-    const { damaged } = (await piped([padded, Buffer.from('rest')])).log.reading;
+    assert.equal((await readPiped([padded])).log.reading.damaged.length, 0);
+    const { damaged } = (await readPiped([padded, Buffer.from('rest')])).log.reading;
     assert.deepEqual(
       damaged.map(({ damage, location }) => [damage, location?.offset]),
       [['gzip', padded.length]],
@@ -54,7 +54,7 @@ describe('opening a compressed log', () => {
   });
 
   it('ignores a line end between members', async () => {
-    const { log } = await piped([
+    const { log } = await readPiped([
       gzipSync(raw),
       Buffer.from('\r\n'),
       gzipSync(raw),
@@ -71,15 +71,15 @@ describe('opening a compressed log', () => {
       Buffer.from('000000\0'),
       named.subarray(10),
     ]);
-    assert.deepEqual(messages(await piped([gzipSync(bytes)])), stored);
+    assert.deepEqual(messages(await readPiped([gzipSync(bytes)])), storedMessages);
   });
 
   it('returns the text before a truncation at any byte, and reports the truncation @slow', async () => {
-    const short = Buffer.from(stored.slice(0, 4).join('\n'));
+    const short = Buffer.from(storedMessages.slice(0, 4).join('\n'));
     const bytes = gzipSync(short);
     let most = 0;
     for (let length = 20; length < bytes.length; length++) {
-      const read = await piped([bytes.subarray(0, length)]);
+      const read = await readPiped([bytes.subarray(0, length)]);
       const text = messages(read).join('\n');
       assert.ok(short.toString().startsWith(text.trimEnd()), `cut at ${length}`);
       assert.deepEqual(
@@ -99,9 +99,9 @@ describe('opening a compressed log', () => {
     const [one = raw, two = raw, three = raw] = parts;
     const middle = Buffer.from(two);
     middle.fill(0xff, 60, 90);
-    const read = await piped([Buffer.concat([one, middle, three])]);
-    assert.ok(messages(read).includes(stored[0] ?? ''));
-    assert.ok(messages(read).includes(stored[2] ?? ''));
+    const read = await readPiped([Buffer.concat([one, middle, three])]);
+    assert.ok(messages(read).includes(storedMessages[0] ?? ''));
+    assert.ok(messages(read).includes(storedMessages[2] ?? ''));
     const [first] = read.log.reading.damaged;
     assert.equal(first?.damage, 'gzip');
     const offset = first.location?.offset ?? 0;
@@ -114,7 +114,7 @@ describe('opening a compressed log', () => {
 
   it('returns every event before the damage in a long member from a file, and nearly all from a pipe @slow', async () => {
     const random = seededRandom(3);
-    const audit = stored.filter((message) => message.startsWith('Time'));
+    const audit = storedMessages.filter((message) => message.startsWith('Time'));
     const texts = Array.from({ length: 3500 }, (_, index) => {
       const name = Array.from({ length: 26 }, () => random.integer(0, 2 ** 32 - 1).toString(36));
       return `${audit[index % audit.length]}\nNote : ${name.join('')}`;
@@ -130,18 +130,18 @@ describe('opening a compressed log', () => {
       read.log.reading.damaged.map(({ damage }) => damage),
       ['gzip'],
     );
-    const whole = gunzippedBeginning(bytes.subarray(0, fault));
+    const whole = gunzipTruncated(bytes.subarray(0, fault));
     const count = whole.split('\n\n').length - 1;
     assert.deepEqual(messages(read).slice(0, count), texts.slice(0, count));
-    const once = messages(await piped([bytes], { limits }));
+    const once = messages(await readPiped([bytes], { limits }));
     assert.deepEqual(once.slice(0, count - 400), texts.slice(0, count - 400));
   });
 
   it('returns all events of a file with a wrong checksum, and reports it', async () => {
     const bytes = gzipSync(raw);
     bytes[bytes.length - 8] = (bytes.at(-8) ?? 0) ^ 1;
-    const read = await piped([bytes]);
-    assert.deepEqual(messages(read), stored);
+    const read = await readPiped([bytes]);
+    assert.deepEqual(messages(read), storedMessages);
     assert.deepEqual(
       read.log.reading.damaged.map(({ damage }) => damage),
       ['checksum'],
@@ -152,24 +152,24 @@ describe('opening a compressed log', () => {
     const bomb = gzipSync(Buffer.concat([raw, Buffer.alloc(2 << 20, 0x20)]));
     const ratioFrom = 1 << 20;
     for (const limits of [{ size: ratioFrom }, { ratio: 100, ratioFrom }]) {
-      const read = await piped([bomb], { limits });
-      assert.deepEqual(messages(read), stored);
+      const read = await readPiped([bomb], { limits });
+      assert.deepEqual(messages(read), storedMessages);
       const [first] = read.log.reading.damaged;
       assert.equal(first?.damage, 'bomb');
       assert.match(describeDamage(first), /more than the limit.*unpack it first/);
     }
     for (const limits of [{ ratio: 2000, ratioFrom }, { ratio: 100 }]) {
-      assert.deepEqual((await piped([bomb], { limits })).log.reading.damaged, []);
+      assert.deepEqual((await readPiped([bomb], { limits })).log.reading.damaged, []);
     }
   });
 
   it('reports data after the last member that is not gzip', async () => {
-    const read = await piped([gzipSync(raw), Buffer.from('something else')]);
-    assert.deepEqual(messages(read), stored);
+    const read = await readPiped([gzipSync(raw), Buffer.from('something else')]);
+    assert.deepEqual(messages(read), storedMessages);
     assert.deepEqual(
       read.log.reading.damaged.map(({ damage }) => damage),
       ['gzip'],
     );
-    assert.deepEqual((await piped([gzipSync(raw), Buffer.alloc(512)])).log.reading.damaged, []);
+    assert.deepEqual((await readPiped([gzipSync(raw), Buffer.alloc(512)])).log.reading.damaged, []);
   });
 });

@@ -10,15 +10,15 @@ import { expandRuns } from '../../../../src/log/containers/records/recordRun';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { mutatedContainer } from '../../../fuzz/checkContainer';
-import { eventPool, mutated } from '../../../fuzz/mutatedLog';
+import { eventPool, mutate } from '../../../fuzz/mutatedLog';
 import {
   events,
   inChunks,
   messages,
-  piped,
+  readPiped,
   raw,
   readAll,
-  stored,
+  storedMessages,
   type Read,
 } from '../../../fixtures/containers/readLog';
 import { recordForms } from '../../../fixtures/containers/recordForms';
@@ -27,7 +27,7 @@ import { textForms } from '../../../fixtures/containers/textForms';
 import { caseCount } from '../../../host/caseCount';
 
 /** Summarises a read. Damage to the gzip and to its content is reported in no fixed order. */
-function account({ log, records }: Read) {
+function summariseRead({ log, records }: Read) {
   const { foreign, foreignBytes, foreignCount, skipped, damaged } = log.reading;
   const parts = damaged.map((part) => JSON.stringify(part)).sort();
   return { container: log.container, records, foreign, foreignBytes, foreignCount, skipped, parts };
@@ -52,13 +52,13 @@ describe('opening a log', () => {
       const compressed = await readAll(await openLog(write('other name', gzipSync(content))));
       for (const read of [plain, compressed]) {
         assert.equal(read.log.container, container);
-        assert.deepEqual(messages(read), stored);
+        assert.deepEqual(messages(read), storedMessages);
         assert.deepEqual([read.log.reading.damaged, read.log.reading.foreign], [[], []]);
       }
       assert.ok(compressed.records.every(({ source }) => source === undefined));
       assert.deepEqual(
         compressed.records.map(({ record }) => record),
-        [...stored.keys()],
+        [...storedMessages.keys()],
       );
     });
   }
@@ -71,12 +71,12 @@ describe('opening a log', () => {
         let { bytes } = mutatedContainer(random, pool);
         if (isCompressed) {
           const members = Buffer.concat([gzipSync(bytes), gzipSync(bytes)]);
-          bytes = Buffer.from(mutated(random, members.toString('latin1')), 'latin1');
+          bytes = Buffer.from(mutate(random, members.toString('latin1')), 'latin1');
         }
         const size = random.integer(20, 300);
-        const whole = await piped([bytes]);
-        const cut = await piped(inChunks(bytes, size));
-        assert.deepEqual(account(cut), account(whole));
+        const whole = await readPiped([bytes]);
+        const cut = await readPiped(inChunks(bytes, size));
+        assert.deepEqual(summariseRead(cut), summariseRead(whole));
       }),
       { numRuns: caseCount(150) },
     );
@@ -90,8 +90,8 @@ describe('opening a log', () => {
     );
     lines[3] = 0x22;
     for (const size of [50, 4000]) {
-      const read = await piped(inChunks(lines, size));
-      assert.deepEqual(messages(read), stored.slice(1));
+      const read = await readPiped(inChunks(lines, size));
+      assert.deepEqual(messages(read), storedMessages.slice(1));
       assert.equal(read.log.reading.damaged.length, 1);
     }
   });
@@ -101,8 +101,8 @@ describe('opening a log', () => {
     const reads = [...textForms, ...recordForms].flatMap(({ title, write: make }) => {
       const bytes = Buffer.from(make(events));
       return cuts.map(async (cut) => {
-        const read = await piped([bytes.subarray(0, cut), bytes.subarray(cut)], {}, 300);
-        assert.deepEqual(messages(read), stored, `${title}, pause behind ${cut} bytes`);
+        const read = await readPiped([bytes.subarray(0, cut), bytes.subarray(cut)], {}, 300);
+        assert.deepEqual(messages(read), storedMessages, `${title}, pause behind ${cut} bytes`);
       });
     });
     await Promise.all(reads);
@@ -110,72 +110,74 @@ describe('opening a log', () => {
 
   it('does not mistake tabs in a value for query output, however the input is chunked', async () => {
     const name = 'jane\t1778306149598\thsm-abcdefghij2';
-    const bytes = Buffer.from(stored[0]!.replace(/\n/, `\nUser Name : ${name}\n`));
-    const whole = await piped([bytes]);
+    const bytes = Buffer.from(storedMessages[0]!.replace(/\n/, `\nUser Name : ${name}\n`));
+    const whole = await readPiped([bytes]);
     assert.equal(whole.log.container, 'raw');
     for (let size = 1; size < 200; size++) {
-      assert.deepEqual(account(await piped(inChunks(bytes, size))), account(whole));
+      assert.deepEqual(summariseRead(await readPiped(inChunks(bytes, size))), summariseRead(whole));
     }
   });
 
   it('reads UTF-8 and UTF-16 with or without a byte order mark, and replaces invalid bytes', async () => {
     for (const mark of ['\ufeff', '']) {
       const utf16 = Buffer.from(mark + raw.toString(), 'utf16le');
-      assert.deepEqual(messages(await piped([Buffer.from(utf16)])), stored);
-      assert.deepEqual(messages(await piped([utf16.swap16()])), stored);
+      assert.deepEqual(messages(await readPiped([Buffer.from(utf16)])), storedMessages);
+      assert.deepEqual(messages(await readPiped([utf16.swap16()])), storedMessages);
     }
     const marked = await readAll(await openLog(write('marked.log', `\ufeff${raw.toString()}`)));
-    assert.deepEqual(messages(marked), stored);
+    assert.deepEqual(messages(marked), storedMessages);
     assert.equal(marked.records[0]?.source?.offset, 3);
 
     const broken = Buffer.concat([
-      Buffer.from(`${stored[0]}\nUser Name : a`),
+      Buffer.from(`${storedMessages[0]}\nUser Name : a`),
       Buffer.of(0xff, 0x0a),
       raw,
     ]);
-    const read = await piped([broken]);
-    assert.equal(messages(read)[0], `${stored[0]}\nUser Name : a\ufffd`);
-    assert.deepEqual(messages(read).slice(1), stored);
+    const read = await readPiped([broken]);
+    assert.equal(messages(read)[0], `${storedMessages[0]}\nUser Name : a\ufffd`);
+    assert.deepEqual(messages(read).slice(1), storedMessages);
     const { offset = 0, length = 0 } = read.records[1]?.source ?? {};
-    assert.equal(broken.subarray(offset, offset + length).toString(), stored[0]);
+    assert.equal(broken.subarray(offset, offset + length).toString(), storedMessages[0]);
   });
 
   it('reads lines that end with CR or CRLF', async () => {
-    const bare = await piped([Buffer.from(raw.toString().replaceAll('\n', '\r'))]);
-    assert.deepEqual(messages(bare), stored);
-    assert.equal(bare.records[1]?.source?.line, (stored[0]?.split('\n').length ?? 0) + 1);
+    const bare = await readPiped([Buffer.from(raw.toString().replaceAll('\n', '\r'))]);
+    assert.deepEqual(messages(bare), storedMessages);
+    assert.equal(bare.records[1]?.source?.line, (storedMessages[0]?.split('\n').length ?? 0) + 1);
     // An editor may have put one line feed at the end.
-    const { records } = await piped([Buffer.from(`${raw.toString().replaceAll('\n', '\r')}\n`)]);
-    assert.equal(records.length, stored.length);
-    const both = await piped([Buffer.from(raw.toString().replaceAll('\n', '\r\n'))]);
+    const { records } = await readPiped([
+      Buffer.from(`${raw.toString().replaceAll('\n', '\r')}\n`),
+    ]);
+    assert.equal(records.length, storedMessages.length);
+    const both = await readPiped([Buffer.from(raw.toString().replaceAll('\n', '\r\n'))]);
     assert.deepEqual(
       messages(both).map((message) => message.replaceAll('\r', '')),
-      stored,
+      storedMessages,
     );
   });
 
   it('keeps a carriage return as text in a log with line feeds', async () => {
-    const forged = `${stored[0]}\nUser Name : x\rResponse : 0:HSM Return: SUCCESS`;
-    assert.deepEqual(messages(await piped([Buffer.from(`${forged}\n`)])), [forged]);
+    const forged = `${storedMessages[0]}\nUser Name : x\rResponse : 0:HSM Return: SUCCESS`;
+    assert.deepEqual(messages(await readPiped([Buffer.from(`${forged}\n`)])), [forged]);
   });
 
   it('reads the events of a page that was copied without its line ends', async () => {
-    const flat = stored
+    const flat = storedMessages
       .filter((message) => message.startsWith('Time'))
       .slice(0, 4)
       .map((message) => message.replaceAll('\n', ' '));
-    for (const parted of ['\n', ' ']) {
-      assert.deepEqual(messages(await piped([Buffer.from(flat.join(parted))])), flat);
+    for (const separator of ['\n', ' ']) {
+      assert.deepEqual(messages(await readPiped([Buffer.from(flat.join(separator))])), flat);
     }
   });
 
   it('counts the bytes that belong to no event, and says where they are', async () => {
-    const text = `a header\n\n${stored[0]}\n\nend of page 1\n${stored[1]}\n`;
-    const { reading } = (await piped([Buffer.from(text)])).log;
-    const inEvents = (stored[0]?.length ?? 0) + (stored[1]?.length ?? 0);
+    const text = `a header\n\n${storedMessages[0]}\n\nend of page 1\n${storedMessages[1]}\n`;
+    const { reading } = (await readPiped([Buffer.from(text)])).log;
+    const inEvents = (storedMessages[0]?.length ?? 0) + (storedMessages[1]?.length ?? 0);
     assert.equal(reading.foreignBytes, text.length - inEvents);
     assert.deepEqual(
-      reading.foreign.map(({ text: own, location }) => [own, location?.line]),
+      reading.foreign.map(({ text: foreignText, location }) => [foreignText, location?.line]),
       [
         ['a header', 1],
         ['end of page 1', text.slice(0, text.indexOf('end of')).split('\n').length],
@@ -185,7 +187,7 @@ describe('opening a log', () => {
 
   it('yields no events for an unknown format', async () => {
     for (const content of ['', 'GET / 200\n', '{"a": 1}', '[]', '\0\u0001\u0002', '{']) {
-      const read = await piped([Buffer.from(content)]);
+      const read = await readPiped([Buffer.from(content)]);
       assert.deepEqual(read.records, []);
       const { foreignBytes, damaged } = read.log.reading;
       assert.equal(
@@ -222,16 +224,16 @@ describe('opening a log', () => {
     ['a bzip2 file', Buffer.from('BZh91AY and more'), 'archive'],
   ] as const) {
     it(`explains why ${what} is not read`, async () => {
-      const { log, records } = await piped([bytes]);
+      const { log, records } = await readPiped([bytes]);
       assert.deepEqual([records, log.reading.damaged[0]?.damage], [[], damage]);
       assert.match(describeDamage(log.reading.damaged[0]!), /^this file is /);
     });
   }
 
   it('yields the events before a change of encoding, and reports where that begins', async () => {
-    const own = Buffer.from(raw);
+    const utf8 = Buffer.from(raw);
     const log = await openLog(
-      write('appended.log', Buffer.concat([own, Buffer.from(stored[0] ?? '', 'utf16le')])),
+      write('appended.log', Buffer.concat([utf8, Buffer.from(storedMessages[0] ?? '', 'utf16le')])),
     );
     const records: string[] = [];
     await assert.rejects(
@@ -241,10 +243,10 @@ describe('opening a log', () => {
       },
       {
         name: 'HumanError',
-        message: new RegExp(`^from byte ${own.length} on it is written in UTF-16`),
+        message: new RegExp(`^from byte ${utf8.length} on it is written in UTF-16`),
       },
     );
-    assert.deepEqual(records, stored);
+    assert.deepEqual(records, storedMessages);
   });
 
   it('yields the events read so far and then throws if the file is truncated meanwhile @slow', async () => {

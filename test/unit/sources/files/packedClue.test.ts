@@ -9,9 +9,9 @@ describe('the sign of an audit event in compressed records', () => {
   for (const { title, write } of recordForms.filter(({ reread }) => reread === undefined)) {
     it(`is found in ${title}, but not if another program wrote the messages`, () => {
       const events = sampleEvents(1, 2);
-      const own = String(write(events));
+      const audit = String(write(events));
       const other = String(write(events.map((one) => ({ ...one, message: 'GET / 200' }))));
-      assert.deepEqual([hasEventClue(own), holdsEvents(own)], [true, true]);
+      assert.deepEqual([hasEventClue(audit), holdsEvents(audit)], [true, true]);
       assert.deepEqual([hasEventClue(other), holdsEvents(other)], [false, false]);
     });
   }

@@ -13,14 +13,14 @@ describe("a saved file that is read instead of the editor's text", () => {
 
   after(() => folder.remove());
 
-  function written(content: string): string {
+  function writeLog(content: string): string {
     const file = path.join(folder.path, 'log.txt');
     writeFileSync(file, content);
     return file;
   }
 
   it('reads its bytes from any offset', () => {
-    const saved = openSavedText(written('Time: 1\nTime: 2\n'), false);
+    const saved = openSavedText(writeLog('Time: 1\nTime: 2\n'), false);
     const target = new Uint8Array(8);
     assert.equal(saved?.size, 16);
     assert.equal(saved.fill(target, 8), 8);
@@ -35,12 +35,12 @@ describe("a saved file that is read instead of the editor's text", () => {
   });
 
   it('is rejected if its bytes do not map one to one to the text’s characters', () => {
-    for (const [content, mayReturn, isGood] of [
+    for (const [content, allowsCr, isGood] of [
       ['a\rb\n', true, true],
       ['a\rb\n', false, false],
       ['\u00fc\n', true, false],
     ] as const) {
-      const saved = openSavedText(written(content), mayReturn);
+      const saved = openSavedText(writeLog(content), allowsCr);
       saved?.text(0, saved.size);
       assert.equal(saved?.isGood, isGood);
       saved.close();
@@ -48,7 +48,7 @@ describe("a saved file that is read instead of the editor's text", () => {
   });
 
   it('is rejected if it shrinks while it is read, or cannot be read', () => {
-    const file = written('Time: 1\n');
+    const file = writeLog('Time: 1\n');
     const saved = openSavedText(file, false);
     truncateSync(file, 4);
     const target = new Uint8Array(8).fill(1);

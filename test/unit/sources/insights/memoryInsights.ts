@@ -23,7 +23,7 @@ export class MemoryInsights implements InsightsSource {
   maxRows = 100_000;
   hasStatistics = true;
   /** Polls that report `running` before the query ends. */
-  looks = 1;
+  runningPolls = 1;
   /** The final state of every query. */
   end: QueryState = 'complete';
   /** Thrown by the next calls, one each. */
@@ -36,7 +36,7 @@ export class MemoryInsights implements InsightsSource {
     const failure = this.failures.start.shift();
     if (failure !== undefined) return Promise.reject(failure);
     const id = String(this.started.push(query) - 1);
-    this.left.set(id, this.looks);
+    this.left.set(id, this.runningPolls);
     return Promise.resolve(id);
   }
 

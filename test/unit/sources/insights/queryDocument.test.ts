@@ -9,11 +9,11 @@ import {
 } from '../../../../src/sources/insights/queryDocument';
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
 
-const now = Date.UTC(2026, 2, 12, 3, 30);
-const moments = { now, newest: undefined, offsetMinutes: () => 60 };
+const nowMs = Date.UTC(2026, 2, 12, 3, 30);
+const referenceTimes = { now: nowMs, newest: undefined, offsetMinutes: () => 60 };
 
 const read = (document: string): RunnableQuery | readonly HeaderError[] =>
-  buildRunnableQuery(parseQueryDocument(document), moments);
+  buildRunnableQuery(parseQueryDocument(document), referenceTimes);
 
 function query(document: string): RunnableQuery {
   const found = read(document);
@@ -73,17 +73,17 @@ describe('a query document', () => {
   });
 
   it('accepts any dash between two times of day in a range', () => {
-    const hour = { from: Date.UTC(2026, 2, 12, 3), to: Date.UTC(2026, 2, 12, 4) + 1 };
+    const hourRange = { from: Date.UTC(2026, 2, 12, 3), to: Date.UTC(2026, 2, 12, 4) + 1 };
     for (const range of ['2026-03-12 03:00-04:00', '2026-03-12 03:00–04:00', '03:00 - 04:00']) {
-      assert.deepEqual(query(`${head}# range: ${range}\nfields a`).range, hour, range);
+      assert.deepEqual(query(`${head}# range: ${range}\nfields a`).range, hourRange, range);
     }
   });
 
   it('accepts a relative range, "start to end" and local times', () => {
-    const range = (words: string) => query(`${head}# range: ${words}\nfields a`).range;
+    const range = (text: string) => query(`${head}# range: ${text}\nfields a`).range;
     const week = range('7d');
-    assert.equal(week.from, now - 7 * 86_400_000 + 1000);
-    assert.ok(week.to >= now);
+    assert.equal(week.from, nowMs - 7 * 86_400_000 + 1000);
+    assert.ok(week.to >= nowMs);
     assert.equal(range('start to end').from, 0);
     assert.equal(range('2026-03-12 03:00 to 04:00 local').from, Date.UTC(2026, 2, 12, 2));
   });
@@ -119,14 +119,16 @@ describe('a query document', () => {
     ['log groups', ',', ',', /Specify the log groups/],
     ['log groups', Array.from({ length: 51 }, (_, n) => `/${n}`).join(), '', /50 log groups/],
   ];
-  for (const [key, value, about, says] of wrong) {
+  for (const [key, value, about, expected] of wrong) {
     it(`marks a ${key} of ${value.slice(0, 20)} as invalid and says what is expected`, () => {
       const header = { connection: 'prod', 'log groups': '/a', range: '1h', [key]: value };
-      const lines = Object.entries(header).map(([name, said]) => `# ${name}: ${said}\n`);
+      const lines = Object.entries(header).map(
+        ([name, headerValue]) => `# ${name}: ${headerValue}\n`,
+      );
       const document = `${lines.join('')}fields a`;
       const [[span, message] = ['', '']] = mistakes(document);
       assert.equal(span, about === '' ? value : about);
-      assert.match(message, says);
+      assert.match(message, expected);
     });
   }
 

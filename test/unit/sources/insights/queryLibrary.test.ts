@@ -14,7 +14,7 @@ import { EagerClock } from '../../../fixtures/eagerClock';
 import { type IndexedStream, insightsStreams } from '../../../fixtures/insightsLogs';
 
 const logGroup = '/aws/cloudhsm/cluster-a';
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 
 /** An event as our index has it. */
 interface IndexedEvent {
@@ -55,19 +55,19 @@ describe('the library of queries', () => {
       if (done === true) return value;
     }
   };
-  const library = (id: string): Promise<InsightsTable> =>
+  const runLibraryQuery = (id: string): Promise<InsightsTable> =>
     tableOf(queryLibrary().find((query) => query.id === id)?.text ?? assert.fail(id));
   /** A row's cells by name, omitting missing ones. */
-  const written = (cells: Readonly<Record<string, string | undefined>>): string =>
+  const rowText = (cells: Readonly<Record<string, string | undefined>>): string =>
     JSON.stringify(Object.fromEntries(Object.entries(cells).sort()));
   const objects = ({ columns, rows }: InsightsTable): readonly string[] =>
     rows
-      .map((cells) => written(Object.fromEntries(columns.map((name, at) => [name, cells[at]]))))
+      .map((cells) => rowText(Object.fromEntries(columns.map((name, at) => [name, cells[at]]))))
       .sort();
-  const expected = (
+  const expectedRows = (
     rows: readonly Readonly<Record<string, string | undefined>>[],
-  ): readonly string[] => rows.map(written).sort();
-  const grouped = (
+  ): readonly string[] => rows.map(rowText).sort();
+  const groupEvents = (
     events: readonly IndexedEvent[],
     keyOf: (event: IndexedEvent) => string | undefined,
   ): ReadonlyMap<string | undefined, readonly IndexedEvent[]> => {
@@ -78,10 +78,10 @@ describe('the library of queries', () => {
     }
     return groups;
   };
-  const failed = ({ log, row }: IndexedEvent): boolean =>
+  const isFailure = ({ log, row }: IndexedEvent): boolean =>
     log.table.outcome(row) === OutcomeCode.failure;
   const opcode = ({ log, row }: IndexedEvent): string | undefined => log.table.opcode(row);
-  const shown = (timestamp: number): string =>
+  const formatTime = (timestamp: number): string =>
     new Date(timestamp).toISOString().replace('T', ' ').replace('Z', '');
   const response = ({ log, row }: IndexedEvent): string | undefined => {
     const event = log.event(row);
@@ -92,8 +92,8 @@ describe('the library of queries', () => {
     (event: IndexedEvent): boolean =>
       categoryOf(opcode(event) ?? '') === category;
   /** The cells shared by all per-event queries. */
-  const place = (event: IndexedEvent) => ({
-    '@timestamp': shown(event.timestamp),
+  const commonCells = (event: IndexedEvent) => ({
+    '@timestamp': formatTime(event.timestamp),
     '@logStream': event.stream,
     opcode: opcode(event),
   });
@@ -106,7 +106,7 @@ describe('the library of queries', () => {
     const handle = log.table.sessionHandle(row);
     return handle === undefined ? undefined : `0x${handle.toString(16)}`;
   };
-  const rest = (event: IndexedEvent) => ({
+  const sessionCells = (event: IndexedEvent) => ({
     sessionHandle: session(event),
     responseText: response(event),
   });
@@ -133,30 +133,30 @@ describe('the library of queries', () => {
       const failure = fieldOf(event, 'response')?.code;
       return {
         '@logStream': indexed.stream,
-        '@timestamp': shown(indexed.timestamp),
+        '@timestamp': formatTime(indexed.timestamp),
         sequence: number('sequence'),
         rebootCounter: number('rebootCounter'),
         opcode: fieldOf(event, 'opcode')?.name,
-        ...rest(indexed),
+        ...sessionCells(indexed),
         userName: fieldOf(event, 'userName')?.value,
         userType: fieldOf(event, 'userType')?.name,
         targetUserName: fieldOf(event, 'targetUserName')?.value,
         targetUserType: fieldOf(event, 'targetUserType')?.name,
         ...keys(indexed),
-        failure: failed(indexed) ? failure?.toString() : undefined,
+        failure: isFailure(indexed) ? failure?.toString() : undefined,
       };
     });
-    assert.deepEqual(objects(table), expected(rows));
+    assert.deepEqual(objects(table), expectedRows(rows));
   });
 
   it('counts failed logins by user', async () => {
-    const failures = audit.filter((event) => opcode(event) === 'CN_LOGIN' && failed(event));
-    const byUser = grouped(failures, ({ log, row }) => log.table.user(row));
-    const table = await library('failed-logins');
+    const failures = audit.filter((event) => opcode(event) === 'CN_LOGIN' && isFailure(event));
+    const byUser = groupEvents(failures, ({ log, row }) => log.table.user(row));
+    const table = await runLibraryQuery('failed-logins');
 
     assert.deepEqual(
       objects(table),
-      expected(
+      expectedRows(
         [...byUser].map(([userName, events]) => {
           const times = events.map(({ timestamp }) => timestamp);
           const newest = events.reduce((one, other) =>
@@ -165,8 +165,8 @@ describe('the library of queries', () => {
           return {
             userName,
             failures: String(events.length),
-            first: shown(Math.min(...times)),
-            last: shown(Math.max(...times)),
+            first: formatTime(Math.min(...times)),
+            last: formatTime(Math.max(...times)),
             lastResponse: response(newest),
           };
         }),
@@ -184,8 +184,10 @@ describe('the library of queries', () => {
     const events = audit.filter(inCategory('key export'));
     assert.ok(events.length > 10);
     assert.deepEqual(
-      objects(await library('key-exports')),
-      expected(events.map((event) => ({ ...place(event), ...keys(event), ...rest(event) }))),
+      objects(await runLibraryQuery('key-exports')),
+      expectedRows(
+        events.map((event) => ({ ...commonCells(event), ...keys(event), ...sessionCells(event) })),
+      ),
     );
   });
 
@@ -193,16 +195,16 @@ describe('the library of queries', () => {
     const events = audit.filter(inCategory('user'));
     assert.ok(events.length > 10);
     assert.deepEqual(
-      objects(await library('user-changes')),
-      expected(
+      objects(await runLibraryQuery('user-changes')),
+      expectedRows(
         events.map((indexed) => {
           const event = indexed.log.event(indexed.row);
           assert.ok(event.kind === 'audit');
           return {
-            ...place(indexed),
+            ...commonCells(indexed),
             changedUser: (fieldOf(event, 'targetUserName') ?? fieldOf(event, 'userName'))?.value,
             changedType: (fieldOf(event, 'targetUserType') ?? fieldOf(event, 'userType'))?.name,
-            ...rest(indexed),
+            ...sessionCells(indexed),
           };
         }),
       ),
@@ -213,27 +215,29 @@ describe('the library of queries', () => {
     const events = audit.filter(inCategory('quorum'));
     assert.ok(events.length > 10);
     assert.deepEqual(
-      objects(await library('quorum')),
-      expected(
+      objects(await runLibraryQuery('quorum')),
+      expectedRows(
         events.map((event) => ({
-          ...place(event),
+          ...commonCells(event),
           userName: event.log.table.user(event.row),
-          ...rest(event),
+          ...sessionCells(event),
         })),
       ),
     );
   });
 
   it('counts events and failures by hour', async () => {
-    const byHour = grouped(audit, ({ timestamp }) => shown(Math.floor(timestamp / hour) * hour));
-    const table = await library('events-by-hour');
+    const byHour = groupEvents(audit, ({ timestamp }) =>
+      formatTime(Math.floor(timestamp / hourMs) * hourMs),
+    );
+    const table = await runLibraryQuery('events-by-hour');
     assert.deepEqual(
       objects(table),
-      expected(
+      expectedRows(
         [...byHour].map(([time, events]) => ({
           hour: time,
           events: String(events.length),
-          failures: String(events.filter(failed).length),
+          failures: String(events.filter(isFailure).length),
         })),
       ),
     );
@@ -245,29 +249,31 @@ describe('the library of queries', () => {
     const withKeys = audit.filter((event) =>
       Object.values(keys(event)).some((handle) => handle !== undefined),
     );
-    const shownKeys = (events: readonly IndexedEvent[]) =>
-      expected(events.map((event) => ({ ...place(event), ...keys(event), ...rest(event) })));
-    assert.deepEqual(objects(await library('key-history')), shownKeys(withKeys));
+    const expectedKeyRows = (events: readonly IndexedEvent[]) =>
+      expectedRows(
+        events.map((event) => ({ ...commonCells(event), ...keys(event), ...sessionCells(event) })),
+      );
+    assert.deepEqual(objects(await runLibraryQuery('key-history')), expectedKeyRows(withKeys));
 
     const { text = '' } = queryLibrary().find(({ id }) => id === 'key-history') ?? {};
     const ofOne = await tableOf(text.replace('# | ', '| ').replaceAll('262177', '262152'));
     const events = withKeys.filter((event) => Object.values(keys(event)).includes('262152'));
     assert.ok(events.length > 3);
-    assert.deepEqual(objects(ofOne), shownKeys(events));
+    assert.deepEqual(objects(ofOne), expectedKeyRows(events));
   });
 
   it('gives the last event of each HSM', async () => {
-    const byStream = grouped(audit, ({ stream }) => stream);
+    const byStream = groupEvents(audit, ({ stream }) => stream);
     assert.deepEqual(
-      objects(await library('last-event')),
-      expected(
+      objects(await runLibraryQuery('last-event')),
+      expectedRows(
         [...byStream].map(([stream, events]) => {
           const last = events.reduce((one, other) =>
             other.timestamp > one.timestamp ? other : one,
           );
           return {
             '@logStream': stream,
-            last: shown(last.timestamp),
+            last: formatTime(last.timestamp),
             lastOpcode: opcode(last),
             events: String(events.length),
           };
@@ -277,7 +283,7 @@ describe('the library of queries', () => {
   });
 
   it('returns rows whose pointers resolve to their events', async () => {
-    const { pointers, rows, columns } = await library('key-exports');
+    const { pointers, rows, columns } = await runLibraryQuery('key-exports');
     const record = await source.insights.record(pointers[0] ?? assert.fail('no pointer'));
     assert.equal(record.logGroup, logGroup);
     assert.equal(record.stream, rows[0]?.[columns.indexOf('@logStream')]);

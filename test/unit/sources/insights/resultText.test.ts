@@ -12,8 +12,8 @@ import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableT
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { scratchCache } from '../fetch/scratchCache';
 
-const now = 1_750_000_000_000;
-const range = { from: now - 86_400_000, to: now };
+const nowMs = 1_750_000_000_000;
+const range = { from: nowMs - 86_400_000, to: nowMs };
 const hostile = 'x\u202e\u001b[31m  =cmd|"a"!A1\n# [y](command:z)';
 
 const table: InsightsTable = {
@@ -36,17 +36,17 @@ const result: QueryResult = {
     range,
     limit: 10_000,
   },
-  asked: now,
+  asked: nowMs,
   table,
 };
-const shown = (changed: Partial<InsightsTable> = {}) =>
+const render = (changed: Partial<InsightsTable> = {}) =>
   renderQueryResult({ ...result, table: { ...table, ...changed } }, 'en');
 
 describe('the result of a query as text', () => {
   const lines = (text: string): readonly string[] => text.trimEnd().split('\n');
 
   it('has a header, the scan size and cost, then one aligned line for each row', () => {
-    const { text, firstRow, rows } = shown({ rows: table.rows.slice(0, 1) });
+    const { text, firstRow, rows } = render({ rows: table.rows.slice(0, 1) });
     const all = lines(text);
     assert.equal(all[0], '@timestamp               userName  failures');
     assert.match(all[1] ?? '', /^! Failed logins by user, of \/aws\/cloudhsm\/cluster-a$/);
@@ -58,7 +58,7 @@ describe('the result of a query as text', () => {
   });
 
   it('says that the cost is unknown if the service returns no statistics', () => {
-    const { text } = shown({ statistics: undefined });
+    const { text } = render({ statistics: undefined });
     assert.match(text, /^! 3 rows\.$/m);
     assert.match(text, /^! Scan size and cost are unknown/m);
     assert.ok(!text.includes('$'));
@@ -66,17 +66,17 @@ describe('the result of a query as text', () => {
 
   it('shows the range as it was typed, with an inclusive end', () => {
     const note = (to: string): string => {
-      const asked = { from: Date.parse('2026-03-12T03:00:00Z'), to: Date.parse(to) };
-      const query = { ...result.query, range: asked };
+      const typedRange = { from: Date.parse('2026-03-12T03:00:00Z'), to: Date.parse(to) };
+      const query = { ...result.query, range: typedRange };
       return lines(renderQueryResult({ ...result, query }, 'en').text)[2] ?? '';
     };
-    const words = / 2026-03-12T03:00:00\.000Z to 2026-03-12T04:00:00\.000Z$/;
-    assert.match(note('2026-03-12T04:00:00.001Z'), words);
-    assert.match(note('2026-03-12T04:00:00.000Z'), words);
+    const expected = / 2026-03-12T03:00:00\.000Z to 2026-03-12T04:00:00\.000Z$/;
+    assert.match(note('2026-03-12T04:00:00.001Z'), expected);
+    assert.match(note('2026-03-12T04:00:00.000Z'), expected);
   });
 
   it('keeps each row on one line, escapes invisible characters and truncates long cells', () => {
-    const { text, firstRow } = shown();
+    const { text, firstRow } = render();
     const all = lines(text);
     assert.equal(all.length, firstRow + table.rows.length);
     const row = all[firstRow + 1] ?? '';
@@ -87,10 +87,10 @@ describe('the result of a query as text', () => {
 
   it('lists the unread ranges, and suggests a wider range if nothing matches', () => {
     const unread = Array.from({ length: 7 }, () => ({ range, reason: 'It was stopped.' }));
-    const missing = shown({ unread }).text;
+    const missing = render({ unread }).text;
     assert.equal(missing.match(/^! Not fully read: .* It was stopped\.$/gm)?.length, 5);
     assert.match(missing, /^! 2 more parts/m);
-    const empty = shown({ columns: [], rows: [], pointers: [] });
+    const empty = render({ columns: [], rows: [], pointers: [] });
     assert.match(empty.text, /^! Nothing matches\. Widen the time range/m);
     assert.equal(empty.rows, 0);
   });
@@ -126,7 +126,7 @@ describe('the result of a query as a file', () => {
 
 describe('the result of a query on the disk', () => {
   it('is restored in the next window by its key', async () => {
-    const scratch = await scratchCache(new EagerClock(now));
+    const scratch = await scratchCache(new EagerClock(nowMs));
     try {
       await new QueryResultStore(scratch.cache).keep('a', result);
       const next = new QueryResultStore(scratch.other());
@@ -138,12 +138,12 @@ describe('the result of a query on the disk', () => {
   });
 
   it('is restored even if it has no rows', async () => {
-    const scratch = await scratchCache(new EagerClock(now));
+    const scratch = await scratchCache(new EagerClock(nowMs));
     try {
       const empty = { ...result, table: { ...table, columns: [], rows: [], pointers: [] } };
-      const kept = new QueryResultStore(scratch.cache);
-      await kept.keep('a', empty);
-      assert.deepEqual(await kept.result('a'), empty);
+      const store = new QueryResultStore(scratch.cache);
+      await store.keep('a', empty);
+      assert.deepEqual(await store.result('a'), empty);
     } finally {
       await scratch.remove();
     }

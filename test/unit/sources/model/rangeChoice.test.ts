@@ -6,12 +6,12 @@ import {
 } from '../../../../src/sources/model/rangeChoice';
 import { allTime } from '../../../../src/sources/model/timeRange';
 
-const moments: ReferenceTimes = {
+const referenceTimes: ReferenceTimes = {
   now: Date.parse('2026-03-12T10:00:00Z') - 1,
   newest: Date.parse('2026-03-12T09:59:00Z'),
   offsetMinutes: () => 60,
 };
-const ended = { ...moments, newest: Date.parse('2026-02-01T04:10:06.500Z') };
+const ended = { ...referenceTimes, newest: Date.parse('2026-02-01T04:10:06.500Z') };
 
 function iso(range: ReturnType<typeof parseTypedRange>): string | undefined {
   const text = (ms: number): string => new Date(ms).toISOString().replace('.000Z', 'Z');
@@ -46,18 +46,18 @@ describe('the choice of a time range', () => {
     ['', undefined],
   ] as const) {
     it(`parses "${text}" as ${expected ?? 'none'}`, () => {
-      assert.equal(iso(parseTypedRange(text, moments)), expected);
+      assert.equal(iso(parseTypedRange(text, referenceTimes)), expected);
     });
   }
 
   it('offers presets that end now, and one for all time', () => {
-    const presets = rangePresets(moments);
+    const presets = rangePresets(referenceTimes);
     assert.equal(iso(presets[1]?.range), '2026-03-12T09:00:00Z 2026-03-12T10:00:00Z');
     assert.equal(presets.at(-1)?.range, allTime);
   });
 
   it('ends at the newest event if the local clock is behind it', () => {
-    const ahead = { ...moments, newest: Date.parse('2026-03-12T10:04:59.500Z') };
+    const ahead = { ...referenceTimes, newest: Date.parse('2026-03-12T10:04:59.500Z') };
     assert.equal(iso(parseTypedRange('1h', ahead))?.slice(21), '2026-03-12T10:05:00Z');
   });
 

@@ -7,7 +7,7 @@ import type { LogSource, SearchOptions } from '../../../../src/sources/model/log
 import type { Cluster, LogStream } from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 
-const now = Date.UTC(2026, 2, 12);
+const nowMs = Date.UTC(2026, 2, 12);
 const cluster: Cluster = {
   logGroup: '/aws/cloudhsm/cluster-abcdefghij2',
   name: 'cluster-abcdefghij2',
@@ -49,40 +49,40 @@ const healthy: Account = {
   facts,
   role: 'arn:aws:iam::123456789012:role/aws-service-role/cloudhsm.amazonaws.com/AWSServiceRoleForCloudHSM',
   groups: [cluster],
-  streams: [stream('hsm-a', now - 3_600_000), stream('hsm-b', now - 7_200_000)],
+  streams: [stream('hsm-a', nowMs - 3_600_000), stream('hsm-b', nowMs - 7_200_000)],
   denied: [],
 };
 
 /* oxlint-disable typescript/require-await -- the contract is asynchronous, this is at hand */
 function sourceOf(account: Account): LogSource {
-  const may = (action: string): void => {
+  const requirePermission = (action: string): void => {
     if (account.denied.includes(action)) throw new HumanError(`You may not do ${action}.`);
   };
   const health: Partial<HealthSource> = {
     async facts() {
-      may('cloudhsm:DescribeClusters');
+      requirePermission('cloudhsm:DescribeClusters');
       return account.facts;
     },
     async serviceRole() {
-      may('iam:GetRole');
+      requirePermission('iam:GetRole');
       return account.role;
     },
   };
   return {
     health: () => Promise.resolve(health as HealthSource),
     async *clusters() {
-      may('logs:DescribeLogGroups');
+      requirePermission('logs:DescribeLogGroups');
       yield { items: account.groups, hasMore: false };
     },
     async *streams(_cluster, _signal, start = '') {
-      may('logs:DescribeLogStreams');
+      requirePermission('logs:DescribeLogStreams');
       if (account.groups.length === 0) throw new HumanError('There is no such log group.');
       const left = account.streams.filter(({ name }) => name.startsWith(start));
       do yield { items: left.splice(0, 50), hasMore: left.length > 0 };
       while (left.length > 0);
     },
     async *read({ name }) {
-      may('logs:GetLogEvents');
+      requirePermission('logs:GetLogEvents');
       const listed = account.streams.find((one) => one.name === name)?.lastEventTime;
       const timestamp = account.newest ? account.newest(name) : listed;
       yield {
@@ -100,7 +100,7 @@ const check = (account: Partial<Account> = {}): Promise<readonly CheckStep[]> =>
     source: sourceOf({ ...healthy, ...account }),
     region: 'eu-central-1',
     profile: 'audit or',
-    now,
+    now: nowMs,
   });
 
 const outcomes = (steps: readonly CheckStep[]): string =>
@@ -120,7 +120,7 @@ describe('the check of why there are no logs', () => {
         source,
         region: undefined,
         profile: undefined,
-        now,
+        now: nowMs,
       });
       assert.ok(!outcomes(steps).includes('f'), outcomes(steps));
     }
@@ -140,7 +140,7 @@ describe('the check of why there are no logs', () => {
   });
 
   it('assumes that a cluster with recent events exists, even if CloudHSM does not list it', async () => {
-    const [step] = await check({ facts: undefined, streams: [stream('hsm-a', now - 1000)] });
+    const [step] = await check({ facts: undefined, streams: [stream('hsm-a', nowMs - 1000)] });
     assert.equal(step!.outcome, 'unknown');
     assert.match(step!.finding, /does not list cluster .* it exists\.$/);
   });
@@ -161,7 +161,7 @@ describe('the check of why there are no logs', () => {
   });
 
   it('names the HSMs that have no log stream', async () => {
-    const steps = await check({ streams: [stream('hsm-a', now)] });
+    const steps = await check({ streams: [stream('hsm-a', nowMs)] });
     assert.equal(outcomes(steps), 'pppfppp');
     assert.match(steps[3]!.finding, /hsm-b/);
   });
@@ -184,7 +184,7 @@ describe('the check of why there are no logs', () => {
     });
     assert.equal(outcomes(silent), 'pppppfp');
     assert.match(silent[5]!.finding, /No HSM in the cluster has logged an event/);
-    const old = now - 40 * 86_400_000;
+    const old = nowMs - 40 * 86_400_000;
     const expired = await check({
       groups: [{ ...cluster, retentionDays: 30 }],
       streams: [stream('hsm-a', old), stream('hsm-b', old)],
@@ -217,37 +217,45 @@ describe('the check of why there are no logs', () => {
         throw new HumanError('Too many requests.', 'retry', { nature: 'passing' });
       },
     };
-    const asked = { cluster, source: throttled, region: undefined, profile: undefined, now };
-    const step = (await runLogChecks(asked)).at(-1);
+    const checkOptions = {
+      cluster,
+      source: throttled,
+      region: undefined,
+      profile: undefined,
+      now: nowMs,
+    };
+    const step = (await runLogChecks(checkOptions)).at(-1);
     assert.equal(step?.outcome, 'unknown');
     assert.match(step.remedy ?? '', /again in a minute/);
   });
 
   it('does not pass a cluster in which an HSM has long been silent', async () => {
-    const day = 86_400_000;
-    const silent = await check({ streams: [stream('hsm-a', now), stream('hsm-b', now - 9 * day)] });
+    const dayMs = 86_400_000;
+    const silent = await check({
+      streams: [stream('hsm-a', nowMs), stream('hsm-b', nowMs - 9 * dayMs)],
+    });
     assert.equal(outcomes(silent), 'pppppup');
     assert.match(
       silent[5]!.finding,
       /^The newest event is from .* Silent for more than a week: hsm-b\.$/,
     );
     const both = await check({
-      streams: [stream('hsm-a', now - 200 * day), stream('hsm-b', now - 201 * day)],
+      streams: [stream('hsm-a', nowMs - 200 * dayMs), stream('hsm-b', nowMs - 201 * dayMs)],
     });
     assert.match(summarizeSteps(both), /^Nothing failed, but some steps could not be checked/);
     assert.match(both[5]!.finding, /200 days ago\. Silent for more than a week: hsm-a, hsm-b\.$/);
-    const never = await check({ streams: [stream('hsm-a', now), stream('hsm-b', undefined)] });
+    const never = await check({ streams: [stream('hsm-a', nowMs), stream('hsm-b', undefined)] });
     assert.equal(outcomes(never), 'pppppup');
     const unsure = await check({
       denied: ['cloudhsm:DescribeClusters'],
-      streams: [stream('hsm-a', now), stream('hsm-b', now - 90 * day)],
+      streams: [stream('hsm-a', nowMs), stream('hsm-b', nowMs - 90 * dayMs)],
     });
     assert.equal(unsure[5]!.outcome, 'passed', 'the silent one is most likely gone');
   });
 
   it('uses the times of the events themselves, not those in the stream list', async () => {
-    const streams = [stream('hsm-a', now - 40 * 86_400_000), stream('hsm-b', undefined)];
-    const lagging = { streams, groups: [{ ...cluster, retentionDays: 30 }], newest: () => now };
+    const streams = [stream('hsm-a', nowMs - 40 * 86_400_000), stream('hsm-b', undefined)];
+    const lagging = { streams, groups: [{ ...cluster, retentionDays: 30 }], newest: () => nowMs };
     assert.equal(outcomes(await check(lagging)), 'ppppppp');
     assert.match((await check({ ...lagging, facts: undefined }))[0]!.finding, /it exists\.$/);
     const expired = await check({ ...lagging, newest: () => undefined });
@@ -260,7 +268,7 @@ describe('the check of why there are no logs', () => {
     let reads = 0;
     const newest = (name: string): number => {
       reads++;
-      return /\d/.test(name) ? 2 : now;
+      return /\d/.test(name) ? 2 : nowMs;
     };
     assert.equal(outcomes(await check({ streams, newest })), 'ppppppp');
     assert.equal(reads, 3);
@@ -271,8 +279,8 @@ describe('the check of why there are no logs', () => {
 
   it('checks only the streams of existing HSMs', async () => {
     const others = [
-      stream('hsm-gone', now),
-      { ...stream('audit-certificates', now), kind: 'certificates' as const },
+      stream('hsm-gone', nowMs),
+      { ...stream('audit-certificates', nowMs), kind: 'certificates' as const },
     ];
     const living = [stream('hsm-a', undefined), stream('hsm-b', undefined)];
     const steps = await check({ streams: [...others, ...living] });
@@ -292,8 +300,8 @@ describe('the check of why there are no logs', () => {
         yield { items: [], next: 'more' };
       },
     };
-    const asked = { cluster, source, region: undefined, profile: undefined, now };
-    const steps = await runLogChecks(asked);
+    const checkOptions = { cluster, source, region: undefined, profile: undefined, now: nowMs };
+    const steps = await runLogChecks(checkOptions);
     assert.equal(outcomes(steps), 'pppppppp');
     assert.match(steps[7]!.finding, /not tested: logs:StartLiveTail, logs:StartQuery, /);
     assert.deepEqual(
@@ -304,14 +312,14 @@ describe('the check of why there are no logs', () => {
     source.search = () => {
       throw new HumanError('You may not do logs:FilterLogEvents.');
     };
-    const denied = await runLogChecks(asked);
+    const denied = await runLogChecks(checkOptions);
     assert.equal(outcomes(denied), 'pppppppf');
     assert.match(denied[7]!.finding, /FilterLogEvents/);
   });
 
   it('gives the age of the newest event, and names the permission needed to see the retention', async () => {
     const newest = async (days: number): Promise<string> =>
-      (await check({ streams: [stream('hsm-a', now - days * 86_400_000)] }))[5]!.finding;
+      (await check({ streams: [stream('hsm-a', nowMs - days * 86_400_000)] }))[5]!.finding;
     assert.match(await newest(0), /, less than a day ago\.$/);
     assert.match(await newest(1), /, 1 day ago\.$/);
     assert.match(await newest(2), /, 2 days ago\.$/);
@@ -320,8 +328,8 @@ describe('the check of why there are no logs', () => {
   });
 
   it('expects no stream from an HSM that is being created, and reports a cluster that is not activated', async () => {
-    const made = { id: 'hsm-new', ...hsm, state: 'CREATE_IN_PROGRESS' };
-    const young = await check({ facts: { ...facts, hsms: [...facts.hsms, made] } });
+    const newHsm = { id: 'hsm-new', ...hsm, state: 'CREATE_IN_PROGRESS' };
+    const young = await check({ facts: { ...facts, hsms: [...facts.hsms, newHsm] } });
     assert.equal(outcomes(young), 'ppppppp');
     assert.match(young[3]!.finding, /hsm-new is CREATE_IN_PROGRESS and has none\.$/);
     const [, , , none] = await check({ facts: { ...facts, hsms: [] } });
@@ -335,7 +343,13 @@ describe('the check of why there are no logs', () => {
     const abort = new AbortController();
     abort.abort(new Error('given up'));
     const denied = sourceOf({ ...healthy, denied: ['logs:DescribeLogGroups'] });
-    const asked = { cluster, source: denied, region: undefined, profile: undefined, now };
-    await assert.rejects(runLogChecks(asked, abort.signal), /given up/);
+    const checkOptions = {
+      cluster,
+      source: denied,
+      region: undefined,
+      profile: undefined,
+      now: nowMs,
+    };
+    await assert.rejects(runLogChecks(checkOptions, abort.signal), /given up/);
   });
 });

@@ -10,7 +10,7 @@ import {
   sampleLogFolder,
 } from '../../../../src/sources/sample/sampleFiles';
 import { sampleSeed, sampleTexts } from '../../../fixtures/sample/sampleTexts';
-import { tellStory } from '../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../fixtures/sample/story';
 
 describe('the files of the sample', () => {
   it("match the generator's output @slow", () => {
@@ -27,7 +27,7 @@ describe('the files of the sample', () => {
   });
 
   it('contain every event of the story, with its text and time', () => {
-    assert.deepEqual(new Set(readSampleStreams()), new Set(tellStory(sampleSeed)));
+    assert.deepEqual(new Set(readSampleStreams()), new Set(generateSampleStreams(sampleSeed)));
   });
 
   it('are selected by --sample in every command that takes files', () => {
@@ -39,8 +39,8 @@ describe('the files of the sample', () => {
     };
     for (const { name } of cliCommands.filter(({ operands }) => operands?.includes('FILE'))) {
       const subject = required[name] ?? [];
-      const asked = parseCommandLine([name, ...subject, '--sample'], cliCommands);
-      assert.deepEqual(asked.kind === 'run' && asked.args.operands, [sampleLogFolder], name);
+      const parsed = parseCommandLine([name, ...subject, '--sample'], cliCommands);
+      assert.deepEqual(parsed.kind === 'run' && parsed.args.operands, [sampleLogFolder], name);
     }
   });
 });

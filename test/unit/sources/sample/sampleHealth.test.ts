@@ -5,7 +5,7 @@ import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../../fixtures/listedItems';
 
-const hour = 60 * 60 * 1000;
+const hourMs = 60 * 60 * 1000;
 const first = 'hsm-a4tzqk7wnme';
 const failed = 'hsm-b6jx3rfdhyu';
 const replacement = 'hsm-c2pmvg5lsoa';
@@ -37,11 +37,14 @@ describe('the health of the sample cluster', () => {
   it('has every metric of the HSMs that are in the cluster @slow', async () => {
     for (const metric of metricNames) {
       for (const hsm of [first, replacement]) {
-        const { times } = await series(metric, hsm, sampleNow - hour, sampleNow);
+        const { times } = await series(metric, hsm, sampleNow - hourMs, sampleNow);
         assert.equal(times.length, 60, `${metric} of ${hsm}`);
       }
     }
-    assert.deepEqual((await series('HsmUnhealthy', failed, sampleNow - hour, sampleNow)).times, []);
+    assert.deepEqual(
+      (await series('HsmUnhealthy', failed, sampleNow - hourMs, sampleNow)).times,
+      [],
+    );
   });
 
   it('shows the failing HSM overheat and turn unhealthy before its replacement reports', async () => {
@@ -74,7 +77,7 @@ describe('the health of the sample cluster', () => {
       Date.UTC(2026, 3, 8, 4),
     );
     const steps = times.slice(1).map((time, index) => time - (times[index] ?? 0));
-    assert.ok(Math.max(...steps) >= hour);
+    assert.ok(Math.max(...steps) >= hourMs);
   });
 
   it('adds each HSM shortly before its stream begins, and deletes the failed one', async () => {
@@ -92,7 +95,7 @@ describe('the health of the sample cluster', () => {
       for await (const { events } of source.read(stream, { direction: 'newer' })) {
         const begun = (events[0]?.timestamp ?? 0) - (added.get(stream.name) ?? NaN);
         assert.ok(
-          begun > 0 && begun < hour,
+          begun > 0 && begun < hourMs,
           `${stream.name} begins ${begun} ms after it was added`,
         );
         break;

@@ -18,7 +18,7 @@ import { fillWithSample } from '../../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 import { eagerRates } from '../../../fixtures/eagerRates';
 import { listedItems } from '../../../fixtures/listedItems';
-import { searchedBy } from '../../../fixtures/filters';
+import { filterToSearch } from '../../../fixtures/filters';
 import { useShortBackoff } from '../../../fixtures/shortBackoff';
 
 const connection = { name: 'local', region: 'us-east-1' };
@@ -69,21 +69,21 @@ describe('searching a cluster', () => {
     );
   const texts = (events: readonly (StoredEvent & { readonly stream: string })[]): string[] =>
     events.map(({ stream, timestamp, message }) => `${stream} ${timestamp} ${message}`).sort();
-  const wanted = (query: SearchQuery): string[] =>
+  const expectedTexts = (query: SearchQuery): string[] =>
     texts(filterByQuery(query, stored, ({ message }) => message));
 
   const queries: readonly SearchQuery[] = [
     {},
-    { filter: searchedBy({ outcomes: ['failure'] }) },
-    { filter: searchedBy({ outcomes: ['failure'], opcodes: ['CN_LOGIN'] }) },
-    { filter: searchedBy({ opcodes: ['CN_CREATE_USER', 'CN_DELETE_USER'] }) },
-    { filter: searchedBy({ categories: ['key export'] }) },
+    { filter: filterToSearch({ outcomes: ['failure'] }) },
+    { filter: filterToSearch({ outcomes: ['failure'], opcodes: ['CN_LOGIN'] }) },
+    { filter: filterToSearch({ opcodes: ['CN_CREATE_USER', 'CN_DELETE_USER'] }) },
+    { filter: filterToSearch({ categories: ['key export'] }) },
     { text: 'Public Key Handle' },
   ];
   for (const query of queries) {
     it(`finds exactly the stored events that match ${JSON.stringify(query)} @slow`, async () => {
       const { events, unread, failure } = await search(query);
-      assert.deepEqual(texts(events), wanted(query));
+      assert.deepEqual(texts(events), expectedTexts(query));
       assert.ok(events.length > 0, 'the sample has no such event');
       assert.deepEqual([unread, failure], [[], undefined]);
     });
@@ -100,24 +100,28 @@ describe('searching a cluster', () => {
 
   it('filters at the service with FilterLogEvents, in few requests', async () => {
     endpoint.requests.length = 0;
-    await search({ filter: searchedBy({ opcodes: ['CN_CREATE_USER'] }) });
-    const asked = endpoint.requests.map(({ operation }) => operation);
-    assert.ok(asked.every((operation) => operation === 'FilterLogEvents'));
-    assert.ok(asked.length <= 9, `${asked.length} requests`);
+    await search({ filter: filterToSearch({ opcodes: ['CN_CREATE_USER'] }) });
+    const operations = endpoint.requests.map(({ operation }) => operation);
+    assert.ok(operations.every((operation) => operation === 'FilterLogEvents'));
+    assert.ok(operations.length <= 9, `${operations.length} requests`);
   });
 
   it('makes one search for a short range with few events', async () => {
     const noon = Date.UTC(2026, 3, 17, 12);
-    const hour = { from: noon, to: noon + 3_600_000 };
+    const hourRange = { from: noon, to: noon + 3_600_000 };
     endpoint.requests.length = 0;
     const { events } = await search(
-      { filter: searchedBy({ opcodes: ['CN_LOGIN'] }) },
-      { range: hour },
+      { filter: filterToSearch({ opcodes: ['CN_LOGIN'] }) },
+      { range: hourRange },
     );
-    const asked = endpoint.requests.filter(({ input }) => !('nextToken' in (input as object)));
-    assert.equal(asked.length, 1);
-    const inside = stored.filter(({ timestamp }) => timestamp >= hour.from && timestamp < hour.to);
-    const query = { filter: searchedBy({ opcodes: ['CN_LOGIN'] }) };
+    const firstPageRequests = endpoint.requests.filter(
+      ({ input }) => !('nextToken' in (input as object)),
+    );
+    assert.equal(firstPageRequests.length, 1);
+    const inside = stored.filter(
+      ({ timestamp }) => timestamp >= hourRange.from && timestamp < hourRange.to,
+    );
+    const query = { filter: filterToSearch({ opcodes: ['CN_LOGIN'] }) };
     assert.deepEqual(texts(events), texts(filterByQuery(query, inside, ({ message }) => message)));
   });
 
@@ -195,7 +199,7 @@ describe('searching a cluster', () => {
   });
 
   it('finds the latest failure with one request', async () => {
-    const failed = { filter: searchedBy({ outcomes: ['failure'] }) } as const;
+    const failed = { filter: filterToSearch({ outcomes: ['failure'] }) } as const;
     const [newest = assert.fail()] = filterByQuery(
       failed,
       stored,
@@ -224,8 +228,8 @@ describe('searching a cluster', () => {
     const times = Array.from({ length: 200 }, (_, index) => first + index * 864_000);
     const events = times.map((timestamp, index) => ({ timestamp, message: `event ${index}` }));
     endpoint.store.seed(old.logGroup, 'hsm-a', events);
-    const asked = { cluster: old, range: { from: first, to: last } };
-    const { events: found, unread, failure } = await search({}, asked);
+    const options = { cluster: old, range: { from: first, to: last } };
+    const { events: found, unread, failure } = await search({}, options);
     assert.deepEqual([found.length, unread, failure], [200, [], undefined]);
   });
 
@@ -242,7 +246,7 @@ describe('searching a cluster', () => {
       );
       for (const query of queries) {
         const { events, unread } = await search(query, { from });
-        assert.deepEqual(texts(events), wanted(query));
+        assert.deepEqual(texts(events), expectedTexts(query));
         assert.deepEqual(unread, []);
       }
     } finally {
@@ -343,9 +347,9 @@ describe('searching a cluster', () => {
   });
 
   it('filters the sample’s events locally, and rejects a pattern for it', async () => {
-    const query: SearchQuery = { filter: searchedBy({ opcodes: ['CN_CREATE_USER'] }) };
+    const query: SearchQuery = { filter: filterToSearch({ opcodes: ['CN_CREATE_USER'] }) };
     const { events } = await search(query, { from: sample });
-    assert.deepEqual(texts(events), wanted(query));
+    assert.deepEqual(texts(events), expectedTexts(query));
     await assert.rejects(search({ pattern: 'x' }, { from: sample }), HumanError);
   });
 });

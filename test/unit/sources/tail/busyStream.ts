@@ -2,7 +2,7 @@ import type { Clock } from '../../../../src/sources/clock';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import type { LiveSource } from './liveSource';
 
-export const now = 1_750_000_000_000;
+export const nowMs = 1_750_000_000_000;
 
 export const event = (timestamp: number, message: string): StoredEvent => ({ timestamp, message });
 

@@ -14,7 +14,7 @@ import { MemorySource } from '../fetch/memorySource';
 export const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 
 /** One second of a session: an update, or how the session ends. */
-export type Second =
+export type SessionStep =
   | {
       readonly sent: readonly (readonly [stream: string, event: StoredEvent])[];
       readonly sampled?: true;
@@ -27,9 +27,9 @@ export type Second =
 export class LiveSource implements LogSource {
   readonly streamsByName = new Map<string, MemorySource>();
   /** The script of each session, second by second. */
-  sessions: ((second: number) => Second)[] = [];
+  sessions: ((second: number) => SessionStep)[] = [];
   sessionErrors: (Error | undefined)[] = [];
-  begun = 0;
+  sessionCount = 0;
   reads = 0;
   /** How long a page takes, in ms. */
   pageMs = 0;
@@ -73,21 +73,21 @@ export class LiveSource implements LogSource {
   }
 
   async *liveTail(_cluster: unknown, { signal }: LiveOptions): AsyncIterable<LiveUpdate> {
-    const number = this.begun++;
+    const number = this.sessionCount++;
     const refusal = this.sessionErrors[number];
     await Promise.resolve();
     if (refusal !== undefined) throw refusal;
     yield { events: [], isSampled: false };
-    const session = this.sessions[number] ?? ((): Second => ({ sent: [] }));
+    const session = this.sessions[number] ?? ((): SessionStep => ({ sent: [] }));
     for (let second = 1; ; second++) {
       await this.clock.sleep(1000, signal);
-      const now = session(second);
-      if (now === 'ends') return;
-      if (now === 'silent') return await new Promise<never>(() => undefined);
-      if (now instanceof Error) throw now;
+      const step = session(second);
+      if (step === 'ends') return;
+      if (step === 'silent') return await new Promise<never>(() => undefined);
+      if (step instanceof Error) throw step;
       yield {
-        events: now.sent.map(([streamName, event]) => ({ streamName, event })),
-        isSampled: now.sampled ?? false,
+        events: step.sent.map(([streamName, event]) => ({ streamName, event })),
+        isSampled: step.sampled ?? false,
       };
     }
   }

@@ -7,7 +7,7 @@ import { EndlessPagesError } from '../../../../src/sources/pageGuard';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../fetch/memorySource';
 import { cluster, LiveSource } from './liveSource';
-import { now, event, busyStream } from './busyStream';
+import { nowMs, event, busyStream } from './busyStream';
 
 /** Heap bytes in use after a full garbage collection. */
 function usedHeap(): number {
@@ -20,14 +20,14 @@ describe('a tail by polling', () => {
   let clock: EagerClock;
   let stopping: AbortController;
   beforeEach(() => {
-    clock = new EagerClock(now);
+    clock = new EagerClock(nowMs);
     stopping = new AbortController();
   });
 
   /** Collects events while the source changes. `change` receives the number of pages requested. */
-  async function followed(
+  async function runTail(
     source: MemorySource,
-    change: (asked: number) => void,
+    change: (requestCount: number) => void,
     options: Partial<TailOptions> = {},
   ): Promise<string[]> {
     const texts: string[] = [];
@@ -37,7 +37,7 @@ describe('a tail by polling', () => {
       source,
       cluster,
       streams: ['hsm-a'],
-      since: () => now - 5000,
+      since: () => nowMs - 5000,
       clock,
       signal,
       ...options,
@@ -48,12 +48,13 @@ describe('a tail by polling', () => {
   }
 
   it('yields the events since a time, then new ones, each once', async () => {
-    const source = new MemorySource([event(now - 9000, 'old'), event(now - 1000, 'a')], 2);
+    const source = new MemorySource([event(nowMs - 9000, 'old'), event(nowMs - 1000, 'a')], 2);
 
-    const texts = await followed(source, (asked) => {
-      if (asked === 4) source.add([event(now, 'b'), event(now, 'b'), event(now + 5, 'c')]);
-      if (asked === 12) source.add([event(now + 5, 'd')]);
-      if (asked > 30) stopping.abort();
+    const texts = await runTail(source, (requestCount) => {
+      if (requestCount === 4)
+        source.add([event(nowMs, 'b'), event(nowMs, 'b'), event(nowMs + 5, 'c')]);
+      if (requestCount === 12) source.add([event(nowMs + 5, 'd')]);
+      if (requestCount > 30) stopping.abort();
     });
 
     assert.deepEqual(texts, ['a', 'b', 'b', 'c', 'd']);
@@ -63,9 +64,9 @@ describe('a tail by polling', () => {
     const source = new LiveSource(clock);
     source.sessionErrors = [new HumanError('Not here.', undefined, { nature: 'unavailable' })];
     for (const [index, time] of [4000, 3000, 2000, 1000].entries()) {
-      source.add(`hsm-${index % 2}`, event(now - time, `${index}`));
+      source.add(`hsm-${index % 2}`, event(nowMs - time, `${index}`));
     }
-    source.add('hsm-2', event(now, 'last'));
+    source.add('hsm-2', event(nowMs, 'last'));
     source.beforePage = () => {
       if (source.reads === 3) throw new HumanError('No network.', 'retry', { nature: 'passing' });
       if (source.reads > 9) stopping.abort();
@@ -75,7 +76,7 @@ describe('a tail by polling', () => {
     for await (const events of tailEvents({
       source,
       cluster,
-      since: () => now - 5000,
+      since: () => nowMs - 5000,
       ordersBacklog: true,
       clock,
       signal,
@@ -89,19 +90,19 @@ describe('a tail by polling', () => {
     /** Returns the events and the notes, in the order in which they came. */
     async function followBoth(options: Partial<TailOptions>): Promise<string[]> {
       const source = new LiveSource(clock);
-      const expired = new MemorySource([event(now, 'recovered')], 10);
+      const expired = new MemorySource([event(nowMs, 'recovered')], 10);
       expired.beforePage = () => {
-        if (clock.now() < now + 60_000) throw new EndlessPagesError('GetLogEvents', 100);
+        if (clock.now() < nowMs + 60_000) throw new EndlessPagesError('GetLogEvents', 100);
       };
       source.streamsByName.set('hsm-a', expired);
-      source.add('hsm-b', event(now, 'other'));
+      source.add('hsm-b', event(nowMs, 'other'));
       const seen = new Set<string>();
       for await (const events of tailEvents({
         source,
         cluster,
         clock,
         signal: stopping.signal,
-        since: () => now - 5000,
+        since: () => nowMs - 5000,
         whyNotLive: () => 'Not asked for.',
         onState: ({ unasked }) => unasked && seen.add(unasked.replace(/\..*/, '')),
         onCurrent: () => stopping.abort(),
@@ -118,38 +119,38 @@ describe('a tail by polling', () => {
     });
 
     it('fails if it has an end time', () =>
-      assert.rejects(followBoth({ until: () => now + 1000 }), EndlessPagesError));
+      assert.rejects(followBoth({ until: () => nowMs + 1000 }), EndlessPagesError));
   });
 
   it('finds a late event within a minute', async () => {
-    const source = new MemorySource([event(now, 'a')], 10);
+    const source = new MemorySource([event(nowMs, 'a')], 10);
 
-    const texts = await followed(source, (asked) => {
-      if (asked === 5) source.add([event(now - 3000, 'late')]);
-      if (asked > 60) stopping.abort();
+    const texts = await runTail(source, (requestCount) => {
+      if (requestCount === 5) source.add([event(nowMs - 3000, 'late')]);
+      if (requestCount > 60) stopping.abort();
     });
 
     assert.deepEqual(texts, ['a', 'late']);
   });
 
   it('finds events up to an hour late, even from before its start, and marks them as late', async () => {
-    const minute = 60_000;
-    const from = now - 5000;
-    const source = new MemorySource([event(now - 30 * minute, 'old'), event(now, 'a')], 10);
-    source.beforePage = (asked) => {
-      if (asked === 20) source.add([event(now - 20 * minute, 'late')]);
-      if (asked === 60) source.add([event(clock.now() - 59 * minute, 'later')]);
-      if (asked === 90) source.add([event(clock.now() - 70 * minute, 'too late')]);
-      if (asked === 120) source.add([event(clock.now(), 'b')]);
-      if (asked > 200) stopping.abort();
+    const minuteMs = 60_000;
+    const from = nowMs - 5000;
+    const source = new MemorySource([event(nowMs - 30 * minuteMs, 'old'), event(nowMs, 'a')], 10);
+    source.beforePage = (requestCount) => {
+      if (requestCount === 20) source.add([event(nowMs - 20 * minuteMs, 'late')]);
+      if (requestCount === 60) source.add([event(clock.now() - 59 * minuteMs, 'later')]);
+      if (requestCount === 90) source.add([event(clock.now() - 70 * minuteMs, 'too late')]);
+      if (requestCount === 120) source.add([event(clock.now(), 'b')]);
+      if (requestCount > 200) stopping.abort();
     };
-    const given: [string, boolean][] = [];
+    const received: [string, boolean][] = [];
     const { signal } = stopping;
     const options = { source, cluster, streams: ['hsm-a'], clock, signal };
     for await (const events of tailEvents({ ...options, since: () => from })) {
-      given.push(...events.map((one): [string, boolean] => [one.event.message, one.isLate]));
+      received.push(...events.map((one): [string, boolean] => [one.event.message, one.isLate]));
     }
-    assert.deepEqual(given, [
+    assert.deepEqual(received, [
       ['a', false],
       ['late', true],
       ['later', true],
@@ -161,12 +162,12 @@ describe('a tail by polling', () => {
     const source = new LiveSource(clock);
     source.sessionErrors = [new HumanError('Not here.', undefined, { nature: 'unavailable' })];
     const busy = busyStream(source, clock);
-    const end = now + 30_000;
+    const end = nowMs + 30_000;
     const texts: string[] = [];
     const { signal } = stopping;
-    for await (const events of tailEvents({ source, cluster, since: () => now, clock, signal })) {
+    for await (const events of tailEvents({ source, cluster, since: () => nowMs, clock, signal })) {
       texts.push(...events.map(({ event: { message } }) => message));
-      const second = Math.floor((clock.now() - now) / 1000);
+      const second = Math.floor((clock.now() - nowMs) / 1000);
       if (busy.seconds < second) source.add('quiet', event(clock.now(), `quiet ${busy.seconds++}`));
       if (clock.now() > end || texts.length > 2000) stopping.abort();
     }
@@ -178,15 +179,15 @@ describe('a tail by polling', () => {
   });
 
   it('waits out a temporary failure, reports it, and fills the gap', async () => {
-    const source = new MemorySource([event(now, 'a')], 10);
+    const source = new MemorySource([event(nowMs, 'a')], 10);
     const troubles: (string | undefined)[] = [undefined];
 
-    const texts = await followed(
+    const texts = await runTail(
       source,
-      (asked) => {
-        if (asked > 60) stopping.abort();
-        if (asked < 5 || asked > 9) return;
-        source.add([event(now + asked, `gap ${asked}`)]);
+      (requestCount) => {
+        if (requestCount > 60) stopping.abort();
+        if (requestCount < 5 || requestCount > 9) return;
+        source.add([event(nowMs + requestCount, `gap ${requestCount}`)]);
         throw new HumanError('No network.', 'retry', { nature: 'passing' });
       },
       {
@@ -203,7 +204,7 @@ describe('a tail by polling', () => {
   it('ends on a lasting failure', async () => {
     const source = new MemorySource([], 10);
 
-    const ending = followed(source, () => {
+    const ending = runTail(source, () => {
       throw new HumanError('Gone.');
     });
 
@@ -211,23 +212,23 @@ describe('a tail by polling', () => {
   });
 
   it('keeps its memory flat over ten minutes of 500 events a second, and loses none @slow', async () => {
-    let given = 0;
+    let received = 0;
     let last = '';
     // Generate events on demand, as the whole log would be too large to hold.
     const perSecond = 500;
     const source = new MemorySource([], 1);
     source.read = async function* (_stream, { range = { from: 0, to: 0 } }) {
       await Promise.resolve();
-      const first = Math.max(0, Math.ceil(((range.from - now) * perSecond) / 1000));
-      const end = Math.floor(((Math.min(range.to, clock.now()) - now) * perSecond) / 1000);
+      const first = Math.max(0, Math.ceil(((range.from - nowMs) * perSecond) / 1000));
+      const end = Math.floor(((Math.min(range.to, clock.now()) - nowMs) * perSecond) / 1000);
       for (let from = first; from < end; from += 10_000) {
         const events = [];
         for (let index = from; index < Math.min(end, from + 10_000); index++) {
-          events.push(event(now + (index * 1000) / perSecond, `event ${index}`));
+          events.push(event(nowMs + (index * 1000) / perSecond, `event ${index}`));
         }
         yield { events, next: 'next' };
       }
-      if (clock.now() > now + 600_000) stopping.abort();
+      if (clock.now() > nowMs + 600_000) stopping.abort();
     };
     const heaps: number[] = [];
     const { signal } = stopping;
@@ -235,21 +236,21 @@ describe('a tail by polling', () => {
       source,
       cluster,
       streams: ['hsm-a'],
-      since: () => now,
+      since: () => nowMs,
       clock,
       signal,
     })) {
       for (const {
         event: { message },
       } of events) {
-        assert.equal(message, `event ${given++}`);
+        assert.equal(message, `event ${received++}`);
         last = message;
       }
-      if (given >= (heaps.length + 1) * 75_000) heaps.push(usedHeap());
+      if (received >= (heaps.length + 1) * 75_000) heaps.push(usedHeap());
     }
 
-    assert.equal(last, `event ${given - 1}`);
-    assert.ok(given >= 600 * perSecond, `${given} events`);
+    assert.equal(last, `event ${received - 1}`);
+    assert.ok(received >= 600 * perSecond, `${received} events`);
     // The look-back window is already full at the first measurement.
     const growth = heaps.at(-1)! - heaps[0]!;
     assert.ok(heaps.length >= 4);

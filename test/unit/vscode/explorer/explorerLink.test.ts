@@ -19,7 +19,7 @@ const link: ClusterLink = {
 };
 
 /** Reads a link as VS Code hands it over: decoded. */
-function opened(text: string): ExplorerLink {
+function parseUrl(text: string): ExplorerLink {
   const { pathname, search } = new URL(text);
   return readLink({ path: pathname, query: decodeURIComponent(search.slice(1)) });
 }
@@ -38,27 +38,27 @@ describe('a link to an event', () => {
       '100% ~41 + "ü"',
       ...hostileTexts.map(({ text }) => text),
     ]) {
-      const written = (): string => writeLink(base, { ...link, search });
+      const write = (): string => writeLink(base, { ...link, search });
       if (search.search(unprintable) >= 0 || search.length > 4000)
-        assert.throws(written, /cannot be put in a link/);
+        assert.throws(write, /cannot be put in a link/);
       else {
-        assert.match(written(), /^[\w:/.?&=+~-]+$/);
-        assert.deepEqual(opened(written()), { ...link, search });
+        assert.match(write(), /^[\w:/.?&=+~-]+$/);
+        assert.deepEqual(parseUrl(write()), { ...link, search });
       }
     }
   });
 
   it('names files only by the title of their tab', () => {
     const toFiles = { files: 'hsm-a + hsm-b', search: 'incident:20260221-221712-f282', event: '' };
-    const written = writeLink(base, toFiles);
-    assert.deepEqual(opened(`${written}&path=/logs&connection=prod`), toFiles);
+    const url = writeLink(base, toFiles);
+    assert.deepEqual(parseUrl(`${url}&path=/logs&connection=prod`), toFiles);
     for (const title of ['', '~E2~80~AE', 'a'.repeat(513)])
-      assert.throws(() => opened(written.replace(/(?<=files=)[^&]*/, title)), /damaged/);
+      assert.throws(() => parseUrl(url.replace(/(?<=files=)[^&]*/, title)), /damaged/);
   });
 
   it('ignores unknown parameters such as an endpoint or a profile', () => {
     const more = '&live=on&endpoint=http://127.0.0.1:1&profile=admin&readAction=more';
-    assert.deepEqual(opened(writeLink(base, link) + more), link);
+    assert.deepEqual(parseUrl(writeLink(base, link) + more), link);
   });
 
   it('is refused if it is malformed', () => {
@@ -74,7 +74,7 @@ describe('a link to an event', () => {
       good.replace('admin', 'a'.repeat(4001)),
       `${good}~3Cb~3E`,
     ];
-    for (const text of bad) assert.throws(() => opened(text), /incomplete or damaged/, text);
+    for (const text of bad) assert.throws(() => parseUrl(text), /incomplete or damaged/, text);
   });
 
   it('opens only through a connection that already lists its cluster', () => {
@@ -88,7 +88,7 @@ describe('a link to an event', () => {
       ...link,
       logGroup: `arn:aws:logs:eu-west-1:111122223333:log-group:${link.logGroup}`,
     };
-    assert.deepEqual(opened(writeLink(base, linked)), linked);
+    assert.deepEqual(parseUrl(writeLink(base, linked)), linked);
     assert.deepEqual(connectionsFor(linked, [prod, { ...mine, linkedAccounts: true }]), ['mine']);
   });
 });

@@ -15,21 +15,21 @@ describe('the scheduler of the explorer’s model', () => {
   const client = { name: 'app.log', log: atOnce(indexClientLog(clientRecord())) };
 
   /** Work that pauses after every step, and is done by the next turn of the event loop. */
-  function stepwise(
+  function createScheduler(
     inBackground = (): void => undefined,
     rest = () => Promise.resolve(),
     logError: (error: unknown) => void = assert.ifError,
   ) {
     const model = emptyExplorer(cluster);
-    const given = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
-    const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
+    const inputs = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
+    const foreground = { now: () => inputs.now, pause: () => Promise.resolve(), sliceMs: 0 };
     const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
     const scheduler = new ModelScheduler(
       model,
       {
-        logs: () => ({ logs: given.logs, clients: given.clients, edition: 0, progressText: '' }),
+        logs: () => ({ logs: inputs.logs, clients: inputs.clients, edition: 0, progressText: '' }),
         state: () => ({
-          isReading: given.isReading,
+          isReading: inputs.isReading,
           canFetch: false,
           progressText: '',
           live: 'unavailable',
@@ -41,8 +41,8 @@ describe('the scheduler of the explorer’s model', () => {
       { foreground, background },
       { events: 1, pause: rest },
     );
-    const update = async (change: Partial<typeof given>): Promise<number> => {
-      Object.assign(given, change);
+    const update = async (change: Partial<typeof inputs>): Promise<number> => {
+      Object.assign(inputs, change);
       scheduler.update();
       await setImmediate();
       return model.overview.coverage.shown;
@@ -53,7 +53,7 @@ describe('the scheduler of the explorer’s model', () => {
   it('answers a search between any two steps of the background analysis, which still finishes @slow', async () => {
     const typed = [''];
     const answered: string[] = [];
-    const { model, scheduler, update } = stepwise(() => {
+    const { model, scheduler, update } = createScheduler(() => {
       answered.push(model.overview.search);
       const text = typed.length % 2 === 0 ? 'by:admin' : 'by:payments_app';
       if (typed.push(text) > 2000) scheduler.dispose();
@@ -69,7 +69,7 @@ describe('the scheduler of the explorer’s model', () => {
 
   it('shows the top of a large table first, and then builds the rest automatically @slow', async () => {
     const duringRests: unknown[] = [];
-    const { model, scheduler, update } = stepwise(undefined, () => {
+    const { model, scheduler, update } = createScheduler(undefined, () => {
       duringRests.push(model.overview.hasMoreLines);
       return Promise.resolve();
     });
@@ -83,21 +83,21 @@ describe('the scheduler of the explorer’s model', () => {
 
   it('sends the counts to the page before it starts the background analysis', async () => {
     let steps = 0;
-    let goOn = (): void => undefined;
-    const { update } = stepwise(
+    let resume = (): void => undefined;
+    const { update } = createScheduler(
       () => steps++,
-      () => new Promise((resolve) => (goOn = resolve)),
+      () => new Promise((resolve) => (resume = resolve)),
     );
     assert.equal(await update({}), cluster.events.flat().length);
     assert.equal(steps, 0);
-    goOn();
+    resume();
     await setImmediate();
     assert.notEqual(steps, 0);
   });
 
   it('retries a search that failed once the file is reloaded', async () => {
     const errors: unknown[] = [];
-    const { model, scheduler, update } = stepwise(undefined, undefined, (error) =>
+    const { model, scheduler, update } = createScheduler(undefined, undefined, (error) =>
       errors.push(error),
     );
     const log = { ...client.log, text: () => assert.fail('rotated') };
@@ -108,7 +108,7 @@ describe('the scheduler of the explorer’s model', () => {
   });
 
   it('passes client logs to the model only every two seconds while files are being read', async () => {
-    const { update } = stepwise();
+    const { update } = createScheduler();
     assert.equal(await update({ logs: [], clients: [client], isReading: true }), 1);
     assert.equal(await update({ clients: [client, client], now: 1999 }), 1);
     assert.equal(await update({ now: 2000 }), 2);
@@ -116,7 +116,7 @@ describe('the scheduler of the explorer’s model', () => {
 
   it('passes on the first and the last events at once, and those in between every two seconds', async () => {
     const [first = 0, second = 0] = logs.map(({ log }) => log.length);
-    const { update } = stepwise();
+    const { update } = createScheduler();
     await update({ logs: [], isReading: true });
     assert.equal(await update({ logs: logs.slice(0, 1) }), first);
     assert.equal(await update({ logs: logs.slice(0, 2), now: 1999 }), first);

@@ -1,36 +1,36 @@
 import * as assert from 'node:assert/strict';
 import { reloadDelayMs } from '../../../../src/vscode/files/reloadDelay';
 
-const now = 1_700_000_000_000;
+const nowMs = 1_700_000_000_000;
 
 describe('the delay before a growing file is reloaded', () => {
   it('is short for a small file, and for one that was read long ago', () => {
-    assert.equal(reloadDelayMs([{ since: now - 20, until: now }], undefined, now), 300);
-    const longAgo = { since: now - 62_000, until: now - 60_000 };
-    assert.equal(reloadDelayMs([longAgo], undefined, now), 300);
-    assert.equal(reloadDelayMs([], undefined, now), 300);
+    assert.equal(reloadDelayMs([{ since: nowMs - 20, until: nowMs }], undefined, nowMs), 300);
+    const longAgo = { since: nowMs - 62_000, until: nowMs - 60_000 };
+    assert.equal(reloadDelayMs([longAgo], undefined, nowMs), 300);
+    assert.equal(reloadDelayMs([], undefined, nowMs), 300);
   });
 
   it('is four times as long as the last read took', () => {
-    assert.equal(reloadDelayMs([{ since: now - 2000, until: now }], undefined, now), 8000);
-    const before = { since: now - 3500, until: now - 1500 };
-    assert.equal(reloadDelayMs([before], undefined, now), 6500);
+    assert.equal(reloadDelayMs([{ since: nowMs - 2000, until: nowMs }], undefined, nowMs), 8000);
+    const before = { since: nowMs - 3500, until: nowMs - 1500 };
+    assert.equal(reloadDelayMs([before], undefined, nowMs), 6500);
   });
 
   it('is measured from the start of a later read that may still be running', () => {
-    const longAgo = { since: now - 62_000, until: now - 60_000 };
-    assert.equal(reloadDelayMs([longAgo], now - 500, now), 9500);
+    const longAgo = { since: nowMs - 62_000, until: nowMs - 60_000 };
+    assert.equal(reloadDelayMs([longAgo], nowMs - 500, nowMs), 9500);
   });
 
   it('is based on the view that takes longest to read', () => {
-    const quick = { since: now - 50, until: now };
-    const slow = { since: now - 1000, until: now };
-    assert.equal(reloadDelayMs([quick, slow], undefined, now), 4000);
+    const quick = { since: nowMs - 50, until: nowMs };
+    const slow = { since: nowMs - 1000, until: nowMs };
+    assert.equal(reloadDelayMs([quick, slow], undefined, nowMs), 4000);
   });
 
   it('is at most 30 seconds, even after the machine slept or its clock was put back', () => {
-    const slept = { since: now - 8 * 3_600_000, until: now };
-    assert.equal(reloadDelayMs([slept], now, now), 30_000);
-    assert.equal(reloadDelayMs([{ since: now, until: now }], now + 3_600_000, now), 30_000);
+    const slept = { since: nowMs - 8 * 3_600_000, until: nowMs };
+    assert.equal(reloadDelayMs([slept], nowMs, nowMs), 30_000);
+    assert.equal(reloadDelayMs([{ since: nowMs, until: nowMs }], nowMs + 3_600_000, nowMs), 30_000);
   });
 });

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { formatHealthCsv } from '../../../../src/vscode/health/healthExport';
 import { pageHtml } from '../../../../src/webview/pageHtml';
 import type { HealthPage } from '../../../../src/webview/health/messages';
-import { minute, pageOf, sessionAlarm, sessionsOf } from '../../../fixtures/healthPages';
+import { minuteMs, pageOf, sessionAlarm, sessionsOf } from '../../../fixtures/healthPages';
 
-function chart(made: HealthPage, metric: string) {
-  const found = made.charts.find((one) => one.metric === metric);
+function chart(page: HealthPage, metric: string) {
+  const found = page.charts.find((one) => one.metric === metric);
   assert.ok(found);
   return found;
 }
 
 describe('the page of a health view', () => {
   it('has a chart for every metric, with the HSMs sorted by name', () => {
-    const made = pageOf([sessionsOf('hsm-b', [[0, 1]]), sessionsOf('hsm-a', [[0, 2]])]);
-    assert.equal(made.charts.length, 10);
-    assert.deepEqual(made.hsms, ['hsm-a', 'hsm-b']);
-    assert.deepEqual(chart(made, 'HsmSessionCount').series, [
+    const page = pageOf([sessionsOf('hsm-b', [[0, 1]]), sessionsOf('hsm-a', [[0, 2]])]);
+    assert.equal(page.charts.length, 10);
+    assert.deepEqual(page.hsms, ['hsm-a', 'hsm-b']);
+    assert.deepEqual(chart(page, 'HsmSessionCount').series, [
       { name: 'hsm-a', values: [2] },
       { name: 'hsm-b', values: [1] },
     ]);
@@ -53,9 +53,9 @@ describe('the page of a health view', () => {
 
   it('keeps the chart of an unpublished metric if it has points, as after a migration from hsm1.medium', () => {
     const before = { ...sessionsOf('hsm-a', [[0, 40]]), metric: 'HsmTemperature' } as const;
-    const made = pageOf([before], { hsmType: 'hsm2m.medium' });
-    assert.deepEqual(chart(made, 'HsmTemperature').series[0]?.values, [40]);
-    assert.doesNotMatch(made.footnotes.join(), /Temperature/);
+    const page = pageOf([before], { hsmType: 'hsm2m.medium' });
+    assert.deepEqual(chart(page, 'HsmTemperature').series[0]?.values, [40]);
+    assert.doesNotMatch(page.footnotes.join(), /Temperature/);
   });
 
   it('lists an alarm with its state and condition, although its metric has no chart', () => {
@@ -91,12 +91,12 @@ describe('the page of a health view', () => {
   });
 
   it('does not say “no data points” if the points could not be read', () => {
-    const range = { from: 0, to: 20 * minute };
+    const range = { from: 0, to: 20 * minuteMs };
     const unread = [{ metric: 'HsmSessionCount' as const, hsm: 'hsm-a' }];
-    const metrics = { range, periodMs: minute, series: [], unread, notes: [] };
-    const made = pageOf([], { metrics });
-    assert.equal(chart(made, 'HsmSessionCount').message, 'could not be read');
-    assert.equal(chart(made, 'HsmUnhealthy').message, 'no data points');
+    const metrics = { range, periodMs: minuteMs, series: [], unread, notes: [] };
+    const page = pageOf([], { metrics });
+    assert.equal(chart(page, 'HsmSessionCount').message, 'could not be read');
+    assert.equal(chart(page, 'HsmUnhealthy').message, 'no data points');
   });
 
   it('marks thresholds and shades the times of alarms', () => {
@@ -119,7 +119,7 @@ describe('the page of a health view', () => {
       { from: 0, to: 120, alarm: 'many\\u202e' },
       { from: 180, to: 240, alarm: 'many\\u202e' },
     ]);
-    const on = { ...sessionAlarm, state: 'ALARM' as const, changed: 10 * minute, threshold: 100 };
+    const on = { ...sessionAlarm, state: 'ALARM' as const, changed: 10 * minuteMs, threshold: 100 };
     assert.deepEqual(
       chart(pageOf([points], { alarms: [on] }), 'HsmSessionCount').shades.map(({ from, to }) => [
         from,
@@ -132,13 +132,17 @@ describe('the page of a health view', () => {
   it('marks alarms with the same condition once, and names the HSM of a single alarm', () => {
     const on = (hsm: string, threshold: number) => ({ ...sessionAlarm, name: hsm, hsm, threshold });
     const alarms = [on('hsm-a', 5), on('hsm-b', 5), on('hsm-c', 7)];
-    const { marks, alarms: told, unmarked } = chart(pageOf([], { alarms }), 'HsmSessionCount');
+    const {
+      marks,
+      alarms: listedAlarms,
+      unmarked,
+    } = chart(pageOf([], { alarms }), 'HsmSessionCount');
     assert.deepEqual(marks.slice(2), [
       { kind: 'alarm', value: 5, label: '2 alarms > 5' },
       { kind: 'alarm', value: 7, label: 'alarm hsm-c (hsm-c) > 7' },
     ]);
     assert.deepEqual(
-      told.map(({ name, hsm, condition }) => [name, hsm, condition]),
+      listedAlarms.map(({ name, hsm, condition }) => [name, hsm, condition]),
       [
         ['hsm-a', 'hsm-a', '> 5'],
         ['hsm-b', 'hsm-b', '> 5'],
@@ -183,8 +187,8 @@ describe('the page of a health view', () => {
   it('shades the times from an alarm’s history instead of computing them', () => {
     const points = sessionsOf('hsm-a', [[0, 6]]);
     const alarmTimes = [
-      { alarm: sessionAlarm.name, from: 5 * minute, to: 7 * minute },
-      { alarm: 'another', from: 0, to: minute },
+      { alarm: sessionAlarm.name, from: 5 * minuteMs, to: 7 * minuteMs },
+      { alarm: 'another', from: 0, to: minuteMs },
     ];
     assert.deepEqual(
       chart(pageOf([points], { alarms: [sessionAlarm], alarmTimes }), 'HsmSessionCount').shades,
@@ -193,14 +197,14 @@ describe('the page of a health view', () => {
   });
 
   it('is exported as CSV without its gaps and with formulas escaped', () => {
-    const made = pageOf([
+    const page = pageOf([
       sessionsOf('=cmd', [
         [0, 1],
         [9, 2],
       ]),
     ]);
     assert.equal(
-      formatHealthCsv(made),
+      formatHealthCsv(page),
       "metric,hsm,time,value,unit\r\nHsmSessionCount,'=cmd,1970-01-01T00:00:00.000Z,1,count\r\nHsmSessionCount,'=cmd,1970-01-01T00:09:00.000Z,2,count\r\n",
     );
   });

@@ -3,13 +3,13 @@ import { loadHealthParts, type LoadedParts } from '../../../../src/vscode/health
 import { HumanError } from '../../../../src/sources/humanError';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
-import { minute } from '../../../fixtures/healthPages';
-import { endless, lastOf } from '../../../fixtures/lastOf';
+import { minuteMs } from '../../../fixtures/healthPages';
+import { waitForever, lastOf } from '../../../fixtures/lastOf';
 import { listedItems } from '../../../fixtures/listedItems';
 
 describe('the parts of a health page', () => {
   const source = new SampleSource();
-  const range = { from: sampleNow - 24 * 60 * minute, to: sampleNow };
+  const range = { from: sampleNow - 24 * 60 * minuteMs, to: sampleNow };
 
   async function load(denied: readonly string[], from = range.from) {
     const health = await source.health();
@@ -25,18 +25,18 @@ describe('the parts of a health page', () => {
       cluster!,
       { ...range, from },
       new AbortController().signal,
-      endless,
+      waitForever,
     );
     return (await lastOf(parts))!;
   }
 
   it('do not wait for slow alarms, and are updated when those arrive', async () => {
     const health = await source.health();
-    let give: (() => void) | undefined;
+    let release: (() => void) | undefined;
     const slow = Object.assign(Object.create(health) as typeof health, {
-      alarms: async (...asked: Parameters<typeof health.alarms>) => {
-        await new Promise<void>((resolve) => (give = resolve));
-        return health.alarms(...asked);
+      alarms: async (...args: Parameters<typeof health.alarms>) => {
+        await new Promise<void>((resolve) => (release = resolve));
+        return health.alarms(...args);
       },
     });
     const [cluster] = await listedItems(source.clusters());
@@ -46,7 +46,7 @@ describe('the parts of a health page', () => {
     const { value: early } = (await parts.next()) as { value: LoadedParts };
     assert.ok(early.metrics);
     assert.deepEqual([early.alarms, early.notes], [[], ['The alarms are still being read.']]);
-    give?.();
+    release?.();
     const { value: late } = (await parts.next()) as { value: LoadedParts };
     assert.equal(late.metrics, early.metrics);
     assert.ok(late.alarms.length > 0);
@@ -77,7 +77,7 @@ describe('the parts of a health page', () => {
       facts: () => Promise.resolve({ ...facts, hsms }),
     });
     const { signal } = new AbortController();
-    const parts = await lastOf(loadHealthParts(failing, cluster!, range, signal, endless));
+    const parts = await lastOf(loadHealthParts(failing, cluster!, range, signal, waitForever));
     assert.match(
       parts!.summary.sentence,
       /^CloudHSM reports hsm-c2pmvg5lsoa as degraded\..* No recent data from hsm-dead\.$/,
@@ -86,7 +86,7 @@ describe('the parts of a health page', () => {
 
   it('have the same summary of the current state, however long the charted range is', async () => {
     for (const denied of [[], ['facts']]) {
-      const month = await load(denied, sampleNow - 30 * 24 * 60 * minute);
+      const month = await load(denied, sampleNow - 30 * 24 * 60 * minuteMs);
       assert.deepEqual(month.summary, (await load(denied)).summary);
     }
   });

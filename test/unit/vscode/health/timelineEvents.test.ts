@@ -8,19 +8,19 @@ import { HumanError } from '../../../../src/sources/humanError';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { trailRecords } from '../../../fixtures/sample/trailStory';
-import { minute } from '../../../fixtures/healthPages';
-import { endless, lastOf } from '../../../fixtures/lastOf';
+import { minuteMs } from '../../../fixtures/healthPages';
+import { waitForever, lastOf } from '../../../fixtures/lastOf';
 import { listedItems } from '../../../fixtures/listedItems';
 
 describe('the timeline of a health view', () => {
   const source = new SampleSource();
-  const month = { from: sampleNow - 45 * 24 * 60 * minute, to: sampleNow };
+  const month = { from: sampleNow - 45 * 24 * 60 * minuteMs, to: sampleNow };
 
   async function load(from: SampleSource = source) {
     const [cluster] = await listedItems(from.clusters());
     const { signal } = new AbortController();
     const health = await from.health();
-    return (await lastOf(loadTimelineEvents(from, health, cluster!, month, signal, endless)))!;
+    return (await lastOf(loadTimelineEvents(from, health, cluster!, month, signal, waitForever)))!;
   }
 
   it('puts failures, users, keys, backups and initialisation on lanes, and CloudTrail below', async () => {
@@ -35,7 +35,7 @@ describe('the timeline of a health view', () => {
       'CloudTrail',
     ]);
     const counts = timeline.lanes.map(
-      (_, lane) => timeline.lane.filter((own) => own === lane).length,
+      (_, lane) => timeline.lane.filter((eventLane) => eventLane === lane).length,
     );
     assert.ok(
       counts.every((count) => count > 0),
@@ -54,11 +54,15 @@ describe('the timeline of a health view', () => {
       .filter(({ message, timestamp }) => timestamp >= month.from && message.includes('HSM Error'));
     assert.equal(counts[0], failures.length);
     const users = timeline.lanes.indexOf('Users');
-    const again = timeline.isDuplicate.filter((one) => one === 1).length;
+    const duplicateCount = timeline.isDuplicate.filter((one) => one === 1).length;
     const failedUsers = timeline.failed.filter(
       (one, row) => one === 1 && timeline.lane[row] === users,
     ).length;
-    assert.equal(again, failedUsers, 'what failed and has a lane of its own stands on two');
+    assert.equal(
+      duplicateCount,
+      failedUsers,
+      'what failed and has a lane of its own stands on two',
+    );
   });
 
   it('maps each row to its event', async () => {
@@ -66,12 +70,13 @@ describe('the timeline of a health view', () => {
     const events = buildTimelineEvents(streams, trail);
     const { timeline } = events;
     for (let row = 0; row < timeline.times.length; row++) {
-      const stands = events.locate(row);
-      assert.ok(stands);
-      if (stands.kind === 'trail') continue;
-      const log: AuditLog = streams.find(({ stream }) => stream === stands.stream)!.log;
+      const location = events.locate(row);
+      assert.ok(location);
+      if (location.kind === 'trail') continue;
+      const log: AuditLog = streams.find(({ stream }) => stream === location.stream)!.log;
       const found = [...Array(log.length).keys()].find(
-        (one) => log.table.time(one) === stands.time && log.table.sequence(one) === stands.sequence,
+        (one) =>
+          log.table.time(one) === location.time && log.table.sequence(one) === location.sequence,
       );
       assert.equal(log.table.opcode(found!), timeline.kinds[timeline.kind[row]!]);
     }
@@ -111,8 +116,8 @@ describe('the timeline of a health view', () => {
         requestParameters: { clusterId },
       });
     const busy = Object.create(source) as SampleSource;
-    const told = await source.health();
-    const health = Object.create(told) as typeof told;
+    const realHealth = await source.health();
+    const health = Object.create(realHealth) as typeof realHealth;
     // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
     health.trail = async function* () {
       yield { records: [record('cluster-sampledemo2'), record('cluster-other')], hasMore: false };

@@ -4,7 +4,7 @@ import type { HealthSource } from '../../../../src/sources/model/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { LogSource } from '../../../../src/sources/model/logSource';
 import type { Cluster, LogStream } from '../../../../src/sources/model/logGroup';
-import { endless, lastOf } from '../../../fixtures/lastOf';
+import { waitForever, lastOf } from '../../../fixtures/lastOf';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 
 const cluster: Cluster = {
@@ -49,7 +49,7 @@ describe('the events of a timeline', () => {
         cluster,
         range,
         new AbortController().signal,
-        endless,
+        waitForever,
       ),
     ))!;
     assert.deepEqual(
@@ -99,10 +99,10 @@ describe('the events of a timeline', () => {
   });
 
   it('do not wait for a slow CloudTrail, and are updated when it answers', async () => {
-    let give: (() => void) | undefined;
+    let release: (() => void) | undefined;
     const slow: Partial<HealthSource> = {
       async *trail() {
-        await new Promise<void>((resolve) => (give = resolve));
+        await new Promise<void>((resolve) => (release = resolve));
         yield { records: [], hasMore: false };
       },
     };
@@ -117,7 +117,7 @@ describe('the events of a timeline', () => {
     );
     for await (const { streams, trailCutAt, notes } of events) {
       loaded.push([streams.length, trailCutAt, notes.slice(1)]);
-      give?.();
+      release?.();
     }
     assert.deepEqual(loaded, [
       [3, range.to, ['CloudTrail is still being read.']],

@@ -12,23 +12,27 @@ describe('reading to the start of a stream', () => {
   });
   const dayOf = (eventCount: number, missing?: string) => () =>
     Promise.resolve({ eventCount, missing });
-  const ignored = (): void => undefined;
+  const ignore = (): void => undefined;
 
   it('reads all of a short stream', async () => {
     const never = () => Promise.reject(new Error('The day was asked for.'));
-    assert.equal(await readToStart(streamOf(3), never, ignored), 'stream');
+    assert.equal(await readToStart(streamOf(3), never, ignore), 'stream');
   });
 
   it('reads only the first day of a long stream, and reports if that day is gone', async () => {
-    assert.equal(await readToStart(streamOf(99), dayOf(5), ignored), 'firstDay');
-    assert.equal(await readToStart(streamOf(99), dayOf(0), ignored), 'gone');
-    assert.equal(await readToStart(streamOf(99), dayOf(0, 'Denied.'), ignored), 'firstDay');
+    assert.equal(await readToStart(streamOf(99), dayOf(5), ignore), 'firstDay');
+    assert.equal(await readToStart(streamOf(99), dayOf(0), ignore), 'gone');
+    assert.equal(await readToStart(streamOf(99), dayOf(0, 'Denied.'), ignore), 'firstDay');
   });
 
   it('reports the events that were loaded before a failure, and then rejects', async () => {
-    let times = 0;
-    const read = readToStart(streamOf(2, new Error('cancelled')), dayOf(5), () => (times += 1));
+    let loadedCalls = 0;
+    const read = readToStart(
+      streamOf(2, new Error('cancelled')),
+      dayOf(5),
+      () => (loadedCalls += 1),
+    );
     await assert.rejects(read, /cancelled/);
-    assert.equal(times, 1);
+    assert.equal(loadedCalls, 1);
   });
 });

@@ -9,22 +9,22 @@ import { settleMs } from '../../../../src/sources/cache/streamCache';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchCache, type ScratchCache } from '../../sources/fetch/scratchCache';
-import { keptStreams, State } from './keptStreams';
-import { start, now, address, events, unasked, text } from './storedEvents';
+import { createStreamStore, FakeWorkspaceState } from './fakeStreamStore';
+import { startMs, nowMs, address, events, emptyListings, text } from './storedEvents';
 
 describe('a stream that is open', () => {
   let clock: EagerClock;
   let scratch: ScratchCache;
-  let state: State;
-  let kept: ReturnType<typeof keptStreams>;
+  let state: FakeWorkspaceState;
+  let store: ReturnType<typeof createStreamStore>;
   beforeEach(async () => {
-    clock = new EagerClock(now);
+    clock = new EagerClock(nowMs);
     scratch = await scratchCache(clock);
-    state = new State();
-    kept = keptStreams(scratch.cache, state, clock);
+    state = new FakeWorkspaceState();
+    store = createStreamStore(scratch.cache, state, clock);
   });
   afterEach(async () => {
-    await kept.written().catch(() => undefined); // tests that depend on it have awaited it
+    await store.waitForWrites().catch(() => undefined); // tests that depend on it have awaited it
     await scratch.remove();
   });
 
@@ -32,14 +32,14 @@ describe('a stream that is open', () => {
     new FetchedStream(
       address,
       () => source,
-      kept,
+      store,
       () => clock.now(),
     );
   /** Closes the window and reopens it after a delay. */
   const reopen = async (laterMs = 0): Promise<void> => {
-    await kept.written();
+    await store.waitForWrites();
     clock.time += laterMs;
-    kept = keptStreams(scratch.other(), state, clock);
+    store = createStreamStore(scratch.other(), state, clock);
   };
 
   it('requests a small first page, and full pages after that', async () => {
@@ -62,14 +62,14 @@ describe('a stream that is open', () => {
     await fetched.load();
     const before = fetched.eventCount;
     assert.equal(await fetched.loadNewer(), 0);
-    const changed = fetched.changed;
+    const changedBefore = fetched.changed;
 
     const later = [{ ...last, message: 'late beside it' }, ...events(20, 50)];
     source.add(later);
     assert.equal(await fetched.loadNewer(), later.length);
     assert.equal(fetched.eventCount, before + later.length);
     assert.ok(fetched.text.endsWith(text(later)));
-    assert.ok(fetched.changed > changed);
+    assert.ok(fetched.changed > changedBefore);
     assert.equal(await fetched.loadNewer(), 0);
 
     while ((await fetched.loadOlder()) > 0);
@@ -81,9 +81,9 @@ describe('a stream that is open', () => {
     const fetched = open(source);
     await fetched.load();
     source.add(events(300, 7));
-    const asked = source.asked + 5;
+    const lastGoodPage = source.requestCount + 5;
     source.beforePage = (page) => {
-      if (page > asked) throw new HumanError('Not now.');
+      if (page > lastGoodPage) throw new HumanError('Not now.');
     };
     await assert.rejects(fetched.loadNewer(), /Not now/);
     assert.ok(fetched.eventCount > 7 && fetched.eventCount < 307);
@@ -97,11 +97,11 @@ describe('a stream that is open', () => {
     const fetched = open(source);
     await fetched.load();
     source.add(events(50, 1));
-    source.asked = 0;
-    source.beforePage = (asked) => {
-      if (asked > 100) throw new HumanError('It goes on and on.');
+    source.requestCount = 0;
+    source.beforePage = (page) => {
+      if (page > 100) throw new HumanError('It goes on and on.');
       clock.time += 100;
-      if (asked > 8) source.add([{ timestamp: start + 50_000 + asked * 100, message: `${asked}` }]);
+      if (page > 8) source.add([{ timestamp: startMs + 50_000 + page * 100, message: `${page}` }]);
     };
     assert.ok((await fetched.loadNewer()) > 50);
     source.beforePage = () => undefined;
@@ -123,11 +123,11 @@ describe('a stream that is open', () => {
   });
 
   it('finds older events by time when the page token has expired', async () => {
-    const twins = { timestamp: start + 40_000, message: 'twin' };
+    const twins = { timestamp: startMs + 40_000, message: 'twin' };
     const stored = [...events(40), twins, twins, twins, ...events(60, 40)];
     const source = new MemorySource(stored, 7);
     const fetched = open({
-      ...unasked,
+      ...emptyListings,
       read: (stream, options) => {
         if (options.from === undefined) return source.read(stream, options);
         throw new HumanError('The page is not known any more.', 'retry', {
@@ -147,7 +147,7 @@ describe('a stream that is open', () => {
   describe('after a reload of its window', () => {
     // Events over 14 days and an hour old are cached for good. Only the last of these are newer.
     beforeEach(() => {
-      clock.time = start + 97_500 + settleMs + maxLateMs;
+      clock.time = startMs + 97_500 + settleMs + maxLateMs;
     });
 
     it('shows the same events as before, and requests only new ones', async () => {
@@ -158,13 +158,13 @@ describe('a stream that is open', () => {
       await before.loadOlder();
       await reopen(10_000);
       source.add(events(3, 100));
-      source.asked = 0;
+      source.requestCount = 0;
 
       const after = open(source);
       await after.load();
 
       assert.equal(after.text, text(events(24, 79)));
-      assert.ok(source.asked <= 6, `${source.asked} pages`);
+      assert.ok(source.requestCount <= 6, `${source.requestCount} pages`);
       assert.equal(after.missing, undefined);
       assert.equal(after.hasOlder, true);
       while ((await after.loadOlder()) > 0);
@@ -190,11 +190,11 @@ describe('a stream that is open', () => {
       source.add(events(40, 60));
       await before.loadNewer();
       await reopen();
-      source.asked = 0;
+      source.requestCount = 0;
       const after = open(source);
       await after.load();
       assert.equal(after.text, before.text);
-      assert.ok(source.asked <= 6, `${source.asked} pages`);
+      assert.ok(source.requestCount <= 6, `${source.requestCount} pages`);
     });
 
     it('shows cached events when offline, says what is missing, and fetches it later', async () => {
@@ -223,7 +223,7 @@ describe('a stream that is open', () => {
       const before = open(source);
       await before.load();
       await before.loadOlder();
-      await kept.written();
+      await store.waitForWrites();
       await rm(scratch.folder, { recursive: true });
       await reopen();
       const after = open(source);
@@ -237,7 +237,7 @@ describe('a stream that is open', () => {
       const before = open(source);
       await before.load();
       await before.loadOlder();
-      kept.extents.forget(address);
+      store.extents.forget(address);
       await reopen();
       const after = open(source);
       await after.load();
@@ -263,7 +263,7 @@ describe('a stream that is open', () => {
       const big = 'x'.repeat(1_000_000);
       const stored = events(60).map((event) => ({ ...event, message: event.message + big }));
       const source = new MemorySource(stored, 2);
-      kept.extents.remember(address, 0);
+      store.extents.remember(address, 0);
       const fetched = open(source);
       await fetched.load();
       assert.equal(fetched.text, text(stored.slice(-2)));
@@ -276,13 +276,13 @@ describe('a stream that is open', () => {
     const fetched = open(source);
     await fetched.load();
     while ((await fetched.loadOlder()) > 0);
-    await kept.written();
+    await store.waitForWrites();
     source.add(events(5, 40));
     clock.time += 1000;
-    const part = { from: start + 39_000, to: start + 45_001 };
-    source.asked = 0;
+    const part = { from: startMs + 39_000, to: startMs + 45_001 };
+    source.requestCount = 0;
     assert.equal(await fetched.fetchAgain(part), 5);
-    assert.ok(source.asked <= 8, `${source.asked} pages`);
+    assert.ok(source.requestCount <= 8, `${source.requestCount} pages`);
     assert.equal(fetched.text, text(events(100)));
     assert.equal(await fetched.fetchAgain(part), 0);
 
@@ -296,15 +296,15 @@ describe('a stream that is open', () => {
   it('fails to fetch a range again if the result is too large to compare', async () => {
     const fetched = open(new MemorySource(events(20), 20));
     await fetched.load();
-    await kept.written();
-    const { read } = kept;
-    Object.assign(kept, {
-      read: async (...asked: Parameters<typeof read>) => ({
-        ...(await read(...asked)),
+    await store.waitForWrites();
+    const { read } = store;
+    Object.assign(store, {
+      read: async (...args: Parameters<typeof read>) => ({
+        ...(await read(...args)),
         isTooLong: true,
       }),
     });
-    const part = { from: start, to: start + 1 };
+    const part = { from: startMs, to: startMs + 1 };
     await assert.rejects(fetched.fetchAgain(part), /more than one document holds/);
     assert.equal(fetched.text, text(events(20)));
   });
@@ -314,11 +314,11 @@ describe('a stream that is open', () => {
       ...nodeCacheFiles,
       append: () => Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' })),
     };
-    kept = keptStreams(scratch.other({ files }), state, clock);
+    store = createStreamStore(scratch.other({ files }), state, clock);
     const fetched = open(new MemorySource(events(100), 7));
     await fetched.load();
     while ((await fetched.loadOlder()) > 0);
     assert.equal(fetched.text, text(events(100)));
-    await assert.rejects(kept.written(), /no space/);
+    await assert.rejects(store.waitForWrites(), /no space/);
   });
 });

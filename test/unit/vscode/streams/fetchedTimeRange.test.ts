@@ -12,19 +12,19 @@ import type { EventCache } from '../../../../src/sources/cache/eventCache';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
-import { start, now, address, events, login, text } from './storedEvents';
-import { keptStreams, State } from './keptStreams';
+import { startMs, nowMs, address, events, login, text } from './storedEvents';
+import { createStreamStore, FakeWorkspaceState } from './fakeStreamStore';
 
 describe('a time range of a stream', () => {
   let clock: EagerClock;
   let scratch: ScratchCache;
   beforeEach(async () => {
-    clock = new EagerClock(now);
+    clock = new EagerClock(nowMs);
     scratch = await scratchCache(clock);
   });
   afterEach(() => scratch.remove());
 
-  const range = { from: start + 10_000, to: start + 40_000 };
+  const range = { from: startMs + 10_000, to: startMs + 40_000 };
   const rangeOf = (
     source: MemorySource,
     cache = scratch.cache,
@@ -36,13 +36,13 @@ describe('a time range of a stream', () => {
       { ...address, stream: name, range },
       () => source,
       {
-        ...keptStreams(cache, new State(), clock),
+        ...createStreamStore(cache, new FakeWorkspaceState(), clock),
         read: async (connection, options) => ({
           ...(await reader.read({ ...options, key: [connection, options.stream.name] })),
           ...read,
         }),
       },
-      () => now,
+      () => nowMs,
     );
   };
 
@@ -52,11 +52,11 @@ describe('a time range of a stream', () => {
     await fetched.load();
     assert.equal(fetched.text, text(events(30, 10)));
     assert.equal(fetched.missing, undefined);
-    const { asked } = source;
+    const { requestCount } = source;
     const again = rangeOf(source);
     await again.load();
     assert.equal(again.text, fetched.text);
-    assert.equal(source.asked, asked);
+    assert.equal(source.requestCount, requestCount);
   });
 
   it('is fetched again by the next window if its cache was deleted', async () => {
@@ -74,28 +74,32 @@ describe('a time range of a stream', () => {
       new MemorySource(login(100, 'hsm-a'), 7),
       new MemorySource(login(100, 'hsm-b'), 7),
     ];
-    const merged = async (cache: EventCache): Promise<string> => {
+    const mergeRanges = async (cache: EventCache): Promise<string> => {
       const ranges = sources.map((source, index) => rangeOf(source, cache, `hsm-${index}`));
       await Promise.all(ranges.map((one) => one.load()));
       assert.deepEqual(
         ranges.map(({ missing }) => missing),
         [undefined, undefined],
       );
-      const logs = ranges.map(({ text: shown }, index) => ({
-        log: AuditLog.of(shown),
+      const logs = ranges.map(({ text: rangeText }, index) => ({
+        log: AuditLog.of(rangeText),
         name: `hsm-${index}`,
       }));
       const request = { logs, filter: {}, columns: defaultColumns, maxCharacters: Infinity };
       return atOnce(buildDecodedView(request)).text;
     };
-    const before = await merged(scratch.cache);
+    const before = await mergeRanges(scratch.cache);
     assert.equal(before.match(/CN_LOGIN/g)?.length, 60);
     const [cleaned = ''] = await readdir(scratch.folder);
     await rm(path.join(scratch.folder, cleaned), { recursive: true });
-    for (const source of sources) source.asked = 0;
+    for (const source of sources) source.requestCount = 0;
 
-    assert.equal(await merged(scratch.other()), before);
-    assert.equal(sources.filter(({ asked }) => asked > 0).length, 1, 'only what is gone');
+    assert.equal(await mergeRanges(scratch.other()), before);
+    assert.equal(
+      sources.filter(({ requestCount }) => requestCount > 0).length,
+      1,
+      'only what is gone',
+    );
   });
 
   it('is not mistaken for the start of its stream', async () => {
@@ -109,8 +113,8 @@ describe('a time range of a stream', () => {
     const source = new MemorySource(events(100), 7);
     const abort = new AbortController();
     const fetched = rangeOf(source);
-    source.beforePage = (asked) => {
-      if (asked === 3) abort.abort();
+    source.beforePage = (page) => {
+      if (page === 3) abort.abort();
     };
     await fetched.load(abort.signal);
     assert.ok(fetched.eventCount < 30);
@@ -128,17 +132,17 @@ describe('a time range of a stream', () => {
     await fetched.loadNewer();
     assert.equal(fetched.eventCount, 20, 'it was settled');
     clock.time += 1000;
-    source.asked = 0;
-    assert.equal(await fetched.fetchAgain({ from: start + 19_000, to: start + 30_001 }), 10);
+    source.requestCount = 0;
+    assert.equal(await fetched.fetchAgain({ from: startMs + 19_000, to: startMs + 30_001 }), 10);
     assert.equal(fetched.text, text(events(30, 10)));
-    assert.ok(source.asked <= 6, `${source.asked} pages`);
+    assert.ok(source.requestCount <= 6, `${source.requestCount} pages`);
   });
 
   it('fails to fetch a part again if the result is too large to compare', async () => {
     const source = new MemorySource(events(40), 7);
     const fetched = rangeOf(source, scratch.cache, stream.name, { isTooLong: true });
     await fetched.load();
-    const part = { from: start + 19_000, to: start + 30_001 };
+    const part = { from: startMs + 19_000, to: startMs + 30_001 };
     await assert.rejects(fetched.fetchAgain(part), /more than one document holds/);
   });
 

@@ -3,17 +3,17 @@ import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { stream } from '../../sources/fetch/scratchCache';
 
-export const start = 1_600_000_000_000;
-export const now = 1_750_000_000_000;
+export const startMs = 1_600_000_000_000;
+export const nowMs = 1_750_000_000_000;
 export const address = {
   connection: 'prod',
   logGroup: stream.cluster.logGroup,
   stream: stream.name,
 };
 
-export const events = (count: number, first = 0, step = 1000): StoredEvent[] =>
+export const events = (count: number, first = 0, stepMs = 1000): StoredEvent[] =>
   Array.from({ length: count }, (_, index) => ({
-    timestamp: start + (first + index) * step,
+    timestamp: startMs + (first + index) * stepMs,
     message: `event ${first + index}`,
   }));
 export const login = (count: number, user: string): StoredEvent[] =>
@@ -21,6 +21,6 @@ export const login = (count: number, user: string): StoredEvent[] =>
     timestamp,
     message: `Time: 09/13/20 12:26:40.000000, usecs:${timestamp}000\nSequence No : 0x${sequence.toString(16)}\nOpcode : CN_LOGIN (0xd)\nUser Name : ${user}`,
   }));
-export const unasked: Pick<LogSource, 'clusters' | 'streams'> = new MemorySource([], 1);
-export const text = (shown: readonly StoredEvent[]): string =>
-  shown.map(({ message }) => `${message}\n\n`).join('');
+export const emptyListings: Pick<LogSource, 'clusters' | 'streams'> = new MemorySource([], 1);
+export const text = (stored: readonly StoredEvent[]): string =>
+  stored.map(({ message }) => `${message}\n\n`).join('');

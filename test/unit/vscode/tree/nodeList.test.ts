@@ -8,10 +8,10 @@ function listOf(
   favourites: readonly string[] = [],
   { filter, fails }: { filter?: string; fails?: string } = {},
 ) {
-  const asked: string[] = [];
+  const lookups: string[] = [];
   const reported: unknown[] = [];
   async function* fetch(_signal: AbortSignal, start?: string): AsyncIterable<ListPage<string>> {
-    if (start !== undefined) asked.push(start);
+    if (start !== undefined) lookups.push(start);
     await Promise.resolve();
     if (start !== undefined && start === fails) throw new Error('no answer');
     const found = names.filter((name) => name.startsWith(start ?? ''));
@@ -19,34 +19,34 @@ function listOf(
       yield { items: found.slice(at, at + 2), hasMore: at + 2 < found.length };
     }
   }
-  const own = (name: string): string => name;
+  const identity = (name: string): string => name;
   const list = new NodeList<string>({
     fetch,
-    nameOf: own,
-    keyOf: own,
+    nameOf: identity,
+    keyOf: identity,
     favourites: () => favourites,
     filter,
     logError: (error) => reported.push(error),
   });
-  return { list, asked, reported };
+  return { list, lookups, reported };
 }
 
 describe('a list of the tree', () => {
   it('shows its favourites first and once each, including those not loaded yet', async () => {
-    const { list, asked } = listOf(['a', 'b', 'c', 'd', 'dd'], ['b', 'd']);
+    const { list, lookups } = listOf(['a', 'b', 'c', 'd', 'dd'], ['b', 'd']);
     assert.deepEqual((await list.loadVisible()).items, ['b', 'd', 'a']);
-    assert.deepEqual(asked, ['d']);
+    assert.deepEqual(lookups, ['d']);
     await list.loadMore();
     assert.deepEqual((await list.loadVisible()).items, ['b', 'd', 'a', 'c']);
     await list.loadMore();
     assert.deepEqual((await list.loadVisible()).items, ['b', 'd', 'a', 'c', 'dd']);
-    assert.deepEqual(asked, ['d'], 'asked once');
+    assert.deepEqual(lookups, ['d'], 'asked once');
   });
 
   it('does not look up a favourite by name if everything is loaded', async () => {
-    const { list, asked } = listOf(['a', 'b'], ['gone']);
+    const { list, lookups } = listOf(['a', 'b'], ['gone']);
     assert.deepEqual((await list.loadVisible()).items, ['a', 'b']);
-    assert.deepEqual(asked, []);
+    assert.deepEqual(lookups, []);
   });
 
   it('still shows its items if a favourite is gone or its lookup fails', async () => {
@@ -66,16 +66,16 @@ describe('a list of the tree', () => {
   });
 
   it('keeps its filter when it is reloaded, and asks for its favourites again', async () => {
-    const { list, asked } = listOf(['a', 'b', 'c'], ['c'], { filter: 'c' });
+    const { list, lookups } = listOf(['a', 'b', 'c'], ['c'], { filter: 'c' });
     await list.loadVisible();
     list.reset();
     assert.deepEqual((await list.loadVisible()).items, ['c']);
     assert.equal(list.filter, 'c');
     list.setFilter(undefined);
     list.reset();
-    const before = asked.length;
+    const before = lookups.length;
     assert.deepEqual((await list.loadVisible()).items, ['c', 'a', 'b']);
-    assert.equal(asked.length, before + 1);
+    assert.equal(lookups.length, before + 1);
   });
 
   it('offers to load more only while the filtered list is incomplete', async () => {
@@ -97,35 +97,35 @@ describe('a list of the tree', () => {
 
 describe('a filter of names', () => {
   it('leaves the list unchanged when it is empty', async () => {
-    const { list, asked } = listOf(['a', 'b', 'c']);
+    const { list, lookups } = listOf(['a', 'b', 'c']);
     const { items, hasMore } = await list.loadVisible();
-    assert.deepEqual([items, hasMore, asked], [['a', 'b'], true, []]);
+    assert.deepEqual([items, hasMore, lookups], [['a', 'b'], true, []]);
   });
 
   it('matches any part of a name, ignoring case, in a fully loaded list', async () => {
-    const { list, asked } = listOf(['hsm-ABC', 'hsm-xyz']);
+    const { list, lookups } = listOf(['hsm-ABC', 'hsm-xyz']);
     list.setFilter('abc');
     const { items, hasMore } = await list.loadVisible();
-    assert.deepEqual([items, hasMore, asked], [['hsm-ABC'], false, []]);
+    assert.deepEqual([items, hasMore, lookups], [['hsm-ABC'], false, []]);
   });
 
   it('asks the service for the prefix if there are more pages, and shows no duplicates', async () => {
-    const { list, asked } = listOf(['y-h', 'h1', 'h2', 'x', 'h3', 'h4']);
+    const { list, lookups } = listOf(['y-h', 'h1', 'h2', 'x', 'h3', 'h4']);
     list.setFilter('h');
     assert.deepEqual((await list.loadVisible()).items, ['y-h', 'h1', 'h2']);
     assert.equal((await list.loadVisible()).hasMore, true);
     await list.loadMore();
     const { items, hasMore } = await list.loadVisible();
-    assert.deepEqual([items, hasMore, asked], [['y-h', 'h1', 'h2', 'h3', 'h4'], false, ['h']]);
+    assert.deepEqual([items, hasMore, lookups], [['y-h', 'h1', 'h2', 'h3', 'h4'], false, ['h']]);
   });
 
   it('shows everything again when its text is emptied, and asks again after a reset', async () => {
-    const { list, asked } = listOf(['a', 'b', 'c']);
+    const { list, lookups } = listOf(['a', 'b', 'c']);
     list.setFilter('c');
     await list.loadVisible();
     list.reset();
     await list.loadVisible();
-    assert.deepEqual(asked, ['c', 'c']);
+    assert.deepEqual(lookups, ['c', 'c']);
     list.setFilter('');
     assert.equal(list.filter, undefined);
     assert.deepEqual((await list.loadVisible()).items, ['a', 'b']);

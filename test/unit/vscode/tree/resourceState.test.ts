@@ -3,12 +3,12 @@ import { clusterState, streamState } from '../../../../src/vscode/tree/resourceS
 import type { ClusterNode, StreamNode } from '../../../../src/vscode/tree/nodes';
 import type { AwsConnection } from '../../../../src/sources/model/connection';
 
-const now = Date.UTC(2026, 5, 1);
-const day = 24 * 60 * 60 * 1000;
+const nowMs = Date.UTC(2026, 5, 1);
+const dayMs = 24 * 60 * 60 * 1000;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 const other = { id: 'cluster-z', state: 'ACTIVE', hsms: [] };
 
-interface Told {
+interface ListedCluster {
   readonly id: string;
   readonly state: string;
   readonly hsms: readonly { readonly id: string }[];
@@ -17,10 +17,10 @@ interface Told {
 /** A stream with a last event of the given age, and the clusters that CloudHSM lists. */
 function streamOf(
   ageMs: number,
-  all: readonly Told[],
+  all: readonly ListedCluster[],
   aws: AwsConnection = { name: 'prod', region: 'us-east-1' },
 ): StreamNode {
-  const lastEventTime = now - ageMs;
+  const lastEventTime = nowMs - ageMs;
   const stream = { cluster, name: 'hsm-a', kind: 'hsm', arn: undefined, lastEventTime } as const;
   const facts = { all, of: () => all.find(({ id }) => id === cluster.name) };
   const parent = { cluster, connection: { aws, facts } };
@@ -28,26 +28,26 @@ function streamOf(
 }
 
 describe('whether a cluster and its HSMs exist', () => {
-  const standings = (...given: Parameters<typeof streamOf>): readonly string[] => {
-    const node = streamOf(...given);
-    return [clusterState(node.parent), streamState(node, now)];
+  const statesOf = (...args: Parameters<typeof streamOf>): readonly string[] => {
+    const node = streamOf(...args);
+    return [clusterState(node.parent), streamState(node, nowMs)];
   };
 
   it('is decided by CloudHSM’s list', () => {
-    assert.deepEqual(standings(day, [other]), ['unlisted', 'unlisted']);
-    assert.deepEqual(standings(day, []), ['unlisted', 'unlisted']);
+    assert.deepEqual(statesOf(dayMs, [other]), ['unlisted', 'unlisted']);
+    assert.deepEqual(statesOf(dayMs, []), ['unlisted', 'unlisted']);
     const here = { ...other, id: cluster.name };
-    assert.deepEqual(standings(day, [here]), ['exists', 'gone']);
-    assert.deepEqual(standings(day, [{ ...here, hsms: [{ id: 'hsm-a' }] }]), ['exists', 'exists']);
+    assert.deepEqual(statesOf(dayMs, [here]), ['exists', 'gone']);
+    assert.deepEqual(statesOf(dayMs, [{ ...here, hsms: [{ id: 'hsm-a' }] }]), ['exists', 'exists']);
   });
 
   it('is unknown if the connection includes linked accounts', () => {
     const monitoring = { name: 'all', region: 'us-east-1', linkedAccounts: true } as const;
-    assert.deepEqual(standings(day, [other], monitoring), ['unknown', 'unknown']);
+    assert.deepEqual(statesOf(dayMs, [other], monitoring), ['unknown', 'unknown']);
   });
 
   it('is “exists” for an HSM with a recent event, whatever CloudHSM lists', () => {
-    assert.deepEqual(standings(1000, [other]), ['unlisted', 'exists']);
-    assert.deepEqual(standings(1000, [{ ...other, id: cluster.name }]), ['exists', 'exists']);
+    assert.deepEqual(statesOf(1000, [other]), ['unlisted', 'exists']);
+    assert.deepEqual(statesOf(1000, [{ ...other, id: cluster.name }]), ['exists', 'exists']);
   });
 });

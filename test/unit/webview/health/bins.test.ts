@@ -34,7 +34,7 @@ describe('the bins of a timeline', () => {
         (timeline, from, to, width) => {
           const { counts, failed } = binEvents(timeline, from, to, width);
           for (const lane of lanes.keys()) {
-            const own = [...timeline.times.keys()].filter(
+            const laneRows = [...timeline.times.keys()].filter(
               (row) =>
                 timeline.lane[row] === lane &&
                 timeline.times[row]! >= from &&
@@ -44,8 +44,8 @@ describe('the bins of a timeline', () => {
               values
                 .subarray(lane * width, (lane + 1) * width)
                 .reduce((total, value) => total + value, 0);
-            assert.equal(sum(counts), own.length);
-            assert.equal(sum(failed), own.filter((row) => timeline.failed[row] === 1).length);
+            assert.equal(sum(counts), laneRows.length);
+            assert.equal(sum(failed), laneRows.filter((row) => timeline.failed[row] === 1).length);
           }
         },
       ),
@@ -59,14 +59,14 @@ describe('the bins of a timeline', () => {
         fc.nat({ max: 2 }),
         fc.nat({ max: 1000 }),
         fc.nat({ max: 100 }),
-        (timeline, lane, time, reach) => {
-          const away = [...timeline.times.keys()]
+        (timeline, lane, time, maxDistance) => {
+          const distances = [...timeline.times.keys()]
             .filter((row) => timeline.lane[row] === lane)
             .map((row) => Math.abs(timeline.times[row]! - time))
-            .filter((distance) => distance <= reach);
-          const row = findNearestRow(timeline, lane, time, reach);
-          if (away.length === 0) assert.equal(row, undefined);
-          else assert.equal(Math.abs(timeline.times[row!]! - time), Math.min(...away));
+            .filter((distance) => distance <= maxDistance);
+          const row = findNearestRow(timeline, lane, time, maxDistance);
+          if (distances.length === 0) assert.equal(row, undefined);
+          else assert.equal(Math.abs(timeline.times[row!]! - time), Math.min(...distances));
         },
       ),
     );
@@ -87,8 +87,8 @@ describe('the zoomed range of a timeline', () => {
           const next = zoomRange(range, whole, factor, at, shift);
           assert.ok(next.from >= whole.from && next.to <= whole.to + 1e-6 && next.to > next.from);
           if (shift === 0 && factor < 1) {
-            const place = (at - next.from) / (next.to - next.from);
-            assert.ok(Math.abs(place - share) < 1e-6);
+            const nextShare = (at - next.from) / (next.to - next.from);
+            assert.ok(Math.abs(nextShare - share) < 1e-6);
           }
         },
       ),
@@ -97,13 +97,13 @@ describe('the zoomed range of a timeline', () => {
 });
 
 describe('the chart helpers of the health page', () => {
-  const words = { healthy: 'healthy', unhealthy: 'unhealthy' };
+  const labels = { healthy: 'healthy', unhealthy: 'unhealthy' };
   it('format a value according to its unit', () => {
-    assert.equal(formatChartValue('yes or no', 1, words), 'unhealthy');
-    assert.equal(formatChartValue('yes or no', 0, words), 'healthy');
-    assert.equal(formatChartValue('°C', 48.25, words), '48.3 °C');
-    assert.equal(formatChartValue('count', 2048, words), '2,048');
-    assert.equal(formatChartValue('bytes/s', 1234567, words), '1.2 MB/s');
+    assert.equal(formatChartValue('yes or no', 1, labels), 'unhealthy');
+    assert.equal(formatChartValue('yes or no', 0, labels), 'healthy');
+    assert.equal(formatChartValue('°C', 48.25, labels), '48.3 °C');
+    assert.equal(formatChartValue('count', 2048, labels), '2,048');
+    assert.equal(formatChartValue('bytes/s', 1234567, labels), '1.2 MB/s');
   });
 
   it('summarise a series, ignoring its gaps', () => {

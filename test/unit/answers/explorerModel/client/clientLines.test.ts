@@ -5,7 +5,7 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { seededRandom } from '../../../../fixtures/sample/random';
-import { connected, connecting, clientRecord } from '../../../../fixtures/clientLines';
+import { connectedLine, connectingLine, clientRecord } from '../../../../fixtures/clientLines';
 import { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {
   textOf,
@@ -21,7 +21,7 @@ import { hsmNames, recordLogs, smallCluster } from '../../../../fixtures/cluster
 const hsms = [{ id: hsmNames.first, address: '10.0.1.10' }];
 const refusal = 'Incorrect authentication credentials';
 
-function explored(
+function buildExplorer(
   cluster: SimulatedCluster,
   ...logs: readonly (readonly string[])[]
 ): ExplorerModel {
@@ -40,7 +40,7 @@ function timeOf(cluster: SimulatedCluster, secondsLater = 0): string {
 }
 
 /** Follows a link in the details of the newest client line, and returns the text of those details. */
-function follow(model: ExplorerModel, link: string): string {
+function followLink(model: ExplorerModel, link: string): string {
   atOnce(model.search('what:client'));
   const parts = model.details(1)!.paragraphs.flat();
   atOnce(model.search(parts.find(({ text }) => text === link)!.search!));
@@ -56,14 +56,14 @@ describe('client lines in the explorer', () => {
       Array.from({ length: 70 }, (_, thread) => {
         const parts = { process, thread, time: timeOf(cluster, random.integer(-900, 60)) };
         return random.pick([
-          connecting('10.0.1.10', parts),
+          connectingLine('10.0.1.10', parts),
           clientRecord(parts),
           clientRecord({ ...parts, message: `step ${thread}` }),
         ]);
       }),
     );
     for (const order of ['oldest', 'newest'] as const) {
-      const model = explored(cluster, ...logs);
+      const model = buildExplorer(cluster, ...logs);
       model.sort(order);
       const times = eventLinesOf(model).flatMap(({ fold, id, fullTime }) =>
         fold === 'none' || id.startsWith('client') ? fullTime : [],
@@ -87,16 +87,16 @@ describe('client lines in the explorer', () => {
       cluster.tryPassword('signing_app', cluster.hsms[0]!);
       return timeOf(cluster);
     });
-    const lines = eventLinesOf(explored(cluster, [clientRecord({ time: times[0]! })]));
+    const lines = eventLinesOf(buildExplorer(cluster, [clientRecord({ time: times[0]! })]));
     assert.match(lines.map(sentenceOf).join('\n'), /^signing_app: Login failed.*3×.*\napp\.log/);
   });
 
   it('are folded if they are retries, and counted only if they match the search', () => {
     const cluster = smallCluster();
     const lines = Array.from({ length: 40 }, (_, at) =>
-      connecting(`10.0.${1 + (at % 2)}.10`, { time: timeOf(cluster, at + 1) }),
+      connectingLine(`10.0.${1 + (at % 2)}.10`, { time: timeOf(cluster, at + 1) }),
     );
-    const model = explored(cluster, lines);
+    const model = buildExplorer(cluster, lines);
     atOnce(model.search(`what:client since:${timeOf(cluster, 11)}`));
     assert.match(model.overview.coverage.count, /^0 of \d+ events, 30 of 40 client lines$/);
     assert.deepEqual(
@@ -122,11 +122,15 @@ describe('client lines in the explorer', () => {
       const time = timeOf(cluster, later);
       return [
         clientRecord({ time, message: `Key ${at} does not meet the availability requirements` }),
-        connecting(`10.0.${at >> 8}.${at & 255}`, { time }),
+        connectingLine(`10.0.${at >> 8}.${at & 255}`, { time }),
       ];
     };
     const many = Array.from({ length: 1200 }, (_, at) => lines(at)).flat();
-    const model = explored(cluster, lines(1100), [...many, ...lines(1100, -9), ...lines(1100, -5)]);
+    const model = buildExplorer(cluster, lines(1100), [
+      ...many,
+      ...lines(1100, -9),
+      ...lines(1100, -5),
+    ]);
     const top = (search: string, name: string) => {
       atOnce(model.search(`what:client ${search}`));
       const { values, more } = model.overview.facets.find(({ title }) => title === name)!;
@@ -142,11 +146,11 @@ describe('client lines in the explorer', () => {
     const cluster = smallCluster();
     const start = (minute: number, attempts = 1): readonly string[] =>
       Array.from({ length: attempts + 1 }, (_, at) =>
-        (at < attempts ? connecting : connected)('10.0.1.10', {
+        (at < attempts ? connectingLine : connectedLine)('10.0.1.10', {
           time: timeOf(cluster, 60 * minute + at),
         }),
       );
-    const model = explored(cluster, [start(1), start(2), start(3, 4), start(4)].flat());
+    const model = buildExplorer(cluster, [start(1), start(2), start(3, 4), start(4)].flat());
     const [finding] = atOnce(model.search('what:client')).findings;
     assert.match(textOf(finding?.content), /could not be reached: 4 attempts .* It connected /);
     assert.equal(finding?.level, 'low');
@@ -163,14 +167,14 @@ describe('client lines in the explorer', () => {
     client.exportKey(client.makeTokenKey(), client.makeTokenKey());
     const attempts = (hsm: string, from: number) =>
       Array.from({ length: 12 }, (_, at) =>
-        connecting(hsm, { time: timeOf(cluster, from + 10 * at) }),
+        connectingLine(hsm, { time: timeOf(cluster, from + 10 * at) }),
       );
     const lines = [
       ...attempts('10.0.3.10', 0),
       ...attempts('10.0.4.10', 200),
       ...attempts('10.0.1.10', 900),
     ];
-    const model = explored(cluster, lines);
+    const model = buildExplorer(cluster, lines);
     atOnce(model.checkRules());
     const { findings } = model.overview;
     const { length } = model.facts.incidents;
@@ -197,7 +201,7 @@ describe('client lines in the explorer', () => {
   });
 
   it('have their failures listed in Findings even without an audit log', () => {
-    const model = explored(new SimulatedCluster(1), [clientRecord({ message: refusal })]);
+    const model = buildExplorer(new SimulatedCluster(1), [clientRecord({ message: refusal })]);
     const { notes, failures } = shownFindings(model);
     assert.match(textOf(notes[0]?.content), /^These are the failures in the client logs/);
     assert.deepEqual(
@@ -209,7 +213,7 @@ describe('client lines in the explorer', () => {
 
   it('rank the cause of a failure above the return code that it produces', () => {
     const call = [clientRecord({ message: refusal }), clientRecord()];
-    const { findings } = explored(new SimulatedCluster(1), [
+    const { findings } = buildExplorer(new SimulatedCluster(1), [
       clientRecord(),
       ...call,
       ...call,
@@ -227,7 +231,7 @@ describe('client lines in the explorer', () => {
       `Cfm3DeleteKey returned: 0xa8 : ${failure}`,
       `Node id 1 and err state 0x000000a8 : ${failure}`,
     ]);
-    const model = explored(new SimulatedCluster(1), lines);
+    const model = buildExplorer(new SimulatedCluster(1), lines);
     model.sort('oldest');
     assert.deepEqual(
       eventLinesOf(model).map(({ what }) => textOf(what)),
@@ -239,7 +243,7 @@ describe('client lines in the explorer', () => {
   it('count an error and its consequence as one failure, and the same message elsewhere as another', () => {
     const noKey = 'The private key was not found at: pkcs11:object=web';
     const refused = '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:';
-    const model = explored(new SimulatedCluster(1), [noKey, refused, '$ openssl req', noKey]);
+    const model = buildExplorer(new SimulatedCluster(1), [noKey, refused, '$ openssl req', noKey]);
     const values = model.overview.facets.flatMap((facet) => facet.values);
     assert.equal(values.find(({ term }) => term === 'is:failed')?.count, '2');
     const { items } = shownFindings(model).failures;
@@ -252,7 +256,7 @@ describe('client lines in the explorer', () => {
   });
 
   it('mark an entry as failed although its cause names no HSM', () => {
-    const model = explored(new SimulatedCluster(1), [
+    const model = buildExplorer(new SimulatedCluster(1), [
       'sc_dlopen failed: libssl.so.1: cannot open shared object file',
       'error: Failed to load pkcs11 module',
     ]);
@@ -263,11 +267,11 @@ describe('client lines in the explorer', () => {
   });
 
   describe('that report one error', () => {
-    const logged = (second: number, text: string) => `2026-03-12 03:12:0${second},250 ${text}`;
+    const logLine = (second: number, text: string) => `2026-03-12 03:12:0${second},250 ${text}`;
     const errors: Readonly<Record<string, readonly [lead: RegExp, ...lines: string[]]>> = {
       'a Java stack trace': [
         /^PKCS11Exception: CKR_PIN_LOCKED/,
-        logged(2, 'ERROR [main] shop.Checkout - no receipt'),
+        logLine(2, 'ERROR [main] shop.Checkout - no receipt'),
         'java.lang.IllegalStateException: no signature',
         '\tat shop.Checkout.pay(Checkout.java:12)',
         'Caused by: sun.security.pkcs11.wrapper.PKCS11Exception: CKR_PIN_LOCKED',
@@ -276,7 +280,7 @@ describe('client lines in the explorer', () => {
       ],
       'a stack trace that names no HSM': [
         /^SQLException/,
-        logged(2, 'ERROR [main] shop.Orders - no order'),
+        logLine(2, 'ERROR [main] shop.Orders - no order'),
         'java.sql.SQLException: closed',
         '\tat shop.Orders.needle(Orders.java:3)',
       ],
@@ -313,10 +317,13 @@ describe('client lines in the explorer', () => {
     for (const [name, [lead, ...lines]] of Object.entries(errors)) {
       it(`are shown as one row, in their original order: ${name}`, () => {
         // With this many lines, the search matches patterns instead of decoding each line.
-        const before = Array<string>(500).fill(logged(1, 'INFO [main] shop.Host - waiting'));
-        const after = logged(3, 'INFO [main] shop.Host - stopped');
+        const before = Array<string>(500).fill(logLine(1, 'INFO [main] shop.Host - waiting'));
+        const after = logLine(3, 'INFO [main] shop.Host - stopped');
         for (const wrap of wrappers) {
-          const model = explored(new SimulatedCluster(1), [...before, ...lines, after].map(wrap));
+          const model = buildExplorer(
+            new SimulatedCluster(1),
+            [...before, ...lines, after].map(wrap),
+          );
           atOnce(model.search('-waiting'));
           assert.deepEqual(shownTexts(model), [after, lines.join('\n')]);
           atOnce(model.search('needle'));
@@ -333,14 +340,14 @@ describe('client lines in the explorer', () => {
       const error = 'red | java.io.IOException: no HSM';
       const frame = 'red | \tat a.B.c(B.java:1)';
       const other = 'tan | \tat d.E.f(E.java:2)';
-      const model = explored(new SimulatedCluster(1), [error, other, frame]);
+      const model = buildExplorer(new SimulatedCluster(1), [error, other, frame]);
       assert.deepEqual(shownTexts(model), [other, `${error}\n${frame}`]);
     });
   });
 
   it('are not read again when a filter is added to a text search', () => {
     const log = atOnce(
-      indexClientLog([clientRecord(), connecting('10.0.1.10'), 'done'].join('\n')),
+      indexClientLog([clientRecord(), connectingLine('10.0.1.10'), 'done'].join('\n')),
     );
     const model = emptyExplorer(new SimulatedCluster(1));
     let isGone = false;
@@ -354,10 +361,10 @@ describe('client lines in the explorer', () => {
 
   it('supply suggestions, each with the number of lines that it finds', () => {
     const message = 'Key 987654 does not meet the availability requirements';
-    const model = explored(smallCluster(), [
-      connecting('10.0.1.10'),
-      connecting('10.0.1.10'),
-      connecting('10.0.2.20'),
+    const model = buildExplorer(smallCluster(), [
+      connectingLine('10.0.1.10'),
+      connectingLine('10.0.1.10'),
+      connectingLine('10.0.2.20'),
       clientRecord({ message }),
     ]);
     for (const [typed, terms] of [
@@ -378,8 +385,11 @@ describe('client lines in the explorer', () => {
   });
 
   it('link from an IP address to the events of its HSM', () => {
-    const model = explored(smallCluster(), [connecting('10.0.1.10')]);
-    assert.match(follow(model, 'Show its events'), /10\.0\.1\.10 is now the address of hsm-aaaa/);
+    const model = buildExplorer(smallCluster(), [connectingLine('10.0.1.10')]);
+    assert.match(
+      followLink(model, 'Show its events'),
+      /10\.0\.1\.10 is now the address of hsm-aaaa/,
+    );
     assert.match(model.overview.coverage.count, /^[1-9]\d* of \d+ events, 1 client line$/);
   });
 
@@ -390,10 +400,10 @@ describe('client lines in the explorer', () => {
     application.deleteKey(key);
     const time = timeOf(cluster, 5);
     const message = `Key ${key} does not meet the availability requirements`;
-    const model = explored(cluster, [clientRecord({ time, message }), clientRecord({ time })]);
+    const model = buildExplorer(cluster, [clientRecord({ time, message }), clientRecord({ time })]);
     assert.equal(model.overview.findings.length, 1);
     assert.match(
-      follow(model, 'Show the life of the key'),
+      followLink(model, 'Show the life of the key'),
       /It was deleted at \S+ by payments_app/,
     );
     assert.match(
@@ -412,17 +422,17 @@ describe('client lines in the explorer', () => {
       ).toISOString();
       return clientRecord({ time, message: refusal });
     });
-    const model = explored(cluster, lines);
+    const model = buildExplorer(cluster, lines);
     assert.match(
       textOf(model.overview.coverage.notes.at(-1)?.content),
       /^app\.log: .* ahead of the HSMs/,
     );
-    assert.match(follow(model, 'Show the events around it'), /A refused login of signing_app/);
+    assert.match(followLink(model, 'Show the events around it'), /A refused login of signing_app/);
     assert.match(eventLinesOf(model).map(sentenceOf).join(), /^signing_app: Login failed[^,]*$/);
   });
 
   it('show a transcript without times, and never its password', () => {
-    const model = explored(new SimulatedCluster(1), [
+    const model = buildExplorer(new SimulatedCluster(1), [
       'aws-cloudhsm>loginHSM CO admin hunter22',
       'loginHSM success on server 0',
     ]);

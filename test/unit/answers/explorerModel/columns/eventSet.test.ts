@@ -15,20 +15,20 @@ describe('a set of events', () => {
     const length = 100;
     const range = fc.tuple(fc.nat(length), fc.nat(length));
     const values = fc.uint32Array({ max: 2, minLength: length, maxLength: length });
-    const listed = (marks: EventSet): number[] => [...atOnce(marks.positions())];
+    const positionsOf = (marks: EventSet): number[] => [...atOnce(marks.positions())];
     fc.assert(
       fc.property(values, range, range, (column, [first, end], [from, to]) => {
         const marks = new EventSet(first, end);
         atOnce(marks.keep(column, Uint8Array.of(1, 0, 1)));
         const all = [...column.keys()];
-        const kept = all.slice(first, end).filter((place) => column[place] !== 1);
-        const within = kept.filter((place) => place >= from && place < to);
-        assert.deepEqual(listed(marks), kept);
-        assert.deepEqual(listed(new EventSet(from, to, marks)), within);
+        const kept = all.slice(first, end).filter((position) => column[position] !== 1);
+        const within = kept.filter((position) => position >= from && position < to);
+        assert.deepEqual(positionsOf(marks), kept);
+        assert.deepEqual(positionsOf(new EventSet(from, to, marks)), within);
         assert.equal(marks.count(from, to), within.length);
         assert.deepEqual(
-          listed(marks.complement(length)),
-          all.filter((place) => !kept.includes(place)),
+          positionsOf(marks.complement(length)),
+          all.filter((position) => !kept.includes(position)),
         );
       }),
     );

@@ -9,18 +9,18 @@ import { EventColumns } from '../../../../../src/answers/explorerModel/columns/e
 import { findMatchingEvents } from '../../../../../src/answers/explorerModel/columns/foundEvents';
 import { auditLogs } from '../../../../fixtures/auditLogs';
 import { clusterStory, recordLogs } from '../../../../fixtures/cluster/clusterStory';
-import { slowlyFinds } from '../../../../fixtures/slowSearch';
+import { matchesNaively } from '../../../../fixtures/slowSearch';
 
 const clock = clockOfNow(Date.UTC(2026, 2, 12, 12) * 1000);
 
-function explored(log: AuditLog, name = 'hsm') {
+function buildSearcher(log: AuditLog, name = 'hsm') {
   const logs = [{ log, table: log.table, name }];
   const events = new EventColumns();
   atOnce(events.read(logs));
   const rows = [...events.columns.rows.subarray(0, events.length)];
   const find = (text: string): readonly number[] => {
     const found = atOnce(findMatchingEvents(parseSearch(text, clock), logs, events));
-    return rows.filter((_row, place) => found.has(place));
+    return rows.filter((_row, position) => found.has(position));
   };
   return { rows, find };
 }
@@ -38,7 +38,7 @@ describe("a search in the explorer's columns", () => {
     fc.assert(
       fc.property(logs, fc.nat(), fc.constantFrom('', '-'), others, (log, pick, not, other) => {
         const { table } = log;
-        const { rows, find } = explored(log);
+        const { rows, find } = buildSearcher(log);
         const decoded = rows.map((row) => ({ row, event: log.event(row) }));
         const picked = pick % log.length;
         const numbers = [
@@ -54,7 +54,7 @@ describe("a search in the explorer's columns", () => {
           for (const text of [`${not}${number} ${other}`, `${not}${field}${number} ${other}`]) {
             const search = parseSearch(text, clock);
             const expected = decoded.filter(({ row, event }) =>
-              slowlyFinds(search, event, log.eventText(row)),
+              matchesNaively(search, event, log.eventText(row)),
             );
             assert.deepEqual(
               find(text),
@@ -70,7 +70,7 @@ describe("a search in the explorer's columns", () => {
   it('finds a user id in hexadecimal too, as the text view and the command line do', () => {
     const log = AuditLog.of(`${story.eventText(0)}\nUser id : 48879`);
     for (const text of ['48879', '0xbeef']) {
-      assert.deepEqual(explored(log).find(text), [0]);
+      assert.deepEqual(buildSearcher(log).find(text), [0]);
       assert.deepEqual([...findMatchingRows(parseSearch(text, clock), { table: log.table })], [0]);
     }
   });
@@ -79,6 +79,6 @@ describe("a search in the explorer's columns", () => {
     const name = 'hsm-a765432b';
     const expected = findMatchingRows(parseSearch('765432', clock), { table: story.table, name });
     assert.equal(expected.length, story.length);
-    assert.deepEqual(explored(story, name).find('765432'), [...expected]);
+    assert.deepEqual(buildSearcher(story, name).find('765432'), [...expected]);
   });
 });

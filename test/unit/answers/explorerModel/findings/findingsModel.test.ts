@@ -23,7 +23,7 @@ import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { auditLog, certificateText } from '../../../../extension/auditTexts';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { emptyExplorer, exploredCluster } from '../../../../fixtures/exploredCluster';
-import { tellStory } from '../../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../fixtures/sample/story';
 import { shownFindings } from '../../../../fixtures/shownFindings';
 
 const lengths = { incidents: 1000, changes: 1000, excepted: 1000 };
@@ -36,16 +36,16 @@ describe('the Findings view', () => {
   const audit = (options?: AuditOptions) =>
     atOnce(auditLogs(new LogSet(logs), readRules('{}'), options));
 
-  function explore(rules = '{}', now = Date.UTC(2026, 3, 18), own = logs): ExplorerModel {
+  function explore(rules = '{}', now = Date.UTC(2026, 3, 18), namedLogs = logs): ExplorerModel {
     const model = new ExplorerModel({ now: () => now, locale: 'en-GB' });
-    atOnce(model.setLogs(own.map(toExploredLog)));
+    atOnce(model.setLogs(namedLogs.map(toExploredLog)));
     atOnce(model.replay());
     atOnce(model.checkRules(readRules(rules)));
     return model;
   }
 
   before(() => {
-    logs = tellStory(1).map(({ name, events }) => ({
+    logs = generateSampleStreams(1).map(({ name, events }) => ({
       name,
       log: AuditLog.of(events.map(({ message }) => `${message}\n\n`).join('')),
     }));
@@ -187,35 +187,47 @@ describe('the Findings view', () => {
   });
 
   it('still reports an unresolved failure that is hidden by the search, reviewed or excepted @slow', () => {
-    const now = (model: ExplorerModel) => shownFindings(model).groups[0];
+    const unresolvedGroup = (model: ExplorerModel) => shownFindings(model).groups[0];
     const model = explore();
-    assert.deepEqual(now(model), { group: 'now', title: 'Unresolved when the log ends (1)' });
+    assert.deepEqual(unresolvedGroup(model), {
+      group: 'now',
+      title: 'Unresolved when the log ends (1)',
+    });
     atOnce(model.search('key:262155'));
-    assert.match(now(model)?.note ?? '', /^Not listed, but unresolved .*: payments_app /);
+    assert.match(
+      unresolvedGroup(model)?.note ?? '',
+      /^Not listed, but unresolved .*: payments_app /,
+    );
     const { incidents, failing } = audit();
     const reviewed = explore(withReview('{}', incidents[0]!, 'Known'));
-    assert.match(now(reviewed)?.note ?? '', /^Reviewed, but unresolved .* log, yesterday at 18:/);
+    assert.match(
+      unresolvedGroup(reviewed)?.note ?? '',
+      /^Reviewed, but unresolved .* log, yesterday at 18:/,
+    );
     const exceptions = [{ rule: failing?.rule.id, reason: 'Known', until: '2026-12-31' }];
-    assert.match(now(explore(JSON.stringify({ exceptions })))?.note ?? '', /^Excepted, but unre/);
+    assert.match(
+      unresolvedGroup(explore(JSON.stringify({ exceptions })))?.note ?? '',
+      /^Excepted, but unre/,
+    );
   });
 
   it('offers no exception for an incident that is reviewed, has no subject or is about missing events @slow', () => {
-    const unoffered = (rules: string, own = logs) => {
-      const { incidents, reviewed } = shownFindings(explore(rules, undefined, own)).verdict!;
+    const headlinesWithoutException = (rules: string, namedLogs = logs) => {
+      const { incidents, reviewed } = shownFindings(explore(rules, undefined, namedLogs)).verdict!;
       return [...incidents.items, ...reviewed.items]
         .filter(({ canBeNormal }) => canBeNormal !== true)
         .map(({ headline }) => headline)
         .join('\n');
     };
-    assert.equal(unoffered('{}'), '');
+    assert.equal(headlinesWithoutException('{}'), '');
     const [first] = audit().incidents;
-    assert.equal(unoffered(withReview('{}', first!, 'Known')), first?.headline);
+    assert.equal(headlinesWithoutException(withReview('{}', first!, 'Known')), first?.headline);
     const rule = { id: 'own', title: 'Any cluster', level: 'high', table: 'cluster', where: {} };
-    assert.match(unoffered(JSON.stringify({ rules: [rule] })), /^.+$/);
-    const { name, events } = tellStory(1)[0]!;
+    assert.match(headlinesWithoutException(JSON.stringify({ rules: [rule] })), /^.+$/);
+    const { name, events } = generateSampleStreams(1)[0]!;
     const text = events.toSpliced(100, 30).map(({ message }) => `${message}\n\n`);
     assert.match(
-      unoffered('{}', logs.with(0, { name, log: AuditLog.of(text.join('')) })),
+      headlinesWithoutException('{}', logs.with(0, { name, log: AuditLog.of(text.join('')) })),
       /30 events .*missing/,
     );
   });
@@ -237,13 +249,13 @@ describe('the Findings view', () => {
     const model = explore();
     atOnce(model.checkRules());
     const { assumptions, assumed } = shownFindings(model).verdict!;
-    const holding = assumed.filter(({ reason }) => /^Holds for [\d,]+ of [\d,]+ /.test(reason));
+    const confirmed = assumed.filter(({ reason }) => /^Holds for [\d,]+ of [\d,]+ /.test(reason));
     assert.equal(
       assumptions,
-      `This log confirms ${holding.length} of the ${holding.length + 12} assumptions about how HSMs log. No log can test the other 12.`,
+      `This log confirms ${confirmed.length} of the ${confirmed.length + 12} assumptions about how HSMs log. No log can test the other 12.`,
     );
-    assert.equal(holding.length, assumed.length);
-    assert.deepEqual(holding[0]?.titles, ['The reference knows every command']);
+    assert.equal(confirmed.length, assumed.length);
+    assert.deepEqual(confirmed[0]?.titles, ['The reference knows every command']);
   });
 
   it('says why the rules file, or one of its rules, was not used @slow', () => {
@@ -260,8 +272,8 @@ describe('the Findings view', () => {
   });
 
   it('does not say “None missing” if a page is missing', () => {
-    const coverageOf = (own: readonly NamedLog[]): string =>
-      JSON.stringify(explore('{}', undefined, own).overview.coverage);
+    const coverageOf = (namedLogs: readonly NamedLog[]): string =>
+      JSON.stringify(explore('{}', undefined, namedLogs).overview.coverage);
     assert.match(coverageOf(logs), /None missing/);
     const paged = logs.map((log) => ({
       ...log,
@@ -357,12 +369,12 @@ describe('the Findings view', () => {
       verdict,
       ...atOnce(locateIncidents(verdict, model.facts)),
     };
-    const found = (search: string) => {
+    const findIncidents = (search: string) => {
       atOnce(model.search(search));
       return atOnce(new FindingsModel().buildView(facts, model.selection)).verdict!.incidents.items;
     };
-    const [shown] = found('key:9999');
+    const [shown] = findIncidents('key:9999');
     assert.deepEqual([shown?.headline, shown?.events], ['Seen', undefined]);
-    assert.deepEqual(found('key:262155'), []);
+    assert.deepEqual(findIncidents('key:262155'), []);
   });
 });

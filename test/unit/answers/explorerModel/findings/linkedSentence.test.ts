@@ -3,7 +3,7 @@ import { createLinker } from '../../../../../src/answers/explorerModel/findings/
 import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel';
 
 describe('the links in the sentence of a finding', () => {
-  const linked = createLinker({
+  const addLinks = createLinker({
     users: ['admin', 'app', 'a "b"'],
     keys: ['7', '8', '262152'],
     hsms: ['hsm-a4tzqk7wnme'],
@@ -17,14 +17,14 @@ describe('the links in the sentence of a finding', () => {
   };
   for (const [sentence, terms] of Object.entries(cases)) {
     it(`cover only its users, keys and HSMs: ${sentence}`, () => {
-      const words = linked(sentence);
-      assert.equal(toPlainText(words), sentence);
-      assert.equal(words.flatMap(({ term }) => term ?? []).join(' '), terms);
+      const parts = addLinks(sentence);
+      assert.equal(toPlainText(parts), sentence);
+      assert.equal(parts.flatMap(({ term }) => term ?? []).join(' '), terms);
     });
   }
 
   it('include the label of a key, even if it is the name of a user', () => {
-    const links = linked('app shared keys app 7 and "a b" 262152, and 3 keys in 8 minutes.');
+    const links = addLinks('app shared keys app 7 and "a b" 262152, and 3 keys in 8 minutes.');
     assert.deepEqual(
       links.flatMap(({ text, term }) => (term === undefined ? [] : `${text} → ${term}`)),
       ['app → user:app', 'app 7 → key:7', '"a b" 262152 → key:262152'],
@@ -32,9 +32,9 @@ describe('the links in the sentence of a finding', () => {
   });
 
   it('mark only the sender of an inferred step as inferred', () => {
-    const dotted = (sentence: string) =>
-      linked(sentence, true).flatMap(({ text, look }) => (look === 'inferred' ? text : []));
-    assert.deepEqual(dotted('admin reset the password of app.'), ['admin']);
-    assert.deepEqual(dotted('Someone changed the password of app.'), []);
+    const inferredParts = (sentence: string) =>
+      addLinks(sentence, true).flatMap(({ text, look }) => (look === 'inferred' ? text : []));
+    assert.deepEqual(inferredParts('admin reset the password of app.'), ['admin']);
+    assert.deepEqual(inferredParts('Someone changed the password of app.'), []);
   });
 });

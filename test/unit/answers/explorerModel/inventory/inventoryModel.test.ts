@@ -18,7 +18,7 @@ import {
   verboseKey,
 } from '../../../../fixtures/listings';
 import { shownFindings } from '../../../../fixtures/shownFindings';
-import { listedExplorer, shownInventory } from '../../../../fixtures/shownInventory';
+import { explorerWithListings, shownInventory } from '../../../../fixtures/shownInventory';
 import { runOnDisk } from '../../../cli/fakeIo';
 
 type Row = Readonly<Record<string, string | boolean | string[] | null>>;
@@ -26,24 +26,25 @@ type Row = Readonly<Record<string, string | boolean | string[] | null>>;
 describe('the Users and Keys views of the sample @slow', () => {
   let model: ExplorerModel;
   before(async () => {
-    model = listedExplorer(await readLogs([sampleLogFolder], new AbortController().signal));
+    model = explorerWithListings(await readLogs([sampleLogFolder], new AbortController().signal));
   });
 
   for (const at of [undefined, '2026-03-20T12:00:00Z']) {
     it(`show the same facts as the state command, as of ${at ?? 'the end'}`, async () => {
-      const words = ['state', sampleLogFolder, '--format', 'json', ...(at ? ['--at', at] : [])];
-      const state = JSON.parse((await runOnDisk(words)).stdout) as Record<string, Row[]>;
+      const args = ['state', sampleLogFolder, '--format', 'json', ...(at ? ['--at', at] : [])];
+      const state = JSON.parse((await runOnDisk(args)).stdout) as Record<string, Row[]>;
       const search = at === undefined ? '' : `until:${at}`;
       const date = (time: unknown): string =>
         model.facts.format.shortDate(Date.parse(time as string) * 1000);
-      const on = (row: Row): string => `${(row.on as string[]).length} of 2 HSMs`;
-      const yes = (value: unknown): string => (value === null ? 'Unknown' : value ? 'Yes' : 'No');
-      const sorted = (rows: readonly unknown[][]) => rows.map((row) => row.join('|')).sort();
+      const formatHsmCount = (row: Row): string => `${(row.on as string[]).length} of 2 HSMs`;
+      const formatBoolean = (value: unknown): string =>
+        value === null ? 'Unknown' : value ? 'Yes' : 'No';
+      const sortRows = (rows: readonly unknown[][]) => rows.map((row) => row.join('|')).sort();
 
       const keys = shownInventory(model, 'keys', search).rows;
       assert.ok(keys.length > 4);
       assert.deepEqual(
-        sorted(
+        sortRows(
           keys.map((key) => [
             /\d{6}/.exec(key.key!),
             key.type,
@@ -53,14 +54,14 @@ describe('the Users and Keys views of the sample @slow', () => {
             key.on,
           ]),
         ),
-        sorted(
+        sortRows(
           state.keys!.map((key) => [
             key.handle,
             key.type ?? 'Unknown',
             key.owner ?? key.madeBy,
             date(key.made),
             key.madeBy,
-            on(key),
+            formatHsmCount(key),
           ]),
         ),
       );
@@ -68,17 +69,17 @@ describe('the Users and Keys views of the sample @slow', () => {
         (key) => key.label !== null,
       )) {
         const row = keys.find(({ key }) => key === `${label as string} ${handle as string}`);
-        assert.equal(row?.extractable, yes(extractable));
+        assert.equal(row?.extractable, formatBoolean(extractable));
       }
       const users = shownInventory(model, 'users', search).rows;
       assert.deepEqual(
-        sorted(users.map((user) => [user.name, user.made, user.locked, user.on])),
-        sorted(
+        sortRows(users.map((user) => [user.name, user.made, user.locked, user.on])),
+        sortRows(
           state.users!.map((user) => [
             user.name,
             date(user.made),
-            user.locked === null ? '–' : yes(user.locked),
-            on(user),
+            user.locked === null ? '–' : formatBoolean(user.locked),
+            formatHsmCount(user),
           ]),
         ),
       );
@@ -120,15 +121,15 @@ describe('the Users and Keys views of the sample @slow', () => {
   });
 
   it('find rows by label, owner, handle and the events of a search', () => {
-    const found = (kind: 'users' | 'keys', search: string): string =>
+    const findTerms = (kind: 'users' | 'keys', search: string): string =>
       shownInventory(model, kind, search).terms.toSorted().join(' ');
-    assert.equal(found('keys', 'rel*-pub'), 'key:262154');
-    assert.equal(found('keys', 'user:signing_app -ec'), 'key:262162');
-    assert.equal(found('keys', 'key:release-signing,acq*'), 'key:262155 key:262158');
-    assert.equal(found('keys', 'key:0x40009'), 'key:262153');
-    assert.equal(found('keys', 'opcode:CN_WRAP_KEY by:signing_app'), 'key:262155');
-    assert.equal(found('users', 'key:262155'), 'user:signing_app');
-    assert.equal(found('users', 'is:failed since:2026-04-17T18:30'), 'user:payments_app');
+    assert.equal(findTerms('keys', 'rel*-pub'), 'key:262154');
+    assert.equal(findTerms('keys', 'user:signing_app -ec'), 'key:262162');
+    assert.equal(findTerms('keys', 'key:release-signing,acq*'), 'key:262155 key:262158');
+    assert.equal(findTerms('keys', 'key:0x40009'), 'key:262153');
+    assert.equal(findTerms('keys', 'opcode:CN_WRAP_KEY by:signing_app'), 'key:262155');
+    assert.equal(findTerms('users', 'key:262155'), 'user:signing_app');
+    assert.equal(findTerms('users', 'is:failed since:2026-04-17T18:30'), 'user:payments_app');
     const { shown } = shownInventory(model, 'keys', 'nothing until:2026-04-01');
     assert.equal(shown.count, '0 of 7 keys');
     assert.match(shown.empty!.action!.id, /^search until:2026-04-0/);
@@ -148,26 +149,26 @@ describe('the Users and Keys views of the sample @slow', () => {
 describe('the Users and Keys views', () => {
   const cluster = smallCluster();
   const client = cluster.connect().logIn('payments_app');
-  const whole = client.makeTokenKey();
-  const lost = client.makeTokenKey();
+  const listedKey = client.makeTokenKey();
+  const unlistedKey = client.makeTokenKey();
   client.leave();
   cluster.pass(60);
   cluster.connect().logIn('admin').leave();
   const logs = recordLogs(cluster.events);
   const keys = keyList([
-    verboseKey(whole, 'tls-root', 'payments_app'),
+    verboseKey(listedKey, 'tls-root', 'payments_app'),
     verboseKey(7, 'old-root', 'signing_app'),
   ]);
 
   it('suggest adding a list, and hide the columns that only a list fills', () => {
-    const model = listedExplorer(logs);
-    const { shown, cells, said } = shownInventory(model, 'keys');
+    const model = explorerWithListings(logs);
+    const { shown, cells, messages } = shownInventory(model, 'keys');
     assert.deepEqual(
       shown.columns.map(({ id }) => id),
       ['key', 'owner', 'made', 'origin', 'exported', 'on'],
     );
     assert.deepEqual(cells[0]!.owner!.content, [{ text: 'payments_app', look: 'inferred' }]);
-    assert.match(said.join(), /^The log has no labels/);
+    assert.match(messages.join(), /^The log has no labels/);
     assert.equal(shown.command, 'cloudhsm-cli key list --verbose --max-items 16666');
     const users = shownInventory(model, 'users').shown;
     assert.ok(!users.columns.some(({ id }) => id === 'mfa' || id === 'locked'));
@@ -179,7 +180,7 @@ describe('the Users and Keys views', () => {
       username: 'veteran',
       mfa: [{ strategy: 'token-sign', status: 'enabled' }],
     });
-    const model = listedExplorer(logs, { 'keys.json': keys, 'users.json': users });
+    const model = explorerWithListings(logs, { 'keys.json': keys, 'users.json': users });
     const [old] = shownInventory(model, 'keys', 'old-*').cells;
     assert.deepEqual(old!.key!.content[0], { text: 'old-root', look: 'inferred' });
     assert.equal(toPlainText(old!.on!.content), 'All HSMs');
@@ -187,24 +188,24 @@ describe('the Users and Keys views', () => {
       text: 'tls-root',
     });
     assert.equal(
-      shownInventory(model, 'keys', `key:${lost}`).rows[0]!.key,
-      `${lost} not in the list`,
+      shownInventory(model, 'keys', `key:${unlistedKey}`).rows[0]!.key,
+      `${unlistedKey} not in the list`,
     );
     assert.equal(shownInventory(model, 'users', 'user:vet*').rows[0]!.mfa, 'On');
   });
 
   it('say how well a list matches the log, that it is partial, and that its time is assumed', () => {
-    const partial = { '/lists/keys.json': keyList([plainKey(whole, 'tls-root')], 12) };
-    const { said, shown } = shownInventory(listedExplorer(logs, partial), 'keys');
+    const partial = { '/lists/keys.json': keyList([plainKey(listedKey, 'tls-root')], 12) };
+    const { messages, shown } = shownInventory(explorerWithListings(logs, partial), 'keys');
     assert.equal(
-      said[0],
+      messages[0],
       'Labels from keys.json: this list matches 1 of 2 current keys in the log. Its time is assumed to be the end of the log.',
     );
     assert.equal(shown.listings[0]!.action!.label, 'Set its time…');
-    assert.match(said[1]!, /^keys\.json: this list is partial: it has 1 of the 12 keys/);
+    assert.match(messages[1]!, /^keys\.json: this list is partial: it has 1 of the 12 keys/);
     const other = { 'other.json': keyList([plainKey(7, 'foreign')]) };
-    const unmatched = shownInventory(listedExplorer(logs, other), 'keys');
-    assert.match(unmatched.said[0]!, /^other\.json: no label is applied/);
+    const unmatched = shownInventory(explorerWithListings(logs, other), 'keys');
+    assert.match(unmatched.messages[0]!, /^other\.json: no label is applied/);
     assert.ok(unmatched.shown.listings[0]!.isWarning);
   });
 
@@ -215,7 +216,7 @@ describe('the Users and Keys views', () => {
         JSON.stringify({ Records: [kmsCall(name, 1, 0, 'cluster-2kzrxm4nwde')] }),
       ]),
     );
-    const view = new InventoryModel('keys', listedExplorer(logs, files));
+    const view = new InventoryModel('keys', explorerWithListings(logs, files));
     atOnce(view.build(namedListings(files)));
     const notes = view.buildView(undefined).listings.slice(0, 2);
     assert.deepEqual(
@@ -229,7 +230,7 @@ describe('the Users and Keys views', () => {
 
   it('warn of a key that the log does not show on every HSM', () => {
     const logins = (second: number) => ['a', 'b'].map((hsm) => `${second} ${hsm} 1.1 LOGIN bob`);
-    const model = listedExplorer(
+    const model = explorerWithListings(
       scriptedLogs(
         ...logins(0),
         '1 a 1.1 GENERATE_KEY 8',
@@ -263,13 +264,13 @@ describe('the Users and Keys views', () => {
       '60.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 8',
       '60.1 b 2.1 LOGIN ann',
     );
-    const [key] = shownInventory(listedExplorer(logs), 'keys', '').cells;
+    const [key] = shownInventory(explorerWithListings(logs), 'keys', '').cells;
     assert.deepEqual([toPlainText(key!.on!.content), key!.on!.tone], ['At least 1', undefined]);
   });
 
   it('show an inferred lockout after five wrong passwords', () => {
     const wrong = [1, 2, 3, 4, 5].map((one) => `${one * 10} a 2.1 LOGIN bob !163`);
-    const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', ...wrong));
+    const model = explorerWithListings(scriptedLogs('0 a 1.1 LOGIN bob', ...wrong));
     const { content, tone } = shownInventory(model, 'users').cells[0]!.locked!;
     assert.deepEqual([content, tone], [[{ text: 'Yes', look: 'inferred' }], 'warning']);
   });
@@ -277,12 +278,12 @@ describe('the Users and Keys views', () => {
   it('mark a key that breaks a label rule once the key list is added', () => {
     const rule = { id: 'own', level: 'high', title: 'Root', table: 'currentKeys' };
     const rules = readRules(JSON.stringify({ rules: [{ ...rule, where: { label: 'tls-*' } }] }));
-    const marked = (listings = {}) => {
-      const model = listedExplorer(logs, listings);
+    const incidentLabels = (listings = {}) => {
+      const model = explorerWithListings(logs, listings);
       atOnce(model.checkRules(rules));
-      const told = JSON.stringify(shownFindings(model));
+      const findingsJson = JSON.stringify(shownFindings(model));
       assert.match(
-        told,
+        findingsJson,
         'keys' in listings ? /Key tls-root .* is \d+ \w+ old/ : /cannot be decided/,
       );
       const { lines } = shownInventory(model, 'keys');
@@ -290,18 +291,22 @@ describe('the Users and Keys views', () => {
         .flatMap((line) => (line.kind === 'row' ? (line.incident?.label ?? []) : []))
         .filter((label) => label.includes('Root'));
     };
-    assert.deepEqual(marked(), []);
-    assert.deepEqual(marked({ keys }), [`In an incident (high): Root: key tls-root ${whole}`]);
+    assert.deepEqual(incidentLabels(), []);
+    assert.deepEqual(incidentLabels({ keys }), [
+      `In an incident (high): Root: key tls-root ${listedKey}`,
+    ]);
   });
 
   it('name a user who disappeared without a logged deletion', () => {
-    const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob !206'));
+    const model = explorerWithListings(
+      scriptedLogs('0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob !206'),
+    );
     const { shown } = shownInventory(model, 'users');
     assert.match(toPlainText(shown.notes[0]!.content), /^No HSM has bob any more/);
   });
 
   it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
-    const model = listedExplorer(logs);
+    const model = explorerWithListings(logs);
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
     const { shown, rows } = shownInventory(model, 'keys');
     assert.match(toPlainText(shown.notes[0]!.content), /^Only part of the log is loaded/);
@@ -310,11 +315,14 @@ describe('the Users and Keys views', () => {
   });
 
   it('say why they are empty', () => {
-    const why = (model: ExplorerModel, search = ''): string =>
+    const emptyMessage = (model: ExplorerModel, search = ''): string =>
       toPlainText(shownInventory(model, 'users', search).shown.empty!.content);
-    assert.match(why(listedExplorer([])), /^There are no audit events/);
-    assert.match(why(listedExplorer(logs), 'until:2020-01-01'), /no user at this time/);
+    assert.match(emptyMessage(explorerWithListings([])), /^There are no audit events/);
+    assert.match(
+      emptyMessage(explorerWithListings(logs), 'until:2020-01-01'),
+      /no user at this time/,
+    );
     const several = logs.map((log, at) => ({ ...log, cluster: `cluster-${at}` }));
-    assert.match(why(listedExplorer(several)), /several clusters/);
+    assert.match(emptyMessage(explorerWithListings(several)), /several clusters/);
   });
 });

@@ -33,13 +33,13 @@ describe('the banners and chart of the explorer', () => {
     const { coverage } = atOnce(model.search(`${finding.search} is:failed`));
     assert.equal(coverage.shown, 12, 'the link shows its events');
     const [line] = linesOf(model).flatMap((one, index) => (one.kind === 'event' ? index : []));
-    const said =
+    const detailsText =
       model
         .details(line ?? 0)
         ?.paragraphs.map(textOf)
         .join('\n') ?? '';
-    assert.match(said, /still has the old password\. security_officer changed the password/);
-    assert.match(said, /What to do:/);
+    assert.match(detailsText, /still has the old password\. security_officer changed the password/);
+    assert.match(detailsText, /What to do:/);
     cluster.pass(5);
     cluster.tryPassword('payments_app', first);
     const later = atOnce(exploredCluster(cluster).search(`${finding.search} is:failed`));
@@ -52,12 +52,12 @@ describe('the banners and chart of the explorer', () => {
       cluster.pass(60);
       cluster.tryPassword('payments_app', cluster.hsms[0]!);
     }
-    const said = (isLeft?: (event: KnownEvent) => boolean) =>
-      eventLinesOf(exploredCluster(cluster, isLeft)).map(sentenceOf).join('\n');
-    assert.match(said(), /6× .* every 64 s\n.*locks the user/);
+    const rowsText = (isKept?: (event: KnownEvent) => boolean) =>
+      eventLinesOf(exploredCluster(cluster, isKept)).map(sentenceOf).join('\n');
+    assert.match(rowsText(), /6× .* every 64 s\n.*locks the user/);
     const middle = cluster.hsms[0]!.events.filter(({ opcode }) => opcode === 'CN_LOGIN').at(-4);
     assert.doesNotMatch(
-      said((event) => event !== middle),
+      rowsText((event) => event !== middle),
       /locks the user/,
     );
   });
@@ -121,8 +121,8 @@ describe('the banners and chart of the explorer', () => {
 
   it('marks in a key’s lanes where it came from a backup and where an HSM was deleted', () => {
     const { chart } = atOnce(exploredCluster(clusterStory()).search('key:262145'));
-    const words = chart?.lanes.flatMap(({ before, after }) => before ?? after ?? []);
-    assert.deepEqual(words, ['HSM deleted', 'from a backup']);
+    const laneNotes = chart?.lanes.flatMap(({ before, after }) => before ?? after ?? []);
+    assert.deepEqual(laneNotes, ['HSM deleted', 'from a backup']);
   });
 
   it('links an inferred user name to the login that it was inferred from', () => {
@@ -157,17 +157,17 @@ describe('the banners and chart of the explorer', () => {
         cluster.hsms[0]?.write({ usecs: cluster.now, opcode, sessionHandle: 0xc004003, details });
       }
     }
-    const said = eventLinesOf(exploredCluster(cluster)).map(sentenceOf).join();
-    assert.deepEqual(said.match(/after \d+/g), ['after 40', 'after 20']);
+    const rowsText = eventLinesOf(exploredCluster(cluster)).map(sentenceOf).join();
+    assert.deepEqual(rowsText.match(/after \d+/g), ['after 40', 'after 20']);
   });
 
   it('shows a typed time range as the selected item of the time menu', () => {
     const model = exploredCluster(smallCluster());
-    const chosen = (search: string) =>
+    const chosenLabel = (search: string) =>
       atOnce(model.search(search)).times.find(({ isChosen }) => isChosen)?.label;
-    assert.equal(chosen('since:24h'), 'Last 24 hours');
-    assert.equal(chosen('since:2026-03-02T08:05Z'), 'Since 08:05');
-    assert.equal(chosen('failed'), undefined);
+    assert.equal(chosenLabel('since:24h'), 'Last 24 hours');
+    assert.equal(chosenLabel('since:2026-03-02T08:05Z'), 'Since 08:05');
+    assert.equal(chosenLabel('failed'), undefined);
   });
 
   it('shows the life of a key, with a lane for each HSM that had it', () => {
@@ -211,12 +211,12 @@ describe('the banners and chart of the explorer', () => {
       line.kind === 'gap' ? textOf(line.content) : [],
     );
     assert.equal(gaps.length, 2);
-    const struck = eventLinesOf(model).map((line) => line.missing?.[0]?.name ?? '-');
-    assert.match(struck.join(''), /^-+(aaaa)+-+$/);
+    const missingHsms = eventLinesOf(model).map((line) => line.missing?.[0]?.name ?? '-');
+    assert.match(missingHsms.join(''), /^-+(aaaa)+-+$/);
     assert.match(gaps[0] ?? '', new RegExp(`^Gap ends: ${lost} events missing from aaaa`));
     assert.match(gaps[1] ?? '', /^Gap starts: events from aaaa are missing after \d\d:\d\d:\d\d$/);
-    const said = findings.map(({ content }) => textOf(content)).join('\n');
-    assert.match(said, new RegExp(`${lost} events are missing from the log of hsm-aaaa`));
+    const bannerText = findings.map(({ content }) => textOf(content)).join('\n');
+    assert.match(bannerText, new RegExp(`${lost} events are missing from the log of hsm-aaaa`));
     assert.equal(chart?.lanes.find(({ name }) => name === 'aaaa')?.spans.length, 2);
   });
 

@@ -6,7 +6,7 @@ import { logsOf, onEach } from '../../../cluster/findings/detect/scripts';
 
 const script = [onEach('ab', 100), '150 a 0.0 -', onEach('ab', 200), onEach('ab', 300)];
 
-function explored(isGuessed: boolean): ExplorerModel {
+function buildExplorer(isGuessed: boolean): ExplorerModel {
   const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' });
   atOnce(model.setLogs(logsOf(script, { isGuessed })));
   atOnce(model.replay());
@@ -20,7 +20,7 @@ const gapLines = (model: ExplorerModel) => linesOf(model).filter(({ kind }) => k
 
 describe('the coverage of the explorer', () => {
   it('warns of a gap in the log of a named HSM', () => {
-    const model = explored(false);
+    const model = buildExplorer(false);
     assert.deepEqual(notesOf(model), [
       ['Both HSMs, 2 March 2026, 08:01 – 08:05', false],
       ['1 missing', true],
@@ -29,7 +29,7 @@ describe('the coverage of the explorer', () => {
   });
 
   it('says once that a log with guessed HSMs may be an excerpt', () => {
-    const model = explored(true);
+    const model = buildExplorer(true);
     assert.deepEqual(notesOf(model), [
       ['Probably 2 HSMs, 2 March 2026, 08:01 – 08:05', false],
       ['May be an excerpt', false],
@@ -39,7 +39,7 @@ describe('the coverage of the explorer', () => {
 
   it('gives guessed HSMs short names', () => {
     assert.deepEqual(
-      explored(true).overview.chart?.lanes.map(({ name, title }) => [name, title]),
+      buildExplorer(true).overview.chart?.lanes.map(({ name, title }) => [name, title]),
       [
         ['0xa', 'hsm-0xa'],
         ['0xb', 'hsm-0xb'],

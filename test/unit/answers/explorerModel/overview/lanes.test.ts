@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { labEntries, labHsm } from '../../../../fixtures/labStreams';
-import { listedExplorer } from '../../../../fixtures/shownInventory';
+import { explorerWithListings } from '../../../../fixtures/shownInventory';
 
-const dayOf = (number: number): number => Date.UTC(2026, 0, 1 + number);
+const dayStartMs = (number: number): number => Date.UTC(2026, 0, 1 + number);
 
 /** Each of 20 HSMs logs on one day. Number 5 has a gap, and only number 18 still exists. */
 function chartOf(search: string) {
-  const model = listedExplorer(
+  const model = explorerWithListings(
     Array.from({ length: 20 }, (_, number) => {
-      const entries = labEntries(dayOf(number)).toSpliced(2, number === 5 ? 2 : 0);
+      const entries = labEntries(dayStartMs(number)).toSpliced(2, number === 5 ? 2 : 0);
       return {
         name: labHsm(number),
         log: AuditLog.of(entries.map(({ message }) => message).join('\n')),
@@ -25,13 +25,13 @@ describe('the chart of one stream', () => {
   it('spans that stream’s events, whatever else is searched for', () => {
     for (const more of ['', 'opcode:CN_LOGOUT', 'since:2020-01-01']) {
       const { from, to, lanes } = chartOf(`hsm:"${labHsm(19)}" ${more}`);
-      assert.deepEqual([from, to], [dayOf(19), dayOf(19) + 5001]);
+      assert.deepEqual([from, to], [dayStartMs(19), dayStartMs(19) + 5001]);
       assert.deepEqual(
         lanes.map(({ name }) => name),
         ['0019'],
       );
     }
-    assert.equal(chartOf(`hsm:${labHsm(2)}`).to, dayOf(2) + 5001);
+    assert.equal(chartOf(`hsm:${labHsm(2)}`).to, dayStartMs(2) + 5001);
   });
 });
 
@@ -54,8 +54,8 @@ describe('the lanes of many HSMs', () => {
       const { lanes, to } = chartOf(search);
       const spansOf = (number: number) =>
         lanes.find(({ title }) => title === labHsm(number))?.spans;
-      assert.deepEqual(spansOf(17), [[dayOf(17), dayOf(17) + 5000]]);
-      assert.deepEqual(spansOf(18), [[dayOf(18), to]]);
+      assert.deepEqual(spansOf(17), [[dayStartMs(17), dayStartMs(17) + 5000]]);
+      assert.deepEqual(spansOf(18), [[dayStartMs(18), to]]);
     }
   });
 });

@@ -13,7 +13,7 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { eventIdOfRow } from '../../../../../src/answers/explorerModel/columns/eventIds';
 import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
-import { tellStory } from '../../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../fixtures/sample/story';
 
 function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
   const model = new ExplorerModel({ now: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });
@@ -37,17 +37,17 @@ const notesOf = ({ coverage }: Overview) =>
 
 describe('the incidents in the explorer', () => {
   let logs: readonly NamedLog[];
-  const audited = () => atOnce(auditLogs(new LogSet(logs), readRules('{}'))).incidents;
+  const auditIncidents = () => atOnce(auditLogs(new LogSet(logs), readRules('{}'))).incidents;
 
   before(() => {
-    logs = tellStory(1).map(({ name, events }) => ({
+    logs = generateSampleStreams(1).map(({ name, events }) => ({
       name,
       log: AuditLog.of(events.map(({ message }) => `${message}\n\n`).join('')),
     }));
   });
 
   it('are summarised in one banner, with the first incident, its date and a count of the others', () => {
-    const [top, ...rest] = audited();
+    const [top, ...rest] = auditIncidents();
     const { overview } = explore(logs);
     assert.equal(bannerOf(overview), `${top?.headline} and ${rest.length} more`);
     assert.equal(overview.findings[0]?.incident?.when, 'yesterday at 18:31, until the log ends');
@@ -55,7 +55,7 @@ describe('the incidents in the explorer', () => {
 
   it('each link to a search that shows and marks every step @slow', () => {
     const model = explore(logs);
-    for (const [index, { steps, headline }] of audited().entries()) {
+    for (const [index, { steps, headline }] of auditIncidents().entries()) {
       const overview = atOnce(model.search(model.facts.incidents[index]?.search ?? ''));
       assert.deepEqual(overview.faults, []);
       assert.ok(overview.coverage.shown < 100, headline);
@@ -84,17 +84,20 @@ describe('the incidents in the explorer', () => {
 
   it('are limited to those that match the search', () => {
     const model = explore(logs);
-    const found = (search: string) => bannerOf(atOnce(model.search(search)));
-    assert.equal(found('opcode:CN_BACKUP_END'), '');
-    assert.equal(found('since:2026-03-10 until:2026-03-11'), 'payments_app exported key 262152');
+    const bannerFor = (search: string) => bannerOf(atOnce(model.search(search)));
+    assert.equal(bannerFor('opcode:CN_BACKUP_END'), '');
     assert.equal(
-      found('key:262155'),
+      bannerFor('since:2026-03-10 until:2026-03-11'),
+      'payments_app exported key 262152',
+    );
+    assert.equal(
+      bannerFor('key:262155'),
       'signing_app exported key 262155, after backup_officer reset the password of signing_app',
     );
   });
 
   it('leave out what was reviewed or excepted', () => {
-    const [first, ...rest] = audited();
+    const [first, ...rest] = auditIncidents();
     const rules = withException(withReview('{}', first!, 'Planned'), {
       rule: 'key-imported',
       where: {},

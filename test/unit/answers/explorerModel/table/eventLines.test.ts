@@ -36,20 +36,20 @@ describe('an event without a time in the explorer', () => {
 });
 
 describe('a folded row', () => {
-  const rhythmOf = (...seconds: readonly number[]) =>
+  const repeatTexts = (...seconds: readonly number[]) =>
     eventLinesOf(loginsAt(seconds.map((second) => ['alice', second]))).map(
       ({ repeated }) => repeated?.content,
     );
 
   it('shows the interval only if the events are evenly spaced throughout', () => {
-    assert.deepEqual(rhythmOf(0, 7, 15, 21, 28), ['since 09:00:00, every 7 s']);
-    assert.deepEqual(rhythmOf(0, 2, 4, 6, 240, 242, 244), ['since 09:00:00']);
+    assert.deepEqual(repeatTexts(0, 7, 15, 21, 28), ['since 09:00:00, every 7 s']);
+    assert.deepEqual(repeatTexts(0, 2, 4, 6, 240, 242, 244), ['since 09:00:00']);
   });
 
   it('shows no interval if a single pause differs from the others', () => {
     const regular = Array.from({ length: 100 }, (_, round) => round * 120);
-    assert.deepEqual(rhythmOf(...regular), ['since 09:00:00, every 2 min']);
-    assert.deepEqual(rhythmOf(...regular, 99 * 120 + 20), ['since 09:00:00']);
-    assert.deepEqual(rhythmOf(...regular.filter((_, round) => round !== 3)), ['since 09:00:00']);
+    assert.deepEqual(repeatTexts(...regular), ['since 09:00:00, every 2 min']);
+    assert.deepEqual(repeatTexts(...regular, 99 * 120 + 20), ['since 09:00:00']);
+    assert.deepEqual(repeatTexts(...regular.filter((_, round) => round !== 3)), ['since 09:00:00']);
   });
 });

@@ -3,12 +3,16 @@ import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorer
 import { findWrappingKey } from '../../../../../src/cluster/record/wrappingKeys';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { scriptedLogs, scriptedTexts, scriptStart } from '../../../../fixtures/cluster/scriptedLog';
+import {
+  scriptedLogs,
+  scriptedTexts,
+  scriptStartUsecs,
+} from '../../../../fixtures/cluster/scriptedLog';
 import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 
 /** The sentences of the rows, oldest first. */
-function rows(...lines: readonly string[]): readonly string[] {
-  const model = new ExplorerModel({ now: () => scriptStart / 1000, locale: 'en-GB' });
+function rowSentences(...lines: readonly string[]): readonly string[] {
+  const model = new ExplorerModel({ now: () => scriptStartUsecs / 1000, locale: 'en-GB' });
   atOnce(model.setLogs(scriptedLogs(...lines)));
   atOnce(model.replay());
   model.sort('oldest');
@@ -18,7 +22,7 @@ function rows(...lines: readonly string[]): readonly string[] {
 describe("the explorer's rows", () => {
   it('name the wrapping key of an export and an import, from their own session', () => {
     assert.deepEqual(
-      rows(
+      rowSentences(
         '0 a 1.3 WRAP_KEY 7',
         '0.01 a 2.3 NIST_AES_WRAP 5',
         '0.04 a 1.3 NIST_AES_WRAP 6',
@@ -31,7 +35,7 @@ describe("the explorer's rows", () => {
 
   it('show the extra fields of newer firmware', () => {
     assert.deepEqual(
-      rows(
+      rowSentences(
         '0 a 1.3 CHANGE_PSWD | Target User Name : admin | Target User Type : CN_CRYPTO_PRE_OFFICER (6)',
         '9 a 1.3 WRAP_KEY 7 | Key Handle : 6',
         '19 a 1.3 SHARE_OBJECT 6 | UserIDs : 4',
@@ -42,7 +46,7 @@ describe("the explorer's rows", () => {
 
   it('name no wrapping key if it could belong to either an export or an import', () => {
     assert.deepEqual(
-      rows('0 a 1.3 WRAP_KEY 7', '0.1 a 1.3 NIST_AES_WRAP 6', '0.2 a 1.3 UNWRAP_KEY 8'),
+      rowSentences('0 a 1.3 WRAP_KEY 7', '0.1 a 1.3 NIST_AES_WRAP 6', '0.2 a 1.3 UNWRAP_KEY 8'),
       ['Exported key 7', 'Used wrapping key 6', 'Imported key 8'],
     );
   });
@@ -59,7 +63,7 @@ describe("the explorer's rows", () => {
   });
 
   it('merge a disconnection logged by three HSMs, and keep another user’s separate', () => {
-    const model = new ExplorerModel({ now: () => scriptStart / 1000, locale: 'en-GB' });
+    const model = new ExplorerModel({ now: () => scriptStartUsecs / 1000, locale: 'en-GB' });
     const logs = scriptedLogs(
       ...['0 a 1.3 LOGIN bob', '0.02 b 1.3 LOGIN bob', '0.04 c 1.3 LOGIN bob'],
       ...['30 a 2.3 LOGIN eve', '60 a 1.3 APP_FINALIZE bob', '60.01 a 2.3 APP_FINALIZE eve'],
@@ -79,7 +83,7 @@ describe("the explorer's rows", () => {
 
   it('say that a key reached another HSM only if one received it', () => {
     assert.deepEqual(
-      rows(
+      rowSentences(
         '0 a 1.3 EXTRACT_MASKED_OBJECT_USER 7',
         '20 a 1.3 EXTRACT_MASKED_OBJECT_USER 8',
         '20.1 b 1.3 INSERT_MASKED_OBJECT_USER 8',
@@ -95,14 +99,18 @@ describe("the explorer's rows", () => {
 
   it('call a key a session key only if the log shows that it is one', () => {
     assert.deepEqual(
-      rows('0 a 1.3 DESTROY_OBJECT 6', '1 a 1.3 GENERATE_KEY 7', '3 a 1.3 DESTROY_OBJECT 7'),
+      rowSentences(
+        '0 a 1.3 DESTROY_OBJECT 6',
+        '1 a 1.3 GENERATE_KEY 7',
+        '3 a 1.3 DESTROY_OBJECT 7',
+      ),
       ['Deleted key 6', 'Created session key 7', 'Deleted session key 7 · after 2.0 s'],
     );
   });
 
   it('keep a command and its copy together although a slow clock puts the copy first', () => {
     assert.deepEqual(
-      rows(
+      rowSentences(
         '2 a 1.2 LOGIN admin',
         '0.03 b 1.2 LOGIN admin',
         '12 a 1.2 GENERATE_KEY 7',
@@ -119,7 +127,7 @@ describe("the explorer's rows", () => {
       (name, second) => `${second} a 1.2 LOGIN ${name} !163`,
     );
     const isLocked = (...later: readonly string[]): boolean =>
-      rows(...refused, ...later).some((row) => row.includes('locks the user'));
+      rowSentences(...refused, ...later).some((row) => row.includes('locks the user'));
     assert.equal(isLocked(), true);
     assert.equal(isLocked('8 a 1.2 LOGIN app'), false);
     assert.equal(isLocked('8 a 2.2 CHANGE_PSWD app', '12 a 1.2 LOGIN app'), true);

@@ -42,7 +42,7 @@ describe('the top of a large table @slow', () => {
     search('login');
     const last = whole.overview.lines - 1;
     const id = eventLinesOf(whole).at(-1)?.id ?? '';
-    const questions: readonly ((one: ExplorerModel) => unknown)[] = [
+    const operations: readonly ((one: ExplorerModel) => unknown)[] = [
       (one) => one.events(undefined).events.length,
       (one) => atOnce(one.text(Infinity)),
       (one) => one.copy([last]),
@@ -50,9 +50,9 @@ describe('the top of a large table @slow', () => {
       (one) => one.lineOf(id),
       (one) => one.sort('oldest').lines,
     ];
-    for (const ask of questions) {
+    for (const operation of operations) {
       search('login');
-      assert.deepEqual(ask(model), ask(whole));
+      assert.deepEqual(operation(model), operation(whole));
     }
   });
 });

@@ -20,31 +20,31 @@ describe('a command that reads a log group @slow', () => {
   );
   const withUnreadable = ['--stream', 'hsm-a', '--stream', 'hsm-gone'];
 
-  for (const [words, exitCode] of [
+  for (const [args, expectedCode] of [
     [['fetch'], 1],
     [['tail'], 1],
     [['decode'], 2],
     [['decode', '--since', '1h', '--format', 'csv'], 2],
   ] as const) {
-    it(`reports a failed stream once, although ${words.join(' ')} has reached its limit`, async () => {
-      const { code, stderr } = await run([...words, '--limit', '10', ...withUnreadable]);
-      assert.equal(code, exitCode);
+    it(`reports a failed stream once, although ${args.join(' ')} has reached its limit`, async () => {
+      const { code, stderr } = await run([...args, '--limit', '10', ...withUnreadable]);
+      assert.equal(code, expectedCode);
       assert.equal(stderr.match(/hsm-gone does not exist/g)?.length, 1, stderr);
     });
 
-    it(`reports a failed stream, even if the pipe from ${words.join(' ')} is closed early`, async () => {
+    it(`reports a failed stream, even if the pipe from ${args.join(' ')} is closed early`, async () => {
       const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
       const child = spawn(process.execPath, [
         program,
-        ...words,
+        ...args,
         group,
         ...withUnreadable,
         ...connection,
       ]);
       child.stdout.once('data', () => child.stdout.destroy());
-      const [complaints, end] = await Promise.all([text(child.stderr), once(child, 'close')]);
-      assert.match(complaints, /hsm-gone does not exist/);
-      assert.deepEqual(end, [exitCode, null]);
+      const [stderr, end] = await Promise.all([text(child.stderr), once(child, 'close')]);
+      assert.match(stderr, /hsm-gone does not exist/);
+      assert.deepEqual(end, [expectedCode, null]);
     });
   }
 
@@ -61,13 +61,13 @@ describe('a command that reads a log group @slow', () => {
     '--until',
     '2025-01-01T00:00:00.001Z',
   ];
-  for (const [operation, words] of [
+  for (const [operation, args] of [
     ['DescribeLogStreams', ['streams']],
     ['FilterLogEvents', ['search', '--failed', ...oneMillisecond]],
   ] as const) {
     it(`exits with 1 if ${operation} returns empty pages forever`, async () => {
       endpoint.faults.add({ kind: 'emptyPage' }, { operation });
-      const { code, stderr } = await run(words);
+      const { code, stderr } = await run(args);
       assert.equal(code, 1);
       assert.match(
         stderr,

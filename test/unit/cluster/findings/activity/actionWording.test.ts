@@ -20,10 +20,10 @@ import { inferredLabel } from '../../../../../src/log/event/keyLabel';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { kmsArn } from '../../../../fixtures/listings';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { contextOn } from '../detect/contexts';
-import { at } from '../madeUpFindings';
+import { contextOfLogs } from '../detect/contexts';
+import { atHour } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
-import { commandsIn, hsmA, lateStart, scripted } from '../scriptedAudit';
+import { commandsIn, hsmA, lateStart, contextOfLines } from '../scriptedAudit';
 
 /** bob is logged in on connection 1 and ann on connection 2. A key from 100 up is half of a pair. */
 function contextOf(commands: readonly string[]) {
@@ -31,7 +31,7 @@ function contextOf(commands: readonly string[]) {
     (one, index) => `${60 * (index + 1)} ${/^[ab] /.test(one) ? one : `a 1.1 ${one}`}`,
   );
   const texts = scriptedTexts([lateStart, '0 a 1.1 LOGIN bob', '1 a 2.1 LOGIN ann', ...lines]);
-  return contextOn(
+  return contextOfLogs(
     Array.from(texts, ([name, text]) => ({
       name,
       table: AuditLog.of(
@@ -189,7 +189,7 @@ describe('the wording of an activity', () => {
     });
 
   it('names its subject, in quotes if necessary', () => {
-    const { activities } = scripted(['0 a 1.1 LOGIN b/c', '1 a 0.1 FIPS_RAND']);
+    const { activities } = contextOfLines(['0 a 1.1 LOGIN b/c', '1 a 0.1 FIPS_RAND']);
     assert.deepEqual(activities.map(formatSubject), ['"b/c"', 'AWS', 'an unknown user']);
   });
 
@@ -212,11 +212,11 @@ describe('the wording of an activity', () => {
 });
 
 describe('the headline and the sentence for the commands of an activity', () => {
-  const wordsFor = (verb: Act['verb'], commands: readonly string[]) => {
+  const wordingFor = (verb: Act['verb'], commands: readonly string[]) => {
     const activity = contextOf(commands).activities.find((one) => one.verb === verb)!;
     return describeActs(activity, activity.rows());
   };
-  const lifeOf = (key: number) => [
+  const createAndDelete = (key: number) => [
     `GENERATE_KEY${key > 99 ? '_PAIR' : ''} ${key}`,
     `DESTROY_OBJECT ${key}`,
   ];
@@ -224,11 +224,15 @@ describe('the headline and the sentence for the commands of an activity', () => 
   const cases: readonly (readonly [Act['verb'], commands: readonly string[], headline: string])[] =
     [
       ['export', ['WRAP_KEY 7'], 'bob exported key 7'],
-      ['create', lifeOf(7), 'bob created a session key'],
-      ['create', [7, 7].flatMap(lifeOf), 'bob created 2 session keys in 2 minutes'],
-      ['create', lifeOf(101), 'bob created a session key pair'],
-      ['create', [101, 102].flatMap(lifeOf), 'bob created 2 session key pairs in 2 minutes'],
-      ['create', [101, 7].flatMap(lifeOf), 'bob created 3 session keys in 2 minutes'],
+      ['create', createAndDelete(7), 'bob created a session key'],
+      ['create', [7, 7].flatMap(createAndDelete), 'bob created 2 session keys in 2 minutes'],
+      ['create', createAndDelete(101), 'bob created a session key pair'],
+      [
+        'create',
+        [101, 102].flatMap(createAndDelete),
+        'bob created 2 session key pairs in 2 minutes',
+      ],
+      ['create', [101, 7].flatMap(createAndDelete), 'bob created 3 session keys in 2 minutes'],
       ['copy', [copyOf(7)], 'bob copied a persistent key for other HSMs'],
       ['copy', [7, 8].map(copyOf), 'bob copied 2 persistent keys for other HSMs in 60 seconds'],
       ['backup', ['a 0.1 BACKUP_END'], 'AWS backed up the cluster once'],
@@ -236,12 +240,12 @@ describe('the headline and the sentence for the commands of an activity', () => 
     ];
   for (const [verb, commands, headline] of cases)
     it(`say “${headline}”`, () => {
-      const wording = wordsFor(verb, commands);
+      const wording = wordingFor(verb, commands);
       assert.deepEqual([wording.headline, wording.sentence], [headline, `${headline}.`]);
     });
 
   it('use a command’s short name in the headline and its opcode in the sentence', () => {
-    const { headline, sentence } = wordsFor('run', ['FIND_OBJECTS_USING_COUNT']);
+    const { headline, sentence } = wordingFor('run', ['FIND_OBJECTS_USING_COUNT']);
     assert.deepEqual(
       [headline, sentence],
       ['bob ran “Find keys” once', 'bob ran CN_FIND_OBJECTS_USING_COUNT once.'],
@@ -254,7 +258,7 @@ describe('the headline and the sentence for the commands of an activity', () => 
         `${20 * index + 20 - age} a 1.1 GENERATE_KEY ${index + 7}`,
         `${20 * index + 20} a 1.1 ${copyOf(index + 7)}`,
       ]);
-      const copies = scripted(['0 a 1.1 LOGIN bob', ...lines]).activities.find(
+      const copies = contextOfLines(['0 a 1.1 LOGIN bob', ...lines]).activities.find(
         ({ verb }) => verb === 'copy',
       )!;
       return describeActs(copies, copies.rows()).headline;
@@ -266,7 +270,7 @@ describe('the headline and the sentence for the commands of an activity', () => 
 
   it('name the actual sender of the commands, not the subject of the activity', () => {
     const { activities } = contextOf(
-      lifeOf(7).flatMap((one) => [one, `a 2.1 ${one.replace('7', '8')}`]),
+      createAndDelete(7).flatMap((one) => [one, `a 2.1 ${one.replace('7', '8')}`]),
     );
     const [bobs, anns] = activities.filter(({ verb }) => verb === 'create');
     assert.equal(describeActs(bobs!, anns!.rows()).who, 'ann');
@@ -304,7 +308,7 @@ describe('the name of a key', () => {
 describe('the rate of regular work', () => {
   /** From a Monday. */
   const rateOn = (days: readonly number[]) =>
-    formatRate(Float64Array.from(days, (day) => at(24 * (6 + day))));
+    formatRate(Float64Array.from(days, (day) => atHour(24 * (6 + day))));
   const every = (days: number) => rateOn(times(11, (index) => Math.round(index * days)));
 
   it('is given for the shortest period in which it happens about once', () => {
@@ -340,7 +344,7 @@ describe('the rate of regular work', () => {
 
 describe('the note on an HSM whose log is absent', () => {
   it('says that the logs may be incomplete, and asks for those of the other HSMs', () => {
-    assert.deepEqual(warnOfUnseenHsms([at(0)]), [
+    assert.deepEqual(warnOfUnseenHsms([atHour(0)]), [
       'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them (2030-01-01). If the cluster had other HSMs, pass their logs too.',
     ]);
   });

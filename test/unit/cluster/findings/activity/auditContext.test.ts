@@ -3,18 +3,18 @@ import { findInitialisation } from '../../../../../src/cluster/findings/activity
 import { formatUsualRate } from '../../../../../src/cluster/findings/activity/rates';
 import { listRoutines } from '../../../../../src/cluster/findings/activity/routine';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { second, secondOf } from '../detect/contexts';
-import { aDay, anHour, times } from '../scenarios/scenario';
-import { alive, lateStart, scripted, secondsOf } from '../scriptedAudit';
+import { atSecond, secondOf } from '../detect/contexts';
+import { daySeconds, hourSeconds, times } from '../scenarios/scenario';
+import { heartbeat, lateStart, contextOfLines, secondsOf } from '../scriptedAudit';
 
 const login = '0 a 1.1 LOGIN bob';
 
 describe('a listed routine', () => {
-  const days = times(8, (at) => at * aDay + 60);
+  const days = times(8, (at) => at * daySeconds + 60);
   const lines = [login, ...days.map((at) => `${at} a 1.1 WRAP_KEY 7`)];
 
   it('says who does what and how often, and cites every command', () => {
-    const context = scripted(lines);
+    const context = contextOfLines(lines);
     const listed = listRoutines(context)[0]!;
     const { events, perDay } = listed;
     assert.deepEqual(listed, {
@@ -26,8 +26,8 @@ describe('a listed routine', () => {
       what: 'exports persistent keys',
       howOften: 'about once a day',
       count: 8,
-      first: second(60),
-      last: second(7 * aDay + 60),
+      first: atSecond(60),
+      last: atSecond(7 * daySeconds + 60),
     });
     assert.deepEqual([secondsOf(context.facts, events), perDay.length], [days, 8]);
     assert.deepEqual(
@@ -38,14 +38,14 @@ describe('a listed routine', () => {
 
   it('begins with a capital letter if its sender has no name', () => {
     assert.equal(
-      listRoutines(scripted([lateStart, ...lines.slice(1)]))[0]?.who,
+      listRoutines(contextOfLines([lateStart, ...lines.slice(1)]))[0]?.who,
       'Someone on connection 0x2801',
     );
   });
 
   it('leaves out the commands of an incident, and is dropped if fewer than two days remain', () => {
     const countsWithout = (count: number) => {
-      const context = scripted(lines);
+      const context = contextOfLines(lines);
       const activity = context.routines[0]!;
       context.markIncidentActs([{ activity, rows: activity.rows().slice(0, count) }]);
       return listRoutines(context).map((one) => one.count);
@@ -67,7 +67,7 @@ describe('a listed routine', () => {
       commands.map((one, at) => `${start + 20 * at} a ${index + 1}.1 ${one}`),
     );
     assert.deepEqual(
-      [...new Set(listRoutines(scripted(all)).map(({ object }) => object))],
+      [...new Set(listRoutines(contextOfLines(all)).map(({ object }) => object))],
       ['quorum', 'admins', 'persistent keys', 'users', 'session keys', 'cluster'],
     );
   });
@@ -79,40 +79,40 @@ describe('a listed routine', () => {
       `${at + 2} a 0.1 BACKUP_END`,
     ]);
     assert.deepEqual(
-      listRoutines(scripted([login, ...all])).map(({ who, what }) => `${who} ${what}`),
+      listRoutines(contextOfLines([login, ...all])).map(({ who, what }) => `${who} ${what}`),
       ['AWS backs up the cluster'],
     );
   });
 
   it('counts the commands of incidents too if only one day of usual work is left', () => {
-    const context = scripted(lines);
+    const context = contextOfLines(lines);
     const activity = context.routines[0]!;
     context.markIncidentActs([{ activity, rows: activity.rows().slice(1) }]);
     assert.equal(formatUsualRate(activity, context), '8 times so far');
   });
 
   it('has a count instead of a rate before its second day', () => {
-    const context = scripted([...lines, '70 a 1.1 WRAP_KEY 7']);
+    const context = contextOfLines([...lines, '70 a 1.1 WRAP_KEY 7']);
     assert.deepEqual(
-      [aDay, 9 * aDay].map((until) =>
-        formatUsualRate(context.routines[0]!, context, second(until)),
+      [daySeconds, 9 * daySeconds].map((until) =>
+        formatUsualRate(context.routines[0]!, context, atSecond(until)),
       ),
       ['twice so far', 'about once a day'],
     );
   });
 
   it('derives its rate from its whole count and date range, including the cluster’s set-up', () => {
-    const later = [200, 201, 202, 203, 215].map((at) => `${at * aDay} a 1.1 WRAP_KEY 7`);
+    const later = [200, 201, 202, 203, 215].map((at) => `${at * daySeconds} a 1.1 WRAP_KEY 7`);
     const first = times(9, (at) => `${at + 9} a 1.1 WRAP_KEY 7`);
-    const context = scripted(['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN bob', ...first, ...later]);
+    const context = contextOfLines(['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN bob', ...first, ...later]);
     const { count, howOften } = listRoutines(context)[0]!;
     assert.deepEqual([count, howOften], [14, 'about 6 a quarter']);
   });
 
   it('has a rate from its second day on', () => {
-    const context = scripted(lines);
+    const context = contextOfLines(lines);
     assert.equal(
-      formatUsualRate(context.routines[0]!, context, second(2 * aDay)),
+      formatUsualRate(context.routines[0]!, context, atSecond(2 * daySeconds)),
       'about once a day',
     );
   });
@@ -120,16 +120,16 @@ describe('a listed routine', () => {
 
 describe('the earlier activity of a user', () => {
   it('counts the days of the user’s most regular work before a given time, ignoring failures', () => {
-    const context = scripted([
+    const context = contextOfLines([
       login,
-      ...times(3, (at) => `${at * aDay + 9} a 1.1 WRAP_KEY 7`),
-      ...times(5, (at) => `${at * aDay + 19} a 1.1 WRAP_KEY 7 !1`),
+      ...times(3, (at) => `${at * daySeconds + 9} a 1.1 WRAP_KEY 7`),
+      ...times(5, (at) => `${at * daySeconds + 19} a 1.1 WRAP_KEY 7 !1`),
     ]);
-    const end = second(9 * aDay);
+    const end = atSecond(9 * daySeconds);
     assert.deepEqual(
       [
         context.countPastDays('bob', end),
-        context.countPastDays('bob', second(2 * aDay)),
+        context.countPastDays('bob', atSecond(2 * daySeconds)),
         context.countPastDays('bob', end, 1),
         context.countPastDays('ann', end),
       ],
@@ -138,12 +138,12 @@ describe('the earlier activity of a user', () => {
   });
 
   it('excludes everything from an incident’s login to its last command', () => {
-    const context = scripted([
+    const context = contextOfLines([
       login,
       '5 a 1.1 WRAP_KEY 7',
       '100 a 2.1 LOGIN bob',
       '110 a 2.1 WRAP_KEY 7',
-      `${100 + anHour} a 2.1 TOMBSTONE_OBJECT 8`,
+      `${100 + hourSeconds} a 2.1 TOMBSTONE_OBJECT 8`,
       '3800 a 2.1 WRAP_KEY 7',
       '3900 a 2.1 TOMBSTONE_OBJECT 9',
       '3901 a 2.1 WRAP_KEY 7',
@@ -157,7 +157,7 @@ describe('the earlier activity of a user', () => {
   });
 
   it('keeps the commands between the separate bursts of a finding that lasts for hours', () => {
-    const context = scripted([
+    const context = contextOfLines([
       login,
       '5 a 1.1 WRAP_KEY 7',
       '9 a 1.1 TOMBSTONE_OBJECT 8',
@@ -174,7 +174,7 @@ describe('the earlier activity of a user', () => {
   });
 
   it('keeps a command that is only cited by a finding about another activity', () => {
-    const context = scripted([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
+    const context = contextOfLines([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
     const [exports, deletions] = context.activitiesOf('bob');
     context.markIncidentActs([{ activity: deletions, rows: exports!.rows() }]);
     assert.equal(context.withoutIncidents(exports!).count, 1);
@@ -185,44 +185,46 @@ describe('the set-up of a cluster', () => {
   const init = '10 a 0.1 INIT_TOKEN';
 
   it('lasts for a day from its initialisation', () => {
-    const context = scripted([init, '20 a 1.1 LOGIN admin']);
+    const context = contextOfLines([init, '20 a 1.1 LOGIN admin']);
     assert.deepEqual(
-      [9 + aDay, 10 + aDay].map((at) => context.isInSetUp(second(at))),
+      [9 + daySeconds, 10 + daySeconds].map((at) => context.isInSetUp(atSecond(at))),
       [true, false],
     );
   });
 
   it('is not assumed if the HSM is initialised after a login', () => {
     assert.deepEqual(
-      [[init], [login, init]].map((lines) => findInitialisation(scripted(lines).facts)),
-      [second(10), -Infinity],
+      [[init], [login, init]].map((lines) => findInitialisation(contextOfLines(lines).facts)),
+      [atSecond(10), -Infinity],
     );
   });
 
   it('is not assumed if the HSM is restored from a backup before the first login', () => {
     const restoredAt = (at: number) =>
       findInitialisation(
-        scripted([
+        contextOfLines([
           init,
           `${at} a 0.1 RESTORE_BEGIN`,
           `${at + 1} a 0.1 RESTORE_END`,
           '100 a 1.1 LOGIN admin',
         ]).facts,
       );
-    assert.deepEqual([50, 150].map(restoredAt), [-Infinity, second(10)]);
+    assert.deepEqual([50, 150].map(restoredAt), [-Infinity, atSecond(10)]);
   });
 });
 
 describe('the context of an audit', () => {
   it('is too short to show a routine until its log spans a week', () => {
     assert.deepEqual(
-      [7 * aDay - 1, 7 * aDay].map((end) => scripted([login, ...alive(end)]).isTooShort),
+      [7 * daySeconds - 1, 7 * daySeconds].map(
+        (end) => contextOfLines([login, ...heartbeat(end)]).isTooShort,
+      ),
       [true, false],
     );
   });
 
   it('knows whether the rules file sets any of the given thresholds', () => {
-    const context = scripted([login], { rules: { thresholds: { burstKeys: 10 } } });
+    const context = contextOfLines([login], { rules: { thresholds: { burstKeys: 10 } } });
     assert.deepEqual(
       [context.hasThreshold('burstUsers', 'burstKeys'), context.hasThreshold('burstUsers')],
       [true, false],
@@ -230,8 +232,10 @@ describe('the context of an audit', () => {
   });
 
   it('has no built-in rule that is turned off or replaced by a custom rule', () => {
-    const own = { id: 'flood', level: 'low', title: 'Own', table: 'actions', where: {} };
-    const context = scripted([login], { rules: { rules: [own], levels: { spree: 'off' } } });
+    const customRule = { id: 'flood', level: 'low', title: 'Own', table: 'actions', where: {} };
+    const context = contextOfLines([login], {
+      rules: { rules: [customRule], levels: { spree: 'off' } },
+    });
     assert.deepEqual(
       (['burst', 'spree', 'flood'] as const).map((id) => context.rule(id)?.id),
       ['burst', undefined, undefined],
@@ -239,7 +243,7 @@ describe('the context of an audit', () => {
   });
 
   it('computes a value that detectors share only once', () => {
-    const context = scripted([login]);
+    const context = contextOfLines([login]);
     let count = 0;
     function* compute() {
       yield;

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import type { Act } from '../../../../../src/cluster/findings/activity/activity';
-import { second, secondOf } from '../detect/contexts';
-import { aDay, times } from '../scenarios/scenario';
-import { alive, scripted } from '../scriptedAudit';
+import { atSecond, secondOf } from '../detect/contexts';
+import { daySeconds, times } from '../scenarios/scenario';
+import { heartbeat, contextOfLines } from '../scriptedAudit';
 
 describe('the accounts of a job', () => {
   /** An admin creates four accounts two hours apart, and deletes the first few after some seconds. */
   const job = ({
-    life = 60,
+    life: lifeSeconds = 60,
     deleted = 4,
     count = 4,
     opcode = 'CREATE_USER',
@@ -15,54 +15,57 @@ describe('the accounts of a job', () => {
   } = {}) => [
     '0 a 1.1 LOGIN admin',
     ...times(count, (at) => `${(at + 1) * 7200} a 1.1 ${opcode} ${stem}${at}`),
-    ...times(deleted, (at) => `${(at + 1) * 7200 + life} a 1.1 DELETE_USER ${stem}${at}`),
-    ...alive(9 * aDay),
+    ...times(deleted, (at) => `${(at + 1) * 7200 + lifeSeconds} a 1.1 DELETE_USER ${stem}${at}`),
+    ...heartbeat(9 * daySeconds),
   ];
   const family = (isShortLived: boolean) => ({ label: 'ci_*', isShortLived });
 
   it('are short-lived if they are deleted within a day', () => {
     assert.deepEqual(
-      [aDay - 1, aDay].map((life) => scripted(job({ life })).subjectOf('ci_0')),
+      [daySeconds - 1, daySeconds].map((lifeSeconds) =>
+        contextOfLines(job({ life: lifeSeconds })).subjectOf('ci_0'),
+      ),
       [family(true), family(false)],
     );
   });
 
   it('are short-lived only if nine in ten are deleted', () => {
     assert.deepEqual(
-      [9, 8].map((deleted) => scripted(job({ count: 10, deleted })).subjectOf('ci_0')),
+      [9, 8].map((deleted) => contextOfLines(job({ count: 10, deleted })).subjectOf('ci_0')),
       [family(true), family(false)],
     );
   });
 
   it('count as short-lived if the period ends before they are a day old', () => {
-    const context = scripted(job({ deleted: 0 }), { to: second(30_000) });
+    const context = contextOfLines(job({ deleted: 0 }), { to: atSecond(30_000) });
     assert.deepEqual(context.subjectOf('ci_0'), family(true));
   });
 
   it('exclude an account that logs in a day after its creation, unless they are all long-lived', () => {
-    const isMember = (age: number, deleted: number) =>
-      scripted([...job({ count: 10, deleted }), `${72_000 + age} a 2.1 LOGIN ci_9`]).subjectOf(
-        'ci_9',
-      ) !== 'ci_9';
+    const isMember = (ageSeconds: number, deleted: number) =>
+      contextOfLines([
+        ...job({ count: 10, deleted }),
+        `${72_000 + ageSeconds} a 2.1 LOGIN ci_9`,
+      ]).subjectOf('ci_9') !== 'ci_9';
     assert.deepEqual(
-      [isMember(aDay - 1, 9), isMember(aDay, 9), isMember(aDay, 0)],
+      [isMember(daySeconds - 1, 9), isMember(daySeconds, 9), isMember(daySeconds, 0)],
       [true, false, true],
     );
   });
 
   it('are not a family if the fourth is created only at the end of the period', () => {
-    assert.equal(scripted(job(), { to: second(4 * 7200) }).subjectOf('ci_0'), 'ci_0');
+    assert.equal(contextOfLines(job(), { to: atSecond(4 * 7200) }).subjectOf('ci_0'), 'ci_0');
   });
 
   it('are not a family if they are admins', () => {
     assert.equal(
-      scripted(job({ opcode: 'CREATE_CO', stem: 'admin' })).subjectOf('admin0'),
+      contextOfLines(job({ opcode: 'CREATE_CO', stem: 'admin' })).subjectOf('admin0'),
       'admin0',
     );
   });
 
   it('are not a family if their creator is unknown', () => {
-    assert.equal(scripted(job().slice(1)).subjectOf('ci_0'), 'ci_0');
+    assert.equal(contextOfLines(job().slice(1)).subjectOf('ci_0'), 'ci_0');
   });
 
   it('have their logins and their commands counted together, in time order', () => {
@@ -70,23 +73,23 @@ describe('the accounts of a job', () => {
       `${(at + 1) * 7200 + 5} a ${at + 2}.1 LOGIN ci_${at}`,
       `${(at + 1) * 7200 + 9} a ${at + 2}.1 WRAP_KEY 7`,
     ]);
-    const context = scripted([...job(), ...work]);
-    const own = context.activitiesOf(context.subjectOf('ci_1'));
+    const context = contextOfLines([...job(), ...work]);
+    const activities = context.activitiesOf(context.subjectOf('ci_1'));
     assert.deepEqual(
-      own.map((one) => [one.verb, ...Array.from(one.times, secondOf)]),
+      activities.map((one) => [one.verb, ...Array.from(one.times, secondOf)]),
       [
         ['export', 14_409, 28_809],
         ['login', 14_405, 28_805],
       ],
     );
-    assert.equal(own[1]!.loginRowAt(1)?.user, 'ci_3');
+    assert.equal(activities[1]!.loginRowAt(1)?.user, 'ci_3');
   });
 
   it('count as having a random suffix only if at least two, and a quarter, have a letter after a digit', () => {
     const isFamily = (mixed: number, count: number) => {
       const names = times(count, (at) => `ci_${'ghijklmnopqr'[at]}${at < mixed ? '1' : 'y'}z`);
       const lines = names.map((name, at) => `${(at + 1) * 7200} a 1.1 CREATE_USER ${name}`);
-      return scripted(['0 a 1.1 LOGIN admin', ...lines]).subjectOf(names[0]) !== names[0];
+      return contextOfLines(['0 a 1.1 LOGIN admin', ...lines]).subjectOf(names[0]) !== names[0];
     };
     assert.deepEqual(
       [isFamily(1, 4), isFamily(2, 8), isFamily(2, 9), isFamily(3, 12)],
@@ -99,7 +102,7 @@ describe('the accounts of a job', () => {
     verb: Act['verb'],
     { deleted = 4, key = 8, earlier = 'WRAP_KEY', by = 'ci_0' } = {},
   ) =>
-    scripted([
+    contextOfLines([
       ...job({ deleted }),
       `7201 a 2.1 LOGIN ${by}`,
       ...['GENERATE_KEY', earlier, 'DESTROY_OBJECT'].map(

@@ -8,23 +8,23 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { dayUsecs } from '../../../../../src/log/time/units';
 import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
-import { contextOn, second, secondOf } from '../detect/contexts';
-import { play, times, verdictOn } from '../scenarios/scenario';
+import { contextOfLogs, atSecond, secondOf } from '../detect/contexts';
+import { play, times, auditEvents } from '../scenarios/scenario';
 import { actsAt } from '../madeUpStages';
-import { scripted, secondsOf } from '../scriptedAudit';
+import { contextOfLines, secondsOf } from '../scriptedAudit';
 
 const login = '0 a 1.1 LOGIN bob';
 
 /** `bob exports persistent keys: 2` for each activity apart from logins and the service’s backups. */
 function activitiesIn(...lines: string[]): readonly string[] {
-  return scripted([login, ...lines])
+  return contextOfLines([login, ...lines])
     .activities.filter(({ verb }) => verb !== 'login' && verb !== 'backup')
     .map((one) => `${formatSubject(one)} ${formatActivity(one)}: ${one.count}`);
 }
 
 describe('the history of a cluster', () => {
   it('lists the work in order of first appearance', () => {
-    const { history } = scripted([
+    const { history } = contextOfLines([
       login,
       '1 a 1.1 WRAP_KEY 7',
       '2 a 1.1 TOMBSTONE_OBJECT 8',
@@ -45,7 +45,7 @@ describe('the history of a cluster', () => {
   });
 
   it('sorts an activity by the printed times when a clock has gone back', () => {
-    const { history } = contextOn(
+    const { history } = contextOfLogs(
       scriptedLogs(login, '50 a 1.1 WRAP_KEY 7', '20 a 1.1 WRAP_KEY 8', '30 a 1.1 WRAP_KEY 9'),
     );
     assert.deepEqual(
@@ -58,7 +58,7 @@ describe('the history of a cluster', () => {
     const lines = ['0 a 1.1 LOGIN admin', '1 a 2.1 LOGIN ann', '2 a 2.1 DELETE_USER admin'];
     const [[name, text] = ['', '']] = scriptedTexts(lines);
     const { table } = AuditLog.of(text.replaceAll('OFFICER (2)', 'PRE_OFFICER (6)'));
-    const { history, facts } = contextOn([{ name, table }]);
+    const { history, facts } = contextOfLogs([{ name, table }]);
     assert.deepEqual(
       [facts.usersNamed('admin')[0]?.type, history.activities[0]?.object],
       ['CN_CRYPTO_PRE_OFFICER', 'admins'],
@@ -66,7 +66,7 @@ describe('the history of a cluster', () => {
   });
 
   it('records every user’s login times, and none for a logout without a login', () => {
-    const { history } = scripted([
+    const { history } = contextOfLines([
       login,
       '1 a 3.1 LOGOUT eve',
       '2 a 2.1 LOGIN ann',
@@ -78,7 +78,7 @@ describe('the history of a cluster', () => {
 
   it('counts backups and restores when they are completed', () => {
     const opcodes = ['RESTORE_BEGIN', 'RESTORE_END', 'BACKUP_BEGIN', 'BACKUP_END', 'BACKUP_BEGIN'];
-    const { history, facts } = scripted(opcodes.map((opcode, at) => `${at} a 0.1 ${opcode}`));
+    const { history, facts } = contextOfLines(opcodes.map((opcode, at) => `${at} a 0.1 ${opcode}`));
     assert.deepEqual(
       [history.restores, history.backups].map(({ refs }) => secondsOf(facts, refs.values())),
       [[1], [3]],
@@ -132,7 +132,7 @@ describe('the history of a cluster', () => {
       'INSERT_MASKED_OBJECT_USER 8',
       'LOGOUT',
     ];
-    const { activities } = scripted([
+    const { activities } = contextOfLines([
       login,
       ...commands.map((one, at) => `${60 * (at + 1)} a 1.1 ${one}`),
     ]);
@@ -150,7 +150,7 @@ describe('the history of a cluster', () => {
   });
 
   it('groups failures by their response, whatever the command', () => {
-    const { activities } = scripted([
+    const { activities } = contextOfLines([
       login,
       '1 a 1.1 WRAP_KEY 7 !140',
       '2 a 1.1 GENERATE_KEY 0 !140',
@@ -166,7 +166,7 @@ describe('the history of a cluster', () => {
   });
 
   it('puts the commands of several HSMs in time order', () => {
-    const { history, facts } = scripted([
+    const { history, facts } = contextOfLines([
       login,
       '0.1 b 1.1 LOGIN bob',
       '20 a 1.1 WRAP_KEY 7',
@@ -179,7 +179,7 @@ describe('the history of a cluster', () => {
 
 describe('an activity', () => {
   const exportsOf = (lines: readonly string[]) =>
-    scripted([login, ...lines]).history.activities.find(({ verb }) => verb === 'export')!;
+    contextOfLines([login, ...lines]).history.activities.find(({ verb }) => verb === 'export')!;
 
   it('is marked “kind unknown” if over a tenth of its commands are on new keys not known to be persistent', () => {
     const isUnknown = (older: number) =>
@@ -224,16 +224,20 @@ describe('an activity', () => {
   });
 
   it('finds the first login that is later than a time, if there is one', () => {
-    const logins = scripted([login, '60 a 2.1 LOGIN bob']).history.logins.get('bob')!;
+    const logins = contextOfLines([login, '60 a 2.1 LOGIN bob']).history.logins.get('bob')!;
     assert.deepEqual(
-      [second(0) - 1, second(0), second(60)].map((time) => logins.loginAfter(time)?.time),
-      [second(0), second(60), undefined],
+      [atSecond(0) - 1, atSecond(0), atSecond(60)].map((time) => logins.loginAfter(time)?.time),
+      [atSecond(0), atSecond(60), undefined],
     );
     assert.equal(logins.loginRowAt(-1), undefined);
   });
 
   it('is never marked “kind unknown” unless it is about persistent keys', () => {
-    const { activities } = scripted([login, '1 a 1.1 GENERATE_KEY 8', '9 a 1.1 WRAP_KEY 8 !1']);
+    const { activities } = contextOfLines([
+      login,
+      '1 a 1.1 GENERATE_KEY 8',
+      '9 a 1.1 WRAP_KEY 8 !1',
+    ]);
     assert.equal(activities.find(({ verb }) => verb === 'fail')?.isKindUnknown, false);
   });
 
@@ -246,7 +250,7 @@ describe('an activity', () => {
       const { events } = play((cluster) =>
         cluster.connect(cluster.hsms[hsm]).logIn('payments_app').exportKey(7, 77),
       );
-      const [exports] = verdictOn([events[hsm]!.slice(-4)]).history.activities;
+      const [exports] = auditEvents([events[hsm]!.slice(-4)]).history.activities;
       return [exports?.knownBy, exports?.isUnnamed, exports?.user];
     };
     assert.deepEqual([2, 0].map(senderOn), [
@@ -256,7 +260,7 @@ describe('an activity', () => {
   });
 
   it('has no user name, user id or connection if AWS is its subject', () => {
-    const { backups } = scripted(['0 a 0.1 BACKUP_END']).history;
+    const { backups } = contextOfLines(['0 a 0.1 BACKUP_END']).history;
     assert.deepEqual([backups.knownBy, backups.isUnnamed], [undefined, true]);
   });
 });

@@ -12,16 +12,16 @@ import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { hourUsecs } from '../../../../../src/log/time/units';
 import { activity } from '../madeUpFindings';
 import {
-  aDay,
-  anHour,
+  daySeconds,
+  hourSeconds,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
 } from '../scenarios/scenario';
 
 describe('a family of accounts', () => {
@@ -30,15 +30,15 @@ describe('a family of accounts', () => {
     names: readonly string[],
     { hours = 2, isDeleted = false, lastBy = 'security_officer' } = {},
   ) => {
-    const { context } = judge((cluster) => {
+    const { context } = auditScenario((cluster) => {
       for (const [index, name] of names.entries()) {
-        visit(cluster, index === names.length - 1 ? lastBy : 'security_officer', (client) => {
+        asUser(cluster, index === names.length - 1 ? lastBy : 'security_officer', (client) => {
           client.createUser(name);
           if (isDeleted) client.deleteUser(name);
         });
-        cluster.pass(hours * anHour);
+        cluster.pass(hours * hourSeconds);
       }
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
     });
     const subjects = names.map((name) => context.subjectOf(name));
     return [...new Set(subjects.map((one) => (typeof one === 'object' ? one.label : 'none')))];
@@ -92,14 +92,14 @@ describe('a family of accounts', () => {
 });
 
 describe('the wrong passwords before a login', () => {
-  const played = once(() => {
-    const { facts, history } = judge((cluster) => {
-      guess(cluster, 'signing_app', 2);
-      visit(cluster, 'signing_app');
-      guess(cluster, 'signing_app', 21);
-      visit(cluster, 'signing_app');
-      visit(cluster, 'signing_app');
-      guess(cluster, 'signing_app', 1);
+  const scenario = once(() => {
+    const { facts, history } = auditScenario((cluster) => {
+      guessPassword(cluster, 'signing_app', 2);
+      asUser(cluster, 'signing_app');
+      guessPassword(cluster, 'signing_app', 21);
+      asUser(cluster, 'signing_app');
+      asUser(cluster, 'signing_app');
+      guessPassword(cluster, 'signing_app', 1);
     });
     const logins = history.logins.get('signing_app')!;
     return {
@@ -112,10 +112,10 @@ describe('the wrong passwords before a login', () => {
   });
 
   it('cite no attempt from before the previous login', () => {
-    const { facts, history } = judge((cluster) => {
+    const { facts, history } = auditScenario((cluster) => {
       for (const count of [2, 3]) {
-        guess(cluster, 'signing_app', count);
-        visit(cluster, 'signing_app');
+        guessPassword(cluster, 'signing_app', count);
+        asUser(cluster, 'signing_app');
       }
     });
     const [previous, login] = history.logins.get('signing_app')!.times;
@@ -128,7 +128,7 @@ describe('the wrong passwords before a login', () => {
 
   it('are counted back to the previous login, and the last twenty are cited', () => {
     assert.deepEqual(
-      played().failures.map(({ count, events }) => [count(), events.length]),
+      scenario().failures.map(({ count, events }) => [count(), events.length]),
       [
         [2, 2],
         [21, 20],
@@ -138,19 +138,19 @@ describe('the wrong passwords before a login', () => {
   });
 
   it('include an attempt at the very start of a given time window', () => {
-    const { count, first } = played().failures[0]!;
-    const within = played().logins.first - first!;
+    const { count, first } = scenario().failures[0]!;
+    const within = scenario().logins.first - first!;
     assert.deepEqual([count(within), count(within - 1)], [2, 1]);
   });
 
   it('are cleared from the moment of the login', () => {
-    const { facts, logins } = played();
+    const { facts, logins } = scenario();
     const { first } = logins;
-    const open = (time: number) =>
+    const pendingAttempts = (time: number) =>
       [...facts.refusedLogins.byUser.keys()]
         .map((user) => facts.refusedLogins.sinceLastLogin(user, time))
         .map(({ attempts, nextLogin }) => [attempts.length, nextLogin]);
-    assert.deepEqual([first - 1, first, facts.end].flatMap(open), [
+    assert.deepEqual([first - 1, first, facts.end].flatMap(pendingAttempts), [
       [2, first],
       [0, logins.times[1]],
       [1, Infinity],
@@ -159,9 +159,9 @@ describe('the wrong passwords before a login', () => {
 });
 
 describe('the facts about users', () => {
-  const played = once(() =>
-    judge((cluster) =>
-      visit(cluster, 'security_officer', (client) => {
+  const scenario = once(() =>
+    auditScenario((cluster) =>
+      asUser(cluster, 'security_officer', (client) => {
         client.changePassword('security_officer');
         client.changePassword('backup_officer');
         client.changePassword('signing_app');
@@ -173,7 +173,7 @@ describe('the facts about users', () => {
   );
 
   it('count an admin from its creation until its deletion', () => {
-    const { facts } = played();
+    const { facts } = scenario();
     const { created, ended } = facts.usersNamed('backup_officer')[0]!;
     assert.deepEqual(
       [created!.time - 1, created!.time, ended!.time - 1, ended!.time, facts.end].map((time) =>
@@ -185,7 +185,7 @@ describe('the facts about users', () => {
   });
 
   it('treat a name as deleted only until it is used again', () => {
-    const { facts } = played();
+    const { facts } = scenario();
     const [first, second] = facts.usersNamed('backup_officer');
     const moments = [
       first!.ended!.time,
@@ -200,7 +200,7 @@ describe('the facts about users', () => {
   });
 
   it('distinguish changing one’s own password from resetting an admin’s or a user’s', () => {
-    const resets = played().history.activities.filter(
+    const resets = scenario().history.activities.filter(
       ({ verb, user }) => verb === 'resetPassword' && user !== 'admin',
     );
     assert.deepEqual(
@@ -210,7 +210,7 @@ describe('the facts about users', () => {
   });
 
   it('measure a quorum’s age from the moment that it is set', () => {
-    const { facts } = played();
+    const { facts } = scenario();
     assert.deepEqual(
       [-1, 0, 5].map((later) => facts.quorumAge(facts.firstQuorum + later)),
       [undefined, 0, 5],
@@ -249,7 +249,7 @@ describe('a command', () => {
   });
 
   it('ranks first if it is on persistent keys, next if it is an export, and last if it is unclassified', () => {
-    const best = [
+    const ranked = [
       { verb: 'delete', object: 'persistent keys' },
       { verb: 'export', object: 'session keys' },
       { verb: 'import', object: 'session keys' },
@@ -260,8 +260,8 @@ describe('a command', () => {
       { verb: 'run', object: 'cluster' },
     ] as const;
     assert.deepEqual(
-      best.toReversed().sort((one, other) => rankAct(one) - rankAct(other)),
-      best,
+      ranked.toReversed().sort((one, other) => rankAct(one) - rankAct(other)),
+      ranked,
     );
   });
 
@@ -277,12 +277,12 @@ describe('a command', () => {
   });
 
   it('is low-risk only if its sender created the keys less than a day before', () => {
-    const { history, context } = judge((cluster) => {
+    const { history, context } = auditScenario((cluster) => {
       const [early = 0, others = 0, late = 0] = makeKeys(cluster, 3);
-      cluster.pass(23 * anHour);
+      cluster.pass(23 * hourSeconds);
       exportKeys(cluster, [early, 900], 77);
-      visit(cluster, 'signing_app', (client) => client.exportKey(others, 77));
-      cluster.pass(anHour);
+      asUser(cluster, 'signing_app', (client) => client.exportKey(others, 77));
+      cluster.pass(hourSeconds);
       exportKeys(cluster, [late], 77);
     });
     const acts = history.activities
@@ -301,19 +301,19 @@ describe('the facts about a period', () => {
     const { events } = play((cluster) => exportKeys(cluster, [7], 77));
     const acts = ({ history }: Verdict) =>
       history.activities.filter(({ verb }) => verb === 'export');
-    const whole = verdictOn(events);
+    const whole = auditEvents(events);
     const [time, login] = [acts(whole)[0]!.first, whole.history.logins.get('payments_app')!.first];
     assert.deepEqual(
-      [time, time + 1].map((to) => acts(verdictOn(events, {}, { to })).length),
+      [time, time + 1].map((to) => acts(auditEvents(events, {}, { to })).length),
       [0, 1],
     );
     assert.deepEqual(
       [login, login + 1].map((to) =>
-        verdictOn(events, {}, { to }).history.logins.has('payments_app'),
+        auditEvents(events, {}, { to }).history.logins.has('payments_app'),
       ),
       [false, true],
     );
-    const { facts } = verdictOn(events, {}, { from: login, to: time });
+    const { facts } = auditEvents(events, {}, { from: login, to: time });
     assert.deepEqual(
       [login - 1, login, facts.end, time].map((one) => facts.isInPeriod(one)),
       [false, true, true, false],
@@ -322,9 +322,9 @@ describe('the facts about a period', () => {
 
   it('show a gap in any range that touches it, and only on its own HSM', () => {
     const [first = [], ...others] = play((cluster) =>
-      times(3, () => visit(cluster, 'signing_app')),
+      times(3, () => asUser(cluster, 'signing_app')),
     ).events;
-    const { facts } = verdictOn([first.toSpliced(-6, 1), ...others]);
+    const { facts } = auditEvents([first.toSpliced(-6, 1), ...others]);
     const { from, to, hsm } = facts.record.gaps[0]!;
     const ranges = [
       [0, from - 1],
@@ -343,7 +343,7 @@ describe('the facts about a period', () => {
   });
 
   it('count an HSM as a member from its first event, and as joining just after a restart', () => {
-    const { facts } = judge((cluster) => cluster.restart(cluster.hsms[1]!));
+    const { facts } = auditScenario((cluster) => cluster.restart(cluster.hsms[1]!));
     const { first } = facts.record.hsms.at(-1)!;
     assert.equal(facts.hsmsAt(first).length, facts.hsmsAt(first - 1).length + 1);
     const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
@@ -357,11 +357,11 @@ describe('the facts about a period', () => {
   });
 
   it('show every user only if the log is complete from the cluster’s first day', () => {
-    const { events } = play((cluster) => visit(cluster, 'signing_app'));
+    const { events } = play((cluster) => asUser(cluster, 'signing_app'));
     const verdicts = [
-      verdictOn(events),
-      verdictOn(events, {}, { isPart: true }),
-      verdictOn(events.map((own) => own.slice(-4))),
+      auditEvents(events),
+      auditEvents(events, {}, { isPart: true }),
+      auditEvents(events.map((hsmEvents) => hsmEvents.slice(-4))),
     ];
     assert.deepEqual(
       verdicts.map(({ facts }) => facts.showsAllUsers),

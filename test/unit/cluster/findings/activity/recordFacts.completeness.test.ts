@@ -4,42 +4,47 @@ import { RecordFacts } from '../../../../../src/cluster/findings/activity/record
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { hourUsecs } from '../../../../../src/log/time/units';
 import { scriptedRecord } from '../../../../fixtures/cluster/scriptedLog';
-import { second, secondOf, type Scope } from '../detect/contexts';
-import { aDay, anHour, judge, visit } from '../scenarios/scenario';
-import { alive, gap, hsmA, hsmB, scripted } from '../scriptedAudit';
+import { atSecond, secondOf, type Scope } from '../detect/contexts';
+import { daySeconds, hourSeconds, auditScenario, asUser } from '../scenarios/scenario';
+import { heartbeat, gap, hsmA, hsmB, contextOfLines } from '../scriptedAudit';
 
 function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
-  return scripted(lines, scope).facts;
+  return contextOfLines(lines, scope).facts;
 }
 
 describe('the estimated delivery of a log group’s events', () => {
   /** The second up to which each HSM has delivered, if the group is read five hours in. */
-  const delivered = (...lines: string[]) =>
+  const deliveredUntil = (...lines: string[]) =>
     Array.from(
-      estimateDelivery(scriptedRecord(...lines), second(5 * anHour), hourUsecs),
+      estimateDelivery(scriptedRecord(...lines), atSecond(5 * hourSeconds), hourUsecs),
       ([hsm, time]) => [hsm.name, secondOf(time)],
     );
 
   it('is complete up to an HSM’s last event, or up to the delay before the group was read', () => {
-    assert.deepEqual(delivered(...alive(0, 'ab'), ...alive(4.5 * anHour)), [
-      [hsmA, 4.5 * anHour],
-      [hsmB, 4 * anHour],
+    assert.deepEqual(deliveredUntil(...heartbeat(0, 'ab'), ...heartbeat(4.5 * hourSeconds)), [
+      [hsmA, 4.5 * hourSeconds],
+      [hsmB, 4 * hourSeconds],
     ]);
   });
 
   it('does not wait for an HSM that has ended', () => {
     assert.deepEqual(
-      delivered(...alive(0, 'ab'), '7 b 0.0 END_MARKER_OPCODE').map(([name]) => name),
+      deliveredUntil(...heartbeat(0, 'ab'), '7 b 0.0 END_MARKER_OPCODE').map(([name]) => name),
       [hsmA],
     );
   });
 
   const waitsForB = (...logins: number[]) =>
-    delivered(...alive(0, 'ab'), ...logins.map((at, index) => `${at} a ${index + 1}.1 LOGIN bob`))
-      .length === 2;
+    deliveredUntil(
+      ...heartbeat(0, 'ab'),
+      ...logins.map((at, index) => `${at} a ${index + 1}.1 LOGIN bob`),
+    ).length === 2;
 
   it('does not wait for an HSM that has missed logins for longer than the delay', () => {
-    assert.deepEqual([waitsForB(100, 100 + anHour), waitsForB(100, 101 + anHour)], [true, false]);
+    assert.deepEqual(
+      [waitsForB(100, 100 + hourSeconds), waitsForB(100, 101 + hourSeconds)],
+      [true, false],
+    );
   });
 
   it('does not count a login as missed within ten seconds of an HSM’s last event', () => {
@@ -47,12 +52,12 @@ describe('the estimated delivery of a log group’s events', () => {
   });
 
   it('has caught up only as far as its slowest HSM, and judges that HSM’s silence only up to then', () => {
-    const record = scriptedRecord(...alive(0, 'ab'), ...alive(4.5 * anHour));
-    const delivery = estimateDelivery(record, second(5 * anHour), hourUsecs);
+    const record = scriptedRecord(...heartbeat(0, 'ab'), ...heartbeat(4.5 * hourSeconds));
+    const delivery = estimateDelivery(record, atSecond(5 * hourSeconds), hourUsecs);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
-    assert.equal(facts.caughtUp, second(4 * anHour));
+    assert.equal(facts.caughtUp, atSecond(4 * hourSeconds));
     assert.deepEqual(
-      [3, 4].map((hours) => facts.wroteAfter(record.hsms[1]!, second(hours * anHour))),
+      [3, 4].map((hours) => facts.wroteAfter(record.hsms[1]!, atSecond(hours * hourSeconds))),
       [true, false],
     );
   });
@@ -60,11 +65,14 @@ describe('the estimated delivery of a log group’s events', () => {
 
 describe('a range of time', () => {
   const isComplete = (lines: readonly string[], scope?: Scope) =>
-    factsOf([...alive(0), ...alive(900), ...lines], scope).isComplete(second(100), second(200));
+    factsOf([...heartbeat(0), ...heartbeat(900), ...lines], scope).isComplete(
+      atSecond(100),
+      atSecond(200),
+    );
 
   it('is complete only if every HSM wrote more than ten seconds after it', () => {
     assert.deepEqual(
-      [210, 211].map((at) => isComplete([...alive(0, 'b'), ...alive(at, 'b')])),
+      [210, 211].map((at) => isComplete([...heartbeat(0, 'b'), ...heartbeat(at, 'b')])),
       [false, true],
     );
   });
@@ -77,12 +85,13 @@ describe('a range of time', () => {
   });
 
   it('can be complete without events from an HSM that ended before it', () => {
-    const endedAt = (at: number) => isComplete([...alive(0, 'b'), `${at} b 0.0 END_MARKER_OPCODE`]);
+    const endedAt = (at: number) =>
+      isComplete([...heartbeat(0, 'b'), `${at} b 0.0 END_MARKER_OPCODE`]);
     assert.deepEqual([100, 101].map(endedAt), [true, false]);
   });
 
   it('is not complete if only part of the logs was loaded, and that part has only one HSM', () => {
-    const others = [[], [...alive(0, 'b'), ...alive(900, 'b')]];
+    const others = [[], [...heartbeat(0, 'b'), ...heartbeat(900, 'b')]];
     assert.deepEqual(
       others.map((lines) => isComplete(lines, { isPart: true })),
       [false, true],
@@ -113,7 +122,7 @@ describe('a range of time', () => {
   it('includes a long gap that began in it, but not a short gap that came after it', () => {
     const facts = factsOf([...gap(150, 900), ...gap(300, 400, 'b')]);
     assert.deepEqual(
-      facts.gapsBetween(second(100), second(200)).map(({ hsm }) => hsm),
+      facts.gapsBetween(atSecond(100), atSecond(200)).map(({ hsm }) => hsm),
       [hsmA],
     );
   });
@@ -121,14 +130,14 @@ describe('a range of time', () => {
   it('includes a long gap that began before it, even if a short one on another HSM ended earlier', () => {
     const facts = factsOf([...gap(10, 900, 'b'), ...gap(20, 30), ...gap(40, 50), ...gap(950, 960)]);
     assert.deepEqual(
-      facts.gapsBetween(second(100), second(200)).map(({ hsm }) => hsm),
+      facts.gapsBetween(atSecond(100), atSecond(200)).map(({ hsm }) => hsm),
       [hsmB],
     );
   });
 
   it('is not complete just before a restart, where lost events leave no gap', () => {
-    const { facts } = judge((cluster) => {
-      cluster.pass(anHour);
+    const { facts } = auditScenario((cluster) => {
+      cluster.pass(hourSeconds);
       cluster.restart(cluster.hsms[0]!);
     });
     const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
@@ -140,64 +149,69 @@ describe('a range of time', () => {
 });
 
 describe('the time since which all logins are in the log', () => {
-  const since = (lines: readonly string[], scope?: Scope) =>
+  const completeSince = (lines: readonly string[], scope?: Scope) =>
     secondOf(
-      factsOf([...alive(0), ...gap(100, 200), ...alive(900), ...lines], scope).completeSince,
+      factsOf([...heartbeat(0), ...gap(100, 200), ...heartbeat(900), ...lines], scope)
+        .completeSince,
     );
-  const other = (first: number, last: number) => [...alive(first, 'b'), ...alive(last, 'b')];
+  const logOfB = (first: number, last: number) => [
+    ...heartbeat(first, 'b'),
+    ...heartbeat(last, 'b'),
+  ];
 
   it('is the end of the last gap', () => {
-    assert.equal(since(gap(300, 400)), 400);
+    assert.equal(completeSince(gap(300, 400)), 400);
   });
 
   it('ignores a gap that another HSM’s log covers from its start to ten seconds before its end', () => {
     assert.deepEqual(
-      [other(100, 190), other(101, 190), other(100, 189)].map((lines) => since(lines)),
+      [logOfB(100, 190), logOfB(101, 190), logOfB(100, 189)].map((lines) => completeSince(lines)),
       [-Infinity, 200, 200],
     );
   });
 
   it('does not ignore a gap if the other HSM has one then too', () => {
-    assert.equal(since([...other(0, 900), ...gap(150, 160, 'b')]), 200);
+    assert.equal(completeSince([...logOfB(0, 900), ...gap(150, 160, 'b')]), 200);
   });
 
   it('ignores a gap after the period, and is at most the end of the period', () => {
     assert.deepEqual(
-      [99, 150].map((to) => since([], { to: second(to) + 1 })),
+      [99, 150].map((to) => completeSince([], { to: atSecond(to) + 1 })),
       [-Infinity, 150],
     );
   });
 
   it('must be the cluster’s first day for the log to count as showing every user', () => {
-    const isWhole = (lost: number) =>
-      judge((cluster) => {
-        visit(cluster, 'signing_app');
-        for (const { events } of cluster.hsms.slice(0, lost)) events.pop();
+    const showsAllUsers = (hsmsWithGap: number) =>
+      auditScenario((cluster) => {
+        asUser(cluster, 'signing_app');
+        for (const { events } of cluster.hsms.slice(0, hsmsWithGap)) events.pop();
       }).facts.showsAllUsers;
-    assert.deepEqual([1, 3].map(isWhole), [true, false]);
+    assert.deepEqual([1, 3].map(showsAllUsers), [true, false]);
   });
 });
 
 describe('the beginning of a log', () => {
-  const lateB = (at: number) => factsOf([...alive(0), `${at - 1} b 0.1 -`, ...alive(at, 'b')]);
+  const factsWithLateB = (at: number) =>
+    factsOf([...heartbeat(0), `${at - 1} b 0.1 -`, ...heartbeat(at, 'b')]);
 
   it('may have expired for an HSM whose first events are missing, if it appears within three days', () => {
     assert.deepEqual(
-      [3 * aDay - 1, 3 * aDay].map((at) => secondOf(lateB(at).expiredUntil)),
-      [3 * aDay - 1, 0],
+      [3 * daySeconds - 1, 3 * daySeconds].map((at) => secondOf(factsWithLateB(at).expiredUntil)),
+      [3 * daySeconds - 1, 0],
     );
   });
 
   it('does not count as expired just because of a later gap', () => {
-    const facts = factsOf([...alive(0), ...gap(100, 200)]);
+    const facts = factsOf([...heartbeat(0), ...gap(100, 200)]);
     assert.deepEqual(
       [facts.expiredUntil, facts.lacksBeginning(facts.record.hsms[0]!)],
-      [second(0), false],
+      [atSecond(0), false],
     );
   });
 
   it('is missing only for the HSM that lacks it', () => {
-    const facts = lateB(100);
+    const facts = factsWithLateB(100);
     assert.deepEqual(
       facts.record.hsms.map((hsm) => facts.lacksBeginning(hsm)),
       [false, true],
@@ -206,7 +220,7 @@ describe('the beginning of a log', () => {
 
   it('does not count as an HSM joining, unlike an HSM’s first event over an hour later', () => {
     const joins = (at: number) =>
-      factsOf([...alive(0), ...alive(at, 'b')]).isJoinTime(second(at + 5), hourUsecs);
-    assert.deepEqual([anHour, anHour + 1].map(joins), [false, true]);
+      factsOf([...heartbeat(0), ...heartbeat(at, 'b')]).isJoinTime(atSecond(at + 5), hourUsecs);
+    assert.deepEqual([hourSeconds, hourSeconds + 1].map(joins), [false, true]);
   });
 });

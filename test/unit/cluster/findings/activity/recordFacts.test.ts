@@ -6,29 +6,29 @@ import { dayUsecs } from '../../../../../src/log/time/units';
 import { responses } from '../../../../fixtures/sample/codes';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
-import { contextOn, second, secondOf, type Scope } from '../detect/contexts';
-import { aDay } from '../scenarios/scenario';
-import { alive, gap, hsmA, hsmB, scripted } from '../scriptedAudit';
+import { contextOfLogs, atSecond, secondOf, type Scope } from '../detect/contexts';
+import { daySeconds } from '../scenarios/scenario';
+import { heartbeat, gap, hsmA, hsmB, contextOfLines } from '../scriptedAudit';
 
 function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
-  return scripted(lines, scope).facts;
+  return contextOfLines(lines, scope).facts;
 }
 
 const login = '0 a 1.1 LOGIN bob';
 
 describe('a masked copy of a key', () => {
-  const isTakenIn = (lines: readonly string[], scope?: Scope) => {
+  const wasReceived = (lines: readonly string[], scope?: Scope) => {
     const facts = factsOf(
-      [login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7', ...alive(900), ...lines],
+      [login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7', ...heartbeat(900), ...lines],
       scope,
     );
     return facts.wasReceived(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!);
   };
-  const other = [...alive(0, 'b'), ...alive(900, 'b')];
+  const logOfB = [...heartbeat(0, 'b'), ...heartbeat(900, 'b')];
 
   it('counts as received if another HSM inserted it, but not if that HSM kept logging without it', () => {
     assert.deepEqual(
-      [isTakenIn([...other, '100.1 b 1.1 INSERT_MASKED_OBJECT_USER 7']), isTakenIn(other)],
+      [wasReceived([...logOfB, '100.1 b 1.1 INSERT_MASKED_OBJECT_USER 7']), wasReceived(logOfB)],
       [true, false],
     );
   });
@@ -42,28 +42,31 @@ describe('a masked copy of a key', () => {
   });
 
   it('counts as received if the key was new and another HSM uses it later', () => {
-    const madeAt = (at: number, hsm = 'b') =>
-      isTakenIn([...other, `${at} a 1.1 GENERATE_KEY 7`, `500 ${hsm} 1.1 WRAP_KEY 7`]);
-    assert.deepEqual([madeAt(91), madeAt(90), madeAt(91, 'a')], [true, false, false]);
+    const receivedIfCreatedAt = (at: number, hsm = 'b') =>
+      wasReceived([...logOfB, `${at} a 1.1 GENERATE_KEY 7`, `500 ${hsm} 1.1 WRAP_KEY 7`]);
+    assert.deepEqual(
+      [receivedIfCreatedAt(91), receivedIfCreatedAt(90), receivedIfCreatedAt(91, 'a')],
+      [true, false, false],
+    );
   });
 
   it('has an unknown outcome if another HSM’s log ends before it', () => {
-    assert.equal(isTakenIn([...other, ...alive(0, 'c')]), undefined);
+    assert.equal(wasReceived([...logOfB, ...heartbeat(0, 'c')]), undefined);
   });
 
   it('has an unknown outcome if a gap begins within ten seconds', () => {
     assert.deepEqual(
-      [110, 111].map((at) => isTakenIn([...other, ...gap(at, 200, 'b')])),
+      [110, 111].map((at) => wasReceived([...logOfB, ...gap(at, 200, 'b')])),
       [undefined, false],
     );
   });
 
   it('has an unknown outcome if another HSM’s log is evidently absent', () => {
-    assert.equal(isTakenIn(['5 a 1.1 INSERT_MASKED_OBJECT_USER 8']), undefined);
+    assert.equal(wasReceived(['5 a 1.1 INSERT_MASKED_OBJECT_USER 8']), undefined);
   });
 
   it('has an unknown outcome if only a part of the logs was loaded', () => {
-    assert.equal(isTakenIn(other, { isPart: true }), undefined);
+    assert.equal(wasReceived(logOfB, { isPart: true }), undefined);
   });
 });
 
@@ -74,8 +77,8 @@ describe('the facts of a record', () => {
       `${at + 1} a 1.1 DESTROY_OBJECT ${at}`,
     ]);
     const facts = factsOf([login, ...keys, '150 a 1.1 TOMBSTONE_OBJECT 7'], {
-      from: second(100),
-      to: second(200),
+      from: atSecond(100),
+      to: atSecond(200),
     });
     assert.deepEqual(
       [facts.sessionKeyCount, Array.from(facts.nonSessionKeys, ({ handle }) => handle)],
@@ -86,7 +89,7 @@ describe('the facts of a record', () => {
   it('date the quorum from the first time that it was set', () => {
     assert.equal(
       factsOf([login, '100 a 1.1 SET_M_VALUE', '200 a 1.1 SET_M_VALUE']).firstQuorum,
-      second(100),
+      atSecond(100),
     );
   });
 
@@ -111,17 +114,17 @@ describe('the facts of a record', () => {
   });
 
   it('end a login that is still open at the end of the period', () => {
-    const lines = [login, '100 a 1.1 LOGOUT bob', ...alive(900)];
+    const lines = [login, '100 a 1.1 LOGOUT bob', ...heartbeat(900)];
     assert.deepEqual(
-      [50, 500].map((to) => factsOf(lines, { to: second(to) + 1 }).lastLoginOf('bob')?.until),
-      [second(50), second(100)],
+      [50, 500].map((to) => factsOf(lines, { to: atSecond(to) + 1 }).lastLoginOf('bob')?.until),
+      [atSecond(50), atSecond(100)],
     );
   });
 
   it('count an admin who is older than the log from its first event', () => {
     const facts = factsOf([login, '100 a 2.1 LOGIN admin']);
     assert.deepEqual(
-      [99, 100].map((at) => facts.countOfficers(second(at))),
+      [99, 100].map((at) => facts.countOfficers(atSecond(at))),
       [0, 1],
     );
   });
@@ -134,7 +137,7 @@ describe('the facts of a record', () => {
       '300 a 1.1 CREATE_USER ann',
     ]);
     assert.deepEqual(
-      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', second(at))!.created!.time)),
+      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', atSecond(at))!.created!.time)),
       [100, 100, 300],
     );
   });
@@ -142,15 +145,15 @@ describe('the facts of a record', () => {
   it('use the log’s age as the age of a key that is older than the log', () => {
     const facts = factsOf([login, '100 a 1.1 WRAP_KEY 7', '200 a 1.1 GENERATE_KEY 8']);
     assert.deepEqual(
-      Array.from(facts.record.keys, (key) => facts.ageOf(key, second(aDay))),
+      Array.from(facts.record.keys, (key) => facts.ageOf(key, atSecond(daySeconds))),
       [dayUsecs, dayUsecs - 200e6],
     );
   });
 
   it('do not compare HSMs whose events are in one file without their names', () => {
-    const texts = scriptedTexts([login, '0.03 b 1.1 LOGIN bob', ...alive(50, 'ab')]);
+    const texts = scriptedTexts([login, '0.03 b 1.1 LOGIN bob', ...heartbeat(50, 'ab')]);
     const { table } = AuditLog.of([...texts.values()].join(''));
-    assert.equal(contextOn([{ name: 'all.log', table }]).facts.canCompareHsms, false);
+    assert.equal(contextOfLogs([{ name: 'all.log', table }]).facts.canCompareHsms, false);
   });
 });
 
@@ -163,22 +166,22 @@ describe('the wrong passwords of a user', () => {
       '40 a 3.1 LOGIN ann !163',
       '60 a 4.1 LOGIN bob',
     ]);
-    assert.equal(facts.failuresBefore({ user: 'bob', time: second(60) }).count(), 1);
+    assert.equal(facts.failuresBefore({ user: 'bob', time: atSecond(60) }).count(), 1);
   });
 
   it('belong to a login at the same moment, and not to the next', () => {
     const facts = factsOf(['60 a 1.1 LOGIN bob !163', '60 a 2.1 LOGIN bob', '90 a 3.1 LOGIN bob']);
     assert.deepEqual(
-      [60, 90].map((at) => facts.failuresBefore({ user: 'bob', time: second(at) }).first),
-      [second(60), undefined],
+      [60, 90].map((at) => facts.failuresBefore({ user: 'bob', time: atSecond(at) }).first),
+      [atSecond(60), undefined],
     );
-    assert.deepEqual(facts.refusedLogins.sinceLastLogin('bob', second(60)).attempts, []);
+    assert.deepEqual(facts.refusedLogins.sinceLastLogin('bob', atSecond(60)).attempts, []);
   });
 
   it('count from the moment of each attempt', () => {
     const { refusedLogins } = factsOf(['60 a 1.1 LOGIN bob !163']);
     assert.deepEqual(
-      [59, 60].map((at) => refusedLogins.sinceLastLogin('bob', second(at)).attempts.length),
+      [59, 60].map((at) => refusedLogins.sinceLastLogin('bob', atSecond(at)).attempts.length),
       [0, 1],
     );
   });

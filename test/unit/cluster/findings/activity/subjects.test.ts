@@ -8,21 +8,28 @@ import {
   rankAct,
 } from '../../../../../src/cluster/findings/activity/actRules';
 import { opcodes } from '../../../../fixtures/sample/codes';
-import { second } from '../detect/contexts';
+import { atSecond } from '../detect/contexts';
 import { activity } from '../madeUpFindings';
-import { aDay, anHour, command, play, times, verdictOn } from '../scenarios/scenario';
-import { alive, gap, lateStart, scripted } from '../scriptedAudit';
+import {
+  daySeconds,
+  hourSeconds,
+  writeCommand,
+  play,
+  times,
+  auditEvents,
+} from '../scenarios/scenario';
+import { heartbeat, gap, lateStart, contextOfLines } from '../scriptedAudit';
 
 /** `bob 3` for each subject that has acts with a verb. */
 function counts(verb: Act['verb'], lines: readonly string[]): readonly string[] {
-  return scripted([lateStart, ...lines])
+  return contextOfLines([lateStart, ...lines])
     .activities.filter((one) => one.verb === verb)
     .map((one) => `${formatSubject(one)} ${one.count}`)
     .sort();
 }
 
 function exportsOn(days: readonly number[], connection: number): readonly string[] {
-  return days.map((day) => `${day * aDay} a ${connection}.1 WRAP_KEY 7`);
+  return days.map((day) => `${day * daySeconds} a ${connection}.1 WRAP_KEY 7`);
 }
 
 describe('commands', () => {
@@ -58,7 +65,7 @@ describe('commands', () => {
   });
 
   it('of unnamed connections are described separately for each connection and each kind', () => {
-    const { history } = scripted([
+    const { history } = contextOfLines([
       lateStart,
       ...exportsOn([0], 1),
       ...exportsOn([1], 2),
@@ -78,20 +85,20 @@ describe('commands', () => {
 
   it('count as work on the sender’s own new key only until the key is a day old', () => {
     const isNew = (age: number) => {
-      const context = scripted([
+      const context = contextOfLines([
         '0 a 1.1 LOGIN bob',
         '1 a 1.1 GENERATE_KEY 7',
         `${1 + age} a 1.1 WRAP_KEY 7`,
       ]);
       return isOnOwnNewKeys(context.history.activities.at(-1)!.rows(), context);
     };
-    assert.deepEqual([aDay - 1, aDay].map(isNew), [true, false]);
+    assert.deepEqual([daySeconds - 1, daySeconds].map(isNew), [true, false]);
   });
 });
 
 describe('the sender of a command', () => {
   it('is one connection for all of its sessions, and is named by its number in hexadecimal', () => {
-    const lines = ['0 a 10.1 WRAP_KEY 7', '1 a 10.2 WRAP_KEY 7', `${aDay} a 11.1 WRAP_KEY 7`];
+    const lines = ['0 a 10.1 WRAP_KEY 7', '1 a 10.2 WRAP_KEY 7', `${daySeconds} a 11.1 WRAP_KEY 7`];
     assert.deepEqual(counts('export', lines), [
       'someone on connection 0x280a 2',
       'someone on connection 0x280b 1',
@@ -102,11 +109,11 @@ describe('the sender of a command', () => {
     const { events } = play((cluster) => {
       const hsm = cluster.hsms[0]!;
       for (const key of [7, 8]) {
-        command(cluster, opcodes.wrapKey, key);
+        writeCommand(cluster, opcodes.wrapKey, key);
         cluster.restart(hsm);
       }
     });
-    const { history } = verdictOn([events[0]!.slice(-6)]);
+    const { history } = auditEvents([events[0]!.slice(-6)]);
     assert.equal(history.activities.length, 2);
   });
 
@@ -115,21 +122,21 @@ describe('the sender of a command', () => {
       const clients = times(2, () => cluster.connect(cluster.hsms[2]).logIn('payments_app'));
       for (const client of clients) client.exportKey(7, 77);
     });
-    const { history } = verdictOn([events[2]!.slice(-6)]);
+    const { history } = auditEvents([events[2]!.slice(-6)]);
     assert.match(history.activities.map(formatSubject).join(), /^user id \d+$/);
   });
 });
 
 describe('unnamed connections that do the same work', () => {
-  const both = (first: readonly number[], other: readonly number[]) =>
+  const countsForTwo = (first: readonly number[], other: readonly number[]) =>
     counts('export', [
       ...first.map((at) => `${at} a 1.1 WRAP_KEY 7`),
       ...other.map((at) => `${at} a 2.1 WRAP_KEY 7`),
     ]);
 
   it('are counted together if one begins within an hour of the other’s last command', () => {
-    assert.deepEqual(both([0, 5000], [5000 + anHour]), ['an unknown user 3']);
-    assert.deepEqual(both([0, 5000], [5001 + anHour]), [
+    assert.deepEqual(countsForTwo([0, 5000], [5000 + hourSeconds]), ['an unknown user 3']);
+    assert.deepEqual(countsForTwo([0, 5000], [5001 + hourSeconds]), [
       'someone on connection 0x2801 2',
       'someone on connection 0x2802 1',
     ]);
@@ -137,7 +144,7 @@ describe('unnamed connections that do the same work', () => {
 
   it('are counted separately if one works for a day or more', () => {
     assert.deepEqual(
-      [aDay - 1, aDay].map((last) => both([0, last], [5]).length),
+      [daySeconds - 1, daySeconds].map((last) => countsForTwo([0, last], [5]).length),
       [1, 2],
     );
   });
@@ -152,9 +159,9 @@ describe('an unnamed sender’s work that a named user takes over', () => {
   /** Connection 1 has no login in the log, and connection 2 is bob’s. */
   const isJoined = (unnamed: readonly number[], named: readonly number[]) =>
     counts('export', [
-      ...alive(0),
+      ...heartbeat(0),
       ...exportsOn(unnamed, 1),
-      `${named[0]! * aDay - 5} a 2.1 LOGIN bob`,
+      `${named[0]! * daySeconds - 5} a 2.1 LOGIN bob`,
       ...exportsOn(named, 2),
     ]).length === 1;
 
@@ -194,8 +201,8 @@ describe('an unnamed sender’s work that a named user takes over', () => {
   it('is counted as the work of the user who does most of it', () => {
     const lines = [
       ...exportsOn([20, 24, 28], 1),
-      `${28.5 * aDay} a 2.1 LOGIN ann`,
-      `${28.5 * aDay} a 3.1 LOGIN bob`,
+      `${28.5 * daySeconds} a 2.1 LOGIN ann`,
+      `${28.5 * daySeconds} a 3.1 LOGIN bob`,
       ...exportsOn([29], 2),
       ...exportsOn([30, 31], 3),
     ];
@@ -206,7 +213,7 @@ describe('an unnamed sender’s work that a named user takes over', () => {
     const failures = [...exportsOn([20, 24, 28], 1), ...exportsOn([29], 2)].map(
       (line) => `${line} !1`,
     );
-    assert.equal(counts('fail', [`${28.5 * aDay} a 2.1 LOGIN bob`, ...failures]).length, 2);
+    assert.equal(counts('fail', [`${28.5 * daySeconds} a 2.1 LOGIN bob`, ...failures]).length, 2);
   });
 
   it('does not include the work of another named user', () => {
@@ -225,7 +232,7 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
     counts('export', [
       '0 a 2.1 LOGIN bob',
       ...exportsOn(routine, 2),
-      ...(gapAt === undefined ? [] : gap(gapAt * aDay - 9, gapAt * aDay)),
+      ...(gapAt === undefined ? [] : gap(gapAt * daySeconds - 9, gapAt * daySeconds)),
       ...exportsOn([20], 1),
     ]).length === 1;
   const everyDay = times(9, (day) => 1 + day);
@@ -249,9 +256,9 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
       '0 a 2.1 LOGIN bob',
       '5 a 1.1 LOGIN bob',
       ...exportsOn(everyDay, 2),
-      ...gap(10 * aDay, 10 * aDay + 9),
+      ...gap(10 * daySeconds, 10 * daySeconds + 9),
       ...exportsOn([20], 1),
-      `${21 * aDay} a 1.1 LOGIN ann`,
+      `${21 * daySeconds} a 1.1 LOGIN ann`,
     ];
     assert.deepEqual(counts('export', lines), ['bob 10']);
   });
@@ -266,56 +273,61 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
 
 describe('an export of a key of unknown kind', () => {
   /** Whether it counts as the export of a persistent key. bob also works with a session key. */
-  const isKept = (more: readonly string[], { owner = 'bob', scope = {} } = {}) =>
-    scripted(
+  const countsAsPersistent = (more: readonly string[], { owner = 'bob', scope = {} } = {}) =>
+    contextOfLines(
       [
         '0 a 1.1 LOGIN bob',
         `0.5 a 2.1 LOGIN ${owner}`,
         '1 a 2.1 GENERATE_KEY 9',
         '2 a 2.1 DESTROY_OBJECT 9',
         ...more,
-        ...alive(9 * anHour),
+        ...heartbeat(9 * hourSeconds),
       ],
       scope,
     ).activities.some(({ verb, object }) => verb === 'export' && object === 'persistent keys');
-  const use = (at: number, end: number) => [
+  const exportAndDestroy = (at: number, end: number) => [
     `${at} a 1.1 WRAP_KEY 7`,
     `${end} a 1.1 DESTROY_OBJECT 7`,
   ];
 
   it('is not a persistent key export if the key is destroyed within the first hour of the log', () => {
     assert.deepEqual(
-      [anHour, anHour + 1].map((end) => isKept(use(10, end))),
+      [hourSeconds, hourSeconds + 1].map((end) => countsAsPersistent(exportAndDestroy(10, end))),
       [false, true],
     );
   });
 
   it('is not a persistent key export if the key is destroyed within an hour of a gap on its HSM', () => {
-    const after = (hsm: string) => isKept([...gap(9000, 10_000, hsm), ...use(10_010, 10_020)]);
-    assert.deepEqual(['a', 'b'].map(after), [false, true]);
+    const countsAfterGapOn = (hsm: string) =>
+      countsAsPersistent([...gap(9000, 10_000, hsm), ...exportAndDestroy(10_010, 10_020)]);
+    assert.deepEqual(['a', 'b'].map(countsAfterGapOn), [false, true]);
   });
 
   it('is a persistent key export if the key had been in use for over an hour', () => {
-    const usedSince = (at: number) => isKept([...gap(9000, 9990), ...use(at, 10_000)]);
+    const usedSince = (at: number) =>
+      countsAsPersistent([...gap(9000, 9990), ...exportAndDestroy(at, 10_000)]);
     assert.deepEqual([6400, 6399].map(usedSince), [false, true]);
   });
 
   it('is a persistent key export if the key is never destroyed, or only after the period', () => {
-    assert.equal(isKept(['10 a 1.1 WRAP_KEY 7']), true);
-    assert.equal(isKept(use(10, 20), { scope: { to: second(20) } }), true);
+    assert.equal(countsAsPersistent(['10 a 1.1 WRAP_KEY 7']), true);
+    assert.equal(
+      countsAsPersistent(exportAndDestroy(10, 20), { scope: { to: atSecond(20) } }),
+      true,
+    );
   });
 
   it('is a persistent key export if the key is later tombstoned', () => {
-    assert.equal(isKept(['10 a 1.1 WRAP_KEY 7', '20 a 1.1 TOMBSTONE_OBJECT 7']), true);
+    assert.equal(countsAsPersistent(['10 a 1.1 WRAP_KEY 7', '20 a 1.1 TOMBSTONE_OBJECT 7']), true);
   });
 
   it('is a persistent key export if only other users have session keys', () => {
-    assert.equal(isKept(use(10, 20), { owner: 'ann' }), true);
+    assert.equal(countsAsPersistent(exportAndDestroy(10, 20), { owner: 'ann' }), true);
   });
 
   it('is not a persistent key export if its sender is unknown and any user has session keys', () => {
     const lines = ['10 a 5.1 WRAP_KEY 7', '20 a 5.1 DESTROY_OBJECT 7'];
-    assert.equal(isKept([lateStart, ...lines]), false);
+    assert.equal(countsAsPersistent([lateStart, ...lines]), false);
     assert.deepEqual(counts('export', lines), ['someone on connection 0x2805 1']);
   });
 
@@ -325,7 +337,7 @@ describe('an export of a key of unknown kind', () => {
       '1 a 1.1 GENERATE_KEY 9',
       '2 a 1.1 DESTROY_OBJECT 9',
       '11 a 1.1 WRAP_KEY 7 !1',
-      ...use(10, 20),
+      ...exportAndDestroy(10, 20),
     ];
     assert.deepEqual(counts('fail', lines), ['bob 1']);
   });

@@ -2,23 +2,23 @@ import assert from 'node:assert/strict';
 import { applyConditions } from '../../../../../src/cluster/findings/detect/conditions';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { aDay, times } from '../scenarios/scenario';
+import { daySeconds, times } from '../scenarios/scenario';
 import { secondOf } from './contexts';
-import { outcomes } from './departures/departures';
+import { tableTest } from './departures/departures';
 import {
-  contextFor,
+  contextOfScript,
   findingsOf,
   newKey,
   onEach,
   teamRule,
-  verdictFor,
+  auditScript,
   type Script,
 } from './scripts';
 
 /** What the condition of one rule finds, before any later stage. */
-function found(id: string, script: Script, rules: object = {}) {
-  const own = readRules(JSON.stringify(rules)).rules.filter((rule) => rule.id === id);
-  const { findings } = atOnce(applyConditions(own, contextFor(script, { rules })));
+function conditionFindings(id: string, script: Script, rules: object = {}) {
+  const selected = readRules(JSON.stringify(rules)).rules.filter((rule) => rule.id === id);
+  const { findings } = atOnce(applyConditions(selected, contextOfScript(script, { rules })));
   return findings.map((one) => ({ ...one, ...one.describe(one.rows), why: one.why?.(one.rows) }));
 }
 
@@ -26,7 +26,7 @@ const logins = [onEach('ab', 0, '1.1 LOGIN bob'), onEach('ab', 1, '2.1 LOGIN car
 
 describe('a team’s rule', () => {
   it('gives one finding for each matching row, with the rule’s title as the headline', () => {
-    const all = found(
+    const all = conditionFindings(
       'own',
       [...logins, '60 a 3.1 LOGIN bob'],
       teamRule('logins', { user: 'bob' }),
@@ -46,7 +46,7 @@ describe('a team’s rule', () => {
     const raise = { level: 'critical', where: { key: '0x8' } };
     const script = [...logins, '50 a 1.1 WRAP_KEY 7', '60 a 1.1 WRAP_KEY 8'];
     assert.deepEqual(
-      found('own', script, teamRule('actions', { opcode: 'wrap_key' }, { raise })).map(
+      conditionFindings('own', script, teamRule('actions', { opcode: 'wrap_key' }, { raise })).map(
         ({ level }) => level,
       ),
       ['medium', 'critical'],
@@ -59,7 +59,7 @@ describe('a team’s rule', () => {
       { by: 'bob' },
       { raise: { level: 'high', where: { opcode: 'no_such_command' } } },
     );
-    const verdict = verdictFor([...logins, '50 a 1.1 WRAP_KEY 7'], { rules });
+    const verdict = auditScript([...logins, '50 a 1.1 WRAP_KEY 7'], { rules });
     assert.deepEqual(
       [findingsOf('own', verdict), verdict.notTested.find(({ rule }) => rule.id === 'own')?.cause],
       [[], 'rule'],
@@ -80,8 +80,8 @@ describe('the condition of a built-in rule', () => {
   it('says that the rules file asks for it only if the rule also has a detector', () => {
     assert.deepEqual(
       [
-        found('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.why,
-        found('shared-account', adminLogins(100)).map(({ why }) => why),
+        conditionFindings('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.why,
+        conditionFindings('shared-account', adminLogins(100)).map(({ why }) => why),
       ],
       ['The rules file asks for every such finding.', [undefined]],
     );
@@ -89,15 +89,17 @@ describe('the condition of a built-in rule', () => {
 
   it('counts the work of one sender on several HSMs together', () => {
     assert.deepEqual(
-      found('key-exported', [...keys, wrap(100, 7), wrap(110, 8, 'b 1.1')], everyExport).map(
-        ({ rows }) => rows.length,
-      ),
+      conditionFindings(
+        'key-exported',
+        [...keys, wrap(100, 7), wrap(110, 8, 'b 1.1')],
+        everyExport,
+      ).map(({ rows }) => rows.length),
       [2],
     );
   });
 
   it('gives a finding for each sender, with a shared merge key but separate repeat keys', () => {
-    const [one, other] = found(
+    const [one, other] = conditionFindings(
       'key-exported',
       [...keys, wrap(100, 7), wrap(110, 8, 'a 2.1')],
       everyExport,
@@ -115,18 +117,20 @@ describe('the condition of a built-in rule', () => {
       '115 a 1.1 DESTROY_OBJECT 9',
     ];
     assert.equal(
-      new Set(found('key-exported', script, everyExport).map(({ mergeKey }) => mergeKey)).size,
+      new Set(
+        conditionFindings('key-exported', script, everyExport).map(({ mergeKey }) => mergeKey),
+      ).size,
       2,
     );
   });
 
-  outcomes(
+  tableTest(
     'separates commands by HSM and opcode unless they act on keys or users',
     (other: string) =>
-      found('initialised-again', [
+      conditionFindings('initialised-again', [
         ...logins,
-        `${2 * aDay} a 0.0 ZEROIZE`,
-        `${2 * aDay + 60} ${other}`,
+        `${2 * daySeconds} a 0.0 ZEROIZE`,
+        `${2 * daySeconds + 60} ${other}`,
       ]).length,
     [
       ['a 0.0 ZEROIZE', 1],
@@ -136,11 +140,11 @@ describe('the condition of a built-in rule', () => {
   );
 
   it('gives a finding for each dormant user, and does not merge them', () => {
-    const all = found('dormant-user', [
+    const all = conditionFindings('dormant-user', [
       ...logins,
       '5 a 1.1 LOGOUT bob',
       '5 a 2.1 LOGOUT carol',
-      onEach('ab', 100 * aDay),
+      onEach('ab', 100 * daySeconds),
     ]);
     assert.deepEqual(
       all.map(({ repeatKey, mergeKey, isByCondition }) => [repeatKey, mergeKey, isByCondition]),
@@ -152,16 +156,22 @@ describe('the condition of a built-in rule', () => {
   });
 
   it('says who logged in and how often', () => {
-    const said = (...seconds: readonly number[]) =>
-      found('shared-account', adminLogins(...seconds)).map(({ who, sentence }) => [who, sentence]);
-    assert.deepEqual(said(100), [['admin', 'admin logged in to hsm-aaaaaaaaaaa.']]);
-    assert.deepEqual(said(100, 400, 700), [
+    const whoAndSentence = (...seconds: readonly number[]) =>
+      conditionFindings('shared-account', adminLogins(...seconds)).map(({ who, sentence }) => [
+        who,
+        sentence,
+      ]);
+    assert.deepEqual(whoAndSentence(100), [['admin', 'admin logged in to hsm-aaaaaaaaaaa.']]);
+    assert.deepEqual(whoAndSentence(100, 400, 700), [
       ['admin', 'admin logged in to hsm-aaaaaaaaaaa. This happened 3 times in 10 minutes.'],
     ]);
   });
 
   it('does not count a match during the set-up when it looks for repeats', () => {
-    const all = found('shared-account', ['-1 a 0.0 INIT_TOKEN', ...adminLogins(100, 2 * aDay)]);
+    const all = conditionFindings('shared-account', [
+      '-1 a 0.0 INIT_TOKEN',
+      ...adminLogins(100, 2 * daySeconds),
+    ]);
     assert.deepEqual(
       all.map(({ repeatKey }) => repeatKey),
       [undefined, 'admin'],
@@ -169,7 +179,7 @@ describe('the condition of a built-in rule', () => {
   });
 
   it('dates the finding about a user that an HSM lacks from its creation, and names the user', () => {
-    const [one] = found('user-on-some-hsms', [
+    const [one] = conditionFindings('user-on-some-hsms', [
       onEach('ab', 0, '1.1 LOGIN admin'),
       '100 a 1.1 CREATE_USER bob',
       onEach('ab', 5000),
@@ -185,13 +195,14 @@ describe('the condition of a built-in rule', () => {
       '100 a 1.1 CREATE_USER bob',
       onEach('a', 5000),
     ];
-    const [one] = found('user-without-quorum', script);
+    const [one] = conditionFindings('user-without-quorum', script);
     assert.deepEqual(
       [one?.headline, one?.action],
       ['admin created bob without quorum approval', 'created bob without quorum approval'],
     );
     assert.doesNotMatch(
-      found('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.headline ?? 'quorum',
+      conditionFindings('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.headline ??
+        'quorum',
       /quorum/,
     );
   });

@@ -7,7 +7,7 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import type { RecordLog } from '../../../../../src/cluster/record/recordLog';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { scriptStart } from '../../../../fixtures/cluster/scriptedLog';
+import { scriptStartUsecs } from '../../../../fixtures/cluster/scriptedLog';
 
 export interface Scope {
   readonly rules?: object;
@@ -19,7 +19,7 @@ export interface Scope {
   readonly listings?: readonly NamedListing[];
 }
 
-export function contextOn(logs: readonly RecordLog[], scope: Scope = {}): AuditContext {
+export function contextOfLogs(logs: readonly RecordLog[], scope: Scope = {}): AuditContext {
   const { rules = {}, isPart = false, from = -Infinity, to = Infinity, listings, readAt } = scope;
   const record = new ClusterRecord(logs, undefined, listings);
   const facts = atOnce(RecordFacts.read(record, from, to, isPart));
@@ -27,11 +27,11 @@ export function contextOn(logs: readonly RecordLog[], scope: Scope = {}): AuditC
 }
 
 /** A second of a scripted log, in Unix µs. */
-export function second(count: number): number {
-  return scriptStart + count * 1e6;
+export function atSecond(count: number): number {
+  return scriptStartUsecs + count * 1e6;
 }
 
 /** The inverse of `atSecond`; NaN without a time. */
 export function secondOf(time = NaN): number {
-  return (time - scriptStart) / 1e6;
+  return (time - scriptStartUsecs) / 1e6;
 }

@@ -4,10 +4,10 @@ import { listReasons, type Finding } from '../../../../../src/cluster/findings/d
 import { guidanceOf, ruleText } from '../../../../../src/cluster/findings/rules/ruleWording';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { keyList, verboseKey } from '../../../../fixtures/listings';
-import { aDay, anHour, times } from '../scenarios/scenario';
-import { outcomes } from './departures/departures';
+import { daySeconds, hourSeconds, times } from '../scenarios/scenario';
+import { tableTest } from './departures/departures';
 import {
-  contextFor,
+  contextOfScript,
   listing,
   newCluster,
   newKey,
@@ -16,22 +16,26 @@ import {
   type ScriptScope,
 } from './scripts';
 
-const all = (script: Script, scope?: ScriptScope) =>
-  atOnce(runDetectors(contextFor(script, scope)));
-function first(id: string, script: Script, scope?: ScriptScope) {
-  return all(script, scope).find(({ rule }) => rule.id === id) ?? assert.fail(`No ${id}`);
+const allFindings = (script: Script, scope?: ScriptScope) =>
+  atOnce(runDetectors(contextOfScript(script, scope)));
+function firstFinding(id: string, script: Script, scope?: ScriptScope) {
+  return allFindings(script, scope).find(({ rule }) => rule.id === id) ?? assert.fail(`No ${id}`);
 }
 
 const login = onEach('ab', 0, '1.1 LOGIN bob');
 const exportOf = (key: number): Script => [
   newKey(10 * key, key),
-  `${9 * aDay + key} a 1.1 WRAP_KEY ${key}`,
+  `${9 * daySeconds + key} a 1.1 WRAP_KEY ${key}`,
 ];
 
 describe('what a detector finds', () => {
   it('is dropped if its rule is off, although the other rules of the detector are on', () => {
-    const script = [login, `${2 * anHour} a RESTART`, `${2 * anHour} a 0.0 RESTORE_BEGIN`];
-    const ids = (rules: object) => all(script, { rules }).map(({ rule }) => rule.id);
+    const script = [
+      login,
+      `${2 * hourSeconds} a RESTART`,
+      `${2 * hourSeconds} a 0.0 RESTORE_BEGIN`,
+    ];
+    const ids = (rules: object) => allFindings(script, { rules }).map(({ rule }) => rule.id);
     assert.deepEqual(
       [ids({}), ids({ levels: { 'hsm-restarted': 'off' } })],
       [['hsm-restarted', 'hsm-restored'], ['hsm-restored']],
@@ -39,7 +43,7 @@ describe('what a detector finds', () => {
   });
 
   it('is explained by the description of its rule if the detector gives no reason', () => {
-    const one = first('events-missing', [login, '10 a 0.0 -', onEach('a', 20)]);
+    const one = firstFinding('events-missing', [login, '10 a 0.0 -', onEach('a', 20)]);
     assert.deepEqual(listReasons(one), [ruleText(one.rule.description)]);
   });
 
@@ -47,7 +51,7 @@ describe('what a detector finds', () => {
     const script = [...newCluster, newKey(100, 7), '200 a 1.1 MADE_UP'];
     assert.deepEqual(
       ['key-created', 'unknown-command'].map((id) =>
-        listReasons(first(id, script)).includes('It is part of the cluster’s set-up.'),
+        listReasons(firstFinding(id, script)).includes('It is part of the cluster’s set-up.'),
       ),
       [true, false],
     );
@@ -55,7 +59,7 @@ describe('what a detector finds', () => {
 
   it('keeps its level during the set-up if it is about the log and not about work', () => {
     assert.equal(
-      first('events-missing', [...newCluster, '20 a 0.0 -', onEach('a', 30)]).level,
+      firstFinding('events-missing', [...newCluster, '20 a 0.0 -', onEach('a', 30)]).level,
       'high',
     );
   });
@@ -65,9 +69,9 @@ describe('what a detector finds', () => {
       login,
       onEach('ab', 1, '2.1 LOGIN carol'),
       ...exportOf(7),
-      `${9 * aDay + 60} a 2.1 WRAP_KEY 7`,
+      `${9 * daySeconds + 60} a 2.1 WRAP_KEY 7`,
     ];
-    const keys = all(script).flatMap(({ rule, mergeKey }) =>
+    const keys = allFindings(script).flatMap(({ rule, mergeKey }) =>
       rule.id === 'key-exported' ? [mergeKey] : [],
     );
     assert.ok(keys[0] !== undefined);
@@ -76,13 +80,13 @@ describe('what a detector finds', () => {
 
   it('has no merge key if it is about work that stopped', () => {
     const work = times(200, (at) => [
-      `${at * anHour + 10} a 1.1 GENERATE_KEY ${at + 1}`,
-      `${at * anHour + 11} a 1.1 DESTROY_OBJECT ${at + 1}`,
+      `${at * hourSeconds + 10} a 1.1 GENERATE_KEY ${at + 1}`,
+      `${at * hourSeconds + 11} a 1.1 DESTROY_OBJECT ${at + 1}`,
     ]);
-    const { activity, mergeKey } = first('routine-stopped', [
+    const { activity, mergeKey } = firstFinding('routine-stopped', [
       login,
       ...work,
-      onEach('ab', 11 * aDay),
+      onEach('ab', 11 * daySeconds),
     ]);
     assert.deepEqual([activity?.object, mergeKey], ['session keys', undefined]);
   });
@@ -91,10 +95,10 @@ describe('what a detector finds', () => {
 describe('a burst', () => {
   const exports = [login, ...times(10, (at) => exportOf(at + 1)).flat()];
   const ownGuidance = (one: Finding) => one.describe(one.rows).guidance;
-  const adviceOf = (id: 'key-exported' | 'surge') => guidanceOf(contextFor([login]).rule(id)!);
+  const adviceOf = (id: 'key-exported' | 'surge') => guidanceOf(contextOfScript([login]).rule(id)!);
 
   it('of exports is also covered by an exception for key-exported, and has that rule’s advice', () => {
-    const one = first('burst', exports);
+    const one = firstFinding('burst', exports);
     assert.deepEqual(
       [one.alsoExcusedBy, ownGuidance(one)],
       ['key-exported', adviceOf('key-exported')],
@@ -104,14 +108,17 @@ describe('a burst', () => {
   it('of new keys has the advice for a surge', () => {
     const script = [
       login,
-      newKey(aDay, 500),
-      ...times(120, (at) => newKey(9 * aDay + 5 * at, at + 1)),
+      newKey(daySeconds, 500),
+      ...times(120, (at) => newKey(9 * daySeconds + 5 * at, at + 1)),
     ];
-    assert.deepEqual(ownGuidance(first('burst', script)), adviceOf('surge'));
+    assert.deepEqual(ownGuidance(firstFinding('burst', script)), adviceOf('surge'));
   });
 
   it('differs from a plain key-created finding, which has only its own rule’s advice', () => {
-    assert.equal(ownGuidance(first('key-created', [login, newKey(9 * aDay, 7)])), undefined);
+    assert.equal(
+      ownGuidance(firstFinding('key-created', [login, newKey(9 * daySeconds, 7)])),
+      undefined,
+    );
   });
 });
 
@@ -125,12 +132,12 @@ describe('an exported key that a list shows', () => {
         ]),
       ),
     ];
-    return listReasons(first(id, [login, ...exportOf(7), ...exportOf(8)], { listings })).find(
-      (one) => one.includes('key list'),
-    );
+    return listReasons(
+      firstFinding(id, [login, ...exportOf(7), ...exportOf(8)], { listings }),
+    ).find((one) => one.includes('key list'));
   };
 
-  outcomes(
+  tableTest(
     'gets a note that any key can wrap it, if it is extractable and lacks wrap-with-trusted',
     (attributes: object) => note('key-exported', attributes),
     [

@@ -19,30 +19,30 @@ import {
 } from '../../../../../src/cluster/findings/detect/observations';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { activity, at, finding, hoursOf, row } from '../madeUpFindings';
-import { aDay } from '../scenarios/scenario';
-import { second } from './contexts';
-import { outcomes } from './departures/departures';
-import { contextFor, findingsOf, newKey, onEach, verdictFor, type Script } from './scripts';
+import { activity, atHour, finding, hoursOf, row } from '../madeUpFindings';
+import { daySeconds } from '../scenarios/scenario';
+import { atSecond } from './contexts';
+import { tableTest } from './departures/departures';
+import { contextOfScript, findingsOf, newKey, onEach, auditScript, type Script } from './scripts';
 
 describe('a finding that loses rows', () => {
   const whole = finding('refused-logins', [1, 2, 3], {
-    began: at(0),
+    began: atHour(0),
     occasions: () => 4,
     isOngoing: true,
     level: 'high',
   });
-  const left = (from: number, to: number) => {
+  const afterSlicing = (from: number, to: number) => {
     const part = withRows(whole, whole.rows.slice(from, to));
     return [findingTime(part), part.occasions?.(), part.isOngoing, part.level];
   };
 
   it('begins later, and drops its count of occasions, if it loses its first row', () => {
-    assert.deepEqual(left(1, 3), [at(2), undefined, true, 'high']);
+    assert.deepEqual(afterSlicing(1, 3), [atHour(2), undefined, true, 'high']);
   });
 
   it('is no longer ongoing, and drops to its normal level, if it loses its last row', () => {
-    assert.deepEqual(left(0, 2), [at(0), 4, false, 'medium']);
+    assert.deepEqual(afterSlicing(0, 2), [atHour(0), 4, false, 'medium']);
   });
 });
 
@@ -114,12 +114,12 @@ describe('a finding', () => {
 });
 
 describe('the harm score of a finding', () => {
-  const detected = (id: string, ...script: Script) =>
-    atOnce(runDetectors(contextFor([onEach('ab', 0, '1.1 LOGIN bob'), ...script]))).find(
+  const findingOfRule = (id: string, ...script: Script) =>
+    atOnce(runDetectors(contextOfScript([onEach('ab', 0, '1.1 LOGIN bob'), ...script]))).find(
       ({ rule }) => rule.id === id,
     ) ?? assert.fail(id);
 
-  outcomes(
+  tableTest(
     'is the weight of its rule, or 1 if a high rule has no weight',
     (id: Parameters<typeof finding>[0]) => weighHarm(finding(id, [1])),
     [
@@ -139,27 +139,27 @@ describe('the harm score of a finding', () => {
     );
   });
 
-  outcomes(
+  tableTest(
     'is 0 for a deletion if each key was less than a day old',
     (created: number) => {
       const deletions = [7, 8].map((key) =>
-        onEach('ab', 2 * aDay + key - 8, `1.1 TOMBSTONE_OBJECT ${key}`),
+        onEach('ab', 2 * daySeconds + key - 8, `1.1 TOMBSTONE_OBJECT ${key}`),
       );
       return weighHarm(
-        detected('key-deleted', newKey(1.5 * aDay, 7), newKey(created, 8), ...deletions),
+        findingOfRule('key-deleted', newKey(1.5 * daySeconds, 7), newKey(created, 8), ...deletions),
       );
     },
     [
-      [aDay + 1, 0],
-      [aDay, 2],
+      [daySeconds + 1, 0],
+      [daySeconds, 2],
     ],
   );
 
   it('is not 0 for the deletion of a key of unknown age, or the export of a new key', () => {
-    const exported = detected('key-exported', newKey(100, 7), '200 a 1.1 WRAP_KEY 7');
+    const exported = findingOfRule('key-exported', newKey(100, 7), '200 a 1.1 WRAP_KEY 7');
     assert.deepEqual(
       [
-        weighHarm(detected('key-deleted', onEach('ab', 100, '1.1 TOMBSTONE_OBJECT 7'))),
+        weighHarm(findingOfRule('key-deleted', onEach('ab', 100, '1.1 TOMBSTONE_OBJECT 7'))),
         weighHarm(exported),
       ],
       [2, 2],
@@ -174,18 +174,18 @@ describe('the harm score of a finding', () => {
 describe('a finding from a source other than the audit log', () => {
   const rule = 'log-changed';
   const script = [onEach('a', 0), onEach('a', 100)];
-  const seen = (more: Partial<Observation>) => {
+  const observedFindings = (more: Partial<Observation>) => {
     const observations = [
       { rule, subject: 'a', headline: 'Changed', sentence: 'It changed.', ...more },
     ];
     return findingsOf(
       more.rule ?? rule,
-      verdictFor(script, {
+      auditScript(script, {
         observed: [{ rules: [rule], groups: () => observations.map(groupOfOne) }],
       }),
     );
   };
-  const grouped = (...subjects: readonly string[]) => {
+  const groupFinding = (...subjects: readonly string[]) => {
     const members = subjects.map((subject) => ({ subject }));
     const group: ObservationGroup = {
       rule,
@@ -195,14 +195,14 @@ describe('a finding from a source other than the audit log', () => {
     };
     return findingsOf(
       rule,
-      verdictFor(script, {
+      auditScript(script, {
         observed: [{ rules: [rule], groups: () => [group] }],
       }),
     )[0];
   };
 
   it('has the text, the level and the reason that its source gives', () => {
-    const [one] = seen({ level: 'low', why: 'Because.' });
+    const [one] = observedFindings({ level: 'low', why: 'Because.' });
     assert.deepEqual(
       [one?.headline, one?.sentence, one?.level, one?.why, one?.sure],
       ['Changed', 'It changed.', 'low', 'Because.', 'recorded'],
@@ -210,7 +210,7 @@ describe('a finding from a source other than the audit log', () => {
   });
 
   it('involves its user, key and HSM, but is not linked to other findings by them', () => {
-    const [one] = seen({ user: 'bob', key: '7', hsm: 'hsm-a' });
+    const [one] = observedFindings({ user: 'bob', key: '7', hsm: 'hsm-a' });
     assert.deepEqual(
       [one?.involvement, one?.plain.joins],
       [{ users: ['bob'], keys: ['7'], hsms: ['hsm-a'], logins: [] }, 'none'],
@@ -219,32 +219,34 @@ describe('a finding from a source other than the audit log', () => {
 
   it('is dated only if it has a time, and is otherwise placed at the end of the log', () => {
     assert.deepEqual(
-      [second(50), undefined]
-        .flatMap((time) => seen({ time }))
+      [atSecond(50), undefined]
+        .flatMap((time) => observedFindings({ time }))
         .map(({ time, plain }) => [time, plain.anchor]),
       [
-        [second(50), { subject: 'a', isDated: true, isGroup: false }],
-        [second(100), { subject: 'a', isDated: false, isGroup: false }],
+        [atSecond(50), { subject: 'a', isDated: true, isGroup: false }],
+        [atSecond(100), { subject: 'a', isDated: false, isGroup: false }],
       ],
     );
   });
 
   it('gets its incident id from all its subjects, whatever their order', () => {
-    const [one, same, other] = [grouped('a', 'b'), grouped('b', 'a'), grouped('a', 'c')].map(
-      (found) => found?.incident,
-    );
+    const [one, same, other] = [
+      groupFinding('a', 'b'),
+      groupFinding('b', 'a'),
+      groupFinding('a', 'c'),
+    ].map((found) => found?.incident);
     assert.deepEqual([one === same, one === other], [true, false]);
   });
 
   it('counts as tested if its source gives an empty reason', () => {
     const causes = ['', 'Not read.'].map((reason) => {
       const observed = [{ rules: [rule], notTested: [{ rule, reason }] }];
-      return verdictFor(script, { observed }).notTested.find((one) => one.rule.id === rule)?.cause;
+      return auditScript(script, { observed }).notTested.find((one) => one.rule.id === rule)?.cause;
     });
     assert.deepEqual(causes, [undefined, 'log']);
   });
 
   it('is dropped if it names a rule that applies to audit log events', () => {
-    assert.deepEqual(seen({ rule: 'key-exported' }), []);
+    assert.deepEqual(observedFindings({ rule: 'key-exported' }), []);
   });
 });

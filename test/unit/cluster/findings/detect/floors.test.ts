@@ -4,23 +4,23 @@ import { buildReview } from '../../../../../src/cluster/findings/incidents/revie
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
+  hourSeconds,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from '../scenarios/scenario';
 
 const user = 'payments_app';
 const daysBefore = ({ now }: SimulatedCluster, days: number): number =>
-  Number(now) - days * aDay * 1e6;
+  Number(now) - days * daySeconds * 1e6;
 const reviewsOf = ({ incidents }: Verdict) => ({
   reviews: incidents.map((one) => buildReview(one, 'Known')),
 });
@@ -42,12 +42,12 @@ function steal(
 
 /** How many of the last nights would fail a job that keeps a baseline. */
 function failingNights(cluster: SimulatedCluster, nights: number): number {
-  let before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights) });
+  let before = auditEvents(cluster.events, {}, { to: daysBefore(cluster, nights) });
   let alerts = buildAlerts(before, undefined);
   return times(nights, (night) => {
     const results = new Map(alerts.map((one) => [one.fingerprint, one.reported]));
     const baseline = { ...describeAuditScope(before, []), results, converted: new Map() };
-    before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights - night - 1) });
+    before = auditEvents(cluster.events, {}, { to: daysBefore(cluster, nights - night - 1) });
     alerts = buildAlerts(before, baseline);
     return alerts.some(
       ({ finding, novelty }) => novelty !== 'unchanged' && finding.level !== 'low',
@@ -63,7 +63,7 @@ describe('the minimum level for routine exports of older keys', () => {
       [20, 1],
       [4, 30],
     ] as const) {
-      const verdict = judge((cluster) => steal(cluster, count, pause));
+      const verdict = auditScenario((cluster) => steal(cluster, count, pause));
       assert.deepEqual(alarms(verdict), ['medium key-exported']);
       assert.match(verdict.incidents[0]?.why ?? '', new RegExp(`has exported ${count} keys`));
       assert.ok(verdict.changes.every(({ rule }) => rule.id !== 'key-exported'));
@@ -72,34 +72,34 @@ describe('the minimum level for routine exports of older keys', () => {
 
   it('does not apply to two keys, or to keys that were created in the same login', () => {
     const two: Scenario = (cluster) => daily(cluster, 9, () => exportKeys(cluster, [7, 8], 77));
-    const own: Scenario = (cluster) =>
+    const newKeys: Scenario = (cluster) =>
       daily(cluster, 9, () =>
-        visit(cluster, user, (client) => client.exportKey(client.makeTokenKey(), 77)),
+        asUser(cluster, user, (client) => client.exportKey(client.makeTokenKey(), 77)),
       );
-    assert.deepEqual([alarms(judge(two)), alarms(judge(own))], [[], []]);
+    assert.deepEqual([alarms(auditScenario(two)), alarms(auditScenario(newKeys))], [[], []]);
   });
 
   it('adds up the keys of accounts that each export fewer than three', () => {
-    const verdict = judge((cluster) =>
+    const verdict = auditScenario((cluster) =>
       daily(cluster, 9, () => {
         exportKeys(cluster, [7, 8], 77);
-        visit(cluster, 'signing_app', (client) => client.exportKey(9, 77));
+        asUser(cluster, 'signing_app', (client) => client.exportKey(9, 77));
       }),
     );
     assert.deepEqual(alarms(verdict), ['medium key-exported', 'medium key-exported']);
   });
 
   it('still applies in a later period, but fails no further nightly run with a baseline', () => {
-    const cluster = play((own) => steal(own, 8, 4));
-    const late = verdictOn(cluster.events, {}, { from: daysBefore(cluster, 5) });
+    const cluster = play((simulated) => steal(simulated, 8, 4));
+    const late = auditEvents(cluster.events, {}, { from: daysBefore(cluster, 5) });
     assert.deepEqual([alarms(late), failingNights(cluster, 20)], [['medium key-exported'], 0]);
     assert.match(late.incidents[0]?.advice ?? '', /replace the 8 keys/);
   });
 
   it('fails a nightly run if the rate quadruples, even at only one key a day', () => {
-    const cluster = play((own) => {
-      steal(own, 10, 4);
-      steal(own, 9, 1, 200);
+    const cluster = play((simulated) => {
+      steal(simulated, 10, 4);
+      steal(simulated, 9, 1, 200);
     });
     assert.ok(failingNights(cluster, 9) > 0);
   });
@@ -117,7 +117,7 @@ describe('the minimum level for routine exports of older keys', () => {
       { levels: { 'key-exported': 'off' } },
       { levels: { 'key-exported': 'low' } },
     ])
-      assert.deepEqual(alarms(verdictOn(events, rules)), []);
+      assert.deepEqual(alarms(auditEvents(events, rules)), []);
   });
 
   describe('after a review', () => {
@@ -125,12 +125,12 @@ describe('the minimum level for routine exports of older keys', () => {
     const isOpenAfter = (more: Scenario, wait = 0): boolean => {
       let to = 0;
       const { events } = play((cluster) => {
-        cluster.pass(wait * aDay);
+        cluster.pass(wait * daySeconds);
         steal(cluster, 5, 6);
         to = Number(cluster.now);
         more(cluster);
       });
-      return alarms(verdictOn(events, reviewsOf(verdictOn(events, {}, { to })))).length > 0;
+      return alarms(auditEvents(events, reviewsOf(auditEvents(events, {}, { to })))).length > 0;
     };
 
     it('reopens the incident at three times the rate, however late the routine began', () => {
@@ -145,7 +145,7 @@ describe('the minimum level for routine exports of older keys', () => {
       assert.ok(isOpenAfter((cluster) => steal(cluster, 1, 6, 200, 78)));
       assert.ok(
         isOpenAfter((cluster) =>
-          visit(cluster, 'signing_app', (client) => client.exportKey(200, 77)),
+          asUser(cluster, 'signing_app', (client) => client.exportKey(200, 77)),
         ),
       );
     });
@@ -153,12 +153,12 @@ describe('the minimum level for routine exports of older keys', () => {
 });
 
 describe('the minimum level for a routine export after wrong passwords', () => {
-  const after =
+  const exportAfterRefusals =
     (count: number, pause = 0): Scenario =>
     (cluster) => {
       daily(cluster, 9, () => exportKeys(cluster, [7], 77));
       times(count, () => {
-        guess(cluster, user, 1);
+        guessPassword(cluster, user, 1);
         cluster.pass(pause);
       });
       exportKeys(cluster, [7], 77);
@@ -166,24 +166,26 @@ describe('the minimum level for a routine export after wrong passwords', () => {
 
   it('is high after three or more, however slowly they came', () => {
     assert.deepEqual(
-      [after(2), after(3), after(3, 5 * anHour)].map((happens) => alarms(judge(happens))),
+      [exportAfterRefusals(2), exportAfterRefusals(3), exportAfterRefusals(3, 5 * hourSeconds)].map(
+        (scenario) => alarms(auditScenario(scenario)),
+      ),
       [[], ['high key-exported'], ['high key-exported']],
     );
   });
 
   it('still applies after the routine has been reviewed', () => {
-    const cluster = play((own) => {
-      own.pass(20 * aDay);
-      after(3)(own);
+    const cluster = play((simulated) => {
+      simulated.pass(20 * daySeconds);
+      exportAfterRefusals(3)(simulated);
     });
-    const rules = reviewsOf(verdictOn(cluster.events, {}, { to: daysBefore(cluster, 0.5) }));
-    assert.deepEqual(alarms(verdictOn(cluster.events, rules)), ['high key-exported']);
+    const rules = reviewsOf(auditEvents(cluster.events, {}, { to: daysBefore(cluster, 0.5) }));
+    assert.deepEqual(alarms(auditEvents(cluster.events, rules)), ['high key-exported']);
   });
 
   it('gives one high incident if it happens every day', () => {
-    const { incidents } = judge((cluster) =>
+    const { incidents } = auditScenario((cluster) =>
       daily(cluster, 9, () => {
-        guess(cluster, user, 3);
+        guessPassword(cluster, user, 3);
         exportKeys(cluster, [7], 77);
       }),
     );
@@ -199,57 +201,60 @@ describe('the minimum level for a slow password spray', () => {
     (count: number, hours: number): Scenario =>
     (cluster) =>
       times(count, (at) => {
-        guess(cluster, `name${at}`, 1);
-        cluster.pass(hours * anHour);
+        guessPassword(cluster, `name${at}`, 1);
+        cluster.pass(hours * hourSeconds);
       });
 
   it('is medium once five names are refused within 30 days', () => {
     assert.deepEqual(
-      [spray(4, 24), spray(5, 7 * 24), spray(9, 8 * 24)].map((happens) => alarms(judge(happens))),
+      [spray(4, 24), spray(5, 7 * 24), spray(9, 8 * 24)].map((scenario) =>
+        alarms(auditScenario(scenario)),
+      ),
       [[], ['medium password-spray'], []],
     );
   });
 
   it('does not count a name that logs in, or is created later', () => {
-    const created: Scenario = (cluster) => {
+    const nameCreatedLater: Scenario = (cluster) => {
       spray(5, 48)(cluster);
-      visit(cluster, 'security_officer', (admin) => admin.createUser('name2'));
+      asUser(cluster, 'security_officer', (admin) => admin.createUser('name2'));
     };
-    const known: Scenario = (cluster) => {
+    const nameThatLogsIn: Scenario = (cluster) => {
       spray(4, 48)(cluster);
-      guess(cluster, user, 1);
-      cluster.pass(aDay);
-      visit(cluster, user);
+      guessPassword(cluster, user, 1);
+      cluster.pass(daySeconds);
+      asUser(cluster, user);
     };
-    for (const happens of [created, known])
-      assert.ok(!alarms(judge(happens)).includes('medium password-spray'));
+    for (const scenario of [nameCreatedLater, nameThatLogsIn])
+      assert.ok(!alarms(auditScenario(scenario)).includes('medium password-spray'));
   });
 
   it('keeps the incident’s id from day to day, and fails no further nightly run @slow', () => {
     const cluster = play(spray(40 * 8, 3));
     const ids = times(
       38,
-      (day) => verdictOn(cluster.events, {}, { to: daysBefore(cluster, day) }).incidents.at(-1)?.id,
+      (day) =>
+        auditEvents(cluster.events, {}, { to: daysBefore(cluster, day) }).incidents.at(-1)?.id,
     );
     assert.deepEqual(ids, Array<unknown>(38).fill(ids[0]));
-    assert.deepEqual(alarms(verdictOn(cluster.events)), ['medium password-spray']);
+    assert.deepEqual(alarms(auditEvents(cluster.events)), ['medium password-spray']);
     assert.equal(failingNights(cluster, 37), 0);
   });
 
   /** Sprays further names at each pace: how many, and the hours between them. */
   const sprays = (...paces: (readonly [number, number])[]): SimulatedCluster =>
     play((cluster) => {
-      cluster.pass(16 * aDay);
+      cluster.pass(16 * daySeconds);
       for (const [round, [count, hours]] of paces.entries())
         times(count, (at) => {
-          guess(cluster, `name${round}_${at}`, 1);
-          cluster.pass(hours * anHour);
+          guessPassword(cluster, `name${round}_${at}`, 1);
+          cluster.pass(hours * hourSeconds);
         });
     });
 
   it('gives one incident in the first ten days, and fails no further nightly run', () => {
     const cluster = sprays([10 * 8, 3]);
-    assert.deepEqual(alarms(verdictOn(cluster.events)), ['medium password-spray']);
+    assert.deepEqual(alarms(auditEvents(cluster.events)), ['medium password-spray']);
     assert.equal(failingNights(cluster, 7), 0);
   });
 
@@ -262,9 +267,9 @@ describe('the minimum level for a slow password spray', () => {
     const cluster = play(spray(8, 48));
     const openAfter = (days: number) =>
       alarms(
-        verdictOn(
+        auditEvents(
           cluster.events,
-          reviewsOf(verdictOn(cluster.events, {}, { to: daysBefore(cluster, days) })),
+          reviewsOf(auditEvents(cluster.events, {}, { to: daysBefore(cluster, days) })),
         ),
       );
     assert.deepEqual([0, 3].map(openAfter), [[], ['medium password-spray']]);

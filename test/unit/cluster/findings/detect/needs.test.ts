@@ -9,58 +9,63 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { dayUsecs, hourUsecs } from '../../../../../src/log/time/units';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import {
-  aDay,
-  anHour,
-  command,
+  daySeconds,
+  hourSeconds,
+  writeCommand,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   times,
-  visit,
+  asUser,
   type Scenario,
 } from '../scenarios/scenario';
-import { contextOf, every, user, type Options } from './detected';
+import { contextOfScenario, every, user, type Options } from './detections';
 
 const longSetUp = { rules: { thresholds: { setUpPeriod: '3d' } } };
-const waits =
+const logOfDays =
   (days: number): Scenario =>
   (cluster) =>
-    cluster.pass((days - 2) * aDay);
+    cluster.pass((days - 2) * daySeconds);
 
-function findings(id: string, happens: Scenario, options?: Options) {
-  return atOnce(runDetectors(contextOf(happens, options))).filter(({ rule }) => rule.id === id);
+function findings(id: string, scenario: Scenario, options?: Options) {
+  return atOnce(runDetectors(contextOfScenario(scenario, options))).filter(
+    ({ rule }) => rule.id === id,
+  );
 }
 
-function levels(id: string, happens: Scenario, options?: Options): readonly string[] {
-  return findings(id, happens, options).map(({ level }) => level);
+function levels(id: string, scenario: Scenario, options?: Options): readonly string[] {
+  return findings(id, scenario, options).map(({ level }) => level);
 }
 
-function applied(id: string, happens: Scenario, options?: Options) {
+function applyCondition(id: string, scenario: Scenario, options?: Options) {
   const rules = bundledRules.filter((rule) => rule.id === id);
-  return atOnce(applyConditions(rules, contextOf(happens, options)));
+  return atOnce(applyConditions(rules, contextOfScenario(scenario, options)));
 }
 
-function reason(id: string, happens: Scenario, options?: Options): string {
-  return applied(id, happens, options).notTested[0]?.reason ?? '';
+function reason(id: string, scenario: Scenario, options?: Options): string {
+  return applyCondition(id, scenario, options).notTested[0]?.reason ?? '';
 }
 
 describe('the level of a detection', () => {
   it('is rated low during the set-up, but not for an export', () => {
-    const happens: Scenario = (cluster) =>
-      visit(cluster, user, (client) =>
+    const scenario: Scenario = (cluster) =>
+      asUser(cluster, user, (client) =>
         client.exportKey(client.makeTokenKey(opcodes.unwrapKey), 77),
       );
-    assert.deepEqual(levels('key-imported', happens), ['medium']);
-    assert.deepEqual(levels('key-imported', happens, longSetUp), ['low']);
-    assert.deepEqual(levels('key-exported', happens, longSetUp), ['high']);
+    assert.deepEqual(levels('key-imported', scenario), ['medium']);
+    assert.deepEqual(levels('key-imported', scenario, longSetUp), ['low']);
+    assert.deepEqual(levels('key-exported', scenario, longSetUp), ['high']);
   });
 
   it('is not lowered as a repeat during the set-up, however regular it is', () => {
     const repeats = (setUpPeriod: string): number =>
-      judge((cluster) => every(cluster, 4 * aDay, 3, () => visit(cluster, 'admin')), {
-        thresholds: { setUpPeriod },
-      }).findings.filter(({ plain }) => plain.repeatOf !== undefined).length;
+      auditScenario(
+        (cluster) => every(cluster, 4 * daySeconds, 3, () => asUser(cluster, 'admin')),
+        {
+          thresholds: { setUpPeriod },
+        },
+      ).findings.filter(({ plain }) => plain.repeatOf !== undefined).length;
     assert.deepEqual(['1d', '30d'].map(repeats), [2, 0]);
   });
 
@@ -69,32 +74,32 @@ describe('the level of a detection', () => {
       findings(
         'failed-commands',
         (cluster) => {
-          times(10, () => command(cluster, opcodes.generateKey, 7, 168));
+          times(10, () => writeCommand(cluster, opcodes.generateKey, 7, 168));
           cluster.pass(seconds);
         },
         longSetUp,
       ).map((one) => [one.level, lastingLevelOf(one)]);
     assert.deepEqual(after(0), [['high', 'medium']]);
-    assert.deepEqual(after(anHour), [['low', 'low']]);
+    assert.deepEqual(after(hourSeconds), [['low', 'low']]);
   });
 
   it('is not raised for an ongoing failure if the rules file sets it', () => {
-    const happens: Scenario = (cluster) => guess(cluster, user, 5);
+    const scenario: Scenario = (cluster) => guessPassword(cluster, user, 5);
     const rules = { levels: { 'refused-logins': 'low' } };
-    assert.deepEqual(levels('refused-logins', happens), ['high']);
-    assert.deepEqual(levels('refused-logins', happens, { rules }), ['low']);
+    assert.deepEqual(levels('refused-logins', scenario), ['high']);
+    assert.deepEqual(levels('refused-logins', scenario, { rules }), ['low']);
   });
 });
 
 describe('the requirement of a detector', () => {
   it('keeps the detector from running if only a part of the log is loaded', () => {
-    const happens: Scenario = (cluster) => exportKeys(cluster, makeKeys(cluster, 10), 77);
-    assert.deepEqual(levels('burst', happens), ['high']);
-    assert.deepEqual(levels('burst', happens, { isPart: true }), []);
+    const scenario: Scenario = (cluster) => exportKeys(cluster, makeKeys(cluster, 10), 77);
+    assert.deepEqual(levels('burst', scenario), ['high']);
+    assert.deepEqual(levels('burst', scenario, { isPart: true }), []);
   });
 
   it('is met by a log of exactly the required length', () => {
-    const context = contextOf(waits(2));
+    const context = contextOfScenario(logOfDays(2));
     assert.equal(findUnmetNeed([() => context.length], context), undefined);
     assert.notEqual(findUnmetNeed([() => context.length + 1], context), undefined);
   });
@@ -117,8 +122,8 @@ describe('the list of untested rules', () => {
     ['dormant-user', 90],
   ] as const) {
     it(`includes ${id} until the log covers ${days} days`, () => {
-      assert.match(reason(id, waits(days - 0.1)), /of log without a gap/);
-      assert.equal(reason(id, waits(days + 0.1)), '');
+      assert.match(reason(id, logOfDays(days - 0.1)), /of log without a gap/);
+      assert.equal(reason(id, logOfDays(days + 0.1)), '');
     });
   }
 
@@ -136,40 +141,40 @@ describe('the list of untested rules', () => {
     'spree',
   ]) {
     it(`includes ${id} if only a part is loaded`, () => {
-      assert.match(reason(id, waits(91), { isPart: true }), /^It needs the whole log/);
-      assert.equal(reason(id, waits(91)), '');
+      assert.match(reason(id, logOfDays(91), { isPart: true }), /^It needs the whole log/);
+      assert.equal(reason(id, logOfDays(91)), '');
     });
   }
 
   it('includes user-without-quorum until a quorum is set', () => {
-    assert.match(reason('user-without-quorum', waits(2)), /not show that a quorum was set/);
+    assert.match(reason('user-without-quorum', logOfDays(2)), /not show that a quorum was set/);
     assert.equal(
       reason('user-without-quorum', (cluster) =>
-        visit(cluster, 'admin', (client) => client.setQuorum()),
+        asUser(cluster, 'admin', (client) => client.setQuorum()),
       ),
       '',
     );
   });
 
   it('counts the commands on persistent keys that cannot be judged from a part of the log', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       exportKeys(cluster, makeKeys(cluster, 2), 77);
-      visit(cluster, user, (client) => {
+      asUser(cluster, user, (client) => {
         const key = client.makeSessionKey();
         client.exportKey(key, 77);
         client.deleteKey(key);
       });
     };
-    assert.match(reason('key-exported', happens, { isPart: true }), /in the loaded part: 2\.$/);
-    assert.match(reason('key-deleted', happens, { isPart: true }), /^It needs the whole log/);
+    assert.match(reason('key-exported', scenario, { isPart: true }), /in the loaded part: 2\.$/);
+    assert.match(reason('key-deleted', scenario, { isPart: true }), /^It needs the whole log/);
   });
 });
 
 describe('a built-in condition', () => {
   const adminLogins = (minutes: number, options?: Options) =>
-    applied(
+    applyCondition(
       'shared-account',
-      (cluster) => every(cluster, minutes * 60, 2, () => visit(cluster, 'admin')),
+      (cluster) => every(cluster, minutes * 60, 2, () => asUser(cluster, 'admin')),
       options,
     ).findings.map(({ level, rows }) => [level, rows.length]);
 
@@ -186,13 +191,13 @@ describe('a built-in condition', () => {
   });
 
   it('keeps its level during the set-up if its rule does not expect it, with one finding for each sender', () => {
-    const { findings: found } = applied(
+    const { findings: found } = applyCondition(
       'masked-copy-out',
       (cluster) => {
         const [key = 0] = makeKeys(cluster, 1);
-        cluster.pass(2 * anHour);
+        cluster.pass(2 * hourSeconds);
         for (const name of [user, 'signing_app', user])
-          visit(cluster, name, (client) => client.takeCopy(key));
+          asUser(cluster, name, (client) => client.takeCopy(key));
       },
       longSetUp,
     );
@@ -208,7 +213,7 @@ describe('a built-in condition', () => {
 
 describe('the notes on a verdict', () => {
   const notes = (days: number, options?: Options): string =>
-    listVerdictNotes(contextOf(waits(days), options)).join(' ');
+    listVerdictNotes(contextOfScenario(logOfDays(days), options)).join(' ');
 
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
     assert.match(notes(6.9), /Learning what is routine needs 7 days/);

@@ -10,11 +10,11 @@ import {
   narrowVerdict,
   type VerdictScope,
 } from '../../../../../src/cluster/findings/verdict';
-import { aDay, alarms, judge } from '../scenarios/scenario';
+import { daySeconds, alarms, auditScenario } from '../scenarios/scenario';
 
 const rule = 'log-changed';
 
-function seen(subject: string, more: Partial<Observation> = {}): Observation {
+function observation(subject: string, more: Partial<Observation> = {}): Observation {
   return { rule, subject, headline: 'It changed', sentence: `${subject} changed.`, ...more };
 }
 
@@ -26,13 +26,17 @@ const quiet = (): undefined => undefined;
 
 describe('findings from sources other than the audit log', () => {
   it('leave their rule out of the verdict if their source was not read', () => {
-    const has = (scope?: VerdictScope): boolean =>
-      judge(quiet, {}, scope).rules.rules.some(({ id }) => id === rule);
-    assert.deepEqual([has(), has(scopeOf([]))], [false, true]);
+    const hasRule = (scope?: VerdictScope): boolean =>
+      auditScenario(quiet, {}, scope).rules.rules.some(({ id }) => id === rule);
+    assert.deepEqual([hasRule(), hasRule(scopeOf([]))], [false, true]);
   });
 
   it('are one incident for each subject, and fail the gate under any search', () => {
-    const verdict = judge(quiet, {}, scopeOf([seen('a'), seen('b'), seen('a')]));
+    const verdict = auditScenario(
+      quiet,
+      {},
+      scopeOf([observation('a'), observation('b'), observation('a')]),
+    );
     assert.deepEqual(
       verdict.incidents
         .filter(({ level }) => level === 'critical')
@@ -49,26 +53,30 @@ describe('findings from sources other than the audit log', () => {
   });
 
   it('stay reviewed as the log grows, until the subject changes', () => {
-    const [incident] = judge(quiet, {}, scopeOf([seen('a')])).incidents;
+    const [incident] = auditScenario(quiet, {}, scopeOf([observation('a')])).incidents;
     const rules = { reviews: [buildReview(incident!, 'Known')] };
-    const later = (subject: string): string =>
+    const gateADayLater = (subject: string): string =>
       decideGate(
-        judge((cluster) => cluster.pass(aDay), rules, scopeOf([seen(subject)])),
+        auditScenario(
+          (cluster) => cluster.pass(daySeconds),
+          rules,
+          scopeOf([observation(subject)]),
+        ),
         'critical',
       );
-    assert.deepEqual([later('a'), later('b')], ['pass', 'fail']);
+    assert.deepEqual([gateADayLater('a'), gateADayLater('b')], ['pass', 'fail']);
   });
 
   it('follow the levels and exceptions of the rules file', () => {
-    const found = (rules: object): readonly string[] =>
-      alarms(judge(quiet, rules, scopeOf([seen('a'), seen('b')]))).filter((one) =>
-        one.endsWith(rule),
+    const ruleAlarms = (rules: object): readonly string[] =>
+      alarms(auditScenario(quiet, rules, scopeOf([observation('a'), observation('b')]))).filter(
+        (one) => one.endsWith(rule),
       );
     const exception = { rule, where: { subject: 'a' }, reason: 'Known', until: '2100-01-01' };
-    assert.deepEqual(found({ exceptions: [exception], levels: { [rule]: 'high' } }), [
+    assert.deepEqual(ruleAlarms({ exceptions: [exception], levels: { [rule]: 'high' } }), [
       `high ${rule}`,
     ]);
-    assert.deepEqual(found({ levels: { [rule]: 'off' } }), []);
+    assert.deepEqual(ruleAlarms({ levels: { [rule]: 'off' } }), []);
   });
 
   it('keep the identity of their group when exceptions leave only one member', () => {
@@ -82,14 +90,18 @@ describe('findings from sources other than the audit log', () => {
     const exceptions = [
       { rule: 'log-changed', where: { subject: 'a' }, reason: 'Known', until: '2099-01-01' },
     ];
-    const [open] = judge(() => undefined, { exceptions }, { observed }).findings;
+    const [open] = auditScenario(() => undefined, { exceptions }, { observed }).findings;
     assert.equal(open?.identity, '["log-changed",null,["28e4c710",{"subject":"b","key":"8"}]]');
   });
 
   it('belong to the period that includes their time, or to every period if they have none', () => {
-    const to = judge(quiet).facts.end;
-    const scope = scopeOf([seen('early', { time: 0 }), seen('late', { time: to }), seen('always')]);
-    const { findings } = judge(quiet, {}, { ...scope, from: to - 1e9, to });
+    const to = auditScenario(quiet).facts.end;
+    const scope = scopeOf([
+      observation('early', { time: 0 }),
+      observation('late', { time: to }),
+      observation('always'),
+    ]);
+    const { findings } = auditScenario(quiet, {}, { ...scope, from: to - 1e9, to });
     assert.deepEqual(
       findings.filter((one) => one.rule.id === rule).map(({ sentence }) => sentence),
       ['always changed.'],
@@ -99,7 +111,7 @@ describe('findings from sources other than the audit log', () => {
   it('make the gate “untested” if their input was unusable, but not if the log was insufficient', () => {
     const results = (['log', 'input'] as const).map((cause) =>
       decideGate(
-        judge(quiet, {}, scopeOf([], { notTested: [{ rule, reason: 'No.', cause }] })),
+        auditScenario(quiet, {}, scopeOf([], { notTested: [{ rule, reason: 'No.', cause }] })),
         'critical',
       ),
     );

@@ -3,11 +3,11 @@ import { hsmNames } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { newerForm } from '../../../../fixtures/sample/eventText';
-import { visit } from '../scenarios/scenario';
-import { user } from './detected';
+import { asUser } from '../scenarios/scenario';
+import { user } from './detections';
 
 /** Clients do not reach some HSMs during the work. Those log something else afterwards. */
-export function without(
+export function withoutHsms(
   cluster: SimulatedCluster,
   indexes: readonly number[],
   work: () => unknown,
@@ -25,10 +25,10 @@ export function asAdmin(
   cluster: SimulatedCluster,
   work: (client: SimulatedClient) => unknown,
 ): void {
-  visit(cluster, 'security_officer', work);
+  asUser(cluster, 'security_officer', work);
 }
 
-export function reset(cluster: SimulatedCluster): void {
+export function resetPassword(cluster: SimulatedCluster): void {
   asAdmin(cluster, (client) => client.changePassword(user));
 }
 

@@ -10,10 +10,10 @@ import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClie
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { quietContext } from '../madeUpFindings';
-import { daily, visit } from '../scenarios/scenario';
+import { daily, asUser } from '../scenarios/scenario';
 
 /** Removes all events so far, so that the log begins now. */
-export function expire(cluster: SimulatedCluster): void {
+export function expireEvents(cluster: SimulatedCluster): void {
   for (const hsm of cluster.members) {
     hsm.events.length = 0;
     cluster.backUp(hsm);
@@ -21,7 +21,7 @@ export function expire(cluster: SimulatedCluster): void {
 }
 
 /** Removes the events that all HSMs log during some work. */
-export function loseEverywhere<Result>(cluster: SimulatedCluster, work: () => Result): Result {
+export function loseEventsOnAllHsms<Result>(cluster: SimulatedCluster, work: () => Result): Result {
   const lengths = cluster.hsms.map(({ events }) => events.length);
   const result = work();
   for (const [index, hsm] of cluster.hsms.entries()) {
@@ -51,9 +51,9 @@ export function dailyJobs(
 ): void {
   daily(cluster, days, (day) => {
     const name = `job_${day}`;
-    visit(cluster, 'security_officer', (client) => client.createUser(name));
-    visit(cluster, name, (client) => work(client, day));
-    visit(cluster, 'security_officer', (client) => client.deleteUser(name));
+    asUser(cluster, 'security_officer', (client) => client.createUser(name));
+    asUser(cluster, name, (client) => work(client, day));
+    asUser(cluster, 'security_officer', (client) => client.deleteUser(name));
   });
 }
 

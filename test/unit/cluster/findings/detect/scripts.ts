@@ -15,7 +15,7 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { namedListings } from '../../../../fixtures/listings';
-import { contextOn, second, secondOf, type Scope } from './contexts';
+import { contextOfLogs, atSecond, secondOf, type Scope } from './contexts';
 
 /** In any order. A line such as `100 a RESTART` restarts an HSM before its next event. */
 export type Script = readonly (string | readonly string[])[];
@@ -38,19 +38,19 @@ export function logsOf(script: Script, scope: ScriptScope = {}): (RecordLog & { 
   const starts: string[][] = [];
   const restarts = new Map<string, number>();
   for (const line of script.flat().sort((one, other) => parseFloat(one) - parseFloat(other))) {
-    const [at, hsm = '', ...words] = line.split(' ');
+    const [at, hsm = '', ...fields] = line.split(' ');
     // Events with the same time and sequence number would be taken for duplicates.
     const delay = isMixed ? parseInt(hsm, 16) / 1000 : 0;
     const count = restarts.get(hsm) ?? 0;
-    if (words[0] === 'RESTART') restarts.set(hsm, count + 1);
-    else (starts[count] ??= []).push([Number(at) + delay, hsm, ...words].join(' '));
+    if (fields[0] === 'RESTART') restarts.set(hsm, count + 1);
+    else (starts[count] ??= []).push([Number(at) + delay, hsm, ...fields].join(' '));
   }
   const texts = new Map<string, string>();
   starts.forEach((lines, count) => {
     for (const [hsm, text] of scriptedTexts(lines)) {
       const name = isMixed ? 'all' : hsm;
-      const own = text.replaceAll('counter : 0x10', `counter : 0x1${count}`);
-      texts.set(name, (texts.get(name) ?? '') + own);
+      const renumbered = text.replaceAll('counter : 0x10', `counter : 0x1${count}`);
+      texts.set(name, (texts.get(name) ?? '') + renumbered);
     }
   });
   return Array.from(texts, ([name, text]) => {
@@ -67,24 +67,28 @@ function inTimeOrder(text: string): string {
     .join('');
 }
 
-export function contextFor(script: Script, scope: ScriptScope = {}) {
-  return contextOn(logsOf(script, scope), scope);
+export function contextOfScript(script: Script, scope: ScriptScope = {}) {
+  return contextOfLogs(logsOf(script, scope), scope);
 }
 
 /** Keeps the order of the lines, so that a clock can go back. */
 export function contextInOrder(lines: readonly string[]) {
-  return contextOn(scriptedLogs(...lines).map((log) => ({ ...log, streamOf: () => log.name })));
+  return contextOfLogs(scriptedLogs(...lines).map((log) => ({ ...log, streamOf: () => log.name })));
 }
 
-export function verdictFor(script: Script, scope: ScriptScope = {}): Verdict {
+export function auditScript(script: Script, scope: ScriptScope = {}): Verdict {
   const record = new ClusterRecord(logsOf(script, scope), undefined, scope.listings);
   return atOnce(buildVerdict(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
 }
 
 /** How well an assumption holds in a log. */
-export function measured(id: AssumptionId, script: Script, scope?: ScriptScope): Assumption {
+export function measureAssumption(
+  id: AssumptionId,
+  script: Script,
+  scope?: ScriptScope,
+): Assumption {
   return (
-    atOnce(checkAssumptions(contextFor(script, scope))).find((one) => one.id === id) ??
+    atOnce(checkAssumptions(contextOfScript(script, scope))).find((one) => one.id === id) ??
     assert.fail(id)
   );
 }
@@ -94,7 +98,7 @@ export function findingsOf(id: string, { findings }: Verdict) {
 }
 
 /** Why a rule was not tested; empty if it was. */
-export function untested(id: string, { notTested }: Verdict): string {
+export function untestedReason(id: string, { notTested }: Verdict): string {
   return notTested.find(({ rule }) => rule.id === id)?.reason ?? '';
 }
 
@@ -103,12 +107,12 @@ export function onEach(hsms: string, at: number, event = '0.0 BACKUP_END'): stri
   return Array.from(hsms, (hsm) => `${at} ${hsm} ${event}`);
 }
 
-export function nameOf(hsm: string): string {
+export function hsmIdOf(hsm: string): string {
   return `hsm-${hsm.repeat(11)}`;
 }
 
 /** The HSM and the second of each event: `a 100`. */
-export function cited(
+export function eventLabels(
   { facts }: Pick<Verdict, 'facts'>,
   events: readonly (EventRef | undefined)[] = [],
 ): readonly string[] {
@@ -122,7 +126,7 @@ export function cited(
 /** A listing that was made at an exact second, or else has no date. */
 export function listing(text: string, at?: number): NamedListing {
   const time =
-    at === undefined ? at : { from: second(at), at: second(at), source: 'given' as const };
+    at === undefined ? at : { from: atSecond(at), at: atSecond(at), source: 'given' as const };
   return { ...namedListings({ list: text })[0]!, time };
 }
 
@@ -131,10 +135,10 @@ export function hsmDeletion(hsm: string, at: number): NamedListing {
   const record = {
     eventVersion: '1.11',
     eventSource: 'cloudhsm.amazonaws.com',
-    eventTime: new Date(second(at) / 1000).toISOString(),
+    eventTime: new Date(atSecond(at) / 1000).toISOString(),
     eventName: 'DeleteHsm',
     userIdentity: { userName: 'operator' },
-    requestParameters: { clusterId: 'cluster-detectors22', hsmId: nameOf(hsm) },
+    requestParameters: { clusterId: 'cluster-detectors22', hsmId: hsmIdOf(hsm) },
   };
   return listing(JSON.stringify({ Records: [record] }));
 }

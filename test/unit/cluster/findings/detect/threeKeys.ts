@@ -2,24 +2,24 @@
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { keyList, verboseKey } from '../../../../fixtures/listings';
-import { aDay } from '../scenarios/scenario';
+import { daySeconds } from '../scenarios/scenario';
 import {
   findingsOf,
   listing,
   newCluster,
   newKey,
   onEach,
-  verdictFor,
+  auditScript,
   type Script,
   type ScriptScope,
 } from './scripts';
 
-export const end = 10 * aDay;
+export const endSeconds = 10 * daySeconds;
 /** Bob has the keys 1, 2 and 3, and the log covers ten days. */
 const threeKeys: Script = [
   ...newCluster,
   ...[1, 2, 3].map((key) => newKey(100 * key, key)),
-  onEach('ab', end),
+  onEach('ab', endSeconds),
 ];
 export const key = (handle: number, more = {}) => verboseKey(handle, `k${handle}`, 'bob', more);
 export const list = (handles: readonly number[], at?: number) =>
@@ -27,7 +27,7 @@ export const list = (handles: readonly number[], at?: number) =>
 export const deletion = (at: number, handle: number): string[] =>
   onEach('ab', at, `1.1 TOMBSTONE_OBJECT ${handle}`);
 export const audit = (listings: readonly NamedListing[], more: Script = [], scope?: ScriptScope) =>
-  verdictFor([...threeKeys, ...more], { ...scope, listings });
+  auditScript([...threeKeys, ...more], { ...scope, listings });
 /** The level and the keys of each finding: `high 7,8`. */
 export const keysOf = (id: string, verdict: Verdict): string =>
   findingsOf(id, verdict)

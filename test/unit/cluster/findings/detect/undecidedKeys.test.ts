@@ -1,32 +1,32 @@
 import assert from 'node:assert/strict';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { keyList, plainKey, verboseKey } from '../../../../fixtures/listings';
-import { aDay } from '../scenarios/scenario';
+import { daySeconds } from '../scenarios/scenario';
 import { gap } from '../scriptedAudit';
-import { outcomes } from './departures/departures';
+import { tableTest } from './departures/departures';
 import {
   listing,
   newCluster,
   newKey,
   onEach,
   teamRule,
-  verdictFor,
+  auditScript,
   type Script,
   type ScriptScope,
 } from './scripts';
 
-const tenDays: Script = [onEach('ab', 0, '1.1 LOGIN bob'), onEach('ab', 10 * aDay)];
+const tenDays: Script = [onEach('ab', 0, '1.1 LOGIN bob'), onEach('ab', 10 * daySeconds)];
 
 describe('a rule on the current keys that cannot be decided', () => {
-  const fromStart: Script = [...newCluster, newKey(100, 7), onEach('ab', 10 * aDay)];
+  const fromStart: Script = [...newCluster, newKey(100, 7), onEach('ab', 10 * daySeconds)];
   const older: Script = [...tenDays, newKey(100, 7), '200 a 2.1 LOGIN admin'];
-  const onKeys = (
+  const untestedCause = (
     where: object,
     script: Script,
     listings: readonly NamedListing[] = [],
     scope?: ScriptScope,
   ) => {
-    const { notTested } = verdictFor(script, {
+    const { notTested } = auditScript(script, {
       ...scope,
       listings,
       rules: teamRule('currentKeys', where),
@@ -36,12 +36,12 @@ describe('a rule on the current keys that cannot be decided', () => {
   };
   const list = (at?: number, total = 1) =>
     listing(keyList([verboseKey(7, 'k7', 'bob')], total), at);
-  const mayLack = (...given: Parameters<typeof onKeys>): boolean =>
-    onKeys(...given).includes('may have keys that no event in the log names');
+  const warnsOfUnknownKeys = (...args: Parameters<typeof untestedCause>): boolean =>
+    untestedCause(...args).includes('may have keys that no event in the log names');
 
   it('asks for a key list if it tests what only a list shows', () => {
     assert.match(
-      onKeys({ label: 'k*', age: { atLeast: '1d' } }, fromStart),
+      untestedCause({ label: 'k*', age: { atLeast: '1d' } }, fromStart),
       /^input: It cannot be decided for key 7\. It needs the output of “.*key list.*” from each crypto user\.$/,
     );
   });
@@ -49,23 +49,23 @@ describe('a rule on the current keys that cannot be decided', () => {
   it('asks for a key list even if only one of its undecided conditions needs it', () => {
     const script = [
       ...newCluster,
-      onEach('ab', aDay),
+      onEach('ab', daySeconds),
       onEach('ab', 100, '1.1 INSERT_MASKED_OBJECT_USER 7'),
     ];
-    assert.match(onKeys({ label: 'k*', age: { atLeast: '20d' } }, script), /^input: /);
+    assert.match(untestedCause({ label: 'k*', age: { atLeast: '20d' } }, script), /^input: /);
   });
 
   it('is untested with the cause “input” only if no list of keys matches the log', () => {
     const lists = [plainKey(7, 'k7'), plainKey(99, 'k99')].map((key) => listing(keyList([key])));
     assert.deepEqual(
-      lists.map((one) => onKeys({ type: 'AES*' }, fromStart, [one]).split(':')[0]),
+      lists.map((one) => untestedCause({ type: 'AES*' }, fromStart, [one]).split(':')[0]),
       ['log', 'input'],
     );
   });
 
-  outcomes(
+  tableTest(
     'has the cause “input” for keys older than the log only if it tests what only a list shows',
-    (where: object) => onKeys(where, tenDays).replace(/ It needs the output .*/, ''),
+    (where: object) => untestedCause(where, tenDays).replace(/ It needs the output .*/, ''),
     [
       [
         { key: 7, age: { atLeast: '1d' }, lastExport: { atLeast: '1d' } },
@@ -76,20 +76,24 @@ describe('a rule on the current keys that cannot be decided', () => {
   );
 
   it('asks for key lists if the cluster may have keys that the log does not name', () => {
-    assert.match(onKeys({ key: 7 }, tenDays), /names\. It needs the output of/);
+    assert.match(untestedCause({ key: 7 }, tenDays), /names\. It needs the output of/);
   });
 
   it('does not ask for a list for a condition that the log decides', () => {
-    const script = [...fromStart, ...gap(aDay)];
+    const script = [...fromStart, ...gap(daySeconds)];
     assert.equal(
-      onKeys({ owner: 'bob', age: { atLeast: '9.5d' }, lastExport: { atLeast: '9.5d' } }, script),
+      untestedCause(
+        { owner: 'bob', age: { atLeast: '9.5d' }, lastExport: { atLeast: '9.5d' } },
+        script,
+      ),
       'log: It cannot be decided for key 7. Events that are not in the log may include an export.',
     );
   });
 
-  outcomes(
+  tableTest(
     'warns of unknown keys in a new cluster only if some of its log is missing or mixed',
-    ([script, scope]: readonly [Script, ScriptScope]) => mayLack({ key: 7 }, script, [], scope),
+    ([script, scope]: readonly [Script, ScriptScope]) =>
+      warnsOfUnknownKeys({ key: 7 }, script, [], scope),
     [
       [[fromStart, {}], false],
       [[fromStart, { isPart: true }], true],
@@ -98,20 +102,24 @@ describe('a rule on the current keys that cannot be decided', () => {
     ],
   );
 
-  outcomes(
+  tableTest(
     'assumes that an unknown key is no older than the first gap',
     (atLeast: string) =>
-      mayLack({ age: { atLeast } }, [...fromStart, ...gap(2 * aDay), ...gap(6 * aDay)]),
+      warnsOfUnknownKeys({ age: { atLeast } }, [
+        ...fromStart,
+        ...gap(2 * daySeconds),
+        ...gap(6 * daySeconds),
+      ]),
     [
       ['8d', true],
       ['8.1d', false],
     ],
   );
 
-  outcomes(
+  tableTest(
     'rules out unknown keys once each crypto user has a complete list that is not older than the log',
     ([at, total]: readonly [number, number]) =>
-      mayLack(
+      warnsOfUnknownKeys(
         { key: 7 },
         [...older, '-50 a 1.1 WRAP_KEY 6'],
         [listing(keyList([verboseKey(6, 'k6', 'bob')], total), at)],
@@ -119,13 +127,13 @@ describe('a rule on the current keys that cannot be decided', () => {
     [
       [[-50, 1], false],
       [[-51, 1], true],
-      [[aDay, 2], true],
+      [[daySeconds, 2], true],
     ],
   );
 
-  outcomes(
+  tableTest(
     'needs the lists only of the owners that it names',
-    (owner: string) => mayLack({ owner }, [...older, '300 a 3.1 LOGIN carol'], [list()]),
+    (owner: string) => warnsOfUnknownKeys({ owner }, [...older, '300 a 3.1 LOGIN carol'], [list()]),
     [
       ['bob', false],
       ['carol', true],
@@ -133,6 +141,6 @@ describe('a rule on the current keys that cannot be decided', () => {
   );
 
   it('needs a list even if the log shows no crypto user', () => {
-    assert.ok(mayLack({ key: 7 }, ['0 a 1.1 LOGIN admin']));
+    assert.ok(warnsOfUnknownKeys({ key: 7 }, ['0 a 1.1 LOGIN admin']));
   });
 });

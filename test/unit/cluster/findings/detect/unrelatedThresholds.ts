@@ -31,12 +31,12 @@ const unrelated = new Map<Detector, readonly (keyof Thresholds)[]>([
 export function unrelatedTunings(detector: Detector): readonly object[] {
   const names = unrelated.get(detector);
   if (names === undefined) return [];
-  const tuned = (count: number, length: string): object =>
+  const thresholdsWith = (count: number, length: string): object =>
     Object.fromEntries(
       names.map((name) => [
         name,
         typeof bundledThresholds[name].default === 'number' ? count : length,
       ]),
     );
-  return [tuned(1, '1s'), tuned(1000, '1000d')];
+  return [thresholdsWith(1, '1s'), thresholdsWith(1000, '1000d')];
 }

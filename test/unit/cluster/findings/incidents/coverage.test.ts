@@ -12,13 +12,13 @@ import { byTime, once } from '../../../../../src/cluster/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
-import { activity, at, finding, quietContext, row } from '../madeUpFindings';
-import { aDay, command, judge, makeKeys, visit } from '../scenarios/scenario';
-import { commandsIn, scripted } from '../scriptedAudit';
-import { setRule } from '../madeUpContext';
+import { activity, atHour, finding, quietContext, row } from '../madeUpFindings';
+import { daySeconds, writeCommand, auditScenario, makeKeys, asUser } from '../scenarios/scenario';
+import { commandsIn, contextOfLines } from '../scriptedAudit';
+import { ruleWithLevelSet } from '../madeUpContext';
 
 /** Plays some steps, a day apart, after the creation of ten keys. Each step has one act of the given kind. */
-function played(
+function playSteps(
   verb: Act['verb'],
   user: string,
   steps: readonly ((
@@ -28,12 +28,12 @@ function played(
   ) => unknown)[],
 ) {
   let [start, old] = [0, [] as readonly number[]];
-  const { context } = judge((cluster) => {
+  const { context } = auditScenario((cluster) => {
     old = makeKeys(cluster, 10);
     start = Number(cluster.now);
     for (const step of steps) {
-      cluster.pass(aDay);
-      visit(cluster, user, (client) => step(client, old, cluster));
+      cluster.pass(daySeconds);
+      asUser(cluster, user, (client) => step(client, old, cluster));
     }
   });
   const rows = context.activities
@@ -42,16 +42,20 @@ function played(
     .sort(byTime);
   assert.equal(rows.length, steps.length);
   /** What the last of the given steps adds to a review of the earlier ones. */
-  const news = (indexes: readonly number[], more: Partial<Finding> = {}, own = context) => {
+  const news = (
+    indexes: readonly number[],
+    more: Partial<Finding> = {},
+    auditContext = context,
+  ) => {
     const some = indexes.map((index) => rows[index]!);
-    return listNews({ through: some.at(-1)!.time }, [finding('burst', some, more)], own);
+    return listNews({ through: some.at(-1)!.time }, [finding('burst', some, more)], auditContext);
   };
   /** The same, if the later steps are repeats of the first. */
-  const newsOfHabit = ([first, ...later]: readonly number[], seen: Partial<SeenExtent> = {}) => {
+  const newsOfHabit = ([first, ...later]: readonly number[], extent: Partial<SeenExtent> = {}) => {
     const habit = finding('burst', [rows[first!]!], {
       laterRows: () => later.map((index) => rows[index]!),
     });
-    return listNews({ through: rows[later.at(-1)!]!.time, ...seen }, [habit], context);
+    return listNews({ through: rows[later.at(-1)!]!.time, ...extent }, [habit], context);
   };
   return { context, rows, old, news, newsOfHabit };
 }
@@ -64,8 +68,8 @@ function asFamily(context: AuditContext): AuditContext {
 }
 
 describe('a command after a review', () => {
-  const exporting = once(() =>
-    played('export', 'payments_app', [
+  const exportSteps = once(() =>
+    playSteps('export', 'payments_app', [
       (client, old) => client.exportKey(old[0]!, old[1]!),
       (client, old) => client.exportKey(old[0]!, old[1]!),
       (client, old) => client.exportKey(old[2]!, old[1]!),
@@ -80,7 +84,7 @@ describe('a command after a review', () => {
   );
 
   it('is new if it exports another key, or uses another wrapping key', () => {
-    const { news, old } = exporting();
+    const { news, old } = exportSteps();
     assert.deepEqual(
       [news([0, 1]), news([0, 2]), news([0, 3])],
       [[], [`key ${old[2]}`], [`wrapping with key ${old[2]}`]],
@@ -88,7 +92,7 @@ describe('a command after a review', () => {
   });
 
   it('is covered if it exports its sender’s own new key, but only if it repeats a habit of doing so', () => {
-    const { news, newsOfHabit, rows } = exporting();
+    const { news, newsOfHabit, rows } = exportSteps();
     assert.deepEqual(
       [newsOfHabit([4, 5]), news([4, 5]), newsOfHabit([0, 5])],
       [[], [`key ${rows[5]!.handles[0]}`], ['further keys']],
@@ -96,7 +100,7 @@ describe('a command after a review', () => {
   });
 
   it('is covered if it uses a newly generated wrapping key, but only in a family of accounts', () => {
-    const { news, context } = exporting();
+    const { news, context } = exportSteps();
     const family = asFamily(context);
     assert.deepEqual(
       [
@@ -110,12 +114,12 @@ describe('a command after a review', () => {
   });
 
   it('is new if a reviewed routine exports another old key', () => {
-    const { newsOfHabit, old } = exporting();
+    const { newsOfHabit, old } = exportSteps();
     assert.deepEqual(newsOfHabit([0, 1, 8, 9]), [`key ${old[3]}`]);
   });
 
-  const deleting = once(() =>
-    played('delete', 'payments_app', [
+  const deleteSteps = once(() =>
+    playSteps('delete', 'payments_app', [
       ...Array.from(
         { length: 9 },
         (_, day) => (client: SimulatedClient, old: readonly number[]) =>
@@ -126,7 +130,7 @@ describe('a command after a review', () => {
   );
 
   it('is covered if it deletes another key, but only if the review saw that this is routine', () => {
-    const { newsOfHabit, old } = deleting();
+    const { newsOfHabit, old } = deleteSteps();
     assert.deepEqual(
       [
         newsOfHabit([0, 3, 7, 8]),
@@ -137,11 +141,12 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is covered if it deletes a session key', () => assert.deepEqual(deleting().news([0, 9]), []));
+  it('is covered if it deletes a session key', () =>
+    assert.deepEqual(deleteSteps().news([0, 9]), []));
 
   it('is counted as a refusal, and not as a new key, if it failed', () => {
     const failing = { activity: activity('app', 'fail', 'cluster'), question: 'failing' } as const;
-    const { rows, context } = deleting();
+    const { rows, context } = deleteSteps();
     const after = (count: number) =>
       listNews(
         { through: rows[2]!.time },
@@ -153,22 +158,22 @@ describe('a command after a review', () => {
 
   it('is covered if it creates a key, unless the rules file asks for each', () => {
     const create = (client: SimulatedClient) => client.makeTokenKey();
-    const { news, rows } = played('create', 'payments_app', [create, create]);
+    const { news, rows } = playSteps('create', 'payments_app', [create, create]);
     assert.deepEqual(
-      [news([0, 1]), news([0, 1], { rule: setRule('key-created') })],
+      [news([0, 1]), news([0, 1], { rule: ruleWithLevelSet('key-created') })],
       [[], [`key ${rows[1]!.handles[0]}`]],
     );
   });
 
   it('is new if it shares a key that its event does not name, unless that is a habit', () => {
     const share = (...[, , cluster]: [unknown, unknown, SimulatedCluster]) =>
-      command(cluster, opcodes.shareObject, 0);
-    const { news, newsOfHabit } = played('share', 'payments_app', [share, share]);
+      writeCommand(cluster, opcodes.shareObject, 0);
+    const { news, newsOfHabit } = playSteps('share', 'payments_app', [share, share]);
     assert.deepEqual([news([0, 1]), newsOfHabit([0, 1])], [['further keys'], []]);
   });
 
   it('is new if it creates another user or is the first to grant the admin role', () => {
-    const { news, context } = played('createUser', 'admin', [
+    const { news, context } = playSteps('createUser', 'admin', [
       (client) => client.createUser('alice'),
       (client) => client.createUser('bob'),
       (client) => client.createUser('carol', userTypes.cryptoOfficer),
@@ -181,7 +186,7 @@ describe('a command after a review', () => {
 
   it('is always new if it changes the quorum', () => {
     const change = (client: SimulatedClient) => client.setQuorum();
-    assert.deepEqual(played('changeQuorum', 'admin', [change, change]).news([0, 1]), [
+    assert.deepEqual(playSteps('changeQuorum', 'admin', [change, change]).news([0, 1]), [
       'another change of the quorum',
     ]);
   });
@@ -191,10 +196,10 @@ describe('the list of what is new since a review', () => {
   const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
   const news = (
     rows: readonly FactRow[],
-    seen: Partial<SeenExtent> = {},
+    extent: Partial<SeenExtent> = {},
     more: Partial<Finding> = {},
-  ) => listNews({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
-  const counted = (hours: number, amounts: FactRow['amounts'], involved?: Involved) => ({
+  ) => listNews({ through: atHour(10), ...extent }, [finding('burst', rows, more)], quietContext());
+  const rowWithAmounts = (hours: number, amounts: FactRow['amounts'], involved?: Involved) => ({
     ...row(hours, involved),
     amounts,
   });
@@ -207,7 +212,7 @@ describe('the list of what is new since a review', () => {
   it('names the keys and HSMs of a state finding only if it began after the review, and not those of a login', () => {
     const involved = { keys: ['7'], hsms: ['hsm-a'] };
     assert.deepEqual(
-      [state(involved, at(10)), state(involved, at(9)), row(11, involved)].map((one) =>
+      [state(involved, atHour(10)), state(involved, atHour(9)), row(11, involved)].map((one) =>
         news([one]),
       ),
       [['key 7', 'hsm-a'], [], []],
@@ -223,10 +228,10 @@ describe('the list of what is new since a review', () => {
   });
 
   it('ignores the time of a state finding, which moves with the end of the log', () => {
-    const lasting = { ...row(1), last: at(2) };
+    const lasting = { ...row(1), last: atHour(2) };
     assert.deepEqual(
       [state(alice), lasting].map((one) => listRowEnds(finding('burst', [one]))),
-      [[], [at(2)]],
+      [[], [atHour(2)]],
     );
   });
 
@@ -234,13 +239,13 @@ describe('the list of what is new since a review', () => {
     assert.deepEqual(news([row(11, alice), row(12, bob)]), ['alice and bob']));
 
   it('includes another lockout of the same user', () => {
-    const lockout = (hours: number) => counted(hours, { lockouts: 1 }, alice);
+    const lockout = (hours: number) => rowWithAmounts(hours, { lockouts: 1 }, alice);
     assert.deepEqual(news([lockout(1), lockout(9)]), []);
     assert.match(news([lockout(1), lockout(11)]).join(), /^another lockout of .*alice$/);
   });
 
   it('names missing events instead of the HSM that lacks them', () => {
-    const gap = { ...counted(11, { missing: 1 }), value: () => 'hsm-a' };
+    const gap = { ...rowWithAmounts(11, { missing: 1 }), value: () => 'hsm-a' };
     assert.deepEqual(news([gap], {}, { joins: 'hsm' }), ['1 more missing event']);
   });
 
@@ -252,7 +257,11 @@ describe('the list of what is new since a review', () => {
 
   it('adds up the repeats of a habit, but not their refusals for a review of version 0.1.0', () => {
     const after = (amounts: FactRow['amounts'], isStart: boolean) =>
-      news([counted(1, amounts)], { isStart }, { laterRows: () => [counted(30, amounts)] });
+      news(
+        [rowWithAmounts(1, amounts)],
+        { isStart },
+        { laterRows: () => [rowWithAmounts(30, amounts)] },
+      );
     assert.deepEqual(
       [after({ missing: 2 }, true), after({ refusals: 2 }, false), after({ refusals: 2 }, true)],
       [['2 more missing events'], ['2 more refusals'], []],
@@ -260,7 +269,7 @@ describe('the list of what is new since a review', () => {
   });
 
   it('does not include a gap that spans the review if only one event is missing, or the review has its count', () => {
-    const gap = (missing: number) => [{ ...counted(9, { missing }), last: at(11) }];
+    const gap = (missing: number) => [{ ...rowWithAmounts(9, { missing }), last: atHour(11) }];
     assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
   });
 
@@ -293,7 +302,7 @@ describe('a new key that reuses the handle of a reviewed key', () => {
       `${second + 1} a 1.1 WRAP_KEY 6`,
       `${second + 2} a 1.1 TOMBSTONE_OBJECT 6`,
     ];
-    const context = scripted(['0 a 1.1 LOGIN bob', ...life(10), ...life(90)]);
+    const context = contextOfLines(['0 a 1.1 LOGIN bob', ...life(10), ...life(90)]);
     const rows = commandsIn(context).filter(({ verb }) => verb === 'export');
     const findings = [finding('burst', rows)];
     assert.deepEqual(listNews({ through: rows[1]!.time }, findings, context), ['key 6']);

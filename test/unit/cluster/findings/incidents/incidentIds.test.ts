@@ -11,8 +11,8 @@ import {
 } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import { incidentIdTime, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
-import { at, finding, quietContext, row } from '../madeUpFindings';
-import { actsAt, verdictOf } from '../madeUpStages';
+import { atHour, finding, quietContext, row } from '../madeUpFindings';
+import { actsAt, verdictOfFindings } from '../madeUpStages';
 
 const alice = { users: ['alice'] };
 
@@ -28,42 +28,45 @@ describe('the id of an incident', () => {
   it('contains the second in which the incident began', () => {
     const id = idFor(finding('burst', [1.5]));
     assert.match(id, /^20300101-013000-[\da-f]{4}$/);
-    assert.deepEqual([incidentIdTime(id), incidentIdTime('log-changed-5d41402a')], [at(1.5), NaN]);
+    assert.deepEqual(
+      [incidentIdTime(id), incidentIdTime('log-changed-5d41402a')],
+      [atHour(1.5), NaN],
+    );
   });
 
   it('is taken from a login at most an hour earlier', () => {
-    const login = { user: 'alice', time: at(0), event: toEventRef(0, 0) };
+    const login = { user: 'alice', time: atHour(0), event: toEventRef(0, 0) };
     assert.deepEqual(
       [1, 1.5].map((hours) => idFor(finding('burst', [row(hours, { login })]))),
-      [idFromTime(at(0)), idFromTime(at(1.5))],
+      [idFromTime(atHour(0)), idFromTime(atHour(1.5))],
     );
   });
 
   it('is not taken from a low finding, unless that is a change to a user', () => {
-    assert.equal(idFor(finding('key-created', [1]), finding('burst', [2])), idFromTime(at(2)));
-    assert.equal(idFor(finding('user-changed', [1]), finding('burst', [2])), idFromTime(at(1)));
+    assert.equal(idFor(finding('key-created', [1]), finding('burst', [2])), idFromTime(atHour(2)));
+    assert.equal(idFor(finding('user-changed', [1]), finding('burst', [2])), idFromTime(atHour(1)));
   });
 
   it('is taken from a finding about an event rather than one about a state', () => {
     assert.equal(
       idFor(finding('few-officers', [stateAt(1)]), finding('burst', [2])),
-      idFromTime(at(2)),
+      idFromTime(atHour(2)),
     );
   });
 
   it('differs for the states of two users, and stays the same as the log grows', () => {
-    const of = (hours: number, user: string) =>
+    const idOf = (hours: number, user: string) =>
       idFor(finding('user-on-some-hsms', [stateAt(hours, { users: [user] })]));
-    assert.equal(of(1, 'alice'), of(2, 'alice'));
-    assert.notEqual(of(1, 'alice'), of(1, 'bob'));
+    assert.equal(idOf(1, 'alice'), idOf(2, 'alice'));
+    assert.notEqual(idOf(1, 'alice'), idOf(1, 'bob'));
   });
 
   it('names the rule and the subject of an observation, whatever its time', () => {
-    const of = (hours: number, subject: string) =>
+    const idOf = (hours: number, subject: string) =>
       idFor(finding('backup-shared', [hours], { anchor: { subject, isDated: true } }));
-    assert.match(of(1, 'a'), /^backup-shared-[\da-f]{8}$/);
-    assert.equal(of(1, 'a'), of(2, 'a'));
-    assert.notEqual(of(1, 'a'), of(1, 'b'));
+    assert.match(idOf(1, 'a'), /^backup-shared-[\da-f]{8}$/);
+    assert.equal(idOf(1, 'a'), idOf(2, 'a'));
+    assert.notEqual(idOf(1, 'a'), idOf(1, 'b'));
   });
 
   it('has the time of the last evidence for a finding about a state', () => {
@@ -78,8 +81,8 @@ describe('the id of an incident', () => {
 
   it('has the time of the last command before a silence', () => {
     assert.equal(
-      incidentIdTime(idFor(finding('routine-stopped', [1], { joins: 'start', began: at(3) }))),
-      at(1),
+      incidentIdTime(idFor(finding('routine-stopped', [1], { joins: 'start', began: atHour(3) }))),
+      atHour(1),
     );
   });
 
@@ -91,20 +94,20 @@ describe('the id of an incident', () => {
   });
 
   it('gets a numeric suffix if another incident has the same id', () => {
-    const { incidents } = verdictOf([finding('burst', [1]), finding('flood', [1])]);
+    const { incidents } = verdictOfFindings([finding('burst', [1]), finding('flood', [1])]);
     assert.deepEqual(
       incidents.map(({ id }) => id),
-      [idFromTime(at(1)), `${idFromTime(at(1))}-2`],
+      [idFromTime(atHour(1)), `${idFromTime(atHour(1))}-2`],
     );
   });
 
   it('stays as it was when reviewed, unless another incident now has that id', () => {
     const [id, login] = [
-      idFromTime(at(2)),
-      { user: 'alice', time: at(2), event: toEventRef(0, 1) },
+      idFromTime(atHour(2)),
+      { user: 'alice', time: atHour(2), event: toEventRef(0, 1) },
     ];
     const idsOf = (...findings: Finding[]) =>
-      verdictOf(findings, [
+      verdictOfFindings(findings, [
         { incident: id, reason: 'Drill', findings: 9 },
         { incident: 'gone', reason: 'Drill', findings: 1 },
       ]).incidents.map((one) => one.id);
@@ -113,23 +116,23 @@ describe('the id of an incident', () => {
     ]);
     assert.deepEqual(
       idsOf(finding('burst', [2]), finding('burst', [row(5, { ...alice, login })])),
-      [idFromTime(at(5)), id],
+      [idFromTime(atHour(5)), id],
     );
   });
 
   it('in earlier versions may come from any command within an hour of a burst’s start, or three days of a spree’s', () => {
     const hours = [27, 28, 98.5, 99, 100, 101, 101.5];
-    const possible = (more: Partial<Finding>) => {
+    const possibleHours = (more: Partial<Finding>) => {
       const ids = listPossibleIds(
         [finding('burst', [100], { activity: actsAt(hours), ...more })],
         quietContext(),
       );
-      return hours.filter((one) => ids.includes(idFromTime(at(one))));
+      return hours.filter((one) => ids.includes(idFromTime(atHour(one))));
     };
-    assert.deepEqual(possible({ question: 'new' }), [100]);
-    assert.deepEqual(possible({ question: 'more' }), [99, 100, 101]);
+    assert.deepEqual(possibleHours({ question: 'new' }), [100]);
+    assert.deepEqual(possibleHours({ question: 'more' }), [99, 100, 101]);
     assert.deepEqual(
-      possible({ question: 'more', measure: { unit: 'occasions', measured: 10 } }),
+      possibleHours({ question: 'more', measure: { unit: 'occasions', measured: 10 } }),
       hours.slice(1),
     );
   });
@@ -137,23 +140,23 @@ describe('the id of an incident', () => {
 
 describe('the findings of one incident', () => {
   const sizes = (...findings: Finding[]) =>
-    verdictOf(findings).incidents.map((one) => one.findings.length);
+    verdictOfFindings(findings).incidents.map((one) => one.findings.length);
 
   it('must include one above low, or there is no incident', () => {
     const low = finding('key-created', [row(1, alice)]);
     assert.deepEqual([sizes(low), sizes(low, finding('flood', [row(2, alice)]))], [[], [2]]);
-    assert.equal(verdictOf([low]).findings[0]?.incident, undefined);
+    assert.equal(verdictOfFindings([low]).findings[0]?.incident, undefined);
   });
 
   it('are not linked through a finding that an exception covers', () => {
     const exception = { rule: 'flood', where: {}, reason: 'Job', until: Infinity };
-    const around = (more: Partial<Finding>) =>
+    const sizesWithMiddle = (more: Partial<Finding>) =>
       sizes(
         finding('burst', [row(2, alice)]),
         finding('spree', [row(0, alice)]),
         finding('flood', [row(1, alice)], more),
       );
-    assert.deepEqual([around({}), around({ exception })], [[3], [1, 1]]);
+    assert.deepEqual([sizesWithMiddle({}), sizesWithMiddle({ exception })], [[3], [1, 1]]);
   });
 
   it('are linked by a long finding, even after short ones in between', () => {
@@ -173,17 +176,21 @@ describe('the findings of one incident', () => {
   });
 
   it('include a finding about a state only if its start is known', () => {
-    const beside = (began?: number) =>
+    const sizesWithState = (began?: number) =>
       sizes(finding('burst', [row(1, alice)]), finding('few-officers', [stateAt(1.5)], { began }));
-    assert.deepEqual([beside(at(1.5)), beside()], [[2], [1, 1]]);
+    assert.deepEqual([sizesWithState(atHour(1.5)), sizesWithState()], [[2], [1, 1]]);
   });
 
   it('are linked by a lasting cause only until an hour after the cause expires', () => {
     const silence = (start: number) =>
-      finding('routine-stopped', [{ ...row(start, { users: [`app${start}`] }), last: at(99) }], {
-        joins: 'start',
-        cause: { key: 'silence', until: at(start + 12) },
-      });
+      finding(
+        'routine-stopped',
+        [{ ...row(start, { users: [`app${start}`] }), last: atHour(99) }],
+        {
+          joins: 'start',
+          cause: { key: 'silence', until: atHour(start + 12) },
+        },
+      );
     assert.deepEqual(
       [sizes(silence(0), silence(13)), sizes(silence(0), silence(13.01))],
       [[2], [1, 1]],
@@ -191,14 +198,14 @@ describe('the findings of one incident', () => {
   });
 
   it('include the observations of one rule about one subject, however far apart', () => {
-    const seen = (id: RuleId, hours: number, subject: string) =>
+    const observation = (id: RuleId, hours: number, subject: string) =>
       finding(id, [hours], { anchor: { subject, isDated: true } });
-    const first = seen('backup-shared', 0, 'a');
+    const first = observation('backup-shared', 0, 'a');
     assert.deepEqual(
       [
-        seen('backup-shared', 99, 'a'),
-        seen('backup-shared', 99, 'b'),
-        seen('backup-copied', 99, 'a'),
+        observation('backup-shared', 99, 'a'),
+        observation('backup-shared', 99, 'b'),
+        observation('backup-copied', 99, 'a'),
       ].map((second) => sizes(first, second)),
       [[2], [1, 1], [1, 1]],
     );

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { at, finding, quietContext, row } from '../madeUpFindings';
+import { atHour, finding, quietContext, row } from '../madeUpFindings';
 import { Activity } from '../../../../../src/cluster/findings/activity/activity';
 import type { Involved } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
@@ -37,18 +37,20 @@ describe('two findings', () => {
   });
 
   it('are linked by a login however far apart they are', () => {
-    assert.ok(areLinked(500, [{ login: { user: 'alice', time: at(0), event: toEventRef(0, 1) } }]));
+    assert.ok(
+      areLinked(500, [{ login: { user: 'alice', time: atHour(0), event: toEventRef(0, 1) } }]),
+    );
   });
 
   it('are linked by an HSM only if one is about that HSM, and the other went wrong on it', () => {
-    const [onHsm, about] = [[{ hsms: ['hsm-a'] }], { joins: 'hsm' } as const];
+    const [onHsm, aboutHsm] = [[{ hsms: ['hsm-a'] }], { joins: 'hsm' } as const];
     const differing = { question: 'differing' } as const;
     assert.deepEqual(
       [
         areLinked(1, onHsm, differing, differing),
-        areLinked(1, onHsm, about, differing),
-        areLinked(1, onHsm, differing, about),
-        areLinked(1, onHsm, {}, about),
+        areLinked(1, onHsm, aboutHsm, differing),
+        areLinked(1, onHsm, differing, aboutHsm),
+        areLinked(1, onHsm, {}, aboutHsm),
       ],
       [false, true, true, false],
     );
@@ -64,7 +66,7 @@ describe('two findings', () => {
   });
 
   it('are linked by a shared cause within an hour', () => {
-    const cause = { cause: { key: 'silence', until: at(0) } };
+    const cause = { cause: { key: 'silence', until: atHour(0) } };
     assert.deepEqual(
       [areLinked(1, [{}], cause, cause), areLinked(2, [{}], cause, cause)],
       [true, false],
@@ -72,12 +74,12 @@ describe('two findings', () => {
   });
 
   it('are linked by an HSM only within an hour, in either order', () => {
-    const [onHsm, about] = [[{ hsms: ['hsm-a'] }], { joins: 'hsm' } as const];
+    const [onHsm, aboutHsm] = [[{ hsms: ['hsm-a'] }], { joins: 'hsm' } as const];
     assert.deepEqual(
       [
-        areLinked(1.01, onHsm, about),
-        areLinked(1.01, onHsm, {}, about),
-        areLinked(1, onHsm, about, about),
+        areLinked(1.01, onHsm, aboutHsm),
+        areLinked(1.01, onHsm, {}, aboutHsm),
+        areLinked(1, onHsm, aboutHsm, aboutHsm),
       ],
       [false, false, true],
     );
@@ -106,7 +108,7 @@ describe('two findings', () => {
       verb: 'delete',
       object: 'persistent keys',
     });
-    acts.add(toEventRef(0, 1), at(0));
+    acts.add(toEventRef(0, 1), atHour(0));
     assert.deepEqual(
       [toEventRef(0, 1), toEventRef(0, 2)].map((causedBy) =>
         areLinked(500, [{}], { rows: acts.rows() }, { causedBy }),
@@ -117,7 +119,7 @@ describe('two findings', () => {
 
   it('are linked only within an hour of its start if one is about a state', () => {
     const alice = { users: ['alice'] };
-    const state = { rows: [{ ...row(99, alice), event: undefined }], began: at(0) };
+    const state = { rows: [{ ...row(99, alice), event: undefined }], began: atHour(0) };
     assert.deepEqual(
       [areLinked(1, [alice], state), areLinked(1.01, [alice], state)],
       [true, false],
@@ -126,7 +128,7 @@ describe('two findings', () => {
 
   it('are linked only near its start if one is a silence, and never if one summarises a long period', () => {
     const alice = { users: ['alice'] };
-    const rows = [{ ...row(0, alice), last: at(9) }];
+    const rows = [{ ...row(0, alice), last: atHour(9) }];
     assert.deepEqual(
       [
         areLinked(5, [alice], { rows }),

@@ -13,11 +13,11 @@ import {
   listPassedRules,
   narrowVerdict,
 } from '../../../../../src/cluster/findings/verdict';
-import { at, finding, hoursOf, row } from '../madeUpFindings';
+import { atHour, finding, hoursOf, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
-import { described, verdictOf } from '../madeUpStages';
+import { describedFinding, verdictOfFindings } from '../madeUpStages';
 
-const review = { incident: idFromTime(at(1)), reason: 'Drill', findings: 1 };
+const review = { incident: idFromTime(atHour(1)), reason: 'Drill', findings: 1 };
 const exception = { rule: 'burst', where: {}, reason: 'Job', until: Infinity };
 
 describe('the rank of an incident', () => {
@@ -118,35 +118,35 @@ describe('the lists of a verdict', () => {
       finding('key-created', [3]),
       finding('flood', [4]),
     ];
-    const { findings, changes } = verdictOf(all, [review]);
+    const { findings, changes } = verdictOfFindings(all, [review]);
     assert.deepEqual(hoursOf(findings.flatMap(({ plain }) => plain.rows)), [4, 3, 2, 1, 0]);
     assert.deepEqual(hoursOf(changes.flatMap(({ plain }) => plain.rows)), [3, 2]);
   });
 
   it('give an incident the time span, the highest level and the ongoing state of its findings', () => {
     const on = (hours: number) => row(hours, { users: ['alice'] });
-    const [incident] = verdictOf([
+    const [incident] = verdictOfFindings([
       finding('flood', [on(1), on(5)], { isOngoing: true }),
       finding('burst', [on(2)]),
     ]).incidents;
     assert.deepEqual(
       [incident?.time, incident?.last, incident?.level, incident?.isOngoing],
-      [at(1), at(5), 'high', true],
+      [atHour(1), atHour(5), 'high', true],
     );
   });
 
   it('show up to eight changes one by one, and only the latest of each rule from nine on', () => {
-    const shown = (count: number) =>
-      summariseChanges(times(count, (index) => described('key-created', [9 - index])));
-    assert.equal(shown(8).length, 8);
+    const summaryOf = (count: number) =>
+      summariseChanges(times(count, (index) => describedFinding('key-created', [9 - index])));
+    assert.equal(summaryOf(8).length, 8);
     assert.deepEqual(
-      shown(9).map(({ latest, count }) => [latest.time, count]),
-      [[at(9), 9]],
+      summaryOf(9).map(({ latest, count }) => [latest.time, count]),
+      [[atHour(9), 9]],
     );
   });
 
   it('keep an incident until the baseline has reported all of its findings', () => {
-    const verdict = verdictOf([
+    const verdict = verdictOfFindings([
       ...[1, 2].map((hours) => finding('burst', [row(hours, { users: ['alice'] })])),
       finding('key-created', [9]),
     ]);
@@ -161,7 +161,7 @@ describe('the lists of a verdict', () => {
   });
 
   it('show the whole incident if a search matches only its low finding, but list only that finding', () => {
-    const verdict = verdictOf([
+    const verdict = verdictOfFindings([
       finding('key-created', [row(1, { keys: ['7'] })]),
       finding('burst', [row(2, { keys: ['7'] })]),
     ]);
@@ -174,17 +174,21 @@ describe('the lists of a verdict', () => {
 
   it('keep an observation without an event under a search only if it names no user or key', () => {
     const kept = [{}, { users: ['alice'] }, { keys: ['7'] }].map((involved) => {
-      const seen = finding('log-changed', [{ ...row(1, involved), event: undefined, events: [] }], {
-        anchor: { subject: 'a', isDated: true },
-      });
-      return narrowVerdict(verdictOf([seen]), () => false).findings.length;
+      const observation = finding(
+        'log-changed',
+        [{ ...row(1, involved), event: undefined, events: [] }],
+        {
+          anchor: { subject: 'a', isDated: true },
+        },
+      );
+      return narrowVerdict(verdictOfFindings([observation]), () => false).findings.length;
     });
     assert.deepEqual(kept, [1, 0, 0]);
   });
 
   it('list a rule as passed only if it was tested and found nothing', () => {
     const notTested = [{ rule: finding('flood', [1]).rule, cause: 'log', reason: '' }] as const;
-    const ids = listPassedRules({ ...verdictOf([finding('burst', [1])]), notTested }).map(
+    const ids = listPassedRules({ ...verdictOfFindings([finding('burst', [1])]), notTested }).map(
       ({ id }) => id,
     );
     assert.deepEqual(
@@ -196,7 +200,10 @@ describe('the lists of a verdict', () => {
 
 describe('the gate', () => {
   it('fails at or above the given level, but not for a known exception', () => {
-    const verdict = verdictOf([finding('flood', [1]), finding('burst', [2], { exception })]);
+    const verdict = verdictOfFindings([
+      finding('flood', [1]),
+      finding('burst', [2], { exception }),
+    ]);
     assert.deepEqual(
       (['low', 'medium', 'high'] as const).map((level) => decideGate(verdict, level)),
       ['fail', 'fail', 'pass'],

@@ -11,20 +11,20 @@ import {
 } from '../../../../../src/cluster/findings/incidents/baselineEntries';
 import { applyReviews, measureExtent } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
-import { at, finding, quietContext, row } from '../madeUpFindings';
+import { atHour, finding, quietContext, row } from '../madeUpFindings';
 
 const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
 
-function counted(hours: number, amounts: FactRow['amounts']): FactRow {
+function rowWithAmounts(hours: number, amounts: FactRow['amounts']): FactRow {
   return { ...row(hours), amounts };
 }
 
 describe('what is new since a review', () => {
   const news = (
     rows: readonly FactRow[],
-    seen: Partial<SeenExtent> = {},
+    extent: Partial<SeenExtent> = {},
     more: Partial<Finding> = {},
-  ) => listNews({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
+  ) => listNews({ through: atHour(10), ...extent }, [finding('burst', rows, more)], quietContext());
 
   it('includes an event at exactly the end of the reviewed time', () => {
     assert.deepEqual(
@@ -47,27 +47,33 @@ describe('what is new since a review', () => {
 
   it('includes refusals once they have doubled', () => {
     const after = (refusals: number) =>
-      news([counted(1, { refusals: 5 }), counted(11, { refusals })]);
+      news([rowWithAmounts(1, { refusals: 5 }), rowWithAmounts(11, { refusals })]);
     assert.deepEqual([after(4), after(5)], [[], ['5 more refusals']]);
   });
 
   it('compares refusals with the number in the review, if it has one', () => {
     assert.deepEqual(
-      [6, 5].map((refusals) => news([counted(1, { refusals: 10 })], { covers: { refusals } })),
+      [6, 5].map((refusals) =>
+        news([rowWithAmounts(1, { refusals: 10 })], { covers: { refusals } }),
+      ),
       [[], ['5 more refusals']],
     );
   });
 
   it('includes every further missing event', () => {
     assert.deepEqual(
-      [5, 4, 3].map((missing) => news([counted(1, { missing: 5 })], { covers: { missing } })),
+      [5, 4, 3].map((missing) =>
+        news([rowWithAmounts(1, { missing: 5 })], { covers: { missing } }),
+      ),
       [[], ['1 more missing event'], ['2 more missing events']],
     );
   });
 
   it('includes a new gap although a larger one has expired', () => {
     assert.deepEqual(
-      news([counted(1, { missing: 1 }), counted(11, { missing: 2 })], { covers: { missing: 9 } }),
+      news([rowWithAmounts(1, { missing: 1 }), rowWithAmounts(11, { missing: 2 })], {
+        covers: { missing: 9 },
+      }),
       ['2 more missing events'],
     );
   });
@@ -75,7 +81,7 @@ describe('what is new since a review', () => {
   it('includes a shorter retention, but not the same or a longer one', () => {
     assert.deepEqual(
       [7, 30, 60].map((retentionDays) =>
-        news([counted(1, { retentionDays })], { covers: { retentionDays: 30 } }),
+        news([rowWithAmounts(1, { retentionDays })], { covers: { retentionDays: 30 } }),
       ),
       [['a retention of 7 days instead of 30'], [], []],
     );
@@ -83,7 +89,7 @@ describe('what is new since a review', () => {
 
   it('includes a gap that ends after a review without counts, or three days after one of version 0.1.0', () => {
     const isNew = (last: number, isStart: boolean) =>
-      news([{ ...counted(9, { missing: 2 }), last: at(last) }], { isStart }).length > 0;
+      news([{ ...rowWithAmounts(9, { missing: 2 }), last: atHour(last) }], { isStart }).length > 0;
     assert.deepEqual(
       [isNew(9.99, false), isNew(10, false), isNew(81.99, true), isNew(82, true)],
       [false, true, false, true],
@@ -119,29 +125,29 @@ describe('what is new since a review', () => {
 
 describe('the reviews of an incident', () => {
   const review = (more: Partial<Review>): Review => ({ incident: 'a', reason: 'Drill', ...more });
-  const holds = (members: readonly Finding[], ...given: Partial<Review>[]): boolean =>
+  const holds = (members: readonly Finding[], ...reviews: Partial<Review>[]): boolean =>
     applyReviews(
       members,
-      given.map((one) => [review(one)]),
+      reviews.map((one) => [review(one)]),
       quietContext(),
     ).review !== undefined;
   const two = [finding('burst', [1]), finding('flood', [2])];
 
   it('record its last event, its latest occasion and its size, with the repeats of a habit', () => {
     const habit = finding('burst', [row(1, alice), row(5, bob), row(5.5, bob)], {
-      laterRows: () => [counted(30, { refusals: 2 })],
+      laterRows: () => [rowWithAmounts(30, { refusals: 2 })],
     });
     assert.deepEqual(measureExtent([habit], quietContext()), {
       findings: 1,
-      through: at(30),
-      latest: at(5),
+      through: atHour(30),
+      latest: atHour(5),
       covers: { users: 2, refusals: 2 },
     });
   });
 
   it('cover only findings that began before their end', () => {
     assert.deepEqual(
-      [at(2), at(2) + 1].map((through) => holds(two, { through, covers: {} })),
+      [atHour(2), atHour(2) + 1].map((through) => holds(two, { through, covers: {} })),
       [false, true],
     );
   });
@@ -151,13 +157,13 @@ describe('the reviews of an incident', () => {
       [holds(two, { findings: 1 }), holds(two, { findings: 1 }, { findings: 1 })],
       [false, true],
     );
-    assert.ok(holds(two, { through: at(1.5) }, { through: at(2.5) }));
+    assert.ok(holds(two, { through: atHour(1.5) }, { through: atHour(2.5) }));
   });
 
   describe('that has merged with others', () => {
-    const of = (hours: number) => ({
-      incident: idFromTime(at(hours)),
-      through: at(hours) + 1e6,
+    const reviewAt = (hours: number) => ({
+      incident: idFromTime(atHour(hours)),
+      through: atHour(hours) + 1e6,
       findings: 9,
       covers: {},
     });
@@ -166,13 +172,17 @@ describe('the reviews of an incident', () => {
       it(`must cover each of its ${isCircumstantial ? 'circumstantial findings of one rule' : 'parts'}`, () => {
         const parts = [1, 2, 3].map((hours) => finding('burst', [hours], { isCircumstantial }));
         assert.deepEqual(
-          [[3], [2, 3], [1, 3], [1, 2], [1, 2, 3]].map((some) => holds(parts, ...some.map(of))),
+          [[3], [2, 3], [1, 3], [1, 2], [1, 2, 3]].map((some) =>
+            holds(parts, ...some.map(reviewAt)),
+          ),
           [false, false, false, false, true],
         );
       });
 
     it('do not cover an event that was added to the first incident after its review', () => {
-      assert.ok(!holds([finding('burst', [1, 1.5]), finding('flood', [2])], of(1), of(2)));
+      assert.ok(
+        !holds([finding('burst', [1, 1.5]), finding('flood', [2])], reviewAt(1), reviewAt(2)),
+      );
     });
   });
 
@@ -180,7 +190,7 @@ describe('the reviews of an incident', () => {
     const news = (level: Finding['level']) =>
       applyReviews(
         [finding('burst', [1]), finding('flood', [2], { level })],
-        [[review({ findings: 1, through: at(3) })]],
+        [[review({ findings: 1, through: atHour(3) })]],
         quietContext(),
       ).news;
     assert.deepEqual(
@@ -190,20 +200,32 @@ describe('the reviews of an incident', () => {
   });
 
   it('do not cover a further occasion, unless it consists of refusals', () => {
-    const again = (amounts: FactRow['amounts']) =>
-      holds([finding('burst', [counted(1, amounts), counted(1.1, amounts), counted(9, amounts)])], {
-        through: at(2),
-      });
-    assert.deepEqual([again(undefined), again({ refusals: 5 })], [false, true]);
+    const holdsAfterRepeat = (amounts: FactRow['amounts']) =>
+      holds(
+        [
+          finding('burst', [
+            rowWithAmounts(1, amounts),
+            rowWithAmounts(1.1, amounts),
+            rowWithAmounts(9, amounts),
+          ]),
+        ],
+        {
+          through: atHour(2),
+        },
+      );
+    assert.deepEqual(
+      [holdsAfterRepeat(undefined), holdsAfterRepeat({ refusals: 5 })],
+      [false, true],
+    );
   });
 
   it('cover a circumstantial finding that began during the reviewed findings, but not after them', () => {
-    const beside = (hours: number) =>
+    const holdsWithLoginAt = (hours: number) =>
       holds(
         [finding('burst', [1, 1.5]), finding('long-login', [hours], { isCircumstantial: true })],
         { findings: 1 },
       );
-    assert.deepEqual([beside(1.5), beside(1.6)], [true, false]);
+    assert.deepEqual([holdsWithLoginAt(1.5), holdsWithLoginAt(1.6)], [true, false]);
   });
 
   it('give the last review that still applies, or else the last one that has lapsed', () => {
@@ -228,11 +250,10 @@ describe('the reviews of an incident', () => {
     const members = (['burst', 'flood', 'spree', 'surge', 'key-shared'] as const).map((id, index) =>
       finding(id, [index]),
     );
-    assert.deepEqual(applyReviews(members, [[review({ through: at(0.5) })]], quietContext()).news, [
-      'flood',
-      'spree',
-      'surge',
-    ]);
+    assert.deepEqual(
+      applyReviews(members, [[review({ through: atHour(0.5) })]], quietContext()).news,
+      ['flood', 'spree', 'surge'],
+    );
   });
 });
 
@@ -240,29 +261,29 @@ describe('a finding that a baseline has reported', () => {
   const before: BaselineEntry = {
     rule: 'burst',
     level: 'medium',
-    last: at(2),
-    through: at(1),
+    last: atHour(2),
+    through: atHour(1),
     incident: 'a',
     covers: {},
   };
   const [plain, old] = [finding('burst', [1]), { ...before, isOfFirstVersion: true }];
-  const recurred = { last: at(9), through: at(9) };
+  const recurred = { last: atHour(9), through: atHour(9) };
   const raised = { ...plain, rule: { ...plain.rule, isLevelSet: true } };
 
   for (const [expected, when, one, now, then] of [
-    ['unchanged', 'the same occasion goes on', plain, { last: at(3) }, before],
+    ['unchanged', 'the same occasion goes on', plain, { last: atHour(3) }, before],
     ['updated', 'it has a further occasion', plain, recurred, before],
     [
       'unchanged',
       'only another finding of its incident has a further occasion',
       plain,
-      { through: at(9) },
+      { through: atHour(9) },
       before,
     ],
     [
       'unchanged',
       'the further occasion consists of refusals',
-      finding('burst', [counted(1, { refusals: 1 })]),
+      finding('burst', [rowWithAmounts(1, { refusals: 1 })]),
       recurred,
       before,
     ],
@@ -280,14 +301,14 @@ describe('a finding that a baseline has reported', () => {
       'updated',
       'it has grown and risen since version 0.1.0',
       plain,
-      { level: 'high', last: at(3) },
+      { level: 'high', last: atHour(3) },
       old,
     ],
     [
       'unchanged',
       'it has risen since version 0.1.0 only because it is ongoing',
       { ...plain, isOngoing: true, lowered: ['harmless'] },
-      { level: 'high', last: at(3) },
+      { level: 'high', last: atHour(3) },
       old,
     ],
     [
@@ -305,7 +326,7 @@ describe('a finding that a baseline has reported', () => {
 
   it('covers a circumstantial finding that began before it ended, and a surge that was over by then', () => {
     const covers = (hours: number[], more: Partial<Finding>) =>
-      isCovered(finding('burst', hours, more), [before, { ...before, last: at(0) }]);
+      isCovered(finding('burst', hours, more), [before, { ...before, last: atHour(0) }]);
     assert.deepEqual(
       [[2, 9], [2.1]].map((hours) => covers(hours, { isCircumstantial: true })),
       [true, false],

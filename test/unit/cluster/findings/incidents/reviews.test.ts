@@ -20,18 +20,18 @@ import {
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { at, finding, quietContext, row } from '../madeUpFindings';
-import { contextWith } from '../madeUpContext';
+import { atHour, finding, quietContext, row } from '../madeUpFindings';
+import { contextWithLimits } from '../madeUpContext';
 
 const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
-const second = 1e6;
+const secondUsecs = 1e6;
 
 /** The review of an incident from its first to its last event, in hours. */
 function reviewOf(first: number, last: number, more: Partial<Review> = {}): Review {
   return {
-    incident: idFromTime(at(first)),
+    incident: idFromTime(atHour(first)),
     reason: 'Drill',
-    through: at(last) + second,
+    through: atHour(last) + secondUsecs,
     covers: {},
     ...more,
   };
@@ -42,7 +42,7 @@ function newsOf(members: readonly Finding[], ...reviews: Review[]): string {
   const state = applyReviews(
     members,
     reviews.map((one) => [one]),
-    contextWith({ expiredUntil: at(0) }),
+    contextWithLimits({ expiredUntil: atHour(0) }),
   );
   return state.review === undefined ? state.news.join('; ') : 'holds';
 }
@@ -57,12 +57,12 @@ describe('a review', () => {
       [finding('burst', [1, 5, 5.5]), finding('flood', [2])],
       quietContext(),
     );
-    assert.deepEqual([through, latest], [at(5.5), at(5)]);
+    assert.deepEqual([through, latest], [atHour(5.5), atHour(5)]);
   });
 
   it('is written with at most six ids of its cluster, if there are any', () => {
-    const extent = { findings: 1, through: at(1.5), latest: at(1), covers: { keys: 2 } };
-    const written = (cluster: string[]) => buildReview({ id: 'a', cluster, extent }, 'Drill');
+    const extent = { findings: 1, through: atHour(1.5), latest: atHour(1), covers: { keys: 2 } };
+    const reviewFor = (cluster: string[]) => buildReview({ id: 'a', cluster, extent }, 'Drill');
     const plain = {
       incident: 'a',
       findings: 1,
@@ -70,8 +70,8 @@ describe('a review', () => {
       covers: { keys: 2 },
       reason: 'Drill',
     };
-    assert.deepEqual(written([]), plain);
-    assert.deepEqual(written('abcdefg'.split('')), { ...plain, cluster: 'abcdef'.split('') });
+    assert.deepEqual(reviewFor([]), plain);
+    assert.deepEqual(reviewFor('abcdefg'.split('')), { ...plain, cluster: 'abcdef'.split('') });
   });
 
   it('lapses if its counts are exceeded, unless its incident has merged with another', () => {
@@ -82,12 +82,12 @@ describe('a review', () => {
   });
 
   it('lapses if its counts are exceeded, unless its first event has expired and is gone from the log', () => {
-    const from = (first: number) =>
+    const newsFrom = (first: number) =>
       newsOf(
         [finding('burst', [row(first, alice), row(0, bob)])],
         reviewOf(-0.5, 0, { covers: { users: 1 } }),
       );
-    assert.deepEqual([from(-0.5), from(-0.2)], ['further users (1)', 'holds']);
+    assert.deepEqual([newsFrom(-0.5), newsFrom(-0.2)], ['further users (1)', 'holds']);
   });
 
   it('whose first event has expired still applies only if the incident has its last event', () => {
@@ -100,17 +100,17 @@ describe('a review', () => {
   });
 
   it('does not lapse because of a minor change or a state from before its incident', () => {
-    const beside = (other: Finding) =>
+    const newsWith = (other: Finding) =>
       newsOf([other, finding('burst', [row(2, alice)])], reviewOf(2, 2, { covers: { users: 1 } }));
     const change = (hours: number, level: Finding['level']) =>
       finding('user-changed', [row(hours, bob)], { level });
-    assert.deepEqual([change(1, 'low'), change(2, 'low'), change(1, 'medium')].map(beside), [
+    assert.deepEqual([change(1, 'low'), change(2, 'low'), change(1, 'medium')].map(newsWith), [
       'holds',
       'further users (1)',
       'further users (1)',
     ]);
     assert.equal(
-      beside(finding('few-officers', [{ ...row(1), event: undefined, events: [] }])),
+      newsWith(finding('few-officers', [{ ...row(1), event: undefined, events: [] }])),
       'holds',
     );
   });
@@ -119,10 +119,14 @@ describe('a review', () => {
     assert.equal(newsOf([finding('burst', [1, 1.5])], reviewOf(1, 1)), 'holds'));
 
   it('of a merged incident’s earlier part covers its continuation only for refusals, or if it has no counts', () => {
-    const merged = (rows: readonly (number | FactRow)[], more: Partial<Review> = {}) =>
+    const newsAfterMerge = (rows: readonly (number | FactRow)[], more: Partial<Review> = {}) =>
       newsOf([finding('burst', rows), finding('flood', [2])], reviewOf(1, 1, more), reviewOf(2, 2));
     assert.deepEqual(
-      [merged([1, 1.5]), merged([1, 1.5], { covers: undefined }), merged([1, 1.5].map(refusal))],
+      [
+        newsAfterMerge([1, 1.5]),
+        newsAfterMerge([1, 1.5], { covers: undefined }),
+        newsAfterMerge([1, 1.5].map(refusal)),
+      ],
       ['burst', 'holds', 'holds'],
     );
   });
@@ -134,35 +138,43 @@ describe('a review', () => {
     ));
 
   it('covers an observation without a time, however the log grows', () => {
-    const observed = (isDated: boolean) =>
+    const newsOfObservation = (isDated: boolean) =>
       newsOf(
         [finding('backup-shared', [9], { anchor: { subject: 'a', isDated } })],
         reviewOf(1, 1),
       );
-    assert.deepEqual([observed(false), observed(true)], ['holds', 'backup-shared']);
+    assert.deepEqual(
+      [newsOfObservation(false), newsOfObservation(true)],
+      ['holds', 'backup-shared'],
+    );
   });
 
   it('covers the surge that it names even if that now begins later, but no further occasion', () => {
-    const login = { user: 'alice', time: at(1), event: toEventRef(0, 1) };
-    const of = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
+    const login = { user: 'alice', time: atHour(1), event: toEventRef(0, 1) };
+    const newsOfFlood = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
       newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
     const first = row(1.2, { login });
     assert.deepEqual(
-      [of([first], 'more'), of([first], 'new'), of([1.2], 'more'), of([first, 5], 'more')],
+      [
+        newsOfFlood([first], 'more'),
+        newsOfFlood([first], 'new'),
+        newsOfFlood([1.2], 'more'),
+        newsOfFlood([first, 5], 'more'),
+      ],
       ['holds', 'flood', 'flood', 'flood'],
     );
   });
 
   it('without a time includes low findings when it compares its count', () => {
     const members = [finding('burst', [1]), finding('key-created', [2])];
-    const counting = (findings: number) =>
+    const newsWithCount = (findings: number) =>
       newsOf(members, reviewOf(1, 1, { through: undefined, findings }));
-    assert.equal(counting(2), 'holds');
-    assert.match(counting(1), /^more findings than were reviewed/);
+    assert.equal(newsWithCount(2), 'holds');
+    assert.match(newsWithCount(1), /^more findings than were reviewed/);
   });
 
   it('covers a circumstantial finding during continuing work, for an hour at most', () => {
-    const beside = (hours: number) =>
+    const newsWith = (hours: number) =>
       newsOf(
         [
           finding('burst', [1, 2, 3]),
@@ -171,7 +183,7 @@ describe('a review', () => {
         ],
         reviewOf(1, 1),
       );
-    assert.deepEqual([beside(2), beside(2.01)], ['holds', 'long-login']);
+    assert.deepEqual([newsWith(2), newsWith(2.01)], ['holds', 'long-login']);
   });
 
   it('of a circumstantial finding covers another such finding only if that begins during it', () => {
@@ -180,13 +192,13 @@ describe('a review', () => {
       finding('unusual-login', [0.5], circumstance),
       finding('long-login', [1, 2], circumstance),
     ];
-    const beside = (hours: number) =>
+    const newsWith = (hours: number) =>
       newsOf(
         [...members, finding('shared-account', [hours], circumstance)],
         reviewOf(1, 1, { through: undefined, findings: 1 }),
       );
-    assert.equal(beside(2), 'holds');
-    assert.match(beside(2.01), /^more findings than were reviewed/);
+    assert.equal(newsWith(2), 'holds');
+    assert.match(newsWith(2.01), /^more findings than were reviewed/);
   });
 
   describe('without counts', () => {
@@ -198,7 +210,10 @@ describe('a review', () => {
       );
 
     it('covers a whole occasion if its time is the second in which the occasion began', () => {
-      assert.deepEqual([after(at(1) + second), after(at(1) + second + 1)], ['holds', 'user bob']);
+      assert.deepEqual(
+        [after(atHour(1) + secondUsecs), after(atHour(1) + secondUsecs + 1)],
+        ['holds', 'user bob'],
+      );
       assert.equal(
         newsOf([finding('burst', work)], reviewOf(1, 1, { covers: { users: 2 } })),
         'user bob',
@@ -206,16 +221,16 @@ describe('a review', () => {
     });
 
     it('covers a later occasion that began by its time, but none that began after it', () => {
-      const through = (time: number) =>
+      const newsThrough = (time: number) =>
         newsOf(
           [finding('burst', [row(1, alice), row(5, alice), row(5.1, bob)])],
           reviewOf(1, 1, { covers: undefined, through: time }),
         );
-      assert.deepEqual([through(at(5) + 1), through(at(5))], ['holds', 'user bob']);
+      assert.deepEqual([newsThrough(atHour(5) + 1), newsThrough(atHour(5))], ['holds', 'user bob']);
     });
 
     it('covers a surge if its time is within an hour of the surge’s start', () => {
-      const ending = (hours: number) =>
+      const newsWithEndAt = (hours: number) =>
         newsOf(
           [
             finding('burst', [row(1, alice), row(1.5, alice), row(hours + 0.1, bob)], {
@@ -224,21 +239,21 @@ describe('a review', () => {
           ],
           reviewOf(1, hours, { covers: undefined }),
         );
-      assert.deepEqual([ending(1.99), ending(2)], ['holds', 'user bob']);
+      assert.deepEqual([newsWithEndAt(1.99), newsWithEndAt(2)], ['holds', 'user bob']);
     });
   });
 });
 
 describe('the id under which an incident was reviewed', () => {
   const idsOf = (findings: readonly Finding[], reviews: readonly Review[]) =>
-    atOnce(groupFindings(findings, reviews, contextWith({ expiredUntil: at(0) }))).incidents.map(
-      ({ id }) => id,
-    );
+    atOnce(
+      groupFindings(findings, reviews, contextWithLimits({ expiredUntil: atHour(0) })),
+    ).incidents.map(({ id }) => id);
 
   it('is matched by the incident’s last event, if the first has expired', () => {
     assert.deepEqual(
       [-1, 0].flatMap((first) => idsOf([finding('burst', [1, 2])], [reviewOf(first, 2)])),
-      [idFromTime(at(-1)), idFromTime(at(1))],
+      [idFromTime(atHour(-1)), idFromTime(atHour(1))],
     );
   });
 
@@ -247,8 +262,8 @@ describe('the id under which an incident was reviewed', () => {
     const idFor = (covers: Review['covers']) =>
       idsOf([finding('refused-logins', refusals)], [reviewOf(-1, 2, { covers })]);
     assert.deepEqual([{}, { users: 1, refusals: 9 }].flatMap(idFor), [
-      idFromTime(at(1)),
-      idFromTime(at(-1)),
+      idFromTime(atHour(1)),
+      idFromTime(atHour(-1)),
     ]);
   });
 
@@ -257,10 +272,10 @@ describe('the id under which an incident was reviewed', () => {
       matchReviewsByEnd(
         [finding('burst', [1, 2])],
         [reviewOf(-1, 0, { through })],
-        contextWith({ expiredUntil: at(0) }),
+        contextWithLimits({ expiredUntil: atHour(0) }),
       ).length === 1;
     assert.deepEqual(
-      [0, 1, second, second + 1].map((after) => isFound(at(2) + after)),
+      [0, 1, secondUsecs, secondUsecs + 1].map((after) => isFound(atHour(2) + after)),
       [false, true, true, false],
     );
   });
@@ -272,22 +287,22 @@ describe('the id under which an incident was reviewed', () => {
       finding('burst', [9]),
     ];
     assert.deepEqual(idsOf(findings, [reviewOf(2, 2), reviewOf(9, 9)]), [
-      idFromTime(at(2)),
-      idFromTime(at(9)),
+      idFromTime(atHour(2)),
+      idFromTime(atHour(9)),
     ]);
   });
 
   it('goes to only one of two incidents that may have had it', () => {
     assert.deepEqual(
       idsOf([finding('burst', [1, 2]), finding('flood', [1.5, 2])], [reviewOf(-1, 2)]),
-      [idFromTime(at(-1)), idFromTime(at(1.5))],
+      [idFromTime(atHour(-1)), idFromTime(atHour(1.5))],
     );
   });
 
   it('may come from a later occasion only if the finding is about refusals', () => {
-    const mayBe = (rows: readonly (number | FactRow)[]) =>
-      listPossibleIds([finding('burst', rows)], quietContext()).includes(idFromTime(at(9)));
-    assert.deepEqual([mayBe([1, 9].map(refusal)), mayBe([1, 9])], [true, false]);
+    const hasLaterId = (rows: readonly (number | FactRow)[]) =>
+      listPossibleIds([finding('burst', rows)], quietContext()).includes(idFromTime(atHour(9)));
+    assert.deepEqual([hasLaterId([1, 9].map(refusal)), hasLaterId([1, 9])], [true, false]);
   });
 });
 
@@ -295,16 +310,16 @@ describe('the baseline’s entry for a finding whose first event has expired', (
   const before: BaselineEntry = {
     rule: 'flood',
     level: 'medium',
-    last: at(2),
-    through: at(1),
-    incident: idFromTime(at(-1)),
+    last: atHour(2),
+    through: atHour(1),
+    incident: idFromTime(atHour(-1)),
     covers: { keys: 1 },
   };
   const [low, recent] = [
     { ...before, level: 'low' } as const,
-    { ...before, incident: idFromTime(at(0)) },
+    { ...before, incident: idFromTime(atHour(0)) },
   ];
-  const reportOf = (
+  const expiredEntryOf = (
     ofRule: readonly BaselineEntry[],
     more: Partial<Finding> = {},
     same?: BaselineEntry,
@@ -313,13 +328,13 @@ describe('the baseline’s entry for a finding whose first event has expired', (
       finding('flood', [1, 2, 3], more),
       same,
       ofRule,
-      contextWith({ expiredUntil: at(0) }),
+      contextWithLimits({ expiredUntil: atHour(0) }),
     );
 
   it('is matched by its last event, and is returned with the expired entry’s level and no counts', () => {
     assert.deepEqual(
-      reportOf([
-        { ...before, last: at(0.5) },
+      expiredEntryOf([
+        { ...before, last: atHour(0.5) },
         { ...low, incident: undefined },
       ]),
       {
@@ -328,17 +343,17 @@ describe('the baseline’s entry for a finding whose first event has expired', (
         covers: undefined,
       },
     );
-    assert.equal(reportOf([{ ...before, last: at(0.5) }]), undefined);
+    assert.equal(expiredEntryOf([{ ...before, last: atHour(0.5) }]), undefined);
   });
 
   it('is found only if an expired entry has at least the finding’s level', () =>
     assert.deepEqual(
-      [reportOf([low]), reportOf([recent]), reportOf([low, recent])],
+      [expiredEntryOf([low]), expiredEntryOf([recent]), expiredEntryOf([low, recent])],
       [undefined, undefined, undefined],
     ));
 
   it('is found without an expired entry if the finding is a low repeat', () => {
-    const isFound = (more: Partial<Finding>) => reportOf([recent], more) !== undefined;
+    const isFound = (more: Partial<Finding>) => expiredEntryOf([recent], more) !== undefined;
     assert.deepEqual(
       [
         isFound({ repeatOf: 'habit', level: 'low' }),
@@ -352,9 +367,9 @@ describe('the baseline’s entry for a finding whose first event has expired', (
   it('replaces the finding’s own entry only if that is lower, and the finding is over', () => {
     assert.deepEqual(
       [
-        reportOf([before], {}, low),
-        reportOf([before], {}, before),
-        reportOf([before], { isOngoing: true }, low),
+        expiredEntryOf([before], {}, low),
+        expiredEntryOf([before], {}, before),
+        expiredEntryOf([before], { isOngoing: true }, low),
       ].map((one) => one?.level),
       ['medium', undefined, undefined],
     );
@@ -366,8 +381,8 @@ describe('a reported finding that has become ongoing', () => {
     const before: BaselineEntry = {
       rule: 'flood',
       level: 'medium',
-      last: at(1),
-      through: at(1),
+      last: atHour(1),
+      through: atHour(1),
       incident: 'a',
       covers: {},
     };

@@ -6,17 +6,17 @@ import {
   dropRequested,
 } from '../../../../../src/cluster/findings/reduce/duplicates';
 import { atOnce } from '../../../../../src/log/collections/slices';
-import { activity, at, finding, quietContext, summaries } from '../madeUpFindings';
-import { setRule } from '../madeUpContext';
+import { activity, atHour, finding, quietContext, summaries } from '../madeUpFindings';
+import { ruleWithLevelSet } from '../madeUpContext';
 
 const run = (...findings: Finding[]) => atOnce(dropDuplicates(findings, quietContext()));
-const kept = (...findings: Finding[]) => summaries(run(...findings));
-const exporting = () => ({ activity: activity('app', 'export', 'persistent keys') });
+const keptSummaries = (...findings: Finding[]) => summaries(run(...findings));
+const exportActivity = () => ({ activity: activity('app', 'export', 'persistent keys') });
 
 describe('a command that is in several findings', () => {
   it('is kept in the finding for a silence that follows it', () => {
-    const silence = finding('routine-stopped', [1], { ...exporting(), question: 'stopped' });
-    assert.deepEqual(kept(finding('burst', [1], exporting()), silence), [
+    const silence = finding('routine-stopped', [1], { ...exportActivity(), question: 'stopped' });
+    assert.deepEqual(keptSummaries(finding('burst', [1], exportActivity()), silence), [
       'high burst 1',
       'medium routine-stopped 1',
     ]);
@@ -24,54 +24,64 @@ describe('a command that is in several findings', () => {
 
   it('is removed from the lower finding, which keeps its other commands unless it is a surge', () => {
     const rest = (...[id, question]: [Parameters<typeof finding>[0], Finding['question']]) =>
-      kept(
-        finding('burst', [1], exporting()),
-        finding(id, [1, 20], { ...exporting(), question }),
+      keptSummaries(
+        finding('burst', [1], exportActivity()),
+        finding(id, [1, 20], { ...exportActivity(), question }),
       ).slice(1);
     assert.deepEqual(
       [rest('spree', 'more'), rest('unusual-command', 'new'), rest('surge', 'more')],
       [['medium spree 20'], ['medium unusual-command 20'], []],
     );
-    assert.deepEqual(kept(finding('surge', [1, 20], { ...exporting(), question: 'more' })), [
-      'medium surge 1,20',
-    ]);
+    assert.deepEqual(
+      keptSummaries(finding('surge', [1, 20], { ...exportActivity(), question: 'more' })),
+      ['medium surge 1,20'],
+    );
   });
 
   it('records the dropped finding’s rule as an alias only if both findings begin with that command', () => {
     const aliases = (hours: number) =>
-      run(finding('burst', [1, 2], exporting()), finding('spree', [hours], exporting()))[0]!
-        .aliases;
-    assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', time: at(1) }], []]);
+      run(
+        finding('burst', [1, 2], exportActivity()),
+        finding('spree', [hours], exportActivity()),
+      )[0]!.aliases;
+    assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', time: atHour(1) }], []]);
   });
 
   it('is kept in the same finding even if the other is raised because it is ongoing', () => {
-    const ongoing = { ...exporting(), level: 'high', isOngoing: true, lowered: ['few'] } as const;
-    assert.deepEqual(kept(finding('flood', [1], ongoing), finding('spree', [1], exporting())), [
-      'medium spree 1',
-    ]);
+    const ongoing = {
+      ...exportActivity(),
+      level: 'high',
+      isOngoing: true,
+      lowered: ['few'],
+    } as const;
+    assert.deepEqual(
+      keptSummaries(finding('flood', [1], ongoing), finding('spree', [1], exportActivity())),
+      ['medium spree 1'],
+    );
   });
 });
 
 describe('a finding of a fallback rule', () => {
-  const of = (verb: 'import' | 'create' | 'login', more: Partial<Finding> = {}) => ({
+  const onSessionKeys = (verb: 'import' | 'create' | 'login', more: Partial<Finding> = {}) => ({
     activity: activity('app', verb, 'session keys'),
     question: 'more' as const,
     ...more,
   });
-  const flood = (more: Partial<Finding> = {}) => finding('flood', [10, 11], of('create', more));
+  const flood = (more: Partial<Finding> = {}) =>
+    finding('flood', [10, 11], onSessionKeys('create', more));
   const surge = (hours: number, more: Partial<Finding> = {}) =>
-    finding('surge', [hours], of('import', more));
+    finding('surge', [hours], onSessionKeys('import', more));
 
   it('is dropped if there is a specific finding within an hour on either side', () => {
     assert.deepEqual(
       [8.99, 9, 12, 12.01].map((hours) => run(surge(hours), flood()).length),
       [2, 1, 1, 2],
     );
-    assert.deepEqual(kept(surge(9), flood()), ['medium flood 10,11']);
+    assert.deepEqual(keptSummaries(surge(9), flood()), ['medium flood 10,11']);
   });
 
   it('is kept if the specific finding has a lower level', () => {
-    assert.deepEqual(kept(surge(10), flood({ level: 'low' })), [
+    assert.deepEqual(keptSummaries(surge(10), flood({ level: 'low' })), [
       'medium surge 10',
       'low flood 10,11',
     ]);
@@ -85,20 +95,22 @@ describe('a finding of a fallback rule', () => {
   });
 
   it('is kept for the keys rather than the logins, if both surge', () => {
-    assert.deepEqual(kept(finding('surge', [10], of('login')), surge(10.5)), ['medium surge 10.5']);
+    assert.deepEqual(keptSummaries(finding('surge', [10], onSessionKeys('login')), surge(10.5)), [
+      'medium surge 10.5',
+    ]);
   });
 
   it('is kept for the exports, if shares or changes of persistent keys surge too', () => {
     const on = (verb: Act['verb'], hours: number) =>
       surge(hours, { activity: activity('app', verb, 'persistent keys') });
-    assert.deepEqual(kept(on('share', 10), on('modify', 10.2), on('export', 10.5)), [
+    assert.deepEqual(keptSummaries(on('share', 10), on('modify', 10.2), on('export', 10.5)), [
       'medium surge 10.5',
     ]);
   });
 });
 
 describe('a finding that exists because the rules file sets its rule’s level', () => {
-  const pair = (rule: Finding['rule']) =>
+  const reasonsFor = (rule: Finding['rule']) =>
     dropRequested([
       finding('key-exported', [1], { rule, isByCondition: true, why: () => 'It matches.' }),
       finding('key-exported', [1], { rule, why: () => 'It is rare.' }),
@@ -106,10 +118,10 @@ describe('a finding that exists because the rules file sets its rule’s level',
     ]).flatMap((one) => listReasons(one));
 
   it('takes the reason of the detector’s finding about the same event, and replaces only that one', () =>
-    assert.deepEqual(pair(setRule('key-exported')), ['It is rare.', 'It is new.']));
+    assert.deepEqual(reasonsFor(ruleWithLevelSet('key-exported')), ['It is rare.', 'It is new.']));
 
   it('replaces nothing if the level is not set, or the rule has no detector', () => {
-    for (const rule of [finding('key-exported', []).rule, setRule('masked-copy-out')])
-      assert.deepEqual(pair(rule), ['It matches.', 'It is rare.', 'It is new.']);
+    for (const rule of [finding('key-exported', []).rule, ruleWithLevelSet('masked-copy-out')])
+      assert.deepEqual(reasonsFor(rule), ['It matches.', 'It is rare.', 'It is new.']);
   });
 });

@@ -4,8 +4,8 @@ import { listInvolved, type Finding } from '../../../../../src/cluster/findings/
 import { indexExceptions } from '../../../../../src/cluster/findings/reduce/exceptions';
 import { foldFailedAssumptions } from '../../../../../src/cluster/findings/reduce/failedAssumptions';
 import { bundledRules, type Exception } from '../../../../../src/cluster/findings/rules/rule';
-import { at, finding, hoursOf, quietContext, row } from '../madeUpFindings';
-import { contextWith } from '../madeUpContext';
+import { atHour, finding, hoursOf, quietContext, row } from '../madeUpFindings';
+import { contextWithLimits } from '../madeUpContext';
 
 const gaps: Assumption = {
   id: 'rare-gaps',
@@ -27,7 +27,7 @@ function fold(
   assumptions: readonly Partial<Assumption>[] = [{}],
   exceptions: readonly Exception[] = [],
 ): readonly Finding[] {
-  const context = contextWith({ from: at(0) });
+  const context = contextWithLimits({ from: atHour(0) });
   return foldFailedAssumptions(
     findings,
     assumptions.map((one) => ({ ...gaps, ...one })),
@@ -37,7 +37,7 @@ function fold(
   );
 }
 
-const graded = (findings: readonly Finding[]) =>
+const levelsAndRules = (findings: readonly Finding[]) =>
   findings.map(({ level, rule }) => `${level} ${rule.id}`);
 const gap = (hours: number, more: Partial<Finding> = {}) =>
   finding('events-missing', [hours], more);
@@ -46,12 +46,12 @@ describe('an assumption that fails', () => {
   const untouched = ['high events-missing', 'medium assumption-fails'];
 
   it('keeps a finding that it does not explain', () =>
-    assert.deepEqual(graded(fold([gap(1)], [{ explains: () => false }])), untouched));
+    assert.deepEqual(levelsAndRules(fold([gap(1)], [{ explains: () => false }])), untouched));
 
   it('keeps a finding that an exception covers, and that of a team’s rule with the same id', () => {
     const exception = { rule: 'events-missing', where: {}, reason: 'Known', until: Infinity };
     for (const more of [{ exception }, { rule: { ...gap(1).rule, method: undefined } }])
-      assert.deepEqual(graded(fold([gap(1, more)])), untouched);
+      assert.deepEqual(levelsAndRules(fold([gap(1, more)])), untouched);
   });
 
   it('replaces nothing if its own rule is off', () => {
@@ -62,19 +62,19 @@ describe('an assumption that fails', () => {
       () => undefined,
       quietContext(),
     );
-    assert.deepEqual(graded(folded), ['high events-missing']);
+    assert.deepEqual(levelsAndRules(folded), ['high events-missing']);
   });
 
   it('ignores the level of a finding that was over before the period', () => {
     assert.deepEqual(
-      [-0.01, 0].flatMap((hours) => graded(fold([gap(hours)]))),
+      [-0.01, 0].flatMap((hours) => levelsAndRules(fold([gap(hours)]))),
       ['medium assumption-fails', 'high assumption-fails'],
     );
   });
 
   it('is rated low only if it is marked as mild and replaces no higher finding', () => {
-    const level = (isMild: boolean, own: Finding['level']) =>
-      fold([gap(1, { level: own })], [{ isMild }])[0]!.level;
+    const level = (isMild: boolean, findingLevel: Finding['level']) =>
+      fold([gap(1, { level: findingLevel })], [{ isMild }])[0]!.level;
     assert.deepEqual(
       [level(true, 'low'), level(true, 'high'), level(false, 'low')],
       ['low', 'high', 'medium'],
@@ -113,9 +113,9 @@ describe('an assumption that fails', () => {
     );
   });
 
-  const lost = (hours: number, missing: number) =>
+  const gapWithCount = (hours: number, missing: number) =>
     gap(hours, { rows: [{ ...row(hours), amounts: { missing } }] });
-  const on = (hsm: string, joins?: 'hsm') =>
+  const gapOnHsm = (hsm: string, joins?: 'hsm') =>
     gap(1, { rows: [row(1, { hsms: [hsm], keys: ['7'] })], joins });
 
   for (const [what, findings, ending] of [
@@ -126,10 +126,14 @@ describe('an assumption that fails', () => {
       [gap(1), gap(2)],
       ' This stands for 2 findings (events-missing).',
     ],
-    ['how many events are missing', [lost(1, 2), lost(2, 3)], ' Missing events: 5. Gaps: 2.'],
+    [
+      'how many events are missing',
+      [gapWithCount(1, 2), gapWithCount(2, 3)],
+      ' Missing events: 5. Gaps: 2.',
+    ],
     [
       'which HSMs the findings were about',
-      [on('hsm-a', 'hsm'), on('hsm-b')],
+      [gapOnHsm('hsm-a', 'hsm'), gapOnHsm('hsm-b')],
       ' This stands for 2 findings (events-missing). It concerns hsm-a.',
     ],
   ] as const)
@@ -142,5 +146,5 @@ describe('an assumption that fails', () => {
     });
 
   it('involves the keys of what it replaces', () =>
-    assert.deepEqual(listInvolved(fold([on('hsm-a')])[0]!).keys, ['7']));
+    assert.deepEqual(listInvolved(fold([gapOnHsm('hsm-a')])[0]!).keys, ['7']));
 });

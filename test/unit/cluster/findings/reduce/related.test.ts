@@ -11,14 +11,25 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { dayUsecs, hourUsecs } from '../../../../../src/log/time/units';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { finding, row } from '../madeUpFindings';
-import { aDay, anHour, judge, makeKeys, visit, type Scenario } from '../scenarios/scenario';
+import {
+  daySeconds,
+  hourSeconds,
+  auditScenario,
+  makeKeys,
+  asUser,
+  type Scenario,
+} from '../scenarios/scenario';
 
 function actsOf(context: AuditContext, verb: Act['verb']): Activity {
   return context.activities.findLast((one) => one.verb === verb)!;
 }
 
 /** A medium finding about some acts, by their indexes. */
-function about(acts: Activity, indexes: readonly number[], more: Partial<Finding> = {}): Finding {
+function findingAbout(
+  acts: Activity,
+  indexes: readonly number[],
+  more: Partial<Finding> = {},
+): Finding {
   return finding(
     'spree',
     indexes.map((at) => acts.rowAt(at)),
@@ -33,24 +44,24 @@ function indexesIn(acts: Activity, findings: readonly Finding[]): readonly (read
 
 describe('the other work in the login of a finding', () => {
   /** One login creates two keys and deletes three, and a later login deletes a fourth. */
-  const deleting: Scenario = (cluster) => {
+  const deletionScenario: Scenario = (cluster) => {
     const [last, ...keys] = makeKeys(cluster, 4);
-    visit(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
-    visit(cluster, 'payments_app', (client) => client.deleteKey(last!));
-    visit(cluster, 'security_officer', (client) =>
+    asUser(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
+    asUser(cluster, 'payments_app', (client) => client.deleteKey(last!));
+    asUser(cluster, 'security_officer', (client) =>
       ['signing_app', 'archive_app'].forEach((name) => client.deleteUser(name)),
     );
   };
-  const context = once(() => judge(deleting).context);
+  const context = once(() => auditScenario(deletionScenario).context);
   const deletions = () => actsOf(context(), 'delete');
-  const added = (...findings: Finding[]) =>
+  const addedIndexes = (...findings: Finding[]) =>
     indexesIn(deletions(), findSameLoginWork(findings, context()));
 
   it('includes the commands before and after it, but not those of the next login', () =>
-    assert.deepEqual(added(about(deletions(), [1])), [[0, 2]]));
+    assert.deepEqual(addedIndexes(findingAbout(deletions(), [1])), [[0, 2]]));
 
   it('is marked as circumstantial, and is merged with the finding', () => {
-    const [work] = findSameLoginWork([about(deletions(), [1])], context());
+    const [work] = findSameLoginWork([findingAbout(deletions(), [1])], context());
     assert.deepEqual(
       [work!.lowered, work!.isContext, work!.isCircumstantial, work!.mergeKey],
       [['same-login'], true, true, deletions().kind],
@@ -58,41 +69,52 @@ describe('the other work in the login of a finding', () => {
   });
 
   it('includes each command once, and none that is already in a finding', () => {
-    assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1])), [[2]]);
-    assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1], { level: 'low' })), [
+    assert.deepEqual(addedIndexes(findingAbout(deletions(), [0]), findingAbout(deletions(), [1])), [
       [2],
     ]);
+    assert.deepEqual(
+      addedIndexes(
+        findingAbout(deletions(), [0]),
+        findingAbout(deletions(), [1], { level: 'low' }),
+      ),
+      [[2]],
+    );
   });
 
   it('is not added for a low finding or a silence', () => {
     for (const more of [{ level: 'low' }, { question: 'stopped' }] as const)
-      assert.deepEqual(added(about(deletions(), [1], more)), []);
+      assert.deepEqual(addedIndexes(findingAbout(deletions(), [1], more)), []);
   });
 
   it('is not added for new keys or deleted users', () => {
     for (const verb of ['create', 'deleteUser'] as const) {
       const acts = actsOf(context(), verb);
       assert.ok(acts.count > 1);
-      assert.deepEqual(added(about(acts, [0])), []);
+      assert.deepEqual(addedIndexes(findingAbout(acts, [0])), []);
     }
   });
 
   it('is not added if the rules file already reports every such command', () => {
-    const asking = judge(deleting, { levels: { 'key-deleted': 'high' } }).context;
-    assert.deepEqual(findSameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
+    const strictContext = auditScenario(deletionScenario, {
+      levels: { 'key-deleted': 'high' },
+    }).context;
+    assert.deepEqual(
+      findSameLoginWork([findingAbout(actsOf(strictContext, 'delete'), [1])], strictContext),
+      [],
+    );
   });
 
   it('is added after a serious password reset, but not after a low one or the creation of a user', () => {
-    const { context: own } = judge((cluster) => {
-      visit(cluster, 'security_officer', (client) => {
+    const { context: resetContext } = auditScenario((cluster) => {
+      asUser(cluster, 'security_officer', (client) => {
         client.createUser('report_app');
         client.changePassword('report_app');
       });
-      visit(cluster, 'report_app', (client) => client.deleteKey(7));
+      asUser(cluster, 'report_app', (client) => client.deleteKey(7));
     });
     const after = (verb: Act['verb'], level: Finding['level']) => {
-      const acts = own.activitiesOf('security_officer').find((one) => one.verb === verb)!;
-      return findSameLoginWork([about(acts, [0], { level })], own).length;
+      const acts = resetContext.activitiesOf('security_officer').find((one) => one.verb === verb)!;
+      return findSameLoginWork([findingAbout(acts, [0], { level })], resetContext).length;
     };
     assert.deepEqual(
       [
@@ -106,15 +128,15 @@ describe('the other work in the login of a finding', () => {
 
   describe('if that login is hours old', () => {
     /** Five deletions and six exports, of which only the fourth names its wrapping key. */
-    const old = once(
+    const oldLoginContext = once(
       () =>
-        judge((cluster) => {
+        auditScenario((cluster) => {
           const [wrapping, ...keys] = makeKeys(cluster, 7);
-          visit(cluster, 'payments_app', (client) => {
+          asUser(cluster, 'payments_app', (client) => {
             const sessionHandle = Number(
               /Session Handle\s*:\s*(\w+)/.exec(cluster.events[0]!.at(-1)!.text)![1],
             );
-            cluster.pass(2 * anHour);
+            cluster.pass(2 * hourSeconds);
             for (const [at, key] of keys.entries()) {
               if (at === 3) client.exportKey(key, wrapping!);
               else
@@ -130,13 +152,13 @@ describe('the other work in the login of a finding', () => {
           });
         }).context,
     );
-    const around = (verb: Act['verb']) => {
-      const acts = actsOf(old(), verb);
-      return indexesIn(acts, findSameLoginWork([about(acts, [1, 4])], old()));
+    const addedIndexesOf = (verb: Act['verb']) => {
+      const acts = actsOf(oldLoginContext(), verb);
+      return indexesIn(acts, findSameLoginWork([findingAbout(acts, [1, 4])], oldLoginContext()));
     };
 
     it('is limited to the exports during the finding whose wrapping key is unknown', () =>
-      assert.deepEqual([around('export'), around('delete')], [[[2]], []]));
+      assert.deepEqual([addedIndexesOf('export'), addedIndexesOf('delete')], [[[2]], []]));
   });
 });
 
@@ -144,33 +166,36 @@ describe('the routine changes to users around a finding', () => {
   /** Two password resets, ten minutes before and after a midnight, and a deletion of a key. */
   const context = once(
     () =>
-      judge((cluster) => {
+      auditScenario((cluster) => {
         cluster.now = BigInt((dayOf(Number(cluster.now)) + 9) * dayUsecs - hourUsecs / 6);
         for (const name of ['archive_app', 'signing_app']) {
-          visit(cluster, 'security_officer', (client) => client.changePassword(name));
+          asUser(cluster, 'security_officer', (client) => client.changePassword(name));
           cluster.pass(1200);
         }
-        visit(cluster, 'payments_app', (client) => client.deleteKey(7));
-        cluster.pass(aDay);
+        asUser(cluster, 'payments_app', (client) => client.deleteKey(7));
+        cluster.pass(daySeconds);
       }).context,
   );
   const resets = () => actsOf(context(), 'resetPassword');
   const work = (...findings: Finding[]) => atOnce(findBackgroundWork(findings, context()));
-  const added = (...findings: Finding[]) => indexesIn(resets(), work(...findings));
+  const addedIndexes = (...findings: Finding[]) => indexesIn(resets(), work(...findings));
   /** A row so many days after that midnight. */
-  const after = (days: number) => ({ ...row(0), time: (dayOf(resets().last) + days) * dayUsecs });
-  const at = (days: readonly number[], more: Partial<Finding> = {}) =>
-    finding('flood', days.map(after), more);
+  const rowAfterDays = (days: number) => ({
+    ...row(0),
+    time: (dayOf(resets().last) + days) * dayUsecs,
+  });
+  const findingOnDays = (days: readonly number[], more: Partial<Finding> = {}) =>
+    finding('flood', days.map(rowAfterDays), more);
 
   it('are all added if any falls on its day, the day before or the day after', () => {
     assert.deepEqual(
-      [-2.5, -1.5, 1.5, 2.5].map((days) => added(at([days]))),
+      [-2.5, -1.5, 1.5, 2.5].map((days) => addedIndexes(findingOnDays([days]))),
       [[], [[0, 1]], [[0, 1]], []],
     );
   });
 
   it('are added as one low finding that only gives context', () => {
-    const [step, ...others] = work(at([0]));
+    const [step, ...others] = work(findingOnDays([0]));
     assert.deepEqual(
       [step!.rule.id, step!.level, step!.isContext, others],
       ['user-changed', 'low', true, []],
@@ -180,22 +205,29 @@ describe('the routine changes to users around a finding', () => {
 
   it('are not added for a low finding, or one that is never linked to others', () => {
     for (const more of [{ level: 'low' }, { joins: 'none' }] as const)
-      assert.deepEqual(added(at([0], more)), []);
+      assert.deepEqual(addedIndexes(findingOnDays([0], more)), []);
   });
 
   it('are added throughout a long finding, but only at the start of a silence or a state', () => {
-    const state = at([], { rows: [{ ...after(3), event: undefined }], began: after(-3).time });
+    const state = findingOnDays([], {
+      rows: [{ ...rowAfterDays(3), event: undefined }],
+      began: rowAfterDays(-3).time,
+    });
     assert.deepEqual(
-      [at([-3, 3]), at([-3, 3], { joins: 'start' }), state].map((one) => added(one)),
+      [findingOnDays([-3, 3]), findingOnDays([-3, 3], { joins: 'start' }), state].map((one) =>
+        addedIndexes(one),
+      ),
       [[[0, 1]], [], []],
     );
   });
 
   it('leave out the commands that a finding already reports, unless it is about the silence after them', () => {
     assert.deepEqual(
-      [about(resets(), [0]), about(resets(), [0, 1]), about(resets(), [1], { joins: 'start' })].map(
-        (one) => added(one),
-      ),
+      [
+        findingAbout(resets(), [0]),
+        findingAbout(resets(), [0, 1]),
+        findingAbout(resets(), [1], { joins: 'start' }),
+      ].map((one) => addedIndexes(one)),
       [[[1]], [], [[0, 1]]],
     );
   });

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { listReasons, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { cutToPeriod } from '../../../../../src/cluster/findings/reduce/period';
 import { foldRepeats } from '../../../../../src/cluster/findings/reduce/repeats';
-import { contextOf } from '../detect/detected';
-import { at, finding, quietContext, summaries } from '../madeUpFindings';
-import { contextWith, setRule } from '../madeUpContext';
+import { contextOfScenario } from '../detect/detections';
+import { atHour, finding, quietContext, summaries } from '../madeUpFindings';
+import { contextWithLimits, ruleWithLevelSet } from '../madeUpContext';
 
 const exception = { rule: 'flood', where: {}, reason: 'Known', until: Infinity };
 
@@ -17,15 +17,15 @@ function fold(findings: readonly Finding[], context = quietContext()): readonly 
 }
 
 /** The days of the findings that keep their level. */
-function unlowered(findings: readonly Finding[]): readonly number[] {
+function unloweredDays(findings: readonly Finding[]): readonly number[] {
   return findings.flatMap(({ level, rows }) =>
-    level === 'low' ? [] : (rows[0]!.time - at(0)) / (at(24) - at(0)),
+    level === 'low' ? [] : (rows[0]!.time - atHour(0)) / (atHour(24) - atHour(0)),
   );
 }
 
 describe('a finding that keeps coming back', () => {
   it('is left unchanged without a repeat key, or if the rules file sets its level', () => {
-    for (const more of [{ repeatKey: undefined }, { rule: setRule('flood') }]) {
+    for (const more of [{ repeatKey: undefined }, { rule: ruleWithLevelSet('flood') }]) {
       const findings = onDays([0, 3, 7], more);
       assert.deepEqual(fold(findings), findings);
     }
@@ -34,44 +34,46 @@ describe('a finding that keeps coming back', () => {
   it('is not lowered if its rule, its level or its kind of anomaly changes', () => {
     const { rule } = finding('spree', []);
     for (const more of [{ rule }, { level: 'high' }, { question: 'new' }] as const)
-      assert.deepEqual(unlowered(fold([...onDays([0, 3]), ...onDays([7], more)])), [0, 3, 7]);
+      assert.deepEqual(unloweredDays(fold([...onDays([0, 3]), ...onDays([7], more)])), [0, 3, 7]);
   });
 
   it('keeps its level at three times the earlier size, even if burstFactor is raised', () => {
     const findings = [...onDays([0, 3, 7], { size: 1 }), ...onDays([40], { size: 3 })];
-    const context = contextOf(() => undefined, { rules: { thresholds: { burstFactor: 50 } } });
-    assert.deepEqual(unlowered(fold(findings, context)), [0, 40]);
+    const context = contextOfScenario(() => undefined, {
+      rules: { thresholds: { burstFactor: 50 } },
+    });
+    assert.deepEqual(unloweredDays(fold(findings, context)), [0, 40]);
   });
 
   it('is lowered as a repeat once it occurs four times for a family of accounts, even within a week', () => {
     const family = { repeatKey: { label: 'ci_*', isShortLived: true } };
-    assert.deepEqual(unlowered(fold(onDays([0, 1, 2], family))), [0, 1, 2]);
-    assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3], family))), [0]);
-    assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3]))), [0, 1, 2, 3]);
+    assert.deepEqual(unloweredDays(fold(onDays([0, 1, 2], family))), [0, 1, 2]);
+    assert.deepEqual(unloweredDays(fold(onDays([0, 1, 2, 3], family))), [0]);
+    assert.deepEqual(unloweredDays(fold(onDays([0, 1, 2, 3]))), [0, 1, 2, 3]);
   });
 
   it('still has its repeats lowered if an exception covers only some of its rows', () => {
     const findings = [finding('flood', [0, 0.5], { repeatKey: 'app' }), ...onDays([3, 7])];
     const folded = foldRepeats(
       findings,
-      (_, { time }) => (time === at(0) ? exception : undefined),
+      (_, { time }) => (time === atHour(0) ? exception : undefined),
       quietContext(),
     );
-    assert.deepEqual(unlowered(folded), [0]);
+    assert.deepEqual(unloweredDays(folded), [0]);
   });
 
-  const sized = (sizes: Record<number, number>) =>
+  const findingsWithSizes = (sizes: Record<number, number>) =>
     Object.entries(sizes).flatMap(([day, size]) => onDays([Number(day)], { size }));
 
   it('keeps its level once when it grows, and not on every later occasion', () =>
-    assert.deepEqual(unlowered(fold(sized({ 0: 10, 3: 30, 7: 30 }))), [0, 3]));
+    assert.deepEqual(unloweredDays(fold(findingsWithSizes({ 0: 10, 3: 30, 7: 30 }))), [0, 3]));
 
   it('stays low if it grows in the log’s first two weeks and later occasions are at least half as large', () => {
     const after = (later: number, firstDay: number) =>
-      unlowered(
+      unloweredDays(
         fold(
-          sized({ 0: 10, 1: 30, 4: later, 8: later }),
-          contextWith({ first: at(24 * firstDay) }),
+          findingsWithSizes({ 0: 10, 1: 30, 4: later, 8: later }),
+          contextWithLimits({ first: atHour(24 * firstDay) }),
         ),
       );
     assert.deepEqual([after(15, -12), after(14, -12), after(15, -13)], [[0], [0, 1], [0, 1]]);
@@ -103,7 +105,7 @@ describe('a finding that keeps coming back', () => {
 });
 
 describe('a habit that began before the audited period', () => {
-  const cut = (findings: readonly Finding[]) => summaries(cutToPeriod(findings, at(100)));
+  const cut = (findings: readonly Finding[]) => summaries(cutToPeriod(findings, atHour(100)));
 
   it('is reported once, by its first repeat in the period', () =>
     assert.deepEqual(cut(fold(onDays([0, 5, 7]))), ['medium flood 120', 'low flood 168']));
@@ -118,6 +120,9 @@ describe('a habit that began before the audited period', () => {
 
   it('does not pass its incident on to a repeat if it was low', () => {
     const [first, ...repeats] = fold(onDays([0, 5, 7], { level: 'low' }));
-    assert.deepEqual(cutToPeriod([{ ...first!, incident: 'id' }, ...repeats], at(100)), repeats);
+    assert.deepEqual(
+      cutToPeriod([{ ...first!, incident: 'id' }, ...repeats], atHour(100)),
+      repeats,
+    );
   });
 });

@@ -4,23 +4,33 @@ import type { AuditContext } from '../../../../../src/cluster/findings/activity/
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { dropWaiting } from '../../../../../src/cluster/findings/reduce/waiting';
 import { opcodes } from '../../../../fixtures/sample/codes';
-import { activity, at, finding, summaries } from '../madeUpFindings';
-import { command, daily, exportKeys, judge, makeKeys, visit } from '../scenarios/scenario';
-import { contextWith } from '../madeUpContext';
+import { activity, atHour, finding, summaries } from '../madeUpFindings';
+import {
+  writeCommand,
+  daily,
+  exportKeys,
+  auditScenario,
+  makeKeys,
+  asUser,
+} from '../scenarios/scenario';
+import { contextWithLimits } from '../madeUpContext';
 
 describe('while the events of an HSM are late', () => {
-  const left = (...findings: Finding[]) =>
-    summaries(dropWaiting(findings, contextWith({ caughtUp: at(10) })));
+  const reportedFindings = (...findings: Finding[]) =>
+    summaries(dropWaiting(findings, contextWithLimits({ caughtUp: atHour(10) })));
 
   it('a silence is held back, unless it began before that HSM’s events stopped', () => {
     const silence = (hours: number) =>
-      finding('routine-stopped', [1], { question: 'stopped', began: at(hours) });
-    assert.deepEqual([left(silence(9.99)), left(silence(10))], [['medium routine-stopped 1'], []]);
+      finding('routine-stopped', [1], { question: 'stopped', began: atHour(hours) });
+    assert.deepEqual(
+      [reportedFindings(silence(9.99)), reportedFindings(silence(10))],
+      [['medium routine-stopped 1'], []],
+    );
   });
 
   it('an insertion or a missing approval is reported only up to that HSM’s last event', () => {
     assert.deepEqual(
-      left(
+      reportedFindings(
         finding('key-inserted', [10, 10.01]),
         finding('user-without-quorum', [9, 11]),
         finding('key-inserted', [11]),
@@ -31,29 +41,29 @@ describe('while the events of an HSM are late', () => {
 
   it('a finding that needs only one HSM’s log is reported at once', () => {
     const logins = { activity: activity('app', 'login', 'session keys') };
-    assert.deepEqual(left(finding('hsm-restarted', [11]), finding('flood', [11], logins)), [
-      'medium hsm-restarted 11',
-      'medium flood 11',
-    ]);
+    assert.deepEqual(
+      reportedFindings(finding('hsm-restarted', [11]), finding('flood', [11], logins)),
+      ['medium hsm-restarted 11', 'medium flood 11'],
+    );
   });
 
   /** Whether the last act of a kind waits, if the events stopped so many seconds before it. */
-  const waits = (context: AuditContext, verb: Act['verb'], seconds: number) => {
+  const isHeldBack = (context: AuditContext, verb: Act['verb'], seconds: number) => {
     const acts = context.activitiesOf('payments_app').find((one) => one.verb === verb)!;
     const last = finding('surge', [acts.rowAt(acts.count - 1)], { activity: acts });
     return (
-      dropWaiting([last], contextWith({ caughtUp: acts.last - seconds * 1e6 }, context)).length ===
-      0
+      dropWaiting([last], contextWithLimits({ caughtUp: acts.last - seconds * 1e6 }, context))
+        .length === 0
     );
   };
 
   /** Each day's export comes an hour after its key or its wrapping key was copied in. */
-  const exporting = (days: number, fresh: 'key' | 'wrapping key') =>
-    judge((cluster) => {
+  const exportContext = (days: number, fresh: 'key' | 'wrapping key') =>
+    auditScenario((cluster) => {
       const [old] = makeKeys(cluster, 1);
       daily(cluster, days, (day) => {
         const copy = 9000 + day;
-        command(cluster, opcodes.insertMaskedObject, copy);
+        writeCommand(cluster, opcodes.insertMaskedObject, copy);
         cluster.pass(3600);
         if (fresh === 'key') exportKeys(cluster, [copy], old!);
         else exportKeys(cluster, [old!], copy);
@@ -62,30 +72,31 @@ describe('while the events of an HSM are late', () => {
 
   for (const fresh of ['key', 'wrapping key'] as const)
     it(`a routine export is held back only if its ${fresh} appeared after that HSM’s last event`, () => {
-      const context = exporting(8, fresh);
+      const context = exportContext(8, fresh);
       assert.deepEqual(
-        [waits(context, 'export', 7200), waits(context, 'export', 60)],
+        [isHeldBack(context, 'export', 7200), isHeldBack(context, 'export', 60)],
         [true, false],
       );
     });
 
   it('an export that is not routine is reported at once, however new its key', () =>
-    assert.equal(waits(exporting(1, 'key'), 'export', 7200), false));
+    assert.equal(isHeldBack(exportContext(1, 'key'), 'export', 7200), false));
 
   it('a new session key is held back unless its own connection has deleted it', () => {
-    const { context } = judge((cluster) => {
-      visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
-      visit(cluster, 'signing_app', (client) => client.makeSessionKey());
+    const { context } = auditScenario((cluster) => {
+      asUser(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
+      asUser(cluster, 'signing_app', (client) => client.makeSessionKey());
     });
-    const creationWaits = (user: string) => {
+    const isCreationHeldBack = (user: string) => {
       const acts = context.activitiesOf(user).find(({ verb }) => verb === 'create')!;
       const created = finding('session-keys', acts.rows(), {
         activity: activity(user, 'create', 'session keys'),
       });
       return (
-        dropWaiting([created], contextWith({ caughtUp: acts.first - 1 }, context)).length === 0
+        dropWaiting([created], contextWithLimits({ caughtUp: acts.first - 1 }, context)).length ===
+        0
       );
     };
-    assert.deepEqual(['payments_app', 'signing_app'].map(creationWaits), [false, true]);
+    assert.deepEqual(['payments_app', 'signing_app'].map(isCreationHeldBack), [false, true]);
   });
 });

@@ -9,8 +9,8 @@ describe('the comments and layout of a rules file', () => {
   });
   const [first, second] = [JSON.stringify(review('aaaa')), JSON.stringify(review('bbbb'))];
   const fileOf = (list: string) => `{\n  "reviews": [\n    ${list}\n  ]\n}\n`;
-  const added = (text: string) => withItem(text, 'reviews', review('bbbb'));
-  const removed = (text: string) => withoutReviews(text, [review('bbbb').incident], []);
+  const addReview = (text: string) => withItem(text, 'reviews', review('bbbb'));
+  const removeReview = (text: string) => withoutReviews(text, [review('bbbb').incident], []);
   const lines = JSON.stringify(review('bbbb'), undefined, 2).replaceAll('\n', '\n    ');
 
   for (const [name, before, after] of [
@@ -22,21 +22,21 @@ describe('the comments and layout of a rules file', () => {
     it(`are kept when a review is added after ${name}, and removed again`, () => {
       for (const end of ['\n', '\r\n', '\r']) {
         const text = fileOf(before).replaceAll('\n', end);
-        assert.equal(added(text), fileOf(after).replaceAll('\n', end));
-        assert.equal(removed(added(text)), text);
+        assert.equal(addReview(text), fileOf(after).replaceAll('\n', end));
+        assert.equal(removeReview(addReview(text)), text);
       }
     });
 
   it('are kept when the first review creates the list', () => {
     assert.equal(
-      added('{\n  "exceptions":[ ] // none\n}'),
+      addReview('{\n  "exceptions":[ ] // none\n}'),
       `{\n  "exceptions":[ ], // none\n  "reviews": [\n    ${lines}\n  ]\n}`,
     );
   });
 
   it('do not move a removed review’s comment onto the line of the review before', () => {
     assert.equal(
-      removed(fileOf(`${first},\n    ${second} // CISO`)),
+      removeReview(fileOf(`${first},\n    ${second} // CISO`)),
       fileOf(`${first}\n    // CISO`),
     );
   });

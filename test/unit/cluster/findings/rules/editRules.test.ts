@@ -6,22 +6,27 @@ import {
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 
 describe('undoing an exception', () => {
-  const own = {
+  const exception = {
     rule: 'key-deleted',
     where: { by: 'a' },
     reason: 'own',
     since: '2026-01-01',
     until: '2026-04-01',
   };
-  const other = { ...own, reason: 'https://tickets/1, /* 2 */' };
+  const other = { ...exception, reason: 'https://tickets/1, /* 2 */' };
 
   it('restores the original text, even if that already had the same exception', () => {
-    for (const text of [withException('', other), withException('', own)])
-      assert.equal(withoutException(withException(text, own), own), text);
+    for (const text of [withException('', other), withException('', exception)])
+      assert.equal(withoutException(withException(text, exception), exception), text);
   });
 
   it('keeps the other exceptions and every comment, wherever they are', () => {
-    for (const list of [[own], [own, other], [other, own], [other, own, other]]) {
+    for (const list of [
+      [exception],
+      [exception, other],
+      [other, exception],
+      [other, exception, other],
+    ]) {
       for (const gap of [
         '',
         '\r\n\t',
@@ -32,10 +37,10 @@ describe('undoing an exception', () => {
       ]) {
         const items = list.map((one) => gap + JSON.stringify(one) + gap);
         const text = `${gap}{"exceptions":[${items.join()}${gap === '' ? ',' : ''}],"levels":{}}`;
-        const rest = withoutException(text, own);
+        const rest = withoutException(text, exception);
         assert.deepEqual(
           readRules(rest).exceptions.map(({ reason }) => reason),
-          list.filter((one) => one !== own).map(({ reason }) => reason),
+          list.filter((one) => one !== exception).map(({ reason }) => reason),
         );
         assert.deepEqual(rest.match(/note/g), text.match(/note/g));
       }

@@ -5,7 +5,7 @@ import { isOfCluster, resolveThresholds } from '../../../../../src/cluster/findi
 import { RulesError } from '../../../../../src/cluster/findings/rules/ruleReader';
 import { hourUsecs } from '../../../../../src/log/time/units';
 
-const own = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: {} };
+const teamRule = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: {} };
 const review = { incident: 'a', reason: 'Drill', findings: 1 };
 const exception = { rule: 'burst', reason: 'Job', until: '2026-12-31' };
 
@@ -20,7 +20,7 @@ function usecs(time: string): number {
 describe('reading a rules file', () => {
   it('keeps every member of a rule', () => {
     const rule = {
-      ...own,
+      ...teamRule,
       id: 'own-2',
       description: 'Why.',
       falsepositives: ['A drill'],
@@ -40,14 +40,14 @@ describe('reading a rules file', () => {
 
   it('accepts a key handle or an opcode as a number', () => {
     assert.deepEqual(
-      read({ rules: [{ ...own, where: { key: 7, opcode: [26] } }] }).rules.at(-1)?.where,
+      read({ rules: [{ ...teamRule, where: { key: 7, opcode: [26] } }] }).rules.at(-1)?.where,
       { key: '7', opcode: ['26'] },
     );
   });
 
   it('drops a rule’s “raise” if “levels” sets its level', () => {
     const rule = read({
-      rules: [{ ...own, raise: { level: 'high', where: {} } }],
+      rules: [{ ...teamRule, raise: { level: 'high', where: {} } }],
       levels: { own: 'medium' },
     }).rules.at(-1);
     assert.deepEqual([rule?.level, rule?.raise, rule?.isLevelSet], ['medium', undefined, true]);
@@ -108,7 +108,7 @@ describe('reading a rules file', () => {
     );
   });
 
-  const withRule = (more: object) => ({ rules: [{ ...own, ...more }] });
+  const withRule = (more: object) => ({ rules: [{ ...teamRule, ...more }] });
   const faults: readonly (readonly [what: string, file: object | string, message: string])[] = [
     ['no text', '', 'invalid JSON: value expected'],
     ['a missing comma', '{ "rules": [] "levels": {} }', 'invalid JSON: comma expected'],

@@ -14,7 +14,7 @@ import { formatReview } from '../../../../../src/cluster/findings/wording/incide
 import { projectRoot } from '../../../../host/projectPaths';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
 
-const own = {
+const teamRule = {
   id: 'night-export',
   level: 'critical',
   title: 'The archive exported a key',
@@ -23,7 +23,7 @@ const own = {
 };
 
 function ruleFile(rule: object, more: object = {}): string {
-  return JSON.stringify({ rules: [{ ...own, ...rule }], ...more }, undefined, 2);
+  return JSON.stringify({ rules: [{ ...teamRule, ...rule }], ...more }, undefined, 2);
 }
 
 describe('a rules file', () => {
@@ -32,11 +32,16 @@ describe('a rules file', () => {
     const { rules } = readRules(`\ufeff// of the security team\n${text}`);
     assert.deepEqual(schemaFaults('rules', text), []);
     assert.equal(rules.length, bundledRules.length);
-    assert.deepEqual(rules.at(-1), { ...own, description: '', falsepositives: [], references: [] });
+    assert.deepEqual(rules.at(-1), {
+      ...teamRule,
+      description: '',
+      falsepositives: [],
+      references: [],
+    });
     assert.equal(rules.find(({ id }) => id === 'key-deleted')?.level, 'high');
     assert.ok(!rules.some(({ id }) => id === 'dormant-user'));
     const replaced = readRules(ruleFile({ id: 'key-exported' })).rules;
-    assert.equal(replaced.find(({ id }) => id === 'key-exported')?.title, own.title);
+    assert.equal(replaced.find(({ id }) => id === 'key-exported')?.title, teamRule.title);
   });
 
   it('has a schema that knows the tables, their columns and the levels', () => {
@@ -74,7 +79,11 @@ describe('a rules file', () => {
     [ruleFile({ where: { approvals: '2' } }), '9:22', /a number/],
     [ruleFile({ where: { opcode: [] } }), '9:19', /at least one value/],
     [ruleFile({ id: 'Night Export' }), '4:13', /lowercase letters/],
-    [JSON.stringify({ rules: [own, own] }), /:/.source, /two rules have the id "night-export"/],
+    [
+      JSON.stringify({ rules: [teamRule, teamRule] }),
+      /:/.source,
+      /two rules have the id "night-export"/,
+    ],
     ['{ "levels": { "no-rule": "low" } }', '1:15', /"no-rule" is not allowed here/],
     [
       '{ "exceptions": [{ "rule": "key-deleted", "until": "2026-12-31" }] }',

@@ -11,7 +11,7 @@ import {
   compileWhere,
 } from '../../../../../src/cluster/findings/rules/values';
 import { hourUsecs } from '../../../../../src/log/time/units';
-import { at } from '../madeUpFindings';
+import { atHour } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 
 function ruleIn(file: object, id: string): Finding['rule'] {
@@ -138,8 +138,8 @@ describe('the level of a finding', () => {
 describe('the values in a rules file', () => {
   const review = { incident: 'a', reason: 'Drill', findings: 1 };
   const exception = { rule: 'burst', reason: 'Job', until: '2030-01-01' };
-  const own = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: {} };
-  const where = (given: object) => ({ rules: [{ ...own, where: given }] });
+  const teamRule = { id: 'own', level: 'low', title: 'Own', table: 'actions', where: {} };
+  const where = (conditions: object) => ({ rules: [{ ...teamRule, where: conditions }] });
 
   for (const [what, good, bad, sentence] of [
     [
@@ -198,14 +198,14 @@ describe('the values in a rules file', () => {
     ],
     [
       'two hyphens in a row in an id',
-      { rules: [{ ...own, id: 'a-1' }] },
-      { rules: [{ ...own, id: 'a--1' }] },
+      { rules: [{ ...teamRule, id: 'a-1' }] },
+      { rules: [{ ...teamRule, id: 'a--1' }] },
       /single hyphens/,
     ],
     [
       'a rule on observations',
-      { rules: [own] },
-      { rules: [{ ...own, table: 'observations' }] },
+      { rules: [teamRule] },
+      { rules: [{ ...teamRule, table: 'observations' }] },
       /must be one of/,
     ],
     [
@@ -245,11 +245,11 @@ describe('the values in a rules file', () => {
         exceptions: [{ ...exception, until: '2030-01-01T10:00Z' }],
       }),
     );
-    assert.deepEqual([reviews?.[0]?.through, exceptions[0]?.until], [at(24), at(10)]);
+    assert.deepEqual([reviews?.[0]?.through, exceptions[0]?.until], [atHour(24), atHour(10)]);
   });
 
   it('get exactly one full stop after each innocent explanation', () => {
-    const rule = ruleIn({ rules: [{ ...own, falsepositives: ['A drill', 'A job.'] }] }, 'own');
+    const rule = ruleIn({ rules: [{ ...teamRule, falsepositives: ['A drill', 'A job.'] }] }, 'own');
     assert.equal(guidanceOf(rule).innocent, 'A drill. A job.');
   });
 });

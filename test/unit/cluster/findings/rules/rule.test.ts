@@ -19,7 +19,7 @@ import {
 } from '../../../../../src/cluster/findings/rules/values';
 import { hourUsecs } from '../../../../../src/log/time/units';
 import { finding } from '../madeUpFindings';
-import { setRule } from '../madeUpContext';
+import { ruleWithLevelSet } from '../madeUpContext';
 
 describe('a condition on a value', () => {
   it('includes the lower limit, but not the upper one', () => {
@@ -126,7 +126,7 @@ describe('the level of a finding', () => {
   });
 
   it('is never lowered if the rules file sets it', () => {
-    const { level, lowered } = gradeFinding(setRule('burst'), ['few'], 'medium');
+    const { level, lowered } = gradeFinding(ruleWithLevelSet('burst'), ['few'], 'medium');
     assert.deepEqual([level, lowered], ['high', []]);
   });
 
@@ -140,9 +140,9 @@ describe('a rule', () => {
 
   it('that has a detector too uses its conditions only if the rules file sets its level', () => {
     const methods = [undefined, 'condition', 'detector', 'both', 'observation'] as const;
-    const using = (isLevelSet: boolean) =>
+    const methodsWithCondition = (isLevelSet: boolean) =>
       methods.filter((method) => usesCondition({ ...rule, method, isLevelSet }));
-    assert.deepEqual([false, true].map(using), [
+    assert.deepEqual([false, true].map(methodsWithCondition), [
       [undefined, 'condition'],
       [undefined, 'condition', 'both'],
     ]);

@@ -11,25 +11,25 @@ import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
 import { projectRoot } from '../../../../host/projectPaths';
 import {
-  aDay,
-  anHour,
-  command,
+  daySeconds,
+  hourSeconds,
+  writeCommand,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from '../scenarios/scenario';
 
 const asOfficer =
-  (work: Parameters<typeof visit>[2]): Scenario =>
+  (work: Parameters<typeof asUser>[2]): Scenario =>
   (cluster) =>
-    visit(cluster, 'security_officer', work);
+    asUser(cluster, 'security_officer', work);
 
 /** For each rule, a scenario and its one finding. */
 const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
@@ -39,19 +39,20 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'key-deleted': [
     (cluster) =>
-      visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
+      asUser(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
     /^medium: payments_app deleted key \d+\.$/,
   ],
   'key-imported': [
-    (cluster) => visit(cluster, 'payments_app', (client) => client.makeTokenKey(opcodes.unwrapKey)),
+    (cluster) =>
+      asUser(cluster, 'payments_app', (client) => client.makeTokenKey(opcodes.unwrapKey)),
     /^medium: payments_app imported key \d+\.$/,
   ],
   'key-shared': [
-    (cluster) => command(cluster, opcodes.shareObject, 7),
+    (cluster) => writeCommand(cluster, opcodes.shareObject, 7),
     /^medium: Someone on connection 0x3384 shared or unshared key 7\.$/,
   ],
   'key-modified': [
-    (cluster) => command(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
+    (cluster) => writeCommand(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
     /^medium: Someone on connection 0x3384 changed the attributes of key 7\.$/,
   ],
   'key-created': [
@@ -60,7 +61,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'session-keys': [
     (cluster) =>
-      visit(cluster, 'signing_app', (client) => client.deleteKey(client.makeSessionKey())),
+      asUser(cluster, 'signing_app', (client) => client.deleteKey(client.makeSessionKey())),
     /^low: signing_app began to work with session keys\.$/,
   ],
   burst: [
@@ -70,30 +71,30 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   spree: [
     (cluster) => {
       for (const key of makeKeys(cluster, 12)) {
-        cluster.pass(3 * anHour);
-        visit(cluster, 'payments_app', (client) => client.deleteKey(key));
+        cluster.pass(3 * hourSeconds);
+        asUser(cluster, 'payments_app', (client) => client.deleteKey(key));
       }
     },
     /^medium: payments_app deleted 11 keys .* in 30 hours\.$/,
   ],
   flood: [
     (cluster) => {
-      daily(cluster, 15, () => visit(cluster, 'signing_app'));
-      times(100, () => visit(cluster, 'signing_app'));
+      daily(cluster, 15, () => asUser(cluster, 'signing_app'));
+      times(100, () => asUser(cluster, 'signing_app'));
     },
     /^medium: signing_app logged in 100 times in \d+ minutes\.$/,
   ],
   surge: [
     (cluster) => {
-      daily(cluster, 6, () => visit(cluster, 'signing_app'));
-      times(20, () => visit(cluster, 'signing_app'));
+      daily(cluster, 6, () => asUser(cluster, 'signing_app'));
+      times(20, () => asUser(cluster, 'signing_app'));
     },
     /^medium: signing_app logged in 20 times in \d+ \w+\.$/,
   ],
   'unusual-command': [
     (cluster) => {
-      daily(cluster, 6, () => visit(cluster, 'signing_app'));
-      visit(cluster, 'signing_app', (client) => {
+      daily(cluster, 6, () => asUser(cluster, 'signing_app'));
+      asUser(cluster, 'signing_app', (client) => {
         const key = client.makeSessionKey();
         client.exportKey(key, 77);
         client.deleteKey(key);
@@ -102,24 +103,24 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
     /^medium: signing_app exported a session key, wrapped with key 77\.$/,
   ],
   'unknown-command': [
-    (cluster) => command(cluster, { ...opcodes.deleteUser, name: 'CN_SET_SOME_POLICY' }, 0),
+    (cluster) => writeCommand(cluster, { ...opcodes.deleteUser, name: 'CN_SET_SOME_POLICY' }, 0),
     /^medium: Someone ran CN_SET_SOME_POLICY once\.$/,
   ],
   'key-inserted': [
-    (cluster) => command(cluster, opcodes.insertMaskedObject, 9227),
+    (cluster) => writeCommand(cluster, opcodes.insertMaskedObject, 9227),
     /^medium: Someone inserted key 9227 from outside these HSMs\.$/,
   ],
   'masked-copy-out': [
     (cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
-      cluster.pass(2 * anHour);
-      visit(cluster, 'payments_app', (client) => client.takeCopy(key));
+      cluster.pass(2 * hourSeconds);
+      asUser(cluster, 'payments_app', (client) => client.takeCopy(key));
     },
     /^high: payments_app took a masked copy of key \d+ from hsm-aaaaaaaaaaa\.$/,
   ],
   'key-not-copied': [
     (cluster) =>
-      visit(cluster, 'payments_app', (client) => {
+      asUser(cluster, 'payments_app', (client) => {
         times(2, () => client.makeTokenKey());
         client.lose(cluster.hsms[1]!);
         client.makeTokenKey();
@@ -161,7 +162,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'user-on-some-hsms': [
     (cluster) =>
-      visit(cluster, 'security_officer', (client) => {
+      asUser(cluster, 'security_officer', (client) => {
         client.lose(cluster.hsms[2]!);
         client.createUser('report_app');
       }),
@@ -169,7 +170,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'hsms-differ': [
     (cluster) =>
-      visit(cluster, 'security_officer', (client) => {
+      asUser(cluster, 'security_officer', (client) => {
         client.lose(cluster.hsms[2]!);
         client.changePassword('signing_app');
       }),
@@ -177,68 +178,68 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'login-after-failures': [
     (cluster) => {
-      guess(cluster, 'signing_app', 5);
-      visit(cluster, 'signing_app');
+      guessPassword(cluster, 'signing_app', 5);
+      asUser(cluster, 'signing_app');
     },
     /^high: signing_app was refused 5 times in \d+ seconds, and logged in \d+ seconds later\.$/,
   ],
   'refused-logins': [
-    (cluster) => guess(cluster, 'signing_app', 5),
+    (cluster) => guessPassword(cluster, 'signing_app', 5),
     /^high: signing_app was refused 5 times in \d+ seconds for a wrong password, on hsm-a+\.$/,
   ],
   'old-password': [
     (cluster) => {
-      visit(cluster, 'security_officer', (client) => client.changePassword('signing_app'));
-      guess(cluster, 'signing_app', 3);
+      asUser(cluster, 'security_officer', (client) => client.changePassword('signing_app'));
+      guessPassword(cluster, 'signing_app', 3);
     },
     /^high: signing_app was refused 3 times .* It has not logged in since\.$/,
   ],
   'password-spray': [
-    (cluster) => times(5, (index) => guess(cluster, `user${index}`, 1)),
+    (cluster) => times(5, (index) => guessPassword(cluster, `user${index}`, 1)),
     /^high: 5 user names were refused in \d+ seconds: user0, user1, user2, user3, user4\.$/,
   ],
   'unusual-login': [
     (cluster) => {
-      daily(cluster, 8, () => visit(cluster, 'signing_app'));
-      cluster.pass(19 * aDay);
-      visit(cluster, 'signing_app');
+      daily(cluster, 8, () => asUser(cluster, 'signing_app'));
+      cluster.pass(19 * daySeconds);
+      asUser(cluster, 'signing_app');
     },
     /^medium: signing_app logged in after 20 days of silence\.$/,
   ],
   'long-login': [
     (cluster) => {
-      daily(cluster, 7, () => times(3, () => visit(cluster, 'signing_app')));
-      visit(cluster, 'signing_app', () => cluster.pass(3 * anHour));
+      daily(cluster, 7, () => times(3, () => asUser(cluster, 'signing_app')));
+      asUser(cluster, 'signing_app', () => cluster.pass(3 * hourSeconds));
     },
     /^medium: signing_app stayed logged in for 3 hours\.$/,
   ],
   'deleted-user-login': [
     (cluster) => {
       const user = cluster.users.get('archive_app')!;
-      visit(cluster, 'security_officer', (client) => {
+      asUser(cluster, 'security_officer', (client) => {
         client.lose(cluster.hsms[2]!);
         client.deleteUser(user.name);
       });
-      cluster.pass(3 * aDay);
+      cluster.pass(3 * daySeconds);
       cluster.users.set(user.name, user);
-      visit(cluster, user.name);
+      asUser(cluster, user.name);
     },
     /^high: archive_app logged in 3 days after it was deleted\.$/,
   ],
   'shared-account': [
-    (cluster) => visit(cluster, 'admin'),
+    (cluster) => asUser(cluster, 'admin'),
     /^medium: admin logged in to hsm-aaaaaaaaaaa\.$/,
   ],
   'failed-commands': [
     (cluster) => {
-      times(3, (index) => command(cluster, opcodes.wrapKey, 7 + index, 198));
-      cluster.pass(aDay);
+      times(3, (index) => writeCommand(cluster, opcodes.wrapKey, 7 + index, 198));
+      cluster.pass(daySeconds);
     },
     /^medium: CN_WRAP_KEY failed 3 times .* for 3 keys \(7, 8, 9\), on hsm-a+\. The user may not do this/,
   ],
   'few-officers': [
     (cluster) =>
-      visit(cluster, 'admin', (client) => {
+      asUser(cluster, 'admin', (client) => {
         client.deleteUser('security_officer');
         client.deleteUser('backup_officer');
       }),
@@ -246,20 +247,20 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'dormant-user': [
     (cluster) => {
-      visit(cluster, 'security_officer');
-      cluster.pass(100 * aDay);
+      asUser(cluster, 'security_officer');
+      cluster.pass(100 * daySeconds);
       for (const name of ['payments_app', 'signing_app', 'archive_app', 'admin', 'backup_officer'])
-        visit(cluster, name);
+        asUser(cluster, name);
     },
     /^low: security_officer has not logged in for 100 days\.$/,
   ],
   'initialised-again': [
-    (cluster) => cluster.internal(cluster.hsms[1]!, opcodes.initToken),
+    (cluster) => cluster.runServiceCommand(cluster.hsms[1]!, opcodes.initToken),
     /^high: hsm-bbbbbbbbbbb was initialised\.$/,
   ],
   'events-missing': [
     (cluster) => {
-      times(2, () => visit(cluster, 'signing_app'));
+      times(2, () => asUser(cluster, 'signing_app'));
       cluster.hsms[1]!.events.splice(-2, 1);
     },
     /^high: 1 event is missing from the log of hsm-bbbbbbbbbbb \(sequence 0x\w+\), within /,
@@ -267,9 +268,9 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   'hsm-silent': [
     (cluster) => {
       const hsm = cluster.hsms[1]!;
-      visit(cluster, 'signing_app');
+      asUser(cluster, 'signing_app');
       hsm.isEnded = true; // no client connects, and no end marker is written
-      daily(cluster, 4, () => visit(cluster, 'signing_app'));
+      daily(cluster, 4, () => asUser(cluster, 'signing_app'));
       hsm.isEnded = false;
     },
     /^high: hsm-bbbbbbbbbbb was silent for 4 days, while the other HSMs kept logging\.$/,
@@ -283,33 +284,33 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       cluster.backUp(cluster.hsms[1]!);
       cluster.pass(-47 * 60);
       cluster.backUp(cluster.hsms[1]!);
-      cluster.pass(anHour);
+      cluster.pass(hourSeconds);
     },
     /^medium: The clock of hsm-bbbbbbbbbbb went back by 4\d minutes\.$/,
   ],
   'hsm-restored': [
-    (cluster) => cluster.internal(cluster.hsms[1]!, opcodes.restoreBegin),
+    (cluster) => cluster.runServiceCommand(cluster.hsms[1]!, opcodes.restoreBegin),
     /^high: hsm-bbbbbbbbbbb was restored from a backup\.$/,
   ],
   'few-hsms': [
     (cluster) => {
       for (const hsm of cluster.hsms.slice(1)) cluster.fail(hsm);
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
     },
     /^medium: The cluster has only one HSM left, after hsm-ccccccccccc ended\.$/,
   ],
   'routine-stopped': [
     (cluster) => {
-      daily(cluster, 10, () => visit(cluster, 'signing_app'));
-      cluster.pass(2 * aDay);
+      daily(cluster, 10, () => asUser(cluster, 'signing_app'));
+      cluster.pass(2 * daySeconds);
     },
     /^high: signing_app has stopped logging in\. It was due at about this time, 24 hours after the last\. The pause has lasted 3 days\.$/,
   ],
 };
 
 /** The findings of one rule, apart from those of the cluster's set-up. */
-function foundBy(id: string, happens: Scenario, rules?: object): readonly string[] {
-  return judge(happens, rules)
+function ruleFindings(id: string, scenario: Scenario, rules?: object): readonly string[] {
+  return auditScenario(scenario, rules)
     .findings.filter(({ rule, why }) => rule.id === id && !why.includes('set-up'))
     .map(({ level, sentence }) => `${level}: ${sentence}`);
 }
@@ -322,23 +323,23 @@ describe('the built-in rules', () => {
     );
   });
 
-  for (const [id, [happens, finding]] of Object.entries(cases)) {
+  for (const [id, [scenario, finding]] of Object.entries(cases)) {
     it(`report ${id} once, unless it is turned off`, () => {
-      const found = foundBy(id, happens);
+      const found = ruleFindings(id, scenario);
       assert.equal(found.length, 1, found.join('\n'));
       assert.match(found[0] ?? '', finding);
-      assert.deepEqual(foundBy(id, happens, { levels: { [id]: 'off' } }), []);
+      assert.deepEqual(ruleFindings(id, scenario, { levels: { [id]: 'off' } }), []);
     });
   }
 
-  const damages: Readonly<Record<string, (cluster: SimulatedCluster) => Verdict>> = {
-    'a part of the logs': ({ events }) => verdictOn(events, {}, { isPart: true }),
-    'the log of one HSM': ({ events }) => verdictOn(events.slice(0, 1)),
+  const partialAudits: Readonly<Record<string, (cluster: SimulatedCluster) => Verdict>> = {
+    'a part of the logs': ({ events }) => auditEvents(events, {}, { isPart: true }),
+    'the log of one HSM': ({ events }) => auditEvents(events.slice(0, 1)),
   };
-  for (const [what, audit] of Object.entries(damages)) {
+  for (const [what, audit] of Object.entries(partialAudits)) {
     it(`report their test case, or are listed as not tested, with only ${what} @slow`, () => {
-      const silent = Object.entries(cases).flatMap(([id, [happens]]) =>
-        listPassedRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
+      const passedRules = Object.entries(cases).flatMap(([id, [scenario]]) =>
+        listPassedRules(audit(play(scenario))).some((rule) => rule.id === id) ? id : [],
       );
       // What happens to another HSM is not in this one's log.
       const ofOthers = [
@@ -349,7 +350,7 @@ describe('the built-in rules', () => {
         'clock-jumped',
         'hsm-restored',
       ];
-      assert.deepEqual(silent, what.includes('one HSM') ? ofOthers : []);
+      assert.deepEqual(passedRules, what.includes('one HSM') ? ofOthers : []);
     });
   }
 
@@ -362,22 +363,22 @@ describe('the built-in rules', () => {
   });
 
   it('count a password that several HSMs refused at once as one refusal', () => {
-    const found = foundBy('login-after-failures', (cluster) => {
+    const found = ruleFindings('login-after-failures', (cluster) => {
       const { now } = cluster;
       for (const hsm of cluster.hsms) {
         cluster.tryPassword('signing_app', hsm);
         cluster.now = now + 20_000n;
       }
       cluster.pass(5);
-      visit(cluster, 'signing_app');
+      asUser(cluster, 'signing_app');
     });
     assert.deepEqual(found, []);
   });
 
   it('report every change of an admin, however regular', () => {
-    const found = foundBy('admin-changed', (cluster) =>
+    const found = ruleFindings('admin-changed', (cluster) =>
       daily(cluster, 9, (day) =>
-        visit(cluster, 'security_officer', (client) =>
+        asUser(cluster, 'security_officer', (client) =>
           client.createUser(`admin${day}`, userTypes.cryptoOfficer),
         ),
       ),
@@ -399,7 +400,7 @@ describe('the built-in rules', () => {
     assert.equal(all.length, 72);
     const thresholds = Object.fromEntries(all.map(([name, one]) => [name, one.default]));
     assert.deepEqual(schemaFaults('rules', JSON.stringify({ thresholds })), []);
-    assert.deepEqual(judge(() => undefined, { thresholds }).notes.slice(0, 1), [
+    assert.deepEqual(auditScenario(() => undefined, { thresholds }).notes.slice(0, 1), [
       'These thresholds no longer have an effect: habitDays, weekendDays, weekendHours, differingLogins, clockLogins.',
     ]);
   });

@@ -35,7 +35,7 @@ function audit(recipe: ClusterRecipe) {
 }
 
 /** What a version wrote about a cluster: a review of each incident, or its SARIF. */
-function released(file: string, version = '0.1.0'): Buffer {
+function readReleasedFile(file: string, version = '0.1.0'): Buffer {
   return readFileSync(path.join(projectRoot, `test/fixtures/released/verdicts-${version}`, file));
 }
 
@@ -143,7 +143,7 @@ for (const [what, recipes, planted, least] of sets) {
     it('keeps incidents closed that were reviewed in version 0.1.0, even if they now have more findings', () => {
       let grown = 0;
       for (const { name, record } of audits) {
-        const rules = readRules(released(`${name}.json`).toString());
+        const rules = readRules(readReleasedFile(`${name}.json`).toString());
         const { incidents } = atOnce(buildVerdict(record, rules));
         for (const { incident, findings = 0 } of rules.reviews ?? []) {
           const now = incidents.find(({ id, formerIds }) => [id, ...formerIds].includes(incident));
@@ -170,7 +170,7 @@ for (const [what, recipes, planted, least] of sets) {
 
     it('closes every incident with the reviews that version 0.2.0 wrote', () => {
       for (const { name, record } of audits) {
-        const rules = readRules(released(`${name}.json`, '0.2.0').toString());
+        const rules = readRules(readReleasedFile(`${name}.json`, '0.2.0').toString());
         const { incidents } = atOnce(buildVerdict(record, rules));
         const open = incidents.filter(
           ({ review, findings }) => !review && !findings.every(isRaised),
@@ -187,7 +187,7 @@ for (const [what, recipes, planted, least] of sets) {
     it('reports no serious finding as new against a baseline of version 0.2.0', () => {
       for (const { name, verdict } of audits) {
         const baseline = parseBaseline(
-          gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString(),
+          gunzipSync(readReleasedFile(`${name}.sarif.gz`, '0.2.0')).toString(),
         );
         const news = buildAlerts(verdict, upgradeBaseline(baseline, verdict)).filter(
           ({ finding, novelty }) =>
@@ -203,8 +203,8 @@ for (const [what, recipes, planted, least] of sets) {
 
     it('reports no serious finding as new if a baseline of version 0.1.0 has its incident', () => {
       for (const { name, record, verdict } of audits) {
-        const baseline = parseBaseline(gunzipSync(released(`${name}.sarif.gz`)).toString());
-        const rules = readRules(released(`${name}.json`).toString());
+        const baseline = parseBaseline(gunzipSync(readReleasedFile(`${name}.sarif.gz`)).toString());
+        const rules = readRules(readReleasedFile(`${name}.json`).toString());
         const known = atOnce(buildVerdict(record, rules)).incidents.filter(({ review }) => review);
         const times = new Set(known.flatMap(({ findings }) => findings.map(({ time }) => time)));
         const news = buildAlerts(verdict, upgradeBaseline(baseline, verdict)).filter(

@@ -5,8 +5,8 @@ import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import type { Coded } from '../../../../fixtures/sample/eventText';
-import { aDay, anHour, command, guess, times, visit } from './scenario';
-import { casesOf, detections, every, user } from '../detect/detected';
+import { daySeconds, hourSeconds, writeCommand, guessPassword, times, asUser } from './scenario';
+import { casesOf, detections, every, user } from '../detect/detections';
 
 describe('failed commands', () => {
   const cases = casesOf(failingCommands);
@@ -21,8 +21,8 @@ describe('failed commands', () => {
     opcode = opcodes.generateKey,
     code = 168,
   ): void => {
-    times(count, () => command(cluster, opcode, 7, code));
-    cluster.pass(2 * anHour);
+    times(count, () => writeCommand(cluster, opcode, 7, code));
+    cluster.pass(2 * hourSeconds);
   };
   cases('are rated low if there are three to nine, and keep their level at ten', fail, [
     [2, ''],
@@ -50,7 +50,7 @@ describe('failed commands', () => {
   cases(
     'are ongoing for ten minutes after the last',
     (cluster, minutes) => {
-      times(3, () => command(cluster, opcodes.generateKey, 7, 168));
+      times(3, () => writeCommand(cluster, opcodes.generateKey, 7, 168));
       cluster.pass(minutes * 60);
     },
     [
@@ -61,7 +61,7 @@ describe('failed commands', () => {
   cases(
     'are ongoing for twice their usual pause, but for an hour at most',
     (cluster, [apart, since]: readonly [number, number]) => {
-      every(cluster, apart * 60, 3, () => command(cluster, opcodes.generateKey, 7, 168));
+      every(cluster, apart * 60, 3, () => writeCommand(cluster, opcodes.generateKey, 7, 168));
       cluster.pass(since * 60);
     },
     [
@@ -72,7 +72,7 @@ describe('failed commands', () => {
     ],
   );
   const afterRoutine = (usual: number) => (cluster: SimulatedCluster, count: number) =>
-    every(cluster, 4 * aDay, 3, (index) =>
+    every(cluster, 4 * daySeconds, 3, (index) =>
       fail(cluster, index < 2 ? usual : count, opcodes.wrapKey),
     );
   cases('that are routine stop being a repeat at ten', afterRoutine(1), [
@@ -86,8 +86,10 @@ describe('failed commands', () => {
   cases(
     'that become routine keep their level the first time, unless they began in the first 14 days',
     (cluster, days) => {
-      cluster.pass(days * aDay);
-      every(cluster, 4 * aDay, 3, (index) => fail(cluster, index === 0 ? 3 : 1, opcodes.wrapKey));
+      cluster.pass(days * daySeconds);
+      every(cluster, 4 * daySeconds, 3, (index) =>
+        fail(cluster, index === 0 ? 3 : 1, opcodes.wrapKey),
+      );
     },
     [
       [11, repeat],
@@ -98,7 +100,7 @@ describe('failed commands', () => {
   it('are attributed to the deletion of their key, unless they tried to export it', () => {
     const hasCause = (opcode: Coded): readonly boolean[] =>
       detections(failingCommands, (cluster) => {
-        visit(cluster, user, (client) => client.deleteKey(7));
+        asUser(cluster, user, (client) => client.deleteKey(7));
         fail(cluster, 3, opcode);
       }).map(({ causedBy }) => causedBy !== undefined);
     assert.deepEqual([opcodes.extractMaskedObject, opcodes.wrapKey].map(hasCause), [
@@ -111,11 +113,11 @@ describe('failed commands', () => {
 describe('a series of refused logins', () => {
   const cases = casesOf(refusedLogins);
   const reset = (cluster: SimulatedCluster): void =>
-    visit(cluster, 'security_officer', (client) => client.changePassword(user));
+    asUser(cluster, 'security_officer', (client) => client.changePassword(user));
   const [over, few] = ['old-password over', 'old-password over few'];
   cases(
     'needs five refusals if no login follows',
-    (cluster, count) => guess(cluster, user, count),
+    (cluster, count) => guessPassword(cluster, user, count),
     [
       [4, ''],
       [5, 'refused-logins ongoing'],
@@ -124,9 +126,9 @@ describe('a series of refused logins', () => {
   cases(
     'counts as ending in a login only if that follows within an hour',
     (cluster, minutes) => {
-      guess(cluster, user, 5);
+      guessPassword(cluster, user, 5);
       cluster.pass(minutes * 60);
-      visit(cluster, user);
+      asUser(cluster, user);
     },
     [
       [59, 'login-after-failures'],
@@ -136,9 +138,9 @@ describe('a series of refused logins', () => {
   cases(
     'counts a login partway through if three refusals in a row precede it',
     (cluster, count) => {
-      guess(cluster, user, count);
-      visit(cluster, user);
-      guess(cluster, user, 1);
+      guessPassword(cluster, user, count);
+      asUser(cluster, user);
+      guessPassword(cluster, user, 1);
     },
     [
       [2, ''],
@@ -150,7 +152,7 @@ describe('a series of refused logins', () => {
     (cluster, minutes) => {
       reset(cluster);
       cluster.pass(minutes * 60);
-      guess(cluster, user, 5);
+      guessPassword(cluster, user, 5);
     },
     [
       [59, 'old-password ongoing'],
@@ -161,8 +163,8 @@ describe('a series of refused logins', () => {
     'after a password change is reported at three refusals, and is an outage at ten',
     (cluster, count) => {
       reset(cluster);
-      guess(cluster, user, count);
-      visit(cluster, user);
+      guessPassword(cluster, user, count);
+      asUser(cluster, user);
     },
     [
       [2, ''],
@@ -175,11 +177,11 @@ describe('a series of refused logins', () => {
     'after a password change is an outage only at 20 refusals if other clients log in',
     (cluster, count) => {
       reset(cluster);
-      guess(cluster, user, 1);
-      visit(cluster, user);
-      guess(cluster, user, count - 1);
-      visit(cluster, user);
-      cluster.pass(anHour);
+      guessPassword(cluster, user, 1);
+      asUser(cluster, user);
+      guessPassword(cluster, user, count - 1);
+      asUser(cluster, user);
+      cluster.pass(hourSeconds);
     },
     [
       [19, few],
@@ -190,8 +192,8 @@ describe('a series of refused logins', () => {
     'after a password change is an outage at five refusals if no login follows',
     (cluster, count) => {
       reset(cluster);
-      guess(cluster, user, count);
-      cluster.pass(aDay);
+      guessPassword(cluster, user, count);
+      cluster.pass(daySeconds);
     },
     [
       [4, few],
@@ -202,9 +204,9 @@ describe('a series of refused logins', () => {
     'after a password change is an outage if it lasts for over an hour',
     (cluster, minutes) => {
       reset(cluster);
-      every(cluster, minutes * 60, 3, () => guess(cluster, user, 1));
-      visit(cluster, user);
-      cluster.pass(aDay);
+      every(cluster, minutes * 60, 3, () => guessPassword(cluster, user, 1));
+      asUser(cluster, user);
+      cluster.pass(daySeconds);
     },
     [
       [29, few],
@@ -215,11 +217,11 @@ describe('a series of refused logins', () => {
     'after a password change continues across pauses until the user logs in',
     (cluster, logsIn) => {
       reset(cluster);
-      every(cluster, 3 * anHour, 3, () => {
-        guess(cluster, user, 1);
-        if (logsIn) visit(cluster, user);
+      every(cluster, 3 * hourSeconds, 3, () => {
+        guessPassword(cluster, user, 1);
+        if (logsIn) asUser(cluster, user);
       });
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
     },
     [
       [true, ''],
@@ -227,7 +229,9 @@ describe('a series of refused logins', () => {
     ],
   );
   const spray = (cluster: SimulatedCluster, names: number, minutes = 1): void =>
-    every(cluster, minutes * 60, names, (index) => guess(cluster, 'user' + String(index), 1));
+    every(cluster, minutes * 60, names, (index) =>
+      guessPassword(cluster, 'user' + String(index), 1),
+    );
   cases('is a spray if it has at least five names', spray, [
     [4, ''],
     [5, 'password-spray ongoing'],
@@ -244,19 +248,19 @@ describe('a series of refused logins', () => {
 
 describe('slow guessing', () => {
   const cases = casesOf(slowRefusals);
-  const slowly = (
+  const repeatSlowly = (
     cluster: SimulatedCluster,
     count: number,
     hours: number,
     work: (index: number) => unknown,
   ): void => {
-    every(cluster, hours * anHour, count, work);
-    cluster.pass(aDay);
+    every(cluster, hours * hourSeconds, count, work);
+    cluster.pass(daySeconds);
   };
   cases(
     'at one name needs ten refusals in three days',
     (cluster, [count, hours]: readonly [number, number]) =>
-      slowly(cluster, count, hours, () => guess(cluster, user, 1)),
+      repeatSlowly(cluster, count, hours, () => guessPassword(cluster, user, 1)),
     [
       [[9, 2], ''],
       [[10, 7.9], 'refused-logins'],
@@ -266,7 +270,7 @@ describe('slow guessing', () => {
   cases(
     'is a spray if it tries at least five names',
     (cluster, count) =>
-      slowly(cluster, count, 2, (index) => guess(cluster, 'user' + String(index), 1)),
+      repeatSlowly(cluster, count, 2, (index) => guessPassword(cluster, 'user' + String(index), 1)),
     [
       [4, ''],
       [5, 'password-spray several'],
@@ -276,9 +280,9 @@ describe('slow guessing', () => {
     'is not a spray if each user then logs in',
     (cluster, logsIn) => {
       const names = [user, 'signing_app', 'archive_app', 'security_officer', 'backup_officer'];
-      slowly(cluster, 5, 2, (index) => {
-        guess(cluster, names[index]!, 1);
-        if (logsIn) visit(cluster, names[index]!);
+      repeatSlowly(cluster, 5, 2, (index) => {
+        guessPassword(cluster, names[index]!, 1);
+        if (logsIn) asUser(cluster, names[index]!);
       });
     },
     [
@@ -289,9 +293,9 @@ describe('slow guessing', () => {
   cases(
     'is ongoing only if the user has not logged in since it began',
     (cluster, logsIn) =>
-      every(cluster, 2 * anHour, 10, (index) => {
-        guess(cluster, user, 1);
-        if (logsIn && index === 4) visit(cluster, user);
+      every(cluster, 2 * hourSeconds, 10, (index) => {
+        guessPassword(cluster, user, 1);
+        if (logsIn && index === 4) asUser(cluster, user);
       }),
     [
       [true, 'refused-logins'],

@@ -16,8 +16,8 @@ import { hsmNames } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { newerForm } from '../../../../fixtures/sample/eventText';
-import { aDay, anHour, command, times, visit } from './scenario';
-import { casesOf, every, lose, user } from '../detect/detected';
+import { daySeconds, hourSeconds, writeCommand, times, asUser } from './scenario';
+import { casesOf, every, loseEvents, user } from '../detect/detections';
 
 /** Clients do not reach the third HSM during the work. */
 function withoutThird(cluster: SimulatedCluster, work: () => unknown): void {
@@ -32,7 +32,7 @@ function addHsm(cluster: SimulatedCluster) {
 }
 
 function logIn(cluster: SimulatedCluster, count: number, minutes: number): void {
-  every(cluster, minutes * 60, count, () => visit(cluster, user));
+  every(cluster, minutes * 60, count, () => asUser(cluster, user));
 }
 
 describe('a silent HSM', () => {
@@ -56,7 +56,7 @@ describe('a silent HSM', () => {
   cases(
     'is not reported if a gap in its sequence numbers explains the silence',
     (cluster, count) => {
-      lose(cluster, () => logIn(cluster, count, 90));
+      loseEvents(cluster, () => logIn(cluster, count, 90));
       cluster.pass(60);
     },
     [[3, '']],
@@ -66,8 +66,8 @@ describe('a silent HSM', () => {
     (cluster, lost) =>
       withoutThird(cluster, () => {
         logIn(cluster, 3, 90);
-        lose(cluster, () => logIn(cluster, lost, 1));
-        visit(cluster, user);
+        loseEvents(cluster, () => logIn(cluster, lost, 1));
+        asUser(cluster, user);
       }),
     [[2, 'hsm-silent']],
   );
@@ -86,11 +86,11 @@ describe('a silent HSM', () => {
   casesOf(stillSilentHsms)(
     'is ongoing unless a new HSM joins within a day',
     (cluster, hours) => {
-      visit(cluster, user);
+      asUser(cluster, user);
       cluster.hsms[2]!.isEnded = true;
-      cluster.pass(anHour);
+      cluster.pass(hourSeconds);
       logIn(cluster, 3, 60);
-      cluster.pass((hours - 3) * anHour);
+      cluster.pass((hours - 3) * hourSeconds);
       addHsm(cluster);
     },
     [
@@ -103,7 +103,7 @@ describe('a silent HSM', () => {
 describe('HSMs that differ', () => {
   const cases = casesOf(differingHsms);
   const reset = (cluster: SimulatedCluster): void =>
-    visit(cluster, 'security_officer', (client) => client.changePassword(user));
+    asUser(cluster, 'security_officer', (client) => client.changePassword(user));
   cases(
     'are not reported in the ten minutes after a restart',
     (cluster, minutes) => {
@@ -147,7 +147,7 @@ describe('a cluster with few HSMs', () => {
   );
   cases(
     'is reported after a day with two of its three HSMs',
-    (cluster, hours) => remove(cluster, 1, hours * anHour),
+    (cluster, hours) => remove(cluster, 1, hours * hourSeconds),
     [
       [23.9, ''],
       [24.1, 'few-hsms some-left'],
@@ -161,8 +161,8 @@ describe('a cluster with few HSMs', () => {
     'is not reported after losing an HSM that it had for less than a week',
     (cluster, days) => {
       addHsm(cluster);
-      cluster.pass(days * aDay);
-      remove(cluster, 1, 2 * aDay);
+      cluster.pass(days * daySeconds);
+      remove(cluster, 1, 2 * daySeconds);
     },
     [
       [6.9, ''],
@@ -192,7 +192,7 @@ describe('a restart or restore', () => {
       if (isNew) addHsm(cluster);
       else
         for (const opcode of [opcodes.restoreBegin, opcodes.restoreEnd])
-          cluster.internal(cluster.hsms[0]!, opcode);
+          cluster.runServiceCommand(cluster.hsms[0]!, opcode);
     },
     [
       [true, joined],
@@ -208,7 +208,7 @@ describe('gaps in a log', () => {
       const backUp = (): void => cluster.backUp(cluster.hsms[0]!);
       every(cluster, minutes * 60, 2, () => {
         backUp();
-        lose(cluster, backUp);
+        loseEvents(cluster, backUp);
         backUp();
       });
     },
@@ -224,7 +224,7 @@ describe('an unknown command or a key insertion', () => {
   const cases = casesOf(unknownCommands);
   cases(
     'with an unknown opcode is a repeat on its second occasion',
-    (cluster, minutes) => every(cluster, minutes * 60, 2, () => command(cluster, unknown, 7)),
+    (cluster, minutes) => every(cluster, minutes * 60, 2, () => writeCommand(cluster, unknown, 7)),
     [
       [59, 'unknown-command'],
       [61, 'unknown-command, unknown-command repeat'],
@@ -233,8 +233,8 @@ describe('an unknown command or a key insertion', () => {
   cases(
     'that is routine is rated low only if it began in the first 14 days',
     (cluster, days) => {
-      cluster.pass(days * aDay);
-      every(cluster, 4 * aDay, 3, () => command(cluster, unknown, 7));
+      cluster.pass(days * daySeconds);
+      every(cluster, 4 * daySeconds, 3, () => writeCommand(cluster, unknown, 7));
     },
     [
       [11, 'unknown-command from-the-start'],
@@ -245,8 +245,8 @@ describe('an unknown command or a key insertion', () => {
   insertions(
     'that inserts a key keeps its level on each occasion',
     (cluster, count) =>
-      every(cluster, 2 * anHour, count, (index) =>
-        command(cluster, opcodes.insertMaskedObject, 7 + index),
+      every(cluster, 2 * hourSeconds, count, (index) =>
+        writeCommand(cluster, opcodes.insertMaskedObject, 7 + index),
       ),
     [
       [1, 'key-inserted'],
@@ -256,7 +256,7 @@ describe('an unknown command or a key insertion', () => {
   insertions(
     'that inserts a key is not reported while an HSM that may have created the key is silent',
     (cluster, isSilent) => {
-      command(cluster, opcodes.insertMaskedObject, 7);
+      writeCommand(cluster, opcodes.insertMaskedObject, 7);
       cluster.hsms[2]!.isEnded = isSilent;
     },
     [

@@ -5,24 +5,24 @@ import { dayUsecs } from '../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import {
-  aDay,
-  anHour,
-  command,
+  daySeconds,
+  hourSeconds,
+  writeCommand,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   onDays,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
-function first(happens: Scenario): Incident {
-  return judge(happens).incidents[0] ?? assert.fail('There is no incident');
+function firstIncident(scenario: Scenario): Incident {
+  return auditScenario(scenario).incidents[0] ?? assert.fail('There is no incident');
 }
 
 const reasons = ({ steps }: Incident): string => steps.map(({ why = '' }) => why).join(' ');
@@ -30,13 +30,13 @@ const reasons = ({ steps }: Incident): string => steps.map(({ why = '' }) => why
 /** Makes keys, and lets them grow old. */
 function oldKeys(cluster: SimulatedCluster, count: number): readonly number[] {
   const keys = makeKeys(cluster, count);
-  cluster.pass(2 * aDay);
+  cluster.pass(2 * daySeconds);
   return keys;
 }
 
 describe('the headline of an incident', () => {
   it('counts together the keys that were exported through several HSMs', () => {
-    const { headline, steps, advice } = first((cluster) => {
+    const { headline, steps, advice } = firstIncident((cluster) => {
       const keys = oldKeys(cluster, 6);
       for (const [at, hsm] of cluster.members.entries()) {
         const client = cluster.connect(hsm).logIn('payments_app');
@@ -50,11 +50,12 @@ describe('the headline of an incident', () => {
   });
 
   it('counts every export of the login, including those with the usual wrapping key', () => {
-    const { headline, keys, steps } = first((cluster) => {
-      const [usual = 0, other = 0, ...own] = makeKeys(cluster, 6);
-      daily(cluster, 12, () => exportKeys(cluster, own, usual));
-      visit(cluster, 'payments_app', (client) => {
-        for (const [at, key] of own.entries()) client.exportKey(key, at === 2 ? other : usual);
+    const { headline, keys, steps } = firstIncident((cluster) => {
+      const [usual = 0, other = 0, ...exportedKeys] = makeKeys(cluster, 6);
+      daily(cluster, 12, () => exportKeys(cluster, exportedKeys, usual));
+      asUser(cluster, 'payments_app', (client) => {
+        for (const [at, key] of exportedKeys.entries())
+          client.exportKey(key, at === 2 ? other : usual);
       });
     });
     assert.equal(headline, 'payments_app exported 4 keys');
@@ -62,8 +63,8 @@ describe('the headline of an incident', () => {
   });
 
   it('says how often a habit has happened', () => {
-    const { headline } = first((cluster) => {
-      cluster.pass(20 * aDay);
+    const { headline } = firstIncident((cluster) => {
+      cluster.pass(20 * daySeconds);
       daily(cluster, 9, (at) => exportKeys(cluster, [100 + at], 77));
     });
     assert.equal(headline, 'payments_app exported key 100, the first of 9 such occasions');
@@ -72,10 +73,10 @@ describe('the headline of an incident', () => {
 
 describe('the steps of an incident', () => {
   it('say that a login succeeded between the refusals', () => {
-    const incident = first((cluster) =>
+    const incident = firstIncident((cluster) =>
       times(2, () => {
-        guess(cluster, 'payments_app', 7);
-        visit(cluster, 'payments_app');
+        guessPassword(cluster, 'payments_app', 7);
+        asUser(cluster, 'payments_app');
       }),
     );
     assert.match(reasons(incident), /It also logged in once between them\./);
@@ -83,8 +84,8 @@ describe('the steps of an incident', () => {
   });
 
   it('each have their own reason', () => {
-    const { steps } = first((cluster) => {
-      guess(cluster, 'payments_app', 6);
+    const { steps } = firstIncident((cluster) => {
+      guessPassword(cluster, 'payments_app', 6);
       exportKeys(cluster, [7], 77);
     });
     assert.deepEqual(
@@ -103,40 +104,40 @@ describe('the steps of an incident', () => {
   it('do not include a gap just after a command, which is a separate incident', () => {
     const { events } = play((cluster) => {
       exportKeys(cluster, [7], 77);
-      visit(cluster, 'payments_app', (client) => client.makeSessionKey());
+      asUser(cluster, 'payments_app', (client) => client.makeSessionKey());
     });
-    const [own = [], ...others] = events;
-    const at = own.findIndex(({ text }) => text.includes('CN_WRAP_KEY'));
-    const { incidents } = verdictOn([own.toSpliced(at + 1, 2), ...others]);
+    const [firstLog = [], ...others] = events;
+    const at = firstLog.findIndex(({ text }) => text.includes('CN_WRAP_KEY'));
+    const { incidents } = auditEvents([firstLog.toSpliced(at + 1, 2), ...others]);
     const [theft, gap] = incidents.map(({ steps }) => steps.map(({ sentence }) => sentence).join());
     assert.match(theft ?? '', /^payments_app exported key 7\b/);
     assert.match(gap ?? '', /^2 events are missing/);
   });
 
   it('say which HSMs refused a login', () => {
-    const refusedBy = (count: number): string | undefined =>
-      first((cluster) => {
+    const refusalSentence = (count: number): string | undefined =>
+      firstIncident((cluster) => {
         for (const hsm of cluster.members.slice(0, count))
           times(6, () => cluster.tryPassword('signing_app', hsm));
       }).steps[0]?.sentence;
-    assert.match(refusedBy(1) ?? '', /for a wrong password, on hsm-a+\.$/);
-    assert.match(refusedBy(3) ?? '', /for a wrong password, on all 3 HSMs\.$/);
+    assert.match(refusalSentence(1) ?? '', /for a wrong password, on hsm-a+\.$/);
+    assert.match(refusalSentence(3) ?? '', /for a wrong password, on all 3 HSMs\.$/);
   });
 
   it('say that a refused account had been deleted, and advise no new password', () => {
-    const incident = first((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
-      cluster.pass(8 * aDay);
-      guess(cluster, 'signing_app', 8);
+    const incident = firstIncident((cluster) => {
+      asUser(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
+      cluster.pass(8 * daySeconds);
+      guessPassword(cluster, 'signing_app', 8);
     });
     assert.match(incident.why, /^security_officer had deleted this user 8 days earlier\./);
     assert.doesNotMatch(incident.advice, /password/);
   });
 
   it('say that the wrapping key had just been imported', () => {
-    const incident = first((cluster) => {
+    const incident = firstIncident((cluster) => {
       const [key = 0] = oldKeys(cluster, 1);
-      visit(cluster, 'payments_app', (client) => {
+      asUser(cluster, 'payments_app', (client) => {
         const wrapping = client.makeTokenKey(opcodes.unwrapKey);
         client.exportKey(key, wrapping);
         client.deleteKey(wrapping);
@@ -147,8 +148,8 @@ describe('the steps of an incident', () => {
   });
 
   it('mention the age of the wrapping key only if it is new', () => {
-    const mentions = [anHour, 5 * aDay].map((age) => {
-      const incident = first((cluster) => {
+    const mentions = [hourSeconds, 5 * daySeconds].map((age) => {
+      const incident = firstIncident((cluster) => {
         const [wrapping = 0] = makeKeys(cluster, 1);
         cluster.pass(age);
         exportKeys(cluster, [7], wrapping);
@@ -159,7 +160,7 @@ describe('the steps of an incident', () => {
   });
 
   it('say that the log does not show the wrapping key, rather than that it was another', () => {
-    const incident = first((cluster) => {
+    const incident = firstIncident((cluster) => {
       const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
       daily(cluster, 12, () => exportKeys(cluster, [key], wrapping));
       const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
@@ -175,7 +176,7 @@ describe('the steps of an incident', () => {
   });
 
   it('name a missing quorum as the cause of refused changes, with advice about the token', () => {
-    const { headline, advice } = first((cluster) => {
+    const { headline, advice } = firstIncident((cluster) => {
       const hsm = cluster.hsms[0]!;
       times(4, () => {
         hsm.write({
@@ -195,23 +196,26 @@ describe('the steps of an incident', () => {
 
 describe('the advice on an incident', () => {
   it('is to replace exported keys, and to restore deleted ones', () => {
-    const on = (verb: 'export' | 'delete'): string =>
-      first((cluster) => {
+    const adviceFor = (verb: 'export' | 'delete'): string =>
+      firstIncident((cluster) => {
         const keys = oldKeys(cluster, 12);
-        visit(cluster, 'payments_app', (client) => {
+        asUser(cluster, 'payments_app', (client) => {
           for (const key of keys)
             if (verb === 'export') client.exportKey(key, 77);
             else client.deleteKey(key);
         });
       }).advice;
-    assert.match(on('export'), /password of payments_app and replace the 12 keys\.$/);
-    assert.match(on('delete'), /restore the 12 keys from a backup made before 2026-.* UTC\.$/);
+    assert.match(adviceFor('export'), /password of payments_app and replace the 12 keys\.$/);
+    assert.match(
+      adviceFor('delete'),
+      /restore the 12 keys from a backup made before 2026-.* UTC\.$/,
+    );
   });
 
   it('says which keys to restore if some were made after the deletions began', () => {
-    const { advice } = first((cluster) => {
+    const { advice } = firstIncident((cluster) => {
       const keys = oldKeys(cluster, 12);
-      visit(cluster, 'payments_app', (client) => {
+      asUser(cluster, 'payments_app', (client) => {
         for (const key of keys) client.deleteKey(key);
         client.deleteKey(client.makeTokenKey());
       });
@@ -219,24 +223,24 @@ describe('the advice on an incident', () => {
     assert.match(advice, /restore the oldest 12 keys from/);
   });
 
-  const withEve = (deleted: readonly string[]): string =>
-    first((cluster) => {
-      visit(cluster, 'security_officer', (one) => one.createUser('eve', userTypes.cryptoOfficer));
-      visit(cluster, 'eve', (client) => {
+  const adviceAfterEveDeletes = (deleted: readonly string[]): string =>
+    firstIncident((cluster) => {
+      asUser(cluster, 'security_officer', (one) => one.createUser('eve', userTypes.cryptoOfficer));
+      asUser(cluster, 'eve', (client) => {
         for (const name of deleted) client.deleteUser(name);
       });
-      if (deleted.length === 0) visit(cluster, 'security_officer', (one) => one.deleteUser('eve'));
+      if (deleted.length === 0) asUser(cluster, 'security_officer', (one) => one.deleteUser('eve'));
     }).advice;
 
   it('is to create deleted admins again before deleting the only one left', () => {
     assert.match(
-      withEve(['security_officer', 'backup_officer', 'admin']),
+      adviceAfterEveDeletes(['security_officer', 'backup_officer', 'admin']),
       /, create security_officer, backup_officer and admin again, and delete eve\.$/,
     );
   });
 
   it('is to stop the clients of a user who is still logged in, before its password is changed', () => {
-    const { incidents } = judge((cluster) =>
+    const { incidents } = auditScenario((cluster) =>
       cluster.connect(cluster.hsms[0]).logIn('payments_app').exportKey(7, 77),
     );
     assert.match(
@@ -246,21 +250,21 @@ describe('the advice on an incident', () => {
   });
 
   it('does not suggest deleting an admin who is already gone', () => {
-    assert.doesNotMatch(withEve([]), /delete eve/);
+    assert.doesNotMatch(adviceAfterEveDeletes([]), /delete eve/);
   });
 
   it('does not suggest changing the password of a deleted user', () => {
-    const { advice } = first((cluster) => {
+    const { advice } = firstIncident((cluster) => {
       exportKeys(cluster, [7], 77);
-      cluster.pass(aDay);
-      visit(cluster, 'security_officer', (client) => client.deleteUser('payments_app'));
+      cluster.pass(daySeconds);
+      asUser(cluster, 'security_officer', (client) => client.deleteUser('payments_app'));
     });
     assert.match(advice, /If it was not, replace key 7\.$/);
   });
 
   it('is to ask the owner of the account if a command was refused', () => {
-    const { advice } = first((cluster) =>
-      times(3, (at) => command(cluster, opcodes.wrapKey, at + 7, 199)),
+    const { advice } = firstIncident((cluster) =>
+      times(3, (at) => writeCommand(cluster, opcodes.wrapKey, at + 7, 199)),
     );
     assert.match(advice, /^Ask the owner of the account whether they sent these commands\./);
   });
@@ -268,7 +272,7 @@ describe('the advice on an incident', () => {
 
 describe('the routine work in a verdict', () => {
   it('leaves out the commands of incidents', () => {
-    const { routine, incidents } = judge((cluster) => {
+    const { routine, incidents } = auditScenario((cluster) => {
       const [wrapping = 0, ...keys] = makeKeys(cluster, 41);
       daily(cluster, 36, (at) => {
         if (at % 7 === 0) exportKeys(cluster, keys.slice(0, 1), wrapping);
@@ -284,34 +288,34 @@ describe('the routine work in a verdict', () => {
   });
 
   it('does not call keys persistent if the log does not show their kind', () => {
-    const { routine } = judge((cluster) =>
-      daily(cluster, 9, () => visit(cluster, 'payments_app', (client) => client.makeSessionKey())),
+    const { routine } = auditScenario((cluster) =>
+      daily(cluster, 9, () => asUser(cluster, 'payments_app', (client) => client.makeSessionKey())),
     );
     assert.equal(routine[0]?.what, 'creates keys that may be persistent');
   });
 
   it('does not report the first weekend of a log as a stopped job', () => {
-    const { incidents } = judge((cluster) =>
+    const { incidents } = auditScenario((cluster) =>
       onDays(cluster, 19, (at, isWeekend) => {
         if (at < 2 || isWeekend) return;
         // A late visit on Friday and an early one on Monday make the second weekend look busy.
-        if (at === 14) cluster.pass(-anHour);
-        visit(cluster, 'payments_app');
+        if (at === 14) cluster.pass(-hourSeconds);
+        asUser(cluster, 'payments_app');
         if (at !== 11) return;
-        cluster.pass(7 * anHour);
-        visit(cluster, 'payments_app');
+        cluster.pass(7 * hourSeconds);
+        asUser(cluster, 'payments_app');
       }),
     );
     assert.deepEqual(incidents, []);
   });
 
   it('learns the weekends of a job that begins weeks into the log', () => {
-    const { findings } = judge((cluster) =>
+    const { findings } = auditScenario((cluster) =>
       onDays(cluster, 56, (at, isWeekend) => {
         if (at < 21 || isWeekend) return;
         times(4, () => {
-          visit(cluster, 'payments_app');
-          cluster.pass(6 * anHour - 60);
+          asUser(cluster, 'payments_app');
+          cluster.pass(6 * hourSeconds - 60);
         });
       }),
     );
@@ -321,7 +325,7 @@ describe('the routine work in a verdict', () => {
     );
   });
 
-  const monday = Date.UTC(2026, 0, 5, 12) * 1000;
+  const mondayUsecs = Date.UTC(2026, 0, 5, 12) * 1000;
   for (const [expected, countOn] of [
     ['about 195 a day', () => 195],
     ['about 9 each working day', (at) => (at % 7 < 5 ? 9 : 0)],
@@ -332,7 +336,7 @@ describe('the routine work in a verdict', () => {
   ] as const satisfies readonly (readonly [string, (day: number) => number])[])
     it(`describes a rate as “${expected}”`, () => {
       const all = times(181, (at) =>
-        times(countOn(at), (act) => monday + at * dayUsecs + act),
+        times(countOn(at), (act) => mondayUsecs + at * dayUsecs + act),
       ).flat();
       assert.equal(formatRate(Float64Array.from(all)), expected);
     });

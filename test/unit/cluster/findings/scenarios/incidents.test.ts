@@ -14,22 +14,22 @@ import { AuditLog } from '../../../../../src/log/table/auditLog';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
+  hourSeconds,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
 function reset(cluster: SimulatedCluster, user = 'payments_app'): void {
-  visit(cluster, 'security_officer', (client) => client.changePassword(user));
+  asUser(cluster, 'security_officer', (client) => client.changePassword(user));
 }
 
 function theft(cluster: SimulatedCluster): void {
@@ -42,9 +42,9 @@ const headlines = ({ incidents }: Verdict): readonly string[] =>
 
 describe('an incident', () => {
   it('combines a reset, a login and an export', () => {
-    const { incidents } = judge(theft);
+    const { incidents } = auditScenario(theft);
     const [incident = assert.fail()] = incidents;
-    assert.deepEqual(headlines(judge(theft)), [
+    assert.deepEqual(headlines(auditScenario(theft)), [
       'payments_app exported key 7, after security_officer reset the password of payments_app',
     ]);
     assert.deepEqual(
@@ -66,15 +66,15 @@ describe('an incident', () => {
   });
 
   it('names the user only once in its headline', () => {
-    const verdict = judge((cluster) =>
-      visit(cluster, 'payments_app', (client) => {
+    const verdict = auditScenario((cluster) =>
+      asUser(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
         client.deleteKey(7);
       }),
     );
     assert.deepEqual(headlines(verdict), ['payments_app exported key 7, then deleted key 7']);
-    const shared = judge((cluster) =>
-      visit(cluster, 'admin', (client) => client.changePassword('signing_app')),
+    const shared = auditScenario((cluster) =>
+      asUser(cluster, 'admin', (client) => client.changePassword('signing_app')),
     );
     assert.deepEqual(headlines(shared), [
       'The shared admin account logged in, then reset the password of signing_app',
@@ -82,9 +82,9 @@ describe('an incident', () => {
   });
 
   it('does not give a user’s own password change as a cause in its headline, and repeats no reason', () => {
-    const { incidents } = judge((cluster) => {
-      daily(cluster, 9, () => visit(cluster, 'payments_app', (client) => client.makeTokenKey()));
-      visit(cluster, 'payments_app', (client) => {
+    const { incidents } = auditScenario((cluster) => {
+      daily(cluster, 9, () => asUser(cluster, 'payments_app', (client) => client.makeTokenKey()));
+      asUser(cluster, 'payments_app', (client) => {
         client.changePassword('payments_app');
         client.deleteKey(8);
         client.exportKey(7, 77);
@@ -95,8 +95,8 @@ describe('an incident', () => {
   });
 
   it('joins overlapping findings with “and”, not “then”', () => {
-    const verdict = judge((cluster) =>
-      visit(cluster, 'payments_app', (client) => {
+    const verdict = auditScenario((cluster) =>
+      asUser(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
         client.deleteKey(8);
         client.exportKey(9, 77);
@@ -107,11 +107,11 @@ describe('an incident', () => {
 
   it('includes a password reset, and keeps its id when resets become routine for the admin', () => {
     const resets = (cluster: SimulatedCluster, days: number): void => {
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
       daily(cluster, days, () => reset(cluster, 'signing_app'));
     };
     const [before, after] = [0, 9].map((days) =>
-      judge((cluster) => {
+      auditScenario((cluster) => {
         resets(cluster, 1);
         theft(cluster);
         resets(cluster, days);
@@ -125,16 +125,16 @@ describe('an incident', () => {
   });
 
   it('links findings that share a login however far apart, but not those that share only an HSM', () => {
-    const inOneLogin = judge((cluster) =>
-      visit(cluster, 'payments_app', (client) => {
+    const inOneLogin = auditScenario((cluster) =>
+      asUser(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
-        cluster.pass(5 * anHour);
+        cluster.pass(5 * hourSeconds);
         client.deleteKey(8);
       }),
     );
-    const apart = judge((cluster) => {
+    const apart = auditScenario((cluster) => {
       exportKeys(cluster, [7], 77);
-      visit(cluster, 'signing_app', (client) => client.deleteKey(8));
+      asUser(cluster, 'signing_app', (client) => client.deleteKey(8));
     });
     assert.deepEqual([inOneLogin.incidents.length, apart.incidents.length], [1, 2]);
   });
@@ -142,17 +142,17 @@ describe('an incident', () => {
   it('is ranked by whether it is ongoing, then by level, number of rules and recency', () => {
     const steps: readonly Scenario[] = [
       (cluster) => {
-        guess(cluster, 'payments_app', 4);
+        guessPassword(cluster, 'payments_app', 4);
         exportKeys(cluster, [7], 77);
       },
       (cluster) => exportKeys(cluster, [8], 77),
       (cluster) => exportKeys(cluster, [9], 77),
-      (cluster) => visit(cluster, 'archive_app', (client) => client.deleteKey(10)),
-      (cluster) => times(5, (index) => guess(cluster, `user${index}`, 1)),
+      (cluster) => asUser(cluster, 'archive_app', (client) => client.deleteKey(10)),
+      (cluster) => times(5, (index) => guessPassword(cluster, `user${index}`, 1)),
     ];
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       for (const step of steps) {
-        cluster.pass(2 * anHour);
+        cluster.pass(2 * hourSeconds);
         step(cluster);
       }
     });
@@ -167,11 +167,11 @@ describe('an incident', () => {
   });
 
   it('with one high finding ranks above one with two medium findings', () => {
-    const { incidents } = judge((cluster) => {
+    const { incidents } = auditScenario((cluster) => {
       exportKeys(cluster, [7], 77);
-      cluster.pass(2 * anHour);
-      guess(cluster, 'archive_app', 4);
-      visit(cluster, 'archive_app', (client) => client.deleteKey(10));
+      cluster.pass(2 * hourSeconds);
+      guessPassword(cluster, 'archive_app', 4);
+      asUser(cluster, 'archive_app', (client) => client.deleteKey(10));
     });
     assert.deepEqual(
       incidents.map(({ findings }) => findings.map(({ level }) => level)),
@@ -181,8 +181,8 @@ describe('an incident', () => {
 
   it('keeps its id and its steps in a period that includes only its end', () => {
     const { events } = play(theft);
-    const [whole = assert.fail()] = verdictOn(events).incidents;
-    const verdict = verdictOn(events, {}, { from: whole.last });
+    const [whole = assert.fail()] = auditEvents(events).incidents;
+    const verdict = auditEvents(events, {}, { from: whole.last });
     const [late] = verdict.incidents;
     assert.deepEqual(
       [late?.id, late?.headline, late?.steps.length, late?.part?.findings.length],
@@ -194,26 +194,26 @@ describe('an incident', () => {
 });
 
 describe('a review', () => {
-  const [incident = assert.fail()] = judge(theft).incidents;
+  const [incident = assert.fail()] = auditScenario(theft).incidents;
   const rules = withReview('', incident, 'Planned');
-  const later = (happens: Scenario, text: object | string = rules): Verdict =>
-    judge((cluster) => {
+  const auditAfterTheft = (scenario: Scenario, text: object | string = rules): Verdict =>
+    auditScenario((cluster) => {
       theft(cluster);
-      happens(cluster);
+      scenario(cluster);
     }, text);
 
   it('closes its incident and no other', () => {
     assert.deepEqual(schemaFaults('rules', rules), []);
     assert.equal(
       decideGate(
-        later((cluster) => cluster.pass(30 * aDay)),
+        auditAfterTheft((cluster) => cluster.pass(30 * daySeconds)),
         'medium',
       ),
       'pass',
     );
-    const verdict = later((cluster) => {
-      cluster.pass(aDay);
-      visit(cluster, 'signing_app', (client) => client.deleteKey(8));
+    const verdict = auditAfterTheft((cluster) => {
+      cluster.pass(daySeconds);
+      asUser(cluster, 'signing_app', (client) => client.deleteKey(8));
     });
     assert.deepEqual(
       verdict.incidents.map(({ review }) => review?.reason),
@@ -235,13 +235,13 @@ describe('a review', () => {
     ]) {
       assert.equal(
         decideGate(
-          later(() => undefined, { reviews: [review] }),
+          auditAfterTheft(() => undefined, { reviews: [review] }),
           'high',
         ),
         'pass',
       );
-      const verdict = later(
-        (cluster) => visit(cluster, 'payments_app', (client) => client.deleteKey(7)),
+      const verdict = auditAfterTheft(
+        (cluster) => asUser(cluster, 'payments_app', (client) => client.deleteKey(7)),
         { reviews: [review] },
       );
       const [{ id, lapsedReview } = assert.fail()] = verdict.incidents;
@@ -255,7 +255,7 @@ describe('a review', () => {
 
 describe('a verdict', () => {
   it('matches a search by any command of a finding, not only by its evidence', () => {
-    const verdict = judge((cluster) => exportKeys(cluster, [7, 8, 9], 77));
+    const verdict = auditScenario((cluster) => exportKeys(cluster, [7, 8, 9], 77));
     const [{ events, allEvents } = assert.fail()] = verdict.findings;
     const middle = allEvents.find((event) => !events.includes(event));
     assert.deepEqual(alarms(narrowVerdict(verdict, (event) => event === middle)), [
@@ -265,10 +265,10 @@ describe('a verdict', () => {
   });
 
   it('on a part of the logs leaves out what the rest could explain, and says so', () => {
-    const verdict = judge(
+    const verdict = auditScenario(
       (cluster) => {
         exportKeys(cluster, [7, 8], 77);
-        guess(cluster, 'signing_app', 5);
+        guessPassword(cluster, 'signing_app', 5);
       },
       {},
       { isPart: true },
@@ -279,7 +279,7 @@ describe('a verdict', () => {
   });
 
   it('says which rules a short log cannot decide, and still passes the gate', () => {
-    const verdict = judge(() => undefined);
+    const verdict = auditScenario(() => undefined);
     const reasons = new Map(verdict.notTested.map(({ rule, reason }) => [rule.id, reason]));
     assert.match(reasons.get('dormant-user') ?? '', /needs 90 days .* 2 days\.$/);
     assert.match(reasons.get('user-without-quorum') ?? '', /does not show that a quorum was set/);
@@ -287,7 +287,7 @@ describe('a verdict', () => {
   });
 
   it('reports no missing events if the HSMs cannot be told apart', () => {
-    const { events } = play((cluster) => times(9, () => visit(cluster, 'signing_app')));
+    const { events } = play((cluster) => times(9, () => asUser(cluster, 'signing_app')));
     const alike = [0, 1]
       .flatMap(() => events[0]!)
       .map(({ text }, index, { length }) =>

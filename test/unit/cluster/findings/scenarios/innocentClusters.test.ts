@@ -7,7 +7,7 @@ import { innocentCluster, repairedUser } from '../../../../fixtures/cluster/inno
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
 import { caseCount } from '../../../../host/caseCount';
 import { testEnvironment } from '../../../../host/testEnvironment';
-import { verdictOn } from './scenario';
+import { auditEvents } from './scenario';
 
 /** The rules that state a fact about the HSMs or the log, and not a judgement of what is unusual. */
 const factRules: ReadonlySet<string> = new Set<RuleId>([
@@ -31,7 +31,7 @@ const factRules: ReadonlySet<string> = new Set<RuleId>([
  * These clusters have only one HSM for ten minutes at most, which is too short for a finding. They have none
  * if two replacements coincide: each HSM has then ended, or has yet to write its first event.
  */
-function statesFault(
+function claimsFault(
   { rule, plain, time, last }: DescribedFinding,
   logs: readonly (readonly KnownEvent[])[],
 ): boolean {
@@ -52,8 +52,8 @@ function isAboutRepairedUser({ sentence }: DescribedFinding, lacking: string | u
 
 function falseStatements(seed: number): readonly string[] {
   const { logs, lacking } = innocentCluster(seed);
-  const { findings, incidents, facts } = verdictOn(logs);
-  const eventAt = (place: EventRef) => logs[logOf(place)]?.[rowOf(place)];
+  const { findings, incidents, facts } = auditEvents(logs);
+  const eventAt = (eventRef: EventRef) => logs[logOf(eventRef)]?.[rowOf(eventRef)];
   const printed = new Set(logs.flat().map(({ usecs }) => Number(usecs)));
   // A silence is dated when the work was due, and a state at the end of the log.
   const dated = findings.filter(({ rule, isState }) => !isState && rule.id !== 'routine-stopped');
@@ -61,7 +61,7 @@ function falseStatements(seed: number): readonly string[] {
   const steps = incidents.flatMap((one) => one.steps);
   return [
     ...findings
-      .filter((one) => statesFault(one, logs) && !isAboutRepairedUser(one, lacking))
+      .filter((one) => claimsFault(one, logs) && !isAboutRepairedUser(one, lacking))
       .map(({ rule, sentence }) => `did not happen, ${rule.id}: ${sentence}`),
     ...dated
       .filter(
@@ -107,7 +107,7 @@ describe('the audit of clusters that are composed of innocent parts @slow', () =
   it('still reports a user that one HSM lacks', () => {
     const found = Array.from({ length: 20 }, (_, seed) => innocentCluster(seed)).flatMap(
       ({ logs, lacking }) =>
-        verdictOn(logs).findings.filter((one) => isAboutRepairedUser(one, lacking)),
+        auditEvents(logs).findings.filter((one) => isAboutRepairedUser(one, lacking)),
     );
     assert.ok(found.length > 0);
   });

@@ -9,25 +9,25 @@ import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { newerForm } from '../../../../fixtures/sample/eventText';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
-  command,
+  hourSeconds,
+  writeCommand,
   daily,
-  judge,
+  auditScenario,
   makeKeys,
   play,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
 } from './scenario';
 
 describe('the audit', () => {
   it('does not treat the user id on a new HSM’s own commands as a sender', () => {
-    const cluster = play((own) => {
-      visit(own, 'admin');
-      const hsm = own.join('hsm-ddddddddddd', newerForm, 0x09);
+    const cluster = play((simulated) => {
+      asUser(simulated, 'admin');
+      const hsm = simulated.join('hsm-ddddddddddd', newerForm, 0x09);
       const sessionHandle = hsm.handle(0, 1);
-      hsm.write({ usecs: own.now, opcode: opcodes.generateKeyKey, sessionHandle, userId: 1 });
+      hsm.write({ usecs: simulated.now, opcode: opcodes.generateKeyKey, sessionHandle, userId: 1 });
     });
     const row = cluster.hsms[3]!.events.findIndex(({ opcode }) => opcode === 'CN_GEN_KEY_ENC_KEY');
     assert.equal(new ClusterRecord(recordLogs(cluster.events)).senderAt(3, row).name, undefined);
@@ -35,12 +35,16 @@ describe('the audit', () => {
 
   it('does not treat an HSM’s clock records as commands', () => {
     const opcode = { name: 'CN_TIME_RECORD', code: 0xeee2 };
-    const { events } = play((cluster) => command(cluster, opcode, 0));
+    const { events } = play((cluster) => writeCommand(cluster, opcode, 0));
     const rulesWith = (logType: string): readonly string[] => {
-      const retyped = (text: string): string =>
+      const withLogType = (text: string): string =>
         text.includes(opcode.name) ? text.replace(/(Log type\s*: ).*/, `$1${logType}`) : text;
       return alarms(
-        verdictOn(events.map((own) => own.map((one) => ({ ...one, text: retyped(one.text) })))),
+        auditEvents(
+          events.map((hsmEvents) =>
+            hsmEvents.map((one) => ({ ...one, text: withLogType(one.text) })),
+          ),
+        ),
       );
     };
     assert.deepEqual(rulesWith('MINIMAL_LOG_ENTRY (0)'), ['medium unknown-command']);
@@ -48,13 +52,13 @@ describe('the audit', () => {
   });
 
   it('lists no routine of logins if nearly all of them belong to incidents', () => {
-    const { routine } = judge((cluster) => {
+    const { routine } = auditScenario((cluster) => {
       const [wrapping = 0, exported = 0, deleted = 0] = makeKeys(cluster, 3);
-      visit(cluster, 'signing_app');
-      cluster.pass(18 * aDay);
-      visit(cluster, 'signing_app', (client) => client.exportKey(exported, wrapping));
-      cluster.pass(5 * aDay);
-      visit(cluster, 'signing_app', (client) => client.deleteKey(deleted));
+      asUser(cluster, 'signing_app');
+      cluster.pass(18 * daySeconds);
+      asUser(cluster, 'signing_app', (client) => client.exportKey(exported, wrapping));
+      cluster.pass(5 * daySeconds);
+      asUser(cluster, 'signing_app', (client) => client.deleteKey(deleted));
     });
     const logins = routine.find(({ user, verb }) => user === 'signing_app' && verb === 'login');
     assert.equal(logins, undefined);
@@ -64,16 +68,16 @@ describe('the audit', () => {
     const { events, now } = play((cluster) =>
       daily(cluster, 3, () => {
         for (let hour = 0; hour < 4; hour++) {
-          visit(cluster, 'signing_app');
-          cluster.pass(anHour);
+          asUser(cluster, 'signing_app');
+          cluster.pass(hourSeconds);
         }
       }),
     );
-    const end = now - BigInt(2 * aDay * 1e6);
+    const end = now - BigInt(2 * daySeconds * 1e6);
     const left = events.map((log, at) =>
       log.filter(({ usecs, sequence }) => at !== 1 || (usecs < end && sequence !== 4)),
     );
-    assert.deepEqual(alarms(verdictOn(left)).toSorted(), [
+    assert.deepEqual(alarms(auditEvents(left)).toSorted(), [
       'high events-missing',
       'high hsm-silent',
     ]);

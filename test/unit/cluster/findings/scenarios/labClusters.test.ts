@@ -16,7 +16,7 @@ import {
 } from '../../../../fixtures/cluster/scriptedLog';
 import { hsmA, hsmB, hsmC } from '../scriptedAudit';
 
-const day = 86_400;
+const daySeconds = 86_400;
 const start = ['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN admin'];
 
 function verdictOn(...lines: readonly string[]) {
@@ -68,7 +68,7 @@ describe('a cluster whose HSMs are added and deleted', () => {
 
   it('reports a user that was lost with the only HSM that had it', () => {
     const lost = [`ann was lost with ${hsmA}, because it was not on ${hsmB}.`];
-    for (const last of ['110 b 0.1 END_MARKER_OPCODE', `${day} b 3.1 LOGIN admin`]) {
+    for (const last of ['110 b 0.1 END_MARKER_OPCODE', `${daySeconds} b 3.1 LOGIN admin`]) {
       const lines = [...join, '100 a 0.1 END_MARKER_OPCODE', last];
       assert.deepEqual(sentences('user-on-some-hsms', ...lines), lost);
       assert.deepEqual(usersAtEnd(...lines), ['admin: crypto officer']);
@@ -76,7 +76,7 @@ describe('a cluster whose HSMs are added and deleted', () => {
   });
 
   it('reports a user that an HSM lacked if all HSMs were then deleted, but not if the other stayed', () => {
-    const found = (second: number) =>
+    const sentencesIfEndedAt = (second: number) =>
       sentences(
         'user-on-some-hsms',
         ...join,
@@ -84,7 +84,7 @@ describe('a cluster whose HSMs are added and deleted', () => {
         `${second} a 0.1 END_MARKER_OPCODE`,
       );
     assert.deepEqual(
-      [found(110), found(day)],
+      [sentencesIfEndedAt(110), sentencesIfEndedAt(daySeconds)],
       [[`ann existed on ${hsmA}, but not on ${hsmB}.`], []],
     );
   });
@@ -110,9 +110,9 @@ describe('a cluster whose HSMs are added and deleted', () => {
       '20 a 0.1 END_MARKER_OPCODE',
       '30 b 0.1 RESTORE_BEGIN',
     ];
-    const after = (second: number) => usersAtEnd(...lines, `${second} b 0.1 INIT_TOKEN`);
-    assert.ok(after(31).includes('ann: crypto user'));
-    assert.ok(!after(9000).includes('ann: crypto user'));
+    const usersAfterInitAt = (second: number) => usersAtEnd(...lines, `${second} b 0.1 INIT_TOKEN`);
+    assert.ok(usersAfterInitAt(31).includes('ann: crypto user'));
+    assert.ok(!usersAfterInitAt(9000).includes('ann: crypto user'));
   });
 
   it('does not mark an HSM as replaced if it keeps logging after an end marker', () => {
@@ -155,7 +155,7 @@ describe('users in the log format of newer firmware', () => {
       '0 a 0.1 INIT_TOKEN',
       `1 a 0.1 CREATE_USER ${target('admin', 1, first)}`,
       `2 a 0.1 CREATE_USER ${target('app_user', 2, 'CN_APPLIANCE_USER (5)')}`,
-      `${2 * day} a 1.1 CREATE_USER ${target('eve', 3, 'CN_CRYPTO_OFFICER (2)')}`,
+      `${2 * daySeconds} a 1.1 CREATE_USER ${target('eve', 3, 'CN_CRYPTO_OFFICER (2)')}`,
     ];
     assert.deepEqual(usersAtEnd(...lines), [
       'admin: precrypto officer',
@@ -178,19 +178,23 @@ describe('users in the log format of newer firmware', () => {
   });
 
   describe('that a SHARE_OBJECT event lists', () => {
-    const shared = (operation: string, ids: string, ...before: readonly string[]) =>
+    const shareSentence = (operation: string, ids: string, ...before: readonly string[]) =>
       sentences(
         'key-shared',
         ...start,
         `2 a 1.1 CREATE_USER ${target('ann', 4)}`,
         ...before,
-        `${2 * day} a 2.1 LOGIN bob`,
-        `${2 * day + 1} a 2.1 SHARE_OBJECT 6 | Operation : ${operation} | UserIDs : ${ids}`,
+        `${2 * daySeconds} a 2.1 LOGIN bob`,
+        `${2 * daySeconds + 1} a 2.1 SHARE_OBJECT 6 | Operation : ${operation} | UserIDs : ${ids}`,
       ).join();
 
     it('are shown by name, or by id if the name is unknown', () => {
       assert.deepEqual(
-        [shared('share (1)', '4'), shared('UNSHARE (0)', '4,9'), shared('other (2)', '4')],
+        [
+          shareSentence('share (1)', '4'),
+          shareSentence('UNSHARE (0)', '4,9'),
+          shareSentence('other (2)', '4'),
+        ],
         [
           'bob shared key 6 with ann.',
           'bob stopped sharing key 6 with ann and user id 9.',
@@ -203,7 +207,7 @@ describe('users in the log format of newer firmware', () => {
       const gone = `3 a 1.1 DELETE_USER ${target('ann', 4)}`;
       assert.deepEqual(
         [`4 a 1.1 CREATE_USER ${target('cy', 4)}`, `4 a 1.1 CREATE_USER ${target('ann', 5)}`].map(
-          (next) => shared('share (1)', '4', gone, next),
+          (next) => shareSentence('share (1)', '4', gone, next),
         ),
         ['bob shared key 6 with cy.', 'bob shared key 6 with user id 4.'],
       );
@@ -212,15 +216,15 @@ describe('users in the log format of newer firmware', () => {
 });
 
 describe('the keys of a lab cluster', () => {
-  const at = (second: number, command: string) => `${2 * day + second} a 2.1 ${command}`;
+  const at = (second: number, command: string) => `${2 * daySeconds + second} a 2.1 ${command}`;
   const begin = [...start, at(0, 'LOGIN bob')];
 
   it('are counted separately even if they all reuse one handle', () => {
-    const lives = Array.from({ length: 12 }, (_, life) => [
+    const keyLifecycles = Array.from({ length: 12 }, (_, life) => [
       at(60 * life + 1, 'GENERATE_KEY 6'),
       at(60 * life + 30, 'TOMBSTONE_OBJECT 6'),
     ]);
-    assert.deepEqual(sentences('burst', ...begin, ...lives.flat()), [
+    assert.deepEqual(sentences('burst', ...begin, ...keyLifecycles.flat()), [
       'bob deleted 12 keys (all with handle 6) in 11 minutes.',
     ]);
   });
@@ -260,9 +264,9 @@ describe('the keys of a lab cluster', () => {
       const lines = [
         ...begin,
         at(1, 'GENERATE_KEY 6'),
-        at(day, 'UNWRAP_KEY 7'),
-        at(day + 1, `WRAP_KEY ${older} | Key Handle : ${newer}`),
-        at(day + 2, 'DESTROY_OBJECT 7'),
+        at(daySeconds, 'UNWRAP_KEY 7'),
+        at(daySeconds + 1, `WRAP_KEY ${older} | Key Handle : ${newer}`),
+        at(daySeconds + 2, 'DESTROY_OBJECT 7'),
       ];
       const incident = verdictOn(...lines).incidents.find(({ level }) => level === 'high');
       assert.match(incident?.headline ?? '', new RegExp(`exported key ${older} or ${newer}`));
@@ -291,19 +295,19 @@ describe('the keys of a lab cluster', () => {
       '5 b 0.1 RESTORE_BEGIN',
       at(0, 'LOGIN bob'),
       at(1, 'GENERATE_KEY 6'),
-      at(day, 'EXTRACT_MASKED_KEY 6'),
+      at(daySeconds, 'EXTRACT_MASKED_KEY 6'),
     ];
     const rules = (last: string) =>
       verdictOn(
         ...copy,
         last,
-        `${4 * day} b 0.1 FIPS_RAND`,
-        `${4 * day} a 0.1 FIPS_RAND`,
+        `${4 * daySeconds} b 0.1 FIPS_RAND`,
+        `${4 * daySeconds} a 0.1 FIPS_RAND`,
       ).findings.map(({ rule }) => rule.id);
     const isOdd = (id: string) => /unknown-command|masked-copy-out|key-inserted/.test(id);
     assert.deepEqual(
-      [`${3 * day} b 2.1 INSERT_MASKED_KEY 6`, `${3 * day} b 0.1 FIPS_RAND`].map((last) =>
-        rules(last).filter(isOdd),
+      [`${3 * daySeconds} b 2.1 INSERT_MASKED_KEY 6`, `${3 * daySeconds} b 0.1 FIPS_RAND`].map(
+        (last) => rules(last).filter(isOdd),
       ),
       [[], ['masked-copy-out']],
     );

@@ -2,22 +2,22 @@ import { returningAccounts } from '../../../../../src/cluster/findings/detect/de
 import { longLogins } from '../../../../../src/cluster/findings/detect/departures/longLogins';
 import { unusualHours } from '../../../../../src/cluster/findings/detect/departures/offHours';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { aDay, anHour, daily, onDays, times, visit } from './scenario';
-import { casesOf, every, logInDaily, lose, user } from '../detect/detected';
+import { daySeconds, hourSeconds, daily, onDays, times, asUser } from './scenario';
+import { casesOf, every, logInDaily, loseEvents, user } from '../detect/detections';
 
 const unusual = 'unusual-login';
 
 function logInAfter(cluster: SimulatedCluster, seconds: number, name = user): void {
   cluster.pass(seconds);
-  visit(cluster, name);
+  asUser(cluster, name);
 }
 
 describe('an account that returns', () => {
   const cases = casesOf(returningAccounts);
   const afterLogins =
     (count: number, daysApart: number) => (cluster: SimulatedCluster, days: number) => {
-      every(cluster, daysApart * aDay, count, () => visit(cluster, user));
-      logInAfter(cluster, days * aDay);
+      every(cluster, daysApart * daySeconds, count, () => asUser(cluster, user));
+      logInAfter(cluster, days * daySeconds);
     };
   cases('is reported after 14 days if it had worked on seven days', afterLogins(7, 1), [
     [13.9, ''],
@@ -50,8 +50,8 @@ describe('an account that returns', () => {
   cases(
     'counts as silent from its last logout, not from its last login',
     (cluster, days) => {
-      visit(cluster, user, () => cluster.pass(30 * aDay));
-      logInAfter(cluster, days * aDay);
+      asUser(cluster, user, () => cluster.pass(30 * daySeconds));
+      logInAfter(cluster, days * daySeconds);
     },
     [
       [20, ''],
@@ -62,10 +62,10 @@ describe('an account that returns', () => {
     'does not count as silent while an open connection sent commands',
     (cluster, works) => {
       const client = cluster.connect(cluster.hsms[0]).logIn(user);
-      visit(cluster, user);
-      cluster.pass(20 * aDay);
+      asUser(cluster, user);
+      cluster.pass(20 * daySeconds);
       if (works) client.makeSessionKey();
-      logInAfter(cluster, 5 * aDay);
+      logInAfter(cluster, 5 * daySeconds);
     },
     [
       [true, ''],
@@ -75,9 +75,9 @@ describe('an account that returns', () => {
   cases(
     'is reported at its first login if it was created 30 days before',
     (cluster, days) => {
-      cluster.pass(10 * aDay);
-      visit(cluster, 'security_officer', (client) => client.createUser('new_app'));
-      logInAfter(cluster, days * aDay, 'new_app');
+      cluster.pass(10 * daySeconds);
+      asUser(cluster, 'security_officer', (client) => client.createUser('new_app'));
+      logInAfter(cluster, days * daySeconds, 'new_app');
     },
     [
       [29.9, ''],
@@ -88,7 +88,7 @@ describe('an account that returns', () => {
     'is rated low if it is an admin, unless it comes at an hour at which no admin works',
     (cluster, hours) => {
       logInDaily(cluster, 5, 'admin');
-      logInAfter(cluster, 30 * aDay + hours * anHour, 'security_officer');
+      logInAfter(cluster, 30 * daySeconds + hours * hourSeconds, 'security_officer');
     },
     [
       [0, 'unusual-login thin-past'],
@@ -99,8 +99,8 @@ describe('an account that returns', () => {
     'is rated low if its later pauses are at least a third as long',
     (cluster, days) => {
       logInDaily(cluster, 3);
-      cluster.pass(35 * aDay);
-      every(cluster, days * aDay, 3, () => visit(cluster, user));
+      cluster.pass(35 * daySeconds);
+      every(cluster, days * daySeconds, 3, () => asUser(cluster, user));
     },
     [
       [11, unusual],
@@ -111,17 +111,17 @@ describe('an account that returns', () => {
 
 describe('a long login', () => {
   const cases = casesOf(longLogins);
-  const stay = (cluster: SimulatedCluster, minutes: number): void =>
-    visit(cluster, user, () => cluster.pass(minutes * 60));
-  const past = (cluster: SimulatedCluster, minutes = 0, count = 20, days = 5): void =>
+  const stayLoggedIn = (cluster: SimulatedCluster, minutes: number): void =>
+    asUser(cluster, user, () => cluster.pass(minutes * 60));
+  const logInAsUsual = (cluster: SimulatedCluster, minutes = 0, count = 20, days = 5): void =>
     daily(cluster, days, (day) =>
-      times(Math.floor((count + day) / days), () => stay(cluster, minutes)),
+      times(Math.floor((count + day) / days), () => stayLoggedIn(cluster, minutes)),
     );
   cases(
     'is reported only if it lasts at least an hour',
     (cluster, minutes) => {
-      past(cluster);
-      stay(cluster, minutes);
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, minutes);
     },
     [
       [59, ''],
@@ -131,8 +131,8 @@ describe('a long login', () => {
   cases(
     'is reported only if it lasts five times as long as any earlier login',
     (cluster, minutes) => {
-      past(cluster, 20);
-      stay(cluster, minutes);
+      logInAsUsual(cluster, 20);
+      stayLoggedIn(cluster, minutes);
     },
     [
       [99, ''],
@@ -142,8 +142,8 @@ describe('a long login', () => {
   cases(
     'needs 20 earlier logins on five days',
     (cluster, [count, days]: readonly [number, number]) => {
-      past(cluster, 0, count, days);
-      stay(cluster, 120);
+      logInAsUsual(cluster, 0, count, days);
+      stayLoggedIn(cluster, 120);
     },
     [
       [[19, 5], ''],
@@ -154,8 +154,8 @@ describe('a long login', () => {
   cases(
     'is no longer reported after four such logins',
     (cluster, count) => {
-      past(cluster);
-      times(count, () => stay(cluster, 120));
+      logInAsUsual(cluster);
+      times(count, () => stayLoggedIn(cluster, 120));
     },
     [
       [4, times(4, () => 'long-login').join(', ')],
@@ -165,10 +165,10 @@ describe('a long login', () => {
   cases(
     'is not reported if events are missing while it lasts',
     (cluster, hasGap) => {
-      past(cluster);
-      visit(cluster, user, () => {
-        if (hasGap) lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
-        cluster.pass(2 * anHour);
+      logInAsUsual(cluster);
+      asUser(cluster, user, () => {
+        if (hasGap) loseEvents(cluster, () => cluster.backUp(cluster.hsms[0]!));
+        cluster.pass(2 * hourSeconds);
       });
     },
     [
@@ -179,7 +179,7 @@ describe('a long login', () => {
   cases(
     'is reported while it is still open',
     (cluster, minutes) => {
-      past(cluster);
+      logInAsUsual(cluster);
       cluster.connect(cluster.hsms[0]).logIn(user);
       cluster.pass(minutes * 60);
     },
@@ -196,7 +196,7 @@ describe('a login at an unusual hour', () => {
     'needs ten earlier days',
     (cluster, days) => {
       logInDaily(cluster, days);
-      logInAfter(cluster, 12 * anHour);
+      logInAfter(cluster, 12 * hourSeconds);
     },
     [
       [9, ''],
@@ -206,9 +206,9 @@ describe('a login at an unusual hour', () => {
   cases(
     'is reported if it is more than four hours from every usual hour, even across midnight',
     (cluster, hours) => {
-      cluster.pass(14 * anHour);
+      cluster.pass(14 * hourSeconds);
       logInDaily(cluster, 10);
-      logInAfter(cluster, hours * anHour);
+      logInAfter(cluster, hours * hourSeconds);
     },
     [
       [4, ''],
@@ -221,7 +221,7 @@ describe('a login at an unusual hour', () => {
     'is no longer reported after four occasions',
     (cluster, count) => {
       logInDaily(cluster, 10);
-      cluster.pass(12 * anHour);
+      cluster.pass(12 * hourSeconds);
       logInDaily(cluster, count);
     },
     [
@@ -229,22 +229,23 @@ describe('a login at an unusual hour', () => {
       [6, times(4, () => unusual).join(', ')],
     ],
   );
-  const irregular = (
+  const logInIrregularly = (
     cluster: SimulatedCluster,
     days: number,
     hours: number,
-    rests = false,
+    skipsWeekends = false,
   ): void => {
     onDays(
       cluster,
       days,
-      (day, isWeekend) => (rests && isWeekend) || logInAfter(cluster, (day % hours) * anHour),
+      (day, isWeekend) =>
+        (skipsWeekends && isWeekend) || logInAfter(cluster, (day % hours) * hourSeconds),
     );
-    logInAfter(cluster, 14 * anHour);
+    logInAfter(cluster, 14 * hourSeconds);
   };
   cases(
     'needs 20 earlier days if the work is irregular',
-    (cluster, days) => irregular(cluster, days, 4),
+    (cluster, days) => logInIrregularly(cluster, days, 4),
     [
       [19, ''],
       [20, unusual],
@@ -252,7 +253,7 @@ describe('a login at an unusual hour', () => {
   );
   cases(
     'is reported sooner if the work keeps to three hours of the day',
-    (cluster, hours) => irregular(cluster, 12, hours),
+    (cluster, hours) => logInIrregularly(cluster, 12, hours),
     [
       [3, unusual],
       [4, ''],
@@ -260,7 +261,7 @@ describe('a login at an unusual hour', () => {
   );
   cases(
     'is reported sooner if the work pauses at weekends',
-    (cluster, rests) => irregular(cluster, 14, 4, rests),
+    (cluster, skipsWeekends) => logInIrregularly(cluster, 14, 4, skipsWeekends),
     [
       [true, unusual],
       [false, ''],
@@ -270,7 +271,7 @@ describe('a login at an unusual hour', () => {
     'is compared with all admins for an admin, but only with its own past for an application',
     (cluster, name) => {
       logInDaily(cluster, 10, 'security_officer');
-      logInAfter(cluster, 12 * anHour, name);
+      logInAfter(cluster, 12 * hourSeconds, name);
     },
     [
       ['backup_officer', unusual],
@@ -282,9 +283,9 @@ describe('a login at an unusual hour', () => {
     (cluster, restarts) => {
       logInDaily(cluster, 10);
       cluster.connect(cluster.hsms[0]).logIn(user);
-      cluster.pass(12 * anHour);
+      cluster.pass(12 * hourSeconds);
       if (restarts) cluster.restart(cluster.hsms[1]!);
-      visit(cluster, user);
+      asUser(cluster, user);
     },
     [
       [true, ''],

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { buildAlerts, describeAuditScope } from '../../../../../src/cli/audit/alerts';
-import { aDay, daily, judge, visit } from './scenario';
+import { daySeconds, daily, auditScenario, asUser } from './scenario';
 
 describe('a silence that the baseline has under another fingerprint and id', () => {
   function noveltyAfter(laterDays: number) {
-    const verdict = judge((cluster) => {
-      daily(cluster, 21, () => visit(cluster, 'payments_app'));
-      cluster.pass(4 * aDay);
-      daily(cluster, laterDays, () => visit(cluster, 'payments_app'));
+    const verdict = auditScenario((cluster) => {
+      daily(cluster, 21, () => asUser(cluster, 'payments_app'));
+      cluster.pass(4 * daySeconds);
+      daily(cluster, laterDays, () => asUser(cluster, 'payments_app'));
     });
     const { reported } = buildAlerts(verdict, undefined)[0] ?? assert.fail();
     assert.equal(reported.rule, 'routine-stopped');

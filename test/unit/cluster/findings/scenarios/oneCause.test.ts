@@ -3,33 +3,33 @@ import { buildReview } from '../../../../../src/cluster/findings/incidents/revie
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
-  command,
+  hourSeconds,
+  writeCommand,
   daily,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   onDays,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
-function headlines(happens: Scenario): readonly string[] {
-  return judge(happens).incidents.map(({ headline }) => headline);
+function headlines(scenario: Scenario): readonly string[] {
+  return auditScenario(scenario).incidents.map(({ headline }) => headline);
 }
 
 describe('findings with one cause', () => {
   it('are one incident for a gap in the logs of all HSMs', () => {
-    const { events } = play((cluster) => daily(cluster, 9, () => visit(cluster, 'payments_app')));
-    const from = events[0]!.at(-1)!.usecs - BigInt(4.5 * aDay * 1e6);
+    const { events } = play((cluster) => daily(cluster, 9, () => asUser(cluster, 'payments_app')));
+    const from = events[0]!.at(-1)!.usecs - BigInt(4.5 * daySeconds * 1e6);
     const isKept = ({ usecs }: { usecs: bigint }) =>
-      usecs < from || usecs > from + BigInt(aDay * 1e6);
-    const { incidents } = verdictOn(events.map((own) => own.filter(isKept)));
+      usecs < from || usecs > from + BigInt(daySeconds * 1e6);
+    const { incidents } = auditEvents(events.map((hsmEvents) => hsmEvents.filter(isKept)));
     assert.match(
       incidents.map(({ headline }) => headline).join(),
       /^\d+ events are missing from the logs of 3 HSMs$/,
@@ -41,8 +41,8 @@ describe('findings with one cause', () => {
       headlines((cluster) =>
         times(count, () => {
           cluster.restart(cluster.hsms[0]!);
-          visit(cluster, 'payments_app');
-          cluster.pass(hours * anHour);
+          asUser(cluster, 'payments_app');
+          cluster.pass(hours * hourSeconds);
         }),
       );
     assert.deepEqual(restarts(3, 2), ['hsm-aaaaaaaaaaa restarted 3 times in 4 hours']);
@@ -53,28 +53,28 @@ describe('findings with one cause', () => {
   });
 
   it('are one incident for admins who are refused in a row, but not for applications', () => {
-    const refused = (...users: string[]) =>
+    const refusalHeadlines = (...users: string[]) =>
       headlines((cluster) => {
-        for (const user of users) guess(cluster, user, 6);
-        cluster.pass(aDay);
+        for (const user of users) guessPassword(cluster, user, 6);
+        cluster.pass(daySeconds);
       });
     assert.match(
-      refused('admin', 'security_officer').join(),
+      refusalHeadlines('admin', 'security_officer').join(),
       /^admin and security_officer were refused 12 times in [^,]+$/,
     );
-    assert.equal(refused('payments_app', 'signing_app').length, 2);
+    assert.equal(refusalHeadlines('payments_app', 'signing_app').length, 2);
   });
 
   it('are one incident for a deleted user, its refused logins and its re-creation', () => {
-    const { incidents } = judge((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
+    const { incidents } = auditScenario((cluster) => {
+      asUser(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
       times(2, () => {
-        cluster.pass(5 * anHour);
-        guess(cluster, 'signing_app', 6);
+        cluster.pass(5 * hourSeconds);
+        guessPassword(cluster, 'signing_app', 6);
       });
-      visit(cluster, 'security_officer', (client) => client.createUser('signing_app'));
-      visit(cluster, 'signing_app');
-      cluster.pass(aDay);
+      asUser(cluster, 'security_officer', (client) => client.createUser('signing_app'));
+      asUser(cluster, 'signing_app');
+      cluster.pass(daySeconds);
     });
     assert.deepEqual(
       incidents.map(({ headline }) => headline),
@@ -88,13 +88,13 @@ describe('findings with one cause', () => {
 describe('a review that covered only refused logins', () => {
   it('still closes the incident once it includes the deletion that caused them', () => {
     const { events } = play((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
-      cluster.pass(5 * anHour);
-      guess(cluster, 'signing_app', 6);
-      cluster.pass(aDay);
+      asUser(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
+      cluster.pass(5 * hourSeconds);
+      guessPassword(cluster, 'signing_app', 6);
+      cluster.pass(daySeconds);
     });
-    const [alone] = verdictOn(events, { levels: { 'user-changed': 'off' } }).incidents;
-    const { incidents } = verdictOn(events, { reviews: [buildReview(alone!, 'Known')] });
+    const [alone] = auditEvents(events, { levels: { 'user-changed': 'off' } }).incidents;
+    const { incidents } = auditEvents(events, { reviews: [buildReview(alone!, 'Known')] });
     assert.deepEqual(
       incidents.map(({ findings, review }) => [findings.length, review?.reason]),
       [[2, 'Known']],
@@ -103,43 +103,44 @@ describe('a review that covered only refused logins', () => {
 });
 
 describe('rare exports on many occasions', () => {
-  const exported = (count: number) =>
+  const exportAlarms = (count: number) =>
     alarms(
-      judge((cluster) =>
+      auditScenario((cluster) =>
         times(count, (key) => {
-          visit(cluster, 'payments_app', (client) => client.exportKey(100 + key, 77));
-          cluster.pass(2 * anHour);
+          asUser(cluster, 'payments_app', (client) => client.exportKey(100 + key, 77));
+          cluster.pass(2 * hourSeconds);
         }),
       ),
     );
 
   it('are merged into one finding from the sixth on', () => {
     assert.deepEqual(
-      exported(9),
+      exportAlarms(9),
       times(6, () => 'high key-exported'),
     );
   });
 
   it('are one high spree after the first, if there are at least ten', () => {
-    assert.deepEqual(exported(12).toSorted(), ['high key-exported', 'high spree']);
+    assert.deepEqual(exportAlarms(12).toSorted(), ['high key-exported', 'high spree']);
   });
 });
 
 describe('deleted keys that were still in use', () => {
-  const after = (restored: number, hours = 5) =>
-    judge((cluster) => {
+  const incidentsAfter = (restored: number, hours = 5) =>
+    auditScenario((cluster) => {
       const keys = makeKeys(cluster, 4);
-      cluster.pass(3 * aDay);
-      visit(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
-      cluster.pass(5 * anHour);
-      times(12, () => command(cluster, opcodes.aesWrap, keys[0]!, 168));
-      cluster.pass(hours * anHour);
-      for (const key of keys.slice(0, restored)) command(cluster, opcodes.insertMaskedObject, key);
-      cluster.pass(anHour);
+      cluster.pass(3 * daySeconds);
+      asUser(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
+      cluster.pass(5 * hourSeconds);
+      times(12, () => writeCommand(cluster, opcodes.aesWrap, keys[0]!, 168));
+      cluster.pass(hours * hourSeconds);
+      for (const key of keys.slice(0, restored))
+        writeCommand(cluster, opcodes.insertMaskedObject, key);
+      cluster.pass(hourSeconds);
     }).incidents;
 
   it('come first in the headline, and their reinsertion is the last step', () => {
-    const [incident, ...others] = after(4);
+    const [incident, ...others] = incidentsAfter(4);
     assert.deepEqual(others, []);
     assert.match(
       incident!.headline,
@@ -151,14 +152,14 @@ describe('deleted keys that were still in use', () => {
   });
 
   it('do not count as restored if their handles are inserted weeks later', () => {
-    const [deletion, insertion] = after(4, 500);
+    const [deletion, insertion] = incidentsAfter(4, 500);
     assert.match(deletion!.advice, /restore the 4 keys/);
     assert.match(insertion!.headline, /inserted 4 keys from outside/);
   });
 
   it('get advice to restore only those that are still missing', () => {
-    assert.match(after(0)[0]!.advice, /restore the 4 keys/);
-    assert.match(after(1)[0]!.advice, /restore the 3 keys/);
+    assert.match(incidentsAfter(0)[0]!.advice, /restore the 4 keys/);
+    assert.match(incidentsAfter(1)[0]!.advice, /restore the 3 keys/);
   });
 });
 
@@ -168,19 +169,19 @@ describe('an outage', () => {
       work();
       cluster.pass(600);
     });
-  const refused = (loginsBefore: number, keepsWorking = false) =>
-    judge((cluster) => {
-      const work = () => visit(cluster, 'payments_app');
+  const auditRefusals = (loginsBefore: number, keepsWorking = false) =>
+    auditScenario((cluster) => {
+      const work = () => asUser(cluster, 'payments_app');
       everyTenMinutes(cluster, loginsBefore, work);
       everyTenMinutes(cluster, 13, () => {
-        guess(cluster, 'payments_app', 1);
+        guessPassword(cluster, 'payments_app', 1);
         if (keepsWorking) work();
       });
       everyTenMinutes(cluster, 12, work);
     });
 
   it('is reported for an application that is refused for two hours', () => {
-    const verdict = refused(150);
+    const verdict = auditRefusals(150);
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
     assert.equal(verdict.incidents[0]?.headline, 'payments_app was refused 13 times in 2 hours');
     assert.match(verdict.incidents[0].advice, /^payments_app logged in again afterwards\./);
@@ -188,17 +189,18 @@ describe('an outage', () => {
   });
 
   it('has no innocent explanation, unlike a refused attempt', () => {
-    const excuse = (opcode: typeof opcodes.aesWrap) =>
-      judge((cluster) => times(60, () => command(cluster, opcode, 7, 168))).incidents[0]?.innocent;
-    assert.equal(excuse(opcodes.generateKey), '');
-    assert.match(excuse(opcodes.destroyObject) ?? '', /^A mistake/);
+    const innocentText = (opcode: typeof opcodes.aesWrap) =>
+      auditScenario((cluster) => times(60, () => writeCommand(cluster, opcode, 7, 168)))
+        .incidents[0]?.innocent;
+    assert.equal(innocentText(opcodes.generateKey), '');
+    assert.match(innocentText(opcodes.destroyObject) ?? '', /^A mistake/);
   });
 
   it('is reported for a server that had been logged in until then', () => {
-    const verdict = judge((cluster) => {
-      visit(cluster, 'payments_app', () => cluster.pass(aDay));
-      everyTenMinutes(cluster, 13, () => guess(cluster, 'payments_app', 1));
-      visit(cluster, 'payments_app', () => cluster.pass(aDay));
+    const verdict = auditScenario((cluster) => {
+      asUser(cluster, 'payments_app', () => cluster.pass(daySeconds));
+      everyTenMinutes(cluster, 13, () => guessPassword(cluster, 'payments_app', 1));
+      asUser(cluster, 'payments_app', () => cluster.pass(daySeconds));
     });
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
   });
@@ -208,38 +210,38 @@ describe('an outage', () => {
       ['security_officer', 30],
       ['payments_app', 8],
     ] as const) {
-      const verdict = judge((cluster) => {
-        visit(cluster, user, () => cluster.pass(hours * anHour));
-        everyTenMinutes(cluster, 13, () => guess(cluster, user, 1));
-        visit(cluster, user, () => cluster.pass(aDay));
+      const verdict = auditScenario((cluster) => {
+        asUser(cluster, user, () => cluster.pass(hours * hourSeconds));
+        everyTenMinutes(cluster, 13, () => guessPassword(cluster, user, 1));
+        asUser(cluster, user, () => cluster.pass(daySeconds));
       });
       assert.deepEqual(alarms(verdict), ['high login-after-failures'], user);
     }
   });
 
   it('is reported as a guessed password if the account had been idle, or kept working', () => {
-    assert.deepEqual(alarms(refused(0)), ['high login-after-failures']);
-    assert.deepEqual(alarms(refused(150, true)), ['high login-after-failures']);
+    assert.deepEqual(alarms(auditRefusals(0)), ['high login-after-failures']);
+    assert.deepEqual(alarms(auditRefusals(150, true)), ['high login-after-failures']);
   });
 
   it('is said to affect all clients only if none stayed connected', () => {
-    const cutOff = (count: number) =>
+    const disconnectHeadlines = (count: number) =>
       headlines((cluster) => {
         const users = ['payments_app', 'signing_app'];
         const clients = users.map((user) => cluster.connect().logIn(user));
-        cluster.pass(6 * aDay);
+        cluster.pass(6 * daySeconds);
         for (const client of clients.slice(0, count)) client.leave();
-        cluster.pass(4 * anHour);
+        cluster.pass(4 * hourSeconds);
         for (const user of users) cluster.connect().logIn(user);
       });
-    assert.deepEqual(cutOff(2), ['All clients lost their connections for 4 hours']);
-    assert.deepEqual(cutOff(1), ['payments_app was not logged in for 4 hours']);
+    assert.deepEqual(disconnectHeadlines(2), ['All clients lost their connections for 4 hours']);
+    assert.deepEqual(disconnectHeadlines(1), ['payments_app was not logged in for 4 hours']);
   });
 
   it('is dated Monday for a job that does not run at weekends', () => {
-    const { incidents } = judge((cluster) =>
+    const { incidents } = auditScenario((cluster) =>
       onDays(cluster, 21, (day, isWeekend) => {
-        if (!isWeekend && (day < 14 || day > 16)) visit(cluster, 'payments_app');
+        if (!isWeekend && (day < 14 || day > 16)) asUser(cluster, 'payments_app');
       }),
     );
     assert.deepEqual(
@@ -251,11 +253,11 @@ describe('an outage', () => {
 
 describe('routine deletions just after a reset of kmsuser’s password', () => {
   it('are part of the reset’s incident, which is grouped under “Needs attention”', () => {
-    const { incidents } = judge((cluster) => {
-      const remove = (key: number) => visit(cluster, 'kmsuser', (client) => client.deleteKey(key));
-      visit(cluster, 'security_officer', (client) => client.createUser('kmsuser'));
+    const { incidents } = auditScenario((cluster) => {
+      const remove = (key: number) => asUser(cluster, 'kmsuser', (client) => client.deleteKey(key));
+      asUser(cluster, 'security_officer', (client) => client.createUser('kmsuser'));
       daily(cluster, 9, (day) => remove(100 + day));
-      visit(cluster, 'security_officer', (client) => client.changePassword('kmsuser'));
+      asUser(cluster, 'security_officer', (client) => client.changePassword('kmsuser'));
       remove(7);
     });
     assert.deepEqual(
@@ -267,7 +269,7 @@ describe('routine deletions just after a reset of kmsuser’s password', () => {
 
 describe('key pairs', () => {
   it('are counted as pairs in the headline, the reason and the routine', () => {
-    const { incidents, routine } = judge((cluster) => {
+    const { incidents, routine } = auditScenario((cluster) => {
       const [hsm] = cluster.hsms;
       let next = 1000;
       daily(cluster, 20, (day) =>

@@ -12,12 +12,22 @@ import { opcodes } from '../../../../fixtures/sample/codes';
 import { newerForm } from '../../../../fixtures/sample/eventText';
 import { knownClusters } from '../../../../fixtures/workloads/knownClusters';
 import {
-  neverWritten,
+  omitEvents,
   otherHardware,
-  rewritten,
+  rewriteLog,
   type Rewrite,
 } from '../../../../fixtures/workloads/otherHardware';
-import { aDay, alarms, command, daily, judge, makeKeys, play, times, visit } from './scenario';
+import {
+  daySeconds,
+  alarms,
+  writeCommand,
+  daily,
+  auditScenario,
+  makeKeys,
+  play,
+  times,
+  asUser,
+} from './scenario';
 
 type Logs = readonly { readonly hsm: string; readonly text: string }[];
 
@@ -25,7 +35,7 @@ function audit(logs: Logs, rewrite: Rewrite = (events) => events, rules = {}): V
   const record = new ClusterRecord(
     logs.map(({ hsm, text }, at) => ({
       name: hsm,
-      table: AuditLog.of(rewritten(text, at, rewrite)).table,
+      table: AuditLog.of(rewriteLog(text, at, rewrite)).table,
     })),
   );
   return atOnce(buildVerdict(record, readRules(JSON.stringify(rules))));
@@ -38,13 +48,13 @@ function logsOf({ hsms }: SimulatedCluster): Logs {
   }));
 }
 
-const failing = ({ assumptions }: Verdict): readonly AssumptionId[] =>
+const failedAssumptions = ({ assumptions }: Verdict): readonly AssumptionId[] =>
   assumptions.filter(({ result }) => result === 'fails').map(({ id }) => id);
 
 const resultOf = ({ assumptions }: Verdict, id: AssumptionId) =>
   assumptions.find((one) => one.id === id)?.result;
 
-const foldOf = ({ findings }: Verdict) =>
+const mergedFinding = ({ findings }: Verdict) =>
   findings.find(({ rule }) => rule.id === 'assumption-fails') ?? assert.fail('Nothing is folded');
 
 /** Adds an HSM and deletes it again on each of some days. */
@@ -56,7 +66,7 @@ function replacements(days: number): Logs {
         cluster.backUp(cluster.hsms[0]!);
         const hsm = day < days ? cluster.join(name, newerForm, 20 + day) : undefined;
         times(4, () => {
-          visit(cluster, 'payments_app');
+          asUser(cluster, 'payments_app');
           cluster.pass(3600);
         });
         if (hsm !== undefined) cluster.fail(hsm);
@@ -68,9 +78,9 @@ function replacements(days: number): Logs {
 function approvedChanges(days: number): Logs {
   return logsOf(
     play((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.setQuorum());
+      asUser(cluster, 'security_officer', (client) => client.setQuorum());
       daily(cluster, days, (day) =>
-        visit(cluster, 'security_officer', (client) => {
+        asUser(cluster, 'security_officer', (client) => {
           client.askApproval(['backup_officer']);
           client.createUser(['ann', 'bob', 'cy', 'dee'][day] ?? '');
         }),
@@ -84,10 +94,10 @@ describe('the assumptions about a log', () => {
     const logs = replacements(4);
     assert.equal(resultOf(audit(logs), 'end-markers'), 'holds');
     const verdict = audit(logs, otherHardware.noEndMarkers);
-    assert.deepEqual(failing(verdict), ['end-markers']);
+    assert.deepEqual(failedAssumptions(verdict), ['end-markers']);
     assert.deepEqual(alarms(verdict), ['high assumption-fails']);
-    assert.match(foldOf(verdict).sentence, /0 of 4 HSMs.* 4 findings \(hsm-silent\)/);
-    assert.match(foldOf(verdict).why, /^Either .* deleted .*, or they are cut off/);
+    assert.match(mergedFinding(verdict).sentence, /0 of 4 HSMs.* 4 findings \(hsm-silent\)/);
+    assert.match(mergedFinding(verdict).why, /^Either .* deleted .*, or they are cut off/);
   });
 
   it('do not fail for one HSM without a marker, which is an incident', () => {
@@ -101,11 +111,11 @@ describe('the assumptions about a log', () => {
     assert.equal(resultOf(audit(logs), 'approval-tokens'), 'holds');
     const verdict = audit(logs, otherHardware.noTokens);
     assert.deepEqual(
-      [failing(verdict), decideGate(verdict, 'high')],
+      [failedAssumptions(verdict), decideGate(verdict, 'high')],
       [['approval-tokens'], 'fail'],
     );
     assert.ok(!verdict.findings.some(({ rule }) => rule.id === 'user-without-quorum'));
-    assert.deepEqual(foldOf(verdict).users, []);
+    assert.deepEqual(mergedFinding(verdict).users, []);
   });
 
   it('leave a finding that an exception covers out of the merged finding', () => {
@@ -116,7 +126,7 @@ describe('the assumptions about a log', () => {
       verdict.findings.filter((one) => one.rule.id === rule).map((one) => one.exception?.reason),
       ['Planned'],
     );
-    assert.match(foldOf(verdict).sentence, /stands for 3 findings/);
+    assert.match(mergedFinding(verdict).sentence, /stands for 3 findings/);
   });
 
   it('do not fail for one user who was created without a token', () => {
@@ -127,13 +137,13 @@ describe('the assumptions about a log', () => {
 
   it('fail for changes without a token on two days only if those days are over a week apart', () => {
     const resultAfter = (days: number) => {
-      const cluster = play((played) => {
-        visit(played, 'security_officer', (client) => client.setQuorum());
+      const cluster = play((simulated) => {
+        asUser(simulated, 'security_officer', (client) => client.setQuorum());
         for (const names of [['ann', 'bob'], ['cy']]) {
-          visit(played, 'security_officer', (client) => {
+          asUser(simulated, 'security_officer', (client) => {
             for (const name of names) client.createUser(name);
           });
-          played.pass(days * aDay);
+          simulated.pass(days * daySeconds);
         }
       });
       return resultOf(audit(logsOf(cluster)), 'approval-tokens');
@@ -142,39 +152,39 @@ describe('the assumptions about a log', () => {
   });
 
   it('do not fail for one theft of many keys', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       const keys = makeKeys(cluster, 120);
-      cluster.pass(aDay);
-      visit(cluster, 'payments_app', (client) => keys.map((key) => client.takeCopy(key)));
+      cluster.pass(daySeconds);
+      asUser(cluster, 'payments_app', (client) => keys.map((key) => client.takeCopy(key)));
     });
-    assert.deepEqual([failing(verdict), alarms(verdict)], [[], ['high masked-copy-out']]);
+    assert.deepEqual([failedAssumptions(verdict), alarms(verdict)], [[], ['high masked-copy-out']]);
   });
 
   const keyWork = logsOf(
     play((cluster) =>
       daily(cluster, 12, () => {
-        visit(cluster, 'payments_app', (client) =>
+        asUser(cluster, 'payments_app', (client) =>
           client.exportKey(client.makeTokenKey(), client.makeTokenKey()),
         );
-        times(8, () => visit(cluster, 'signing_app'));
+        times(8, () => asUser(cluster, 'signing_app'));
       }),
     ),
   );
 
   it('hold if key handles are in hexadecimal, and the verdict stays the same', () => {
-    const told = ({ findings }: Verdict) => findings.map(({ sentence }) => sentence);
+    const sentencesOf = ({ findings }: Verdict) => findings.map(({ sentence }) => sentence);
     const verdict = audit(keyWork, otherHardware.hexKeys);
     assert.equal(resultOf(verdict, 'readable-key-handles'), 'holds');
-    assert.deepEqual(told(verdict), told(audit(keyWork)));
+    assert.deepEqual(sentencesOf(verdict), sentencesOf(audit(keyWork)));
   });
 
   it('treat insertions as copies if extractions are never logged', () => {
     const verdict = audit(
       keyWork,
-      neverWritten((event) => event.includes('CN_EXTRACT')),
+      omitEvents((event) => event.includes('CN_EXTRACT')),
     );
     assert.deepEqual(
-      [failing(verdict), alarms(verdict)],
+      [failedAssumptions(verdict), alarms(verdict)],
       [['logged-copies'], ['medium assumption-fails']],
     );
   });
@@ -208,7 +218,7 @@ describe('a simulated cluster on other hardware @slow', () => {
       const { logs } = recipe.generate({ scale: 0.1 });
       const known = audit(logs);
       const verdict = audit(logs, otherHardware[name]);
-      assert.ok(failing(verdict).includes(id), failing(verdict).join());
+      assert.ok(failedAssumptions(verdict).includes(id), failedAssumptions(verdict).join());
       const isKnown = (time: number, last: number): boolean =>
         known.incidents.some((one) => one.time <= last && time <= one.last);
       const further = verdict.incidents.filter(({ time, last }) => !isKnown(time, last));
@@ -227,20 +237,22 @@ describe('an unknown command, or a key inserted from outside', () => {
   const policy = { ...opcodes.deleteUser, name: 'CN_SET_SOME_POLICY', code: 0x7abc };
 
   it('is rated medium when it is new, and low as a routine', () => {
-    const once = judge((cluster) => command(cluster, policy, 0));
+    const once = auditScenario((cluster) => writeCommand(cluster, policy, 0));
     assert.deepEqual(alarms(once), ['medium unknown-command']);
     assert.match(once.incidents[0]?.steps[0]?.sentence ?? '', /ran CN_SET_SOME_POLICY/);
-    const routine = judge((cluster) => daily(cluster, 10, () => command(cluster, policy, 0)));
-    assert.deepEqual([alarms(routine), failing(routine)], [[], ['known-opcodes']]);
+    const routine = auditScenario((cluster) =>
+      daily(cluster, 10, () => writeCommand(cluster, policy, 0)),
+    );
+    assert.deepEqual([alarms(routine), failedAssumptions(routine)], [[], ['known-opcodes']]);
     assert.equal(decideGate(routine, 'low'), 'fail');
   });
 
   it('is not reported for a copy that is logged just before its key is created', () => {
-    const { findings } = judge((cluster) => {
+    const { findings } = auditScenario((cluster) => {
       const [last = 0] = makeKeys(cluster, 1);
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
       const client = cluster.connect(cluster.hsms[1]).logIn('payments_app');
-      command(cluster, opcodes.insertMaskedObject, last + 1);
+      writeCommand(cluster, opcodes.insertMaskedObject, last + 1);
       cluster.pass(-3);
       assert.equal(client.makeTokenKey(), last + 1);
     });
@@ -248,7 +260,7 @@ describe('an unknown command, or a key inserted from outside', () => {
   });
 
   it('counts once, however many HSMs record it', () => {
-    const { incidents } = judge((cluster) => {
+    const { incidents } = auditScenario((cluster) => {
       for (const hsm of cluster.members)
         hsm.write({ usecs: cluster.now, opcode: policy, sessionHandle: hsm.handle(900, 3) });
     });
@@ -256,19 +268,19 @@ describe('an unknown command, or a key inserted from outside', () => {
   });
 
   it('is reported for an old key that is inserted from a saved copy', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
-      cluster.pass(12 * aDay);
-      command(cluster, opcodes.insertMaskedObject, key);
+      cluster.pass(12 * daySeconds);
+      writeCommand(cluster, opcodes.insertMaskedObject, key);
     });
     assert.deepEqual(alarms(verdict), ['medium key-inserted']);
   });
 
   it('is reported for a key that is inserted without an extraction', () => {
-    const { incidents } = judge((cluster) => {
+    const { incidents } = auditScenario((cluster) => {
       makeKeys(cluster, 2);
-      cluster.pass(aDay);
-      command(cluster, opcodes.insertMaskedObject, 9227);
+      cluster.pass(daySeconds);
+      writeCommand(cluster, opcodes.insertMaskedObject, 9227);
     });
     assert.deepEqual(
       incidents.map(({ level, headline }) => `${level}: ${headline}`),

@@ -6,19 +6,19 @@ import { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster'
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { classicForm } from '../../../../fixtures/sample/eventText';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
-  command,
+  hourSeconds,
+  writeCommand,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   onDays,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
@@ -26,32 +26,32 @@ const headlines = ({ incidents }: Verdict): readonly string[] =>
   incidents.map(({ headline }) => headline);
 
 /** Logs in every hour for some hours, and ends an hour after the last. */
-function hourly(cluster: SimulatedCluster, hours: number, user = 'signing_app'): void {
+function logInHourly(cluster: SimulatedCluster, hours: number, user = 'signing_app'): void {
   const start = cluster.now;
   times(hours, (hour) => {
-    visit(cluster, user);
-    cluster.now = start + BigInt((hour + 1) * anHour * 1e6);
+    asUser(cluster, user);
+    cluster.now = start + BigInt((hour + 1) * hourSeconds * 1e6);
   });
 }
 
 /** Each user logs in so many times at uneven intervals, 70 times in a working day. */
 function workday(cluster: SimulatedCluster, users: readonly string[], count = 70): void {
   times(count, () => {
-    for (const user of users) visit(cluster, user);
+    for (const user of users) asUser(cluster, user);
     cluster.pass(cluster.random.integer(100, 800));
   });
 }
 
 describe('work that stops', () => {
   const outage: Scenario = (cluster) => {
-    hourly(cluster, 6 * 24);
-    cluster.pass(11 * anHour);
+    logInHourly(cluster, 6 * 24);
+    cluster.pass(11 * hourSeconds);
   };
 
   it('is rated medium once it is over, and says how much work was usual', () => {
-    const { findings } = judge((cluster) => {
+    const { findings } = auditScenario((cluster) => {
       outage(cluster);
-      hourly(cluster, 5);
+      logInHourly(cluster, 5);
     });
     const [{ level, headline, plain } = assert.fail()] = findings;
     assert.deepEqual(
@@ -61,8 +61,8 @@ describe('work that stops', () => {
   });
 
   it('mentions the job’s refused logins if they are too few to be a finding', () => {
-    const { findings } = judge((cluster) => {
-      daily(cluster, 10, () => visit(cluster, 'signing_app'));
+    const { findings } = auditScenario((cluster) => {
+      daily(cluster, 10, () => asUser(cluster, 'signing_app'));
       daily(cluster, 3, () => cluster.tryPassword('signing_app', cluster.hsms[0]!));
     });
     assert.match(
@@ -74,9 +74,9 @@ describe('work that stops', () => {
   it('is rated high for its first seven days and medium after that, under the same id', () => {
     const [soon, late] = [0, 8].map(
       (days) =>
-        judge((cluster) => {
+        auditScenario((cluster) => {
           outage(cluster);
-          cluster.pass(days * aDay);
+          cluster.pass(days * daySeconds);
         }).incidents[0] ?? assert.fail(),
     );
     assert.deepEqual(
@@ -87,10 +87,10 @@ describe('work that stops', () => {
   });
 
   it('is reported in a log group with no later events, measured up to an hour before it was read', () => {
-    const { events, now } = play((cluster) => hourly(cluster, 6 * 24));
+    const { events, now } = play((cluster) => logInHourly(cluster, 6 * 24));
     const readAfter = (hours: number, to?: number): Verdict =>
-      verdictOn(events, {}, { readAt: Number(now) + hours * anHour * 1e6, to });
-    assert.deepEqual(alarms(verdictOn(events)), []);
+      auditEvents(events, {}, { readAt: Number(now) + hours * hourSeconds * 1e6, to });
+    assert.deepEqual(alarms(auditEvents(events)), []);
     assert.deepEqual(alarms(readAfter(2)), []);
     assert.deepEqual(alarms(readAfter(6)), ['high routine-stopped']);
     assert.match(
@@ -101,10 +101,10 @@ describe('work that stops', () => {
   });
 
   it('stays closed after a review, however long the silence lasts', () => {
-    const rules = withReview('', judge(outage).incidents[0] ?? assert.fail(), 'Retired');
-    const later = judge((cluster) => {
+    const rules = withReview('', auditScenario(outage).incidents[0] ?? assert.fail(), 'Retired');
+    const later = auditScenario((cluster) => {
       outage(cluster);
-      cluster.pass(3 * aDay);
+      cluster.pass(3 * daySeconds);
     }, rules);
     assert.deepEqual(alarms(later), []);
   });
@@ -113,12 +113,12 @@ describe('work that stops', () => {
     const headlinesAfter = (days: number): readonly string[] => {
       const cluster = smallCluster(1, false);
       for (const hours of [5, 22, 9, 23, 3, 14, 21, 6, 23, 11, 20, 4, 22, 16, 8, 23]) {
-        cluster.pass(hours * anHour);
+        cluster.pass(hours * hourSeconds);
         cluster.backUp(cluster.hsms[0]!);
       }
-      cluster.pass(days * aDay);
-      visit(cluster, 'signing_app');
-      return verdictOn(cluster.events).incidents.map(
+      cluster.pass(days * daySeconds);
+      asUser(cluster, 'signing_app');
+      return auditEvents(cluster.events).incidents.map(
         ({ level, headline }) => `${level}: ${headline}`,
       );
     };
@@ -127,21 +127,21 @@ describe('work that stops', () => {
   });
 
   it('is one incident for applications that stop together', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       times(6 * 24, () => {
-        visit(cluster, 'payments_app');
-        hourly(cluster, 1);
+        asUser(cluster, 'payments_app');
+        logInHourly(cluster, 1);
       });
-      cluster.pass(9 * anHour);
+      cluster.pass(9 * hourSeconds);
     });
     assert.deepEqual([verdict.incidents.length, alarms(verdict).length], [1, 2]);
   });
 
   it('is rated low on a holiday, but medium if it stops abruptly or other accounts keep working @slow', () => {
     const both = ['signing_app', 'archive_app'];
-    const week = (onDay18: (cluster: SimulatedCluster) => void): readonly string[] =>
+    const alarmsWithDay18 = (onDay18: (cluster: SimulatedCluster) => void): readonly string[] =>
       alarms(
-        judge((cluster) =>
+        auditScenario((cluster) =>
           onDays(cluster, 23, (day, isWeekend) => {
             if (day === 18) onDay18(cluster);
             else if (!isWeekend) workday(cluster, both);
@@ -149,23 +149,23 @@ describe('work that stops', () => {
         ),
       );
     assert.deepEqual(
-      week(() => undefined),
+      alarmsWithDay18(() => undefined),
       [],
     );
     assert.deepEqual(
-      week((cluster) => workday(cluster, ['archive_app'])),
+      alarmsWithDay18((cluster) => workday(cluster, ['archive_app'])),
       ['medium routine-stopped'],
     );
     assert.deepEqual(
-      week((cluster) => workday(cluster, both, 20)),
+      alarmsWithDay18((cluster) => workday(cluster, both, 20)),
       ['medium routine-stopped', 'medium routine-stopped'],
     );
   });
 
   it('is reported when an application that is always logged in disconnects', () => {
-    const verdict = judge((cluster) => {
-      for (const pause of [5, 5, 5, 7 * anHour, 0]) {
-        visit(cluster, 'signing_app', () => cluster.pass(2 * aDay));
+    const verdict = auditScenario((cluster) => {
+      for (const pause of [5, 5, 5, 7 * hourSeconds, 0]) {
+        asUser(cluster, 'signing_app', () => cluster.pass(2 * daySeconds));
         cluster.pass(pause);
       }
     });
@@ -174,13 +174,13 @@ describe('work that stops', () => {
 });
 
 describe('a finding about the HSMs', () => {
-  const emptied = (cluster: SimulatedCluster): void => {
+  const removeAllHsms = (cluster: SimulatedCluster): void => {
     cluster.backUp(cluster.hsms[0]!);
     for (const hsm of cluster.members) cluster.fail(hsm);
   };
 
   it('is rated high and ongoing while no HSM is left', () => {
-    const [first] = judge(emptied).incidents;
+    const [first] = auditScenario(removeAllHsms).incidents;
     assert.deepEqual(
       [first?.headline, first?.level, first?.isOngoing],
       ['The cluster has no HSM left', 'high', true],
@@ -188,11 +188,11 @@ describe('a finding about the HSMs', () => {
   });
 
   it('is rated low if AWS merely replaces an HSM', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       cluster.backUp(cluster.hsms[0]!);
       cluster.fail(cluster.hsms[1]!);
       cluster.join('hsm-ddddddddddd', cluster.hsms[1]!.form, 9);
-      cluster.pass(2 * aDay);
+      cluster.pass(2 * daySeconds);
     });
     assert.deepEqual(alarms(verdict), []);
     assert.deepEqual(verdict.changes[0]?.plain.lowered, ['new-hsm']);
@@ -200,12 +200,12 @@ describe('a finding about the HSMs', () => {
 
   it('reports a silence, which stops being ongoing once a new HSM has joined', () => {
     const silence = (isReplaced: boolean) => {
-      const { findings } = judge((cluster) => {
-        visit(cluster, 'signing_app');
+      const { findings } = auditScenario((cluster) => {
+        asUser(cluster, 'signing_app');
         cluster.hsms[1]!.isEnded = true; // no client connects, and no end marker is written
         cluster.pass(600);
         if (isReplaced) cluster.join('hsm-new', cluster.hsms[1]!.form, 9);
-        hourly(cluster, 6);
+        logInHourly(cluster, 6);
       });
       return findings.find(({ rule }) => rule.id === 'hsm-silent')!;
     };
@@ -217,8 +217,8 @@ describe('a finding about the HSMs', () => {
   });
 
   it('does not report an empty cluster if only one HSM’s log is loaded', () => {
-    const { events } = play(emptied);
-    const verdict = verdictOn(events.slice(0, 1));
+    const { events } = play(removeAllHsms);
+    const verdict = auditEvents(events.slice(0, 1));
     assert.deepEqual(alarms(verdict), []);
     assert.ok(verdict.notTested.some(({ rule }) => rule.id === 'few-hsms'));
   });
@@ -226,27 +226,27 @@ describe('a finding about the HSMs', () => {
   it('reports a time without an HSM, even if a single HSM is later replaced by two', () => {
     const cluster = new SimulatedCluster(1, false);
     const lone = cluster.initialise('hsm-aaaaaaaaaaa', classicForm);
-    visit(cluster, 'admin', (client) => {
+    asUser(cluster, 'admin', (client) => {
       client.activate();
       client.createUser('payments_app');
     });
-    cluster.pass(2 * aDay);
+    cluster.pass(2 * daySeconds);
     cluster.backUp(lone);
     cluster.fail(lone);
-    cluster.pass(3 * aDay);
+    cluster.pass(3 * daySeconds);
     for (const [at, name] of ['hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'].entries())
       cluster.join(name, classicForm, 8 + at);
     cluster.connect().logIn('payments_app').makeTokenKey();
-    cluster.pass(anHour);
+    cluster.pass(hourSeconds);
     for (const hsm of cluster.members) cluster.backUp(hsm);
-    assert.equal(headlines(verdictOn(cluster.events))[0], 'The cluster had no HSM for 3 days');
+    assert.equal(headlines(auditEvents(cluster.events))[0], 'The cluster had no HSM for 3 days');
   });
 
   it('names the HSM that refuses a user whom the others let in', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       cluster.hsms[2]!.users.delete('signing_app');
-      hourly(cluster, 3);
-      cluster.pass(aDay);
+      logInHourly(cluster, 3);
+      cluster.pass(daySeconds);
     });
     assert.ok(
       verdict.findings.some(
@@ -260,12 +260,12 @@ describe('a finding about the HSMs', () => {
   it('counts a refusal that is the last event of its HSM', () => {
     const { events } = play((cluster) => {
       cluster.hsms[2]!.users.delete('signing_app');
-      hourly(cluster, 3);
+      logInHourly(cluster, 3);
     });
-    const untilLastLogin = events.map((own) =>
-      own.slice(0, own.findLastIndex(({ text }) => text.includes('CN_LOGIN')) + 1),
+    const untilLastLogin = events.map((hsmEvents) =>
+      hsmEvents.slice(0, hsmEvents.findLastIndex(({ text }) => text.includes('CN_LOGIN')) + 1),
     );
-    const verdict = verdictOn(untilLastLogin);
+    const verdict = auditEvents(untilLastLogin);
     const refused = verdict.findings.find(({ rule }) => rule.id === 'hsms-differ');
     assert.match(refused?.headline ?? '', /^signing_app was refused 3 times/);
   });
@@ -273,11 +273,11 @@ describe('a finding about the HSMs', () => {
 
 describe('an ongoing failure', () => {
   it('is rated high, and comes before an older incident of a higher level', () => {
-    const verdict = judge(
+    const verdict = auditScenario(
       (cluster) => {
         exportKeys(cluster, [7], 77);
-        cluster.pass(3 * aDay);
-        times(4, () => command(cluster, opcodes.generateKey, 0, 140));
+        cluster.pass(3 * daySeconds);
+        times(4, () => writeCommand(cluster, opcodes.generateKey, 0, 140));
       },
       { levels: { 'key-exported': 'critical' } },
     );
@@ -291,9 +291,10 @@ describe('an ongoing failure', () => {
   });
 
   it('keeps the level that the rules file gives it', () => {
-    const refused: Scenario = (cluster) => guess(cluster, 'signing_app', 6);
-    assert.deepEqual(alarms(judge(refused, { levels: { 'refused-logins': 'medium' } })), [
-      'medium refused-logins',
-    ]);
+    const wrongPasswords: Scenario = (cluster) => guessPassword(cluster, 'signing_app', 6);
+    assert.deepEqual(
+      alarms(auditScenario(wrongPasswords, { levels: { 'refused-logins': 'medium' } })),
+      ['medium refused-logins'],
+    );
   });
 });

@@ -1,8 +1,16 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { aDay, anHour, daily, judge, makeKeys, visit } from './scenario';
-import { activity, at, finding, hoursOf, quietContext, row, summaries } from '../madeUpFindings';
+import { daySeconds, hourSeconds, daily, auditScenario, makeKeys, asUser } from './scenario';
+import {
+  activity,
+  atHour,
+  finding,
+  hoursOf,
+  quietContext,
+  row,
+  summaries,
+} from '../madeUpFindings';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { projectRoot } from '../../../../host/projectPaths';
 import type { Assumption } from '../../../../../src/cluster/findings/detect/assumptions/assumptions';
@@ -80,16 +88,16 @@ describe('the pass for duplicates', () => {
   });
 
   it('reports a stopped application once, by its logins, unless the silences are hours apart', () => {
-    const stopped = (user: string, verb: 'login' | 'import', hours: number) =>
+    const stoppedFinding = (user: string, verb: 'login' | 'import', hours: number) =>
       finding('routine-stopped', [hours], {
         activity: activity(user, verb, 'cluster'),
         question: 'stopped',
       });
     const kept = run(
-      stopped('app', 'import', 1),
-      stopped('app', 'login', 1.5),
-      stopped('app', 'import', 9),
-      stopped('other', 'import', 1.2),
+      stoppedFinding('app', 'import', 1),
+      stoppedFinding('app', 'login', 1.5),
+      stoppedFinding('app', 'import', 9),
+      stoppedFinding('other', 'import', 1.2),
     );
     assert.deepEqual(
       kept.flatMap(({ rows }) => hoursOf(rows)),
@@ -167,10 +175,10 @@ describe('the pass for repeats', () => {
   });
 
   it('keeps the level of the first occasion that no exception covers', () => {
-    const exception = { rule: 'refused-logins', where: {}, reason: 'Known', until: at(1) };
+    const exception = { rule: 'refused-logins', where: {}, reason: 'Known', until: atHour(1) };
     const folded = foldRepeats(
       onDays([0, 1, 4, 8]),
-      (_, { time }) => (time < at(1) ? exception : undefined),
+      (_, { time }) => (time < atHour(1) ? exception : undefined),
       quietContext(),
     );
     assert.deepEqual(
@@ -183,18 +191,18 @@ describe('the pass for repeats', () => {
 describe('the pass for related work', () => {
   /** A daily password reset for ten days. Then two keys are deleted in one login, and a third in the next. */
   const contextOf = () =>
-    judge((cluster) => {
+    auditScenario((cluster) => {
       const [one, two, three] = makeKeys(cluster, 3);
       daily(cluster, 10, () =>
-        visit(cluster, 'security_officer', (client) => client.changePassword('archive_app')),
+        asUser(cluster, 'security_officer', (client) => client.changePassword('archive_app')),
       );
-      cluster.pass(anHour - aDay);
-      visit(cluster, 'payments_app', (client) =>
+      cluster.pass(hourSeconds - daySeconds);
+      asUser(cluster, 'payments_app', (client) =>
         [one, two].forEach((key) => client.deleteKey(key!)),
       );
-      visit(cluster, 'payments_app', (client) => client.deleteKey(three!));
+      asUser(cluster, 'payments_app', (client) => client.deleteKey(three!));
     }).context;
-  const added = (level: Level) => {
+  const addedWork = (level: Level) => {
     const context = contextOf();
     const deletions = context.activities.find(({ verb }) => verb === 'delete')!;
     const first = finding('key-deleted', [deletions.rowAt(0)], { activity: deletions, level });
@@ -203,24 +211,26 @@ describe('the pass for related work', () => {
       ...atOnce(findBackgroundWork([first], context)),
     ];
     assert.ok(related.every(({ isContext }) => isContext));
-    return related.map(({ level: own, rule, rows }) => `${own} ${rule.id} ${rows.length}`);
+    return related.map(
+      ({ level: findingLevel, rule, rows }) => `${findingLevel} ${rule.id} ${rows.length}`,
+    );
   };
 
   it('adds the other commands of the same login, and the changes to users within a day', () => {
-    assert.deepEqual(added('medium'), [
+    assert.deepEqual(addedWork('medium'), [
       'low key-deleted 1',
       'low user-changed 1',
       'low user-changed 1',
     ]);
   });
 
-  it('adds nothing to a low finding', () => assert.deepEqual(added('low'), []));
+  it('adds nothing to a low finding', () => assert.deepEqual(addedWork('low'), []));
 
   it('adds what a user deletes after a reset, but not after changing its own password', () => {
-    const addedAfter = (sender: string): number => {
-      const { context } = judge((cluster) => {
-        visit(cluster, sender, (client) => client.changePassword('payments_app'));
-        visit(cluster, 'payments_app', (client) => client.deleteKey(7));
+    const countAddedAfter = (sender: string): number => {
+      const { context } = auditScenario((cluster) => {
+        asUser(cluster, sender, (client) => client.changePassword('payments_app'));
+        asUser(cluster, 'payments_app', (client) => client.deleteKey(7));
       });
       const changes = context.activities.findLast(({ verb }) => verb === 'resetPassword')!;
       const change = finding('user-changed', changes.rows(), {
@@ -229,12 +239,17 @@ describe('the pass for related work', () => {
       });
       return findSameLoginWork([change], context).length;
     };
-    assert.deepEqual(['security_officer', 'payments_app'].map(addedAfter), [1, 0]);
+    assert.deepEqual(['security_officer', 'payments_app'].map(countAddedAfter), [1, 0]);
   });
 });
 
 describe('the pass for exceptions', () => {
-  const known = { rule: 'key-exported', where: { by: 'escrow' }, reason: 'Known', until: at(48) };
+  const known = {
+    rule: 'key-exported',
+    where: { by: 'escrow' },
+    reason: 'Known',
+    until: atHour(48),
+  };
   const run = (one: Finding, exceptions: readonly Exception[] = [known]) => {
     const context = quietContext();
     const exceptionOf = indexExceptions({ rules: bundledRules, exceptions }, context.facts, []);
@@ -244,7 +259,7 @@ describe('the pass for exceptions', () => {
 
   it('splits a finding by user, and by the start and end of the exception', () => {
     const rows = [by('escrow', 1), by('escrow', 2), by('mallory', 3), by('escrow', 48)];
-    const parts = run(finding('key-exported', rows), [{ ...known, since: at(2) }]);
+    const parts = run(finding('key-exported', rows), [{ ...known, since: atHour(2) }]);
     assert.deepEqual(
       parts.map((one) => [hoursOf(one.rows), isOpen(one)]),
       [
@@ -287,7 +302,10 @@ describe('the pass for exceptions', () => {
   });
 
   it('gives a later occasion its own reason, and not the aliases of the first', () => {
-    const more = { laterRows: () => [by('escrow', 49)], aliases: [{ rule: 'burst', time: at(1) }] };
+    const more = {
+      laterRows: () => [by('escrow', 49)],
+      aliases: [{ rule: 'burst', time: atHour(1) }],
+    };
     const [, rest] = run(finding('key-exported', [by('escrow', 1)], more));
     assert.deepEqual(
       [listReasons(rest!), rest!.aliases],
@@ -320,7 +338,7 @@ describe('the pass for failed assumptions', () => {
   const run = (result: Assumption['result'], ...findings: Finding[]) => {
     const context = quietContext();
     const assumption = {
-      ...judge(() => undefined).assumptions.find(({ id }) => id === 'logged-copies')!,
+      ...auditScenario(() => undefined).assumptions.find(({ id }) => id === 'logged-copies')!,
       result,
     };
     return foldFailedAssumptions(
@@ -349,25 +367,29 @@ describe('the pass for failed assumptions', () => {
 });
 
 describe('the pass for the period', () => {
-  const run = (...findings: Finding[]) => cutToPeriod(findings, at(10));
+  const run = (...findings: Finding[]) => cutToPeriod(findings, atHour(10));
 
   it('drops findings that ended before the period, and trims those that reach into it', () => {
-    const whole = finding('burst', [9, 10, 11], { began: at(8) });
+    const whole = finding('burst', [9, 10, 11], { began: atHour(8) });
     const cut = run(finding('spree', [1, 9.9]), whole, finding('flood', [12]));
     assert.deepEqual(summaries(cut), ['high burst 10,11', 'medium flood 12']);
-    assert.deepEqual([cut[0]!.whole, findingTime(cut[0]!)], [whole, at(10)]);
+    assert.deepEqual([cut[0]!.whole, findingTime(cut[0]!)], [whole, atHour(10)]);
   });
 
   it('keeps a silence that began before the period and lasts into it', () => {
     const until = (hours: number) =>
-      summaries(run(finding('hsm-silent', [{ ...row(5), last: at(hours) }], { level: 'medium' })));
+      summaries(
+        run(finding('hsm-silent', [{ ...row(5), last: atHour(hours) }], { level: 'medium' })),
+      );
     assert.deepEqual([until(9.9), until(10)], [[], ['medium hsm-silent 5']]);
   });
 
   it('keeps related work only if it is in an incident', () => {
-    const related = (hours: number, incident?: string) =>
+    const relatedFinding = (hours: number, incident?: string) =>
       finding('user-changed', [hours], { isContext: true, incident });
-    assert.deepEqual(summaries(run(related(11), related(12, 'id'))), ['low user-changed 12']);
+    assert.deepEqual(summaries(run(relatedFinding(11), relatedFinding(12, 'id'))), [
+      'low user-changed 12',
+    ]);
   });
 
   it('reports a routine that began before the period by its later rows, until it is reviewed', () => {

@@ -5,40 +5,40 @@ import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedClu
 import { responses, userTypes } from '../../../../fixtures/sample/codes';
 import type { Coded, EventResponse } from '../../../../fixtures/sample/eventText';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
+  hourSeconds,
   daily,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
 const user = 'signing_app';
 
-function found(happens: Scenario): readonly string[] {
-  return judge(happens)
+function loginFindings(scenario: Scenario): readonly string[] {
+  return auditScenario(scenario)
     .findings.filter(({ rule }) => rule.table === 'logins')
     .map(({ level, rule, isOngoing }) => `${level} ${rule.id}${isOngoing ? ' ongoing' : ''}`);
 }
 
 function reset(cluster: SimulatedCluster): void {
-  visit(cluster, 'security_officer', (client) => client.changePassword(user));
+  asUser(cluster, 'security_officer', (client) => client.changePassword(user));
 }
 
 describe('refused logins', () => {
   describe('that keep coming back', () => {
     const isOngoing = (sizes: readonly number[], pause: number, wait: number): boolean =>
-      judge((cluster) => {
+      auditScenario((cluster) => {
         for (const size of sizes) {
-          cluster.pass(pause * anHour);
-          guess(cluster, user, size);
+          cluster.pass(pause * hourSeconds);
+          guessPassword(cluster, user, size);
         }
-        cluster.pass(wait * anHour);
+        cluster.pass(wait * hourSeconds);
       }).failing !== undefined;
 
     it('stay ongoing for as long as their longest pause', () => {
@@ -61,10 +61,10 @@ describe('refused logins', () => {
   });
 
   it('that are spread over days mention the refusals of a quick series between them', () => {
-    const { findings } = judge((cluster) =>
+    const { findings } = auditScenario((cluster) =>
       times(12, (at) => {
-        cluster.pass(2 * anHour);
-        guess(cluster, user, at === 5 ? 6 : 1);
+        cluster.pass(2 * hourSeconds);
+        guessPassword(cluster, user, at === 5 ? 6 : 1);
       }),
     );
     assert.equal(
@@ -75,9 +75,9 @@ describe('refused logins', () => {
 
   it('that end in a login are rated low for three, medium for four and high for more', () => {
     const after = (count: number): readonly string[] =>
-      found((cluster) => {
-        guess(cluster, user, count);
-        visit(cluster, user);
+      loginFindings((cluster) => {
+        guessPassword(cluster, user, count);
+        asUser(cluster, user);
       });
     assert.deepEqual([2, 3, 4, 5].map(after), [
       [],
@@ -88,16 +88,16 @@ describe('refused logins', () => {
   });
 
   it('are one series across the logins of a busy user, whatever the letter case of the name', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       times(5, (index) => {
-        visit(cluster, user);
+        asUser(cluster, user);
         cluster.pass(15);
-        guess(cluster, index % 2 === 0 ? user : user.toUpperCase(), 1);
+        guessPassword(cluster, index % 2 === 0 ? user : user.toUpperCase(), 1);
         cluster.pass(600);
       });
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
     };
-    assert.deepEqual(found(happens), ['medium refused-logins']);
+    assert.deepEqual(loginFindings(scenario), ['medium refused-logins']);
   });
 
   it('do not include a second login on a connection that is already logged in', () => {
@@ -106,37 +106,37 @@ describe('refused logins', () => {
       verdict: 'error',
       text: 'This type of user has already logged in',
     } as const;
-    const happens: Scenario = (cluster) =>
+    const scenario: Scenario = (cluster) =>
       times(12, () => cluster.refuse(user, userTypes.cryptoUser, cluster.hsms[0]!, response));
-    assert.deepEqual(found(happens), []);
+    assert.deepEqual(loginFindings(scenario), []);
   });
 
   it('count towards failuresBefore only if the password was wrong', () => {
     const where = { failuresBefore: { atLeast: 3 } };
     const rules = [{ id: 'own', level: 'critical', title: 'Ours', table: 'logins', where }];
     const matches = [responses.wrongPassword, responses.unknownUser].map((response) => {
-      const happens: Scenario = (cluster) => {
+      const scenario: Scenario = (cluster) => {
         times(3, () => cluster.refuse(user, userTypes.cryptoUser, cluster.hsms[0]!, response));
-        visit(cluster, user);
+        asUser(cluster, user);
       };
-      return alarms(judge(happens, { rules })).includes('critical own');
+      return alarms(auditScenario(scenario, { rules })).includes('critical own');
     });
     assert.deepEqual(matches, [true, false]);
   });
 
   it('are not added up across a pause of over an hour', () => {
-    const happens: Scenario = (cluster) =>
+    const scenario: Scenario = (cluster) =>
       times(2, () => {
-        guess(cluster, user, 4);
-        cluster.pass(2 * anHour);
+        guessPassword(cluster, user, 4);
+        cluster.pass(2 * hourSeconds);
       });
-    assert.deepEqual(found(happens), []);
+    assert.deepEqual(loginFindings(scenario), []);
   });
 
   it('after a password change are rated high while they last, and name who changed it', () => {
-    const { incidents } = judge((cluster) => {
+    const { incidents } = auditScenario((cluster) => {
       reset(cluster);
-      guess(cluster, user, 8);
+      guessPassword(cluster, user, 8);
     });
     const [{ level, isOngoing, why, steps } = assert.fail()] = incidents;
     assert.deepEqual([incidents.length, level, isOngoing, steps.length], [1, 'high', true, 2]);
@@ -147,57 +147,57 @@ describe('refused logins', () => {
   });
 
   it('after a password change are rated low once they are over', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       reset(cluster);
-      guess(cluster, user, 8);
-      visit(cluster, user);
+      guessPassword(cluster, user, 8);
+      asUser(cluster, user);
     };
-    assert.deepEqual(found(happens), ['low old-password']);
+    assert.deepEqual(loginFindings(scenario), ['low old-password']);
   });
 
   it('after a password change stay medium if the user never logs in again', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       reset(cluster);
-      guess(cluster, user, 8);
-      cluster.pass(14 * anHour);
-      visit(cluster, 'payments_app');
+      guessPassword(cluster, user, 8);
+      cluster.pass(14 * hourSeconds);
+      asUser(cluster, 'payments_app');
     };
-    assert.deepEqual(found(happens), ['medium old-password']);
+    assert.deepEqual(loginFindings(scenario), ['medium old-password']);
   });
 
   it('are reported if they are spread over days, for one name or many', () => {
-    const slowly = (nameOf: (index: number) => string): readonly string[] =>
-      found((cluster) =>
+    const findingsForSlowGuesses = (nameOf: (index: number) => string): readonly string[] =>
+      loginFindings((cluster) =>
         times(10, (index) => {
-          guess(cluster, nameOf(index), 1);
-          cluster.pass(3 * anHour);
+          guessPassword(cluster, nameOf(index), 1);
+          cluster.pass(3 * hourSeconds);
         }),
       );
     assert.deepEqual(
-      slowly(() => user),
+      findingsForSlowGuesses(() => user),
       ['medium refused-logins'],
     );
     assert.deepEqual(
-      slowly((index) => `user${index}`),
+      findingsForSlowGuesses((index) => `user${index}`),
       ['medium password-spray'],
     );
   });
 
   it('of a nightly job raise one alarm, which does not hide a larger attack', () => {
-    const verdict = judge((cluster) => {
-      daily(cluster, 12, () => guess(cluster, user, 5));
-      guess(cluster, user, 15);
-      cluster.pass(aDay);
+    const verdict = auditScenario((cluster) => {
+      daily(cluster, 12, () => guessPassword(cluster, user, 5));
+      guessPassword(cluster, user, 15);
+      cluster.pass(daySeconds);
     });
     assert.deepEqual(alarms(verdict), ['medium refused-logins', 'medium refused-logins']);
   });
 
   it('are not counted if one HSM merely lacks a user that the others accept', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       cluster.hsms[2]!.users.delete(user);
-      times(6, () => visit(cluster, user));
+      times(6, () => asUser(cluster, user));
     };
-    assert.deepEqual(found(happens), []);
+    assert.deepEqual(loginFindings(scenario), []);
   });
 });
 
@@ -213,16 +213,16 @@ describe('the cause of a refusal', () => {
   ) => times(count, () => cluster.refuse(name, role, cluster.hsms[0]!, response));
   const wrongRole = (cluster: SimulatedCluster, count: number) =>
     refuse(cluster, count, responses.unknownUser, cryptoOfficer);
-  const makeAgain = (cluster: SimulatedCluster): void =>
-    visit(cluster, 'security_officer', (admin) => {
+  const recreateUser = (cluster: SimulatedCluster): void =>
+    asUser(cluster, 'security_officer', (admin) => {
       admin.deleteUser(user);
       admin.createUser(user);
     });
   /** The findings about logins, if these refusals are followed by a login. */
   const beforeLogin = (refusals: Scenario, name = user) =>
-    judge((cluster) => {
+    auditScenario((cluster) => {
       refusals(cluster);
-      visit(cluster, name);
+      asUser(cluster, name);
     }).findings.filter(({ rule }) => rule.table === 'logins');
   const gradesOf = (refusals: Scenario, name = user) =>
     beforeLogin(refusals, name).map(({ level, rule }) => `${level} ${rule.id}`);
@@ -230,7 +230,7 @@ describe('the cause of a refusal', () => {
   it('is ignored if it is “already logged in”, whatever the response code', () => {
     for (const type of ['This', 'Other']) {
       const response = error(9001, `${type} type of user has already logged in`);
-      const { findings, facts } = judge((cluster) => refuse(cluster, 8, response));
+      const { findings, facts } = auditScenario((cluster) => refuse(cluster, 8, response));
       assert.deepEqual(
         [findings.filter(({ isOngoing }) => isOngoing), facts.refusedLogins.total],
         [[], 0],
@@ -264,17 +264,17 @@ describe('the cause of a refusal', () => {
   });
 
   it('is not an old password if a wrong role follows a password change', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       reset(cluster);
       wrongRole(cluster, 6);
     };
-    assert.deepEqual(found(happens), ['high refused-logins ongoing']);
+    assert.deepEqual(loginFindings(scenario), ['high refused-logins ongoing']);
   });
 
   it('is not password guessing if the account was created afterwards', () => {
     const [finding, ...more] = beforeLogin((cluster) => {
       refuse(cluster, 6, responses.unknownUser, cryptoUser, 'ana');
-      visit(cluster, 'security_officer', (admin) => admin.createUser('ana'));
+      asUser(cluster, 'security_officer', (admin) => admin.createUser('ana'));
     }, 'ana');
     assert.deepEqual([finding?.level, finding?.rule.id, more], ['medium', 'refused-logins', []]);
     assert.match(finding?.sentence ?? '', /as an unknown user, .* created in the meantime\.$/);
@@ -283,8 +283,8 @@ describe('the cause of a refusal', () => {
   it('gives refused-logins, not login-after-failures, if the account is recreated before the login', () => {
     const grades = [3, 4, 8].map((count) =>
       gradesOf((cluster) => {
-        guess(cluster, user, count);
-        makeAgain(cluster);
+        guessPassword(cluster, user, count);
+        recreateUser(cluster);
       }),
     );
     assert.deepEqual(grades, [
@@ -297,20 +297,20 @@ describe('the cause of a refusal', () => {
   it('counts towards failuresBefore only for the account that logs in', () => {
     const where = { failuresBefore: { atLeast: 3 } };
     const rules = [{ id: 'own', level: 'critical', title: 'Ours', table: 'logins', where }];
-    const happens: Scenario = (cluster) => {
-      guess(cluster, user, 4);
-      makeAgain(cluster);
-      visit(cluster, user);
+    const scenario: Scenario = (cluster) => {
+      guessPassword(cluster, user, 4);
+      recreateUser(cluster);
+      asUser(cluster, user);
     };
-    assert.ok(!alarms(judge(happens, { rules })).includes('critical own'));
+    assert.ok(!alarms(auditScenario(scenario, { rules })).includes('critical own'));
   });
 
   it('still counts as guessing if wrong passwords are mixed with wrong roles, or follow a new account', () => {
-    for (const disguise of [makeAgain, (cluster: SimulatedCluster) => wrongRole(cluster, 1)]) {
+    for (const disguise of [recreateUser, (cluster: SimulatedCluster) => wrongRole(cluster, 1)]) {
       const [finding, ...more] = beforeLogin((cluster) => {
         wrongRole(cluster, 9);
         disguise(cluster);
-        guess(cluster, user, 5);
+        guessPassword(cluster, user, 5);
         wrongRole(cluster, 1);
       });
       assert.deepEqual(
@@ -328,37 +328,37 @@ describe('the cause of a refusal', () => {
       const { events } = play((cluster) => {
         refuse(cluster, 2, response, cryptoOfficer);
         start = Number(cluster.events[0]!.at(-2)!.usecs);
-        guess(cluster, user, 5);
-        visit(cluster, user);
+        guessPassword(cluster, user, 5);
+        asUser(cluster, user);
       });
       const review = {
-        ...buildReview(verdictOn(events).incidents[0]!, 'Known'),
+        ...buildReview(auditEvents(events).incidents[0]!, 'Known'),
         incident: idFromTime(start),
       };
-      assert.deepEqual(alarms(verdictOn(events, { reviews: [review] })), []);
+      assert.deepEqual(alarms(auditEvents(events, { reviews: [review] })), []);
     }
   });
 
   it('counts towards a spray even if it is an unknown name or a wrong role', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       wrongRole(cluster, 1);
-      times(4, (at) => guess(cluster, `name${at}`, 1));
-      cluster.pass(aDay);
+      times(4, (at) => guessPassword(cluster, `name${at}`, 1));
+      cluster.pass(daySeconds);
     };
-    assert.deepEqual(found(happens), ['high password-spray']);
+    assert.deepEqual(loginFindings(scenario), ['high password-spray']);
   });
 });
 
 describe('the new accounts of a job', () => {
   it('are not reported as a spray if each is refused once and then logs in', () => {
     let serial = 100;
-    const verdict = judge((cluster) =>
+    const verdict = auditScenario((cluster) =>
       daily(cluster, 20, (day) => {
         const names = times(5, () => `ci_${serial++}`);
-        for (const name of names) visit(cluster, 'admin', (admin) => admin.createUser(name));
+        for (const name of names) asUser(cluster, 'admin', (admin) => admin.createUser(name));
         for (const name of names) {
-          if (day === 17) guess(cluster, name, 1);
-          visit(cluster, name);
+          if (day === 17) guessPassword(cluster, name, 1);
+          asUser(cluster, name);
         }
       }),
     );

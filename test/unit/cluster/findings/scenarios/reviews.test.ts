@@ -19,19 +19,19 @@ import { schemaFaults } from '../../../../fixtures/reportSchema';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import { projectRoot } from '../../../../host/projectPaths';
 import {
-  aDay,
-  anHour,
-  command,
+  daySeconds,
+  hourSeconds,
+  writeCommand,
   daily,
   exportKeys,
-  guess,
-  judge,
-  judgeListed,
+  guessPassword,
+  auditScenario,
+  auditWithListings,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
@@ -50,13 +50,13 @@ function reviewsOf({ incidents }: Verdict, version: Version): object {
 
 /** For each open incident, what is new since its review. */
 function news({ incidents }: Verdict): readonly string[] {
-  return incidents.flatMap(({ review, lapsedReview, news: own, headline }) =>
-    review === undefined ? (lapsedReview === undefined ? headline : own.join('; ')) : [],
+  return incidents.flatMap(({ review, lapsedReview, news: incidentNews, headline }) =>
+    review === undefined ? (lapsedReview === undefined ? headline : incidentNews.join('; ')) : [],
   );
 }
 
-function afterReview(version: Version, seen: Scenario, then: Scenario): Verdict {
-  return judge(inTurn(seen, then), reviewsOf(judge(seen), version));
+function afterReview(version: Version, reviewed: Scenario, then: Scenario): Verdict {
+  return auditScenario(inTurn(reviewed, then), reviewsOf(auditScenario(reviewed), version));
 }
 
 const inTurn =
@@ -68,25 +68,30 @@ const inTurn =
 const days =
   (count: number): Scenario =>
   (cluster) =>
-    cluster.pass(count * aDay);
+    cluster.pass(count * daySeconds);
 
 const createAdmin = (cluster: SimulatedCluster, name: string): void =>
-  visit(cluster, 'security_officer', (client) => client.createUser(name, userTypes.cryptoOfficer));
+  asUser(cluster, 'security_officer', (client) => client.createUser(name, userTypes.cryptoOfficer));
 
 function run(cluster: SimulatedCluster, name: string): void {
-  visit(cluster, 'security_officer', (client) => client.createUser(name));
-  visit(cluster, name, (client) => {
+  asUser(cluster, 'security_officer', (client) => client.createUser(name));
+  asUser(cluster, name, (client) => {
     const [key = 0, wrapping = 0] = times(2, () => client.makeTokenKey());
     client.exportKey(key, wrapping);
   });
-  visit(cluster, 'security_officer', (client) => client.deleteUser(name));
+  asUser(cluster, 'security_officer', (client) => client.deleteUser(name));
 }
 
 for (const version of ['today', '0.1.0'] as const) {
   describe(`a review as it is written ${version === 'today' ? 'today' : 'by version 0.1.0'}`, () => {
-    const after = (seen: Scenario, then: Scenario) => news(afterReview(version, seen, then));
+    const after = (reviewed: Scenario, then: Scenario) =>
+      news(afterReview(version, reviewed, then));
     const oneExport = inTurn(days(20), (cluster) => exportKeys(cluster, [7], 77));
-    const slowly = (cluster: SimulatedCluster, count: number, work: (at: number) => unknown) =>
+    const repeatSlowly = (
+      cluster: SimulatedCluster,
+      count: number,
+      work: (at: number) => unknown,
+    ) =>
       times(count, (at) => {
         cluster.pass(55 * 60);
         work(at);
@@ -100,36 +105,38 @@ for (const version of ['today', '0.1.0'] as const) {
           77,
         );
       assert.deepEqual(
-        after(many, (cluster) => cluster.pass(aDay)),
+        after(many, (cluster) => cluster.pass(daySeconds)),
         [],
       );
     });
 
     it('does not cover further keys that are exported within the hour', () => {
       const more: Scenario = (cluster) =>
-        slowly(cluster, 2, (at) => exportKeys(cluster, [8 + at], 77));
+        repeatSlowly(cluster, 2, (at) => exportKeys(cluster, [8 + at], 77));
       assert.deepEqual(after(oneExport, more), ['keys 8 and 9']);
     });
 
     it('does not cover another wrapping key', () => {
-      const more: Scenario = (cluster) => slowly(cluster, 1, () => exportKeys(cluster, [7], 78));
+      const more: Scenario = (cluster) =>
+        repeatSlowly(cluster, 1, () => exportKeys(cluster, [7], 78));
       assert.deepEqual(after(oneExport, more), ['wrapping with key 78']);
     });
 
     it('does not cover a deleted admin who is created again', () => {
       const deletion: Scenario = (cluster) => {
         createAdmin(cluster, 'bob');
-        cluster.pass(2 * aDay);
-        visit(cluster, 'security_officer', (client) => client.deleteUser('bob'));
+        cluster.pass(2 * daySeconds);
+        asUser(cluster, 'security_officer', (client) => client.deleteUser('bob'));
       };
-      const again: Scenario = (cluster) => slowly(cluster, 1, () => createAdmin(cluster, 'bob'));
+      const again: Scenario = (cluster) =>
+        repeatSlowly(cluster, 1, () => createAdmin(cluster, 'bob'));
       assert.deepEqual(after(deletion, again), ['the admin role']);
     });
 
     it('does not cover a further admin', () => {
       const bob: Scenario = (cluster) => createAdmin(cluster, 'bob');
       const mallory: Scenario = (cluster) =>
-        slowly(cluster, 1, () => createAdmin(cluster, 'mallory'));
+        repeatSlowly(cluster, 1, () => createAdmin(cluster, 'mallory'));
       assert.deepEqual(after(bob, mallory), ['user mallory']);
     });
 
@@ -137,7 +144,7 @@ for (const version of ['today', '0.1.0'] as const) {
       const habit =
         (keyOn: (day: number) => number): Scenario =>
         (cluster) => {
-          cluster.pass(aDay);
+          cluster.pass(daySeconds);
           daily(cluster, 10, (day) => exportKeys(cluster, [keyOn(day)], 77));
         };
       assert.deepEqual(
@@ -161,34 +168,37 @@ for (const version of ['today', '0.1.0'] as const) {
         (from: number): Scenario =>
         (cluster) =>
           daily(cluster, 10, (day) => run(cluster, `ci_${from + day}`));
-      const seen = inTurn(days(20), job(100));
-      assert.deepEqual(after(seen, job(200)), []);
+      const reviewed = inTurn(days(20), job(100));
+      assert.deepEqual(after(reviewed, job(200)), []);
       const theft: Scenario = (cluster) => {
-        visit(cluster, 'security_officer', (client) => client.createUser('ci_200'));
-        visit(cluster, 'ci_200', (client) => client.exportKey(7, client.makeTokenKey()));
-        visit(cluster, 'security_officer', (client) => client.deleteUser('ci_200'));
+        asUser(cluster, 'security_officer', (client) => client.createUser('ci_200'));
+        asUser(cluster, 'ci_200', (client) => client.exportKey(7, client.makeTokenKey()));
+        asUser(cluster, 'security_officer', (client) => client.deleteUser('ci_200'));
       };
-      assert.match(after(seen, theft).join(), /key 7/);
+      assert.match(after(reviewed, theft).join(), /key 7/);
     });
 
     it('covers more refusals until there are twice as many', () => {
-      const seen: Scenario = (cluster) => guess(cluster, 'signing_app', 10);
+      const reviewed: Scenario = (cluster) => guessPassword(cluster, 'signing_app', 10);
       const more =
         (count: number): Scenario =>
         (cluster) =>
-          slowly(cluster, 1, () => guess(cluster, 'signing_app', count));
-      assert.deepEqual([after(seen, more(9)), after(seen, more(10))], [[], ['10 more refusals']]);
+          repeatSlowly(cluster, 1, () => guessPassword(cluster, 'signing_app', count));
+      assert.deepEqual(
+        [after(reviewed, more(9)), after(reviewed, more(10))],
+        [[], ['10 more refusals']],
+      );
     });
 
     it('covers more failed commands until there are twice as many', () => {
       const fail =
         (count: number): Scenario =>
         (cluster) =>
-          times(count, () => command(cluster, opcodes.wrapKey, 7, 198));
+          times(count, () => writeCommand(cluster, opcodes.wrapKey, 7, 198));
       const more =
         (count: number): Scenario =>
         (cluster) =>
-          slowly(cluster, 1, () => fail(count)(cluster));
+          repeatSlowly(cluster, 1, () => fail(count)(cluster));
       assert.deepEqual(
         [after(fail(6), more(5)), after(fail(6), more(6))],
         [[], ['6 more refusals']],
@@ -200,47 +210,54 @@ for (const version of ['today', '0.1.0'] as const) {
         (runs: number): Scenario =>
         (cluster) =>
           times(runs, () => {
-            cluster.pass(3 * anHour);
-            guess(cluster, 'signing_app', 1);
+            cluster.pass(3 * hourSeconds);
+            guessPassword(cluster, 'signing_app', 1);
           });
-      const seen = inTurn(days(20), job(16));
-      assert.deepEqual([after(seen, job(8)), after(seen, job(16))], [[], ['16 more refusals']]);
+      const reviewed = inTurn(days(20), job(16));
+      assert.deepEqual(
+        [after(reviewed, job(8)), after(reviewed, job(16))],
+        [[], ['16 more refusals']],
+      );
     });
 
     it('does not cover another change of the quorum', () => {
       const change: Scenario = (cluster) =>
-        slowly(cluster, 1, () => visit(cluster, 'security_officer', (one) => one.setQuorum()));
+        repeatSlowly(cluster, 1, () =>
+          asUser(cluster, 'security_officer', (one) => one.setQuorum()),
+        );
       assert.deepEqual(after(change, change), ['another change of the quorum']);
     });
 
     it('does not cover further gaps, even if they become a habit', () => {
       const { events } = play((cluster) =>
-        daily(cluster, 30, () => visit(cluster, 'payments_app')),
+        daily(cluster, 30, () => asUser(cluster, 'payments_app')),
       );
       const without = (gaps: number) =>
         events.map((all, hsm) => {
           const cut = times(gaps, (at) => all.length - 55 + 10 * at);
           return hsm === 0 ? all.filter((_, at) => !cut.includes(at)) : all;
         });
-      const rules = reviewsOf(verdictOn(without(1)), version);
-      assert.deepEqual(news(verdictOn(without(5), rules)), ['4 more missing events']);
+      const rules = reviewsOf(auditEvents(without(1)), version);
+      assert.deepEqual(news(auditEvents(without(5), rules)), ['4 more missing events']);
     });
 
     it('does not cover a gap that has grown', () => {
-      const { events } = play((cluster) => daily(cluster, 9, () => visit(cluster, 'payments_app')));
+      const { events } = play((cluster) =>
+        daily(cluster, 9, () => asUser(cluster, 'payments_app')),
+      );
       const without = (count: number) =>
         events.map((all, hsm) => (hsm === 0 ? all.toSpliced(all.length - 20, count) : all));
-      const rules = reviewsOf(verdictOn(without(1)), version);
-      assert.deepEqual(news(verdictOn(without(1), rules)), []);
-      assert.match(news(verdictOn(without(16), rules)).join(), /^1[56] more missing events$/);
+      const rules = reviewsOf(auditEvents(without(1)), version);
+      assert.deepEqual(news(auditEvents(without(1), rules)), []);
+      assert.match(news(auditEvents(without(16), rules)).join(), /^1[56] more missing events$/);
     });
 
     it('does not cover a user who is locked again', () => {
       const files = { users: userList({ username: 'payments_app', locked: 'true' }) };
-      const login = inTurn((cluster) => visit(cluster, 'payments_app'), days(1));
-      const rules = reviewsOf(judgeListed(play(login), files), version);
+      const login = inTurn((cluster) => asUser(cluster, 'payments_app'), days(1));
+      const rules = reviewsOf(auditWithListings(play(login), files), version);
       const later = (then: Scenario) =>
-        news(judgeListed(play(inTurn(login, days(1), then)), files, rules));
+        news(auditWithListings(play(inTurn(login, days(1), then)), files, rules));
       assert.deepEqual(
         [later(() => undefined), later(login)],
         [[], ['another lockout of payments_app']],
@@ -261,9 +278,9 @@ describe('a review', () => {
   });
 
   it('without a time covers the given number of findings', () => {
-    const [{ id } = assert.fail()] = judge(oneExport).incidents;
+    const [{ id } = assert.fail()] = auditScenario(oneExport).incidents;
     const reviews = [{ incident: id, findings: 1, reason: 'Planned' }];
-    const verdict = judge(
+    const verdict = auditScenario(
       inTurn(oneExport, (cluster) => exportKeys(cluster, [8], 77)),
       {
         reviews,
@@ -275,25 +292,29 @@ describe('a review', () => {
   it('does not cover a further new key if the rules file asks for each', () => {
     const levels = { 'key-created': 'high' };
     const make: Scenario = (cluster) => makeKeys(cluster, 1);
-    const rules = { levels, ...reviewsOf(judge(make, { levels }), 'today') };
-    assert.match(news(judge(inTurn(make, make), rules)).join(), /^key \d+$/);
+    const rules = { levels, ...reviewsOf(auditScenario(make, { levels }), 'today') };
+    assert.match(news(auditScenario(inTurn(make, make), rules)).join(), /^key \d+$/);
   });
 
   it('does not cover a shorter retention', () => {
-    const keeping = (retentionDays: number): VerdictScope => {
-      const seen = {
+    const scopeWithRetention = (retentionDays: number): VerdictScope => {
+      const observation = {
         rule: 'short-retention',
         subject: 'group',
         headline: 'Short',
         sentence: 'Short.',
       };
-      const observations = [{ ...seen, level: 'medium', amounts: { retentionDays } } as const];
-      return { observed: [{ rules: [seen.rule], groups: () => observations.map(groupOfOne) }] };
+      const observations = [
+        { ...observation, level: 'medium', amounts: { retentionDays } } as const,
+      ];
+      return {
+        observed: [{ rules: [observation.rule], groups: () => observations.map(groupOfOne) }],
+      };
     };
     const quiet = (): undefined => undefined;
-    const rules = reviewsOf(judge(quiet, {}, keeping(14)), 'today');
+    const rules = reviewsOf(auditScenario(quiet, {}, scopeWithRetention(14)), 'today');
     assert.deepEqual(
-      [21, 14, 3].map((days) => news(judge(quiet, rules, keeping(days)))),
+      [21, 14, 3].map((days) => news(auditScenario(quiet, rules, scopeWithRetention(days)))),
       [[], [], ['a retention of 3 days instead of 14']],
     );
   });
@@ -307,16 +328,18 @@ describe('a review', () => {
   });
 
   it('does not close another incident that also lasts until the end of the log', () => {
-    const stopping: Scenario = (cluster) => {
+    const jobsStop: Scenario = (cluster) => {
       daily(cluster, 21, (at) => {
-        if (at < 19) visit(cluster, 'signing_app');
-        visit(cluster, 'payments_app');
+        if (at < 19) asUser(cluster, 'signing_app');
+        asUser(cluster, 'payments_app');
       });
-      cluster.pass(3 * aDay);
+      cluster.pass(3 * daySeconds);
     };
-    const retired = judge(stopping).incidents.find(({ users }) => users.includes('signing_app'))!;
+    const retired = auditScenario(jobsStop).incidents.find(({ users }) =>
+      users.includes('signing_app'),
+    )!;
     const where = { by: 'signing_app' };
-    const verdict = judge(stopping, {
+    const verdict = auditScenario(jobsStop, {
       reviews: [buildReview(retired, 'Retired')],
       exceptions: [{ rule: 'routine-stopped', where, reason: 'Retired', until: '2099-01-01' }],
     });
@@ -324,18 +347,20 @@ describe('a review', () => {
   });
 
   it('closes a silence if its id comes from the last command of another kind, but not from an earlier one', () => {
-    const pausing: Scenario = (cluster) =>
+    const jobPauses: Scenario = (cluster) =>
       daily(cluster, 27, (at) => (at < 21 || at > 24) && makeKeys(cluster, 1));
-    const { incidents, history } = judge(pausing);
+    const { incidents, history } = auditScenario(jobPauses);
     const creations = history.activities.find(({ verb }) => verb === 'create')!;
-    const namedAfter = (act: number): readonly string[] => {
+    const newsWithIdFrom = (act: number): readonly string[] => {
       const incident = idFromTime(creations.timeAt(act), 'routine-stopped');
       assert.notEqual(incident, incidents[0]?.id);
       return news(
-        judge(pausing, { reviews: [{ ...buildReview(incidents[0]!, 'Planned'), incident }] }),
+        auditScenario(jobPauses, {
+          reviews: [{ ...buildReview(incidents[0]!, 'Planned'), incident }],
+        }),
       );
     };
-    assert.deepEqual([20, 19].map(namedAfter), [
+    assert.deepEqual([20, 19].map(newsWithIdFrom), [
       [],
       ['payments_app stopped logging in for 5 days'],
     ]);
@@ -343,13 +368,15 @@ describe('a review', () => {
 
   it('gets a note when a newer list no longer shows the problem, but not when there is no list', () => {
     const cluster = play(days(1));
-    const listed = (locked: string) => ({ users: userList({ username: 'payments_app', locked }) });
-    const rules = reviewsOf(judgeListed(cluster, listed('true')), 'today');
-    const isTold = (files: Record<string, string>): boolean =>
-      judgeListed(cluster, files, rules)
+    const userFiles = (locked: string) => ({
+      users: userList({ username: 'payments_app', locked }),
+    });
+    const rules = reviewsOf(auditWithListings(cluster, userFiles('true')), 'today');
+    const hasNote = (files: Record<string, string>): boolean =>
+      auditWithListings(cluster, files, rules)
         .notes.join()
         .includes('no longer an incident: user-locked-');
-    assert.deepEqual([isTold(listed('false')), isTold({})], [true, false]);
+    assert.deepEqual([hasNote(userFiles('false')), hasNote({})], [true, false]);
   });
 
   it('finds its incident under the same id if the files are sorted newest first', () => {
@@ -379,26 +406,28 @@ describe('a review', () => {
 });
 
 describe('an exception for the first occasion of a habit', () => {
-  const open = (
+  const openIncidentsAfter = (
     rule: string,
     where: object,
     work: (cluster: SimulatedCluster, at: number) => void,
   ) => {
     const habit = inTurn(days(20), (cluster) => daily(cluster, 10, (at) => work(cluster, at)));
     const exceptions = [{ rule, where, reason: 'Planned', until: '2099-01-01' }];
-    return news(judge(habit, { exceptions }));
+    return news(auditScenario(habit, { exceptions }));
   };
 
   it('does not hide later exports of other keys', () => {
     assert.deepEqual(
-      open('key-exported', { key: 100 }, (cluster, at) => exportKeys(cluster, [100 + at], 77)),
+      openIncidentsAfter('key-exported', { key: 100 }, (cluster, at) =>
+        exportKeys(cluster, [100 + at], 77),
+      ),
       ['payments_app exported key 101, the first of 9 such occasions'],
     );
   });
 
   it('does not hide other short-lived users', () => {
-    const headlines = open('short-lived-user', { user: 'bob' }, (cluster, at) =>
-      visit(cluster, 'security_officer', (client) => {
+    const headlines = openIncidentsAfter('short-lived-user', { user: 'bob' }, (cluster, at) =>
+      asUser(cluster, 'security_officer', (client) => {
         client.createUser(at === 0 ? 'bob' : 'mallory');
         client.deleteUser(at === 0 ? 'bob' : 'mallory');
       }),
@@ -409,18 +438,18 @@ describe('an exception for the first occasion of a habit', () => {
 
 describe('a review of an incident', () => {
   const theft: Scenario = (cluster) => {
-    daily(cluster, 21, () => visit(cluster, 'payments_app'));
-    cluster.pass(12 * anHour);
-    visit(cluster, 'payments_app');
+    daily(cluster, 21, () => asUser(cluster, 'payments_app'));
+    cluster.pass(12 * hourSeconds);
+    asUser(cluster, 'payments_app');
     cluster.pass(600);
     exportKeys(cluster, [7], 77);
   };
   const without = { levels: { 'unusual-login': 'off' } };
 
   it('still applies, with the same id, if another detector adds an earlier step', () => {
-    const [before = assert.fail()] = judge(theft, without).incidents;
-    const [unreviewed] = judge(theft).incidents;
-    const [now] = judge(theft, withReview('', before, 'Planned')).incidents;
+    const [before = assert.fail()] = auditScenario(theft, without).incidents;
+    const [unreviewed] = auditScenario(theft).incidents;
+    const [now] = auditScenario(theft, withReview('', before, 'Planned')).incidents;
     assert.notEqual(unreviewed?.id, before.id);
     assert.deepEqual(
       [now?.id, now?.findings.length, now?.review?.reason],
@@ -433,13 +462,17 @@ describe('a review of an incident', () => {
       (isFound: boolean): Scenario =>
       (cluster) => {
         const { now } = cluster;
-        if (isFound) visit(cluster, 'payments_app', (client) => client.deleteKey(8));
+        if (isFound) asUser(cluster, 'payments_app', (client) => client.deleteKey(8));
         cluster.now = now + 600_000_000n;
         cluster.random.next = () => 0.5;
         exportKeys(cluster, [7], 77);
       };
-    const rules = withReview('', judge(late(false)).incidents[0] ?? assert.fail(), 'Planned');
-    const [now] = judge(late(true), rules).incidents;
+    const rules = withReview(
+      '',
+      auditScenario(late(false)).incidents[0] ?? assert.fail(),
+      'Planned',
+    );
+    const [now] = auditScenario(late(true), rules).incidents;
     assert.deepEqual([now?.review, now?.lapsedReview?.reason], [undefined, 'Planned']);
   });
 });

@@ -3,22 +3,22 @@ import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import {
-  aDay,
+  daySeconds,
   alarms,
-  anHour,
+  hourSeconds,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
 } from './scenario';
 
 /** Exports the same key under the same wrapping key every day. */
-function escrow(
+function exportDaily(
   cluster: SimulatedCluster,
   days = 9,
 ): { key: number; wrapping: number; other: number } {
@@ -27,9 +27,9 @@ function escrow(
   return { key, wrapping, other };
 }
 
-function envelope(cluster: SimulatedCluster, days: number): void {
+function exportSessionKeysDaily(cluster: SimulatedCluster, days: number): void {
   daily(cluster, days, () =>
-    visit(cluster, 'payments_app', (client) =>
+    asUser(cluster, 'payments_app', (client) =>
       times(12, () => {
         const key = client.makeSessionKey();
         client.exportKey(key, 77);
@@ -41,7 +41,7 @@ function envelope(cluster: SimulatedCluster, days: number): void {
 
 describe('routine work', () => {
   it('is listed, and raises no alarm', () => {
-    const verdict = judge((cluster) => envelope(cluster, 8));
+    const verdict = auditScenario((cluster) => exportSessionKeysDaily(cluster, 8));
     assert.deepEqual(alarms(verdict), []);
     const { who, what, howOften, count, perDay } = verdict.routine.find(
       ({ verb }) => verb === 'export',
@@ -59,7 +59,7 @@ describe('routine work', () => {
   it('is recognised only after three days that span a week', () => {
     const onDays = (...days: readonly number[]): readonly string[] =>
       alarms(
-        judge((cluster) =>
+        auditScenario((cluster) =>
           daily(cluster, 8, (day) => days.includes(day) && exportKeys(cluster, [7], 77)),
         ),
       );
@@ -69,8 +69,8 @@ describe('routine work', () => {
   });
 
   it('with session keys does not cover the export of a persistent key, and the reason gives its rate', () => {
-    const verdict = judge((cluster) => {
-      envelope(cluster, 8);
+    const verdict = auditScenario((cluster) => {
+      exportSessionKeysDaily(cluster, 8);
       exportKeys(cluster, makeKeys(cluster, 1), 77);
     });
     assert.deepEqual(alarms(verdict), ['high key-exported']);
@@ -81,27 +81,27 @@ describe('routine work', () => {
   });
 
   it('is reported once when it begins: low early in the log, and at the rule’s level later', () => {
-    assert.deepEqual(alarms(judge(escrow)), []);
-    const late = judge((cluster) => {
-      cluster.pass(15 * aDay);
-      escrow(cluster);
+    assert.deepEqual(alarms(auditScenario(exportDaily)), []);
+    const late = auditScenario((cluster) => {
+      cluster.pass(15 * daySeconds);
+      exportDaily(cluster);
     });
     assert.deepEqual(alarms(late), ['high key-exported']);
     assert.match(late.findings[0]?.sentence ?? '', /has happened 8 times since\.$/);
   });
 
   it('counts the occasions since it began, not their commands', () => {
-    const { findings } = judge((cluster) =>
+    const { findings } = auditScenario((cluster) =>
       daily(cluster, 9, () => exportKeys(cluster, [7, 8], 77)),
     );
     assert.ok(findings.some(({ sentence }) => sentence.endsWith('has happened 8 times since.')));
   });
 
   it('is learned from before the period, and never from after it', () => {
-    const { events, now } = play(escrow);
-    const daysAgo = (days: number): number => Number(now) - days * aDay * 1e6;
-    assert.deepEqual(verdictOn(events, {}, { from: daysAgo(2) }).findings, []);
-    const early = verdictOn(events, {}, { to: daysAgo(6.5) });
+    const { events, now } = play(exportDaily);
+    const daysAgo = (days: number): number => Number(now) - days * daySeconds * 1e6;
+    assert.deepEqual(auditEvents(events, {}, { from: daysAgo(2) }).findings, []);
+    const early = auditEvents(events, {}, { to: daysAgo(6.5) });
     assert.deepEqual(alarms(early), Array<string>(3).fill('high key-exported'));
     assert.match(early.notes.join(), /no work on persistent keys counts as routine/);
   });
@@ -111,11 +111,11 @@ describe('routine work', () => {
       const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
       daily(cluster, 20, () => client.deleteKey(client.makeTokenKey()));
       daily(cluster, 9, () =>
-        visit(cluster, 'payments_app', (next) => next.deleteKey(next.makeTokenKey())),
+        asUser(cluster, 'payments_app', (next) => next.deleteKey(next.makeTokenKey())),
       );
     });
     const start = events[0]!.findIndex(({ opcode }) => opcode === 'CN_GENERATE_KEY');
-    const verdict = verdictOn([events[0]!.slice(start)]);
+    const verdict = auditEvents([events[0]!.slice(start)]);
     assert.deepEqual(alarms(verdict), []);
     assert.deepEqual(
       verdict.routine.filter(({ verb }) => verb === 'delete').map(({ user }) => user),
@@ -124,10 +124,13 @@ describe('routine work', () => {
   });
 
   it('is recognised by the thresholds in the rules file', () => {
-    assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 6);
+    assert.equal(
+      alarms(auditScenario(exportDaily, { thresholds: { routineSpan: '30d' } })).length,
+      6,
+    );
     const burst = (cluster: SimulatedCluster): void =>
       exportKeys(cluster, makeKeys(cluster, 10), 77);
-    assert.deepEqual(alarms(judge(burst, { thresholds: { burstKeys: 11 } })), [
+    assert.deepEqual(alarms(auditScenario(burst, { thresholds: { burstKeys: 11 } })), [
       'high key-exported',
     ]);
   });
@@ -142,14 +145,14 @@ describe('a departure from routine', () => {
   ])[] = [
     [
       'another wrapping key',
-      (cluster) => exportKeys(cluster, [escrow(cluster).key], 78),
+      (cluster) => exportKeys(cluster, [exportDaily(cluster).key], 78),
       'high key-exported',
       /^All 9 earlier exports were wrapped with key \d+\.$/,
     ],
     [
       'another key than the usual one',
       (cluster) => {
-        const { other, wrapping } = escrow(cluster);
+        const { other, wrapping } = exportDaily(cluster);
         exportKeys(cluster, [other], wrapping);
       },
       'high key-exported',
@@ -160,9 +163,9 @@ describe('a departure from routine', () => {
       (cluster) => {
         const [old = 0] = makeKeys(cluster, 1);
         daily(cluster, 11, () =>
-          visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
+          asUser(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
         );
-        visit(cluster, 'payments_app', (client) => client.deleteKey(old));
+        asUser(cluster, 'payments_app', (client) => client.deleteKey(old));
       },
       'medium key-deleted',
       /^The key was at least 11 days old\. The usual keys/,
@@ -171,7 +174,7 @@ describe('a departure from routine', () => {
       'three times the earlier peak',
       (cluster) => {
         const purge = (count: number): unknown =>
-          visit(cluster, 'payments_app', (client) =>
+          asUser(cluster, 'payments_app', (client) =>
             times(count, () => client.deleteKey(client.makeTokenKey())),
           );
         daily(cluster, 9, (day) => purge(day === 8 ? 11 : 4));
@@ -183,7 +186,7 @@ describe('a departure from routine', () => {
     [
       'three password resets within an hour',
       (cluster) =>
-        visit(cluster, 'security_officer', (client) => {
+        asUser(cluster, 'security_officer', (client) => {
           for (const user of ['payments_app', 'signing_app', 'archive_app'])
             client.changePassword(user);
         }),
@@ -193,24 +196,24 @@ describe('a departure from routine', () => {
     [
       'an hour at which the user never logs in',
       (cluster) => {
-        daily(cluster, 21, () => visit(cluster, 'signing_app'));
-        cluster.pass(12 * anHour);
-        visit(cluster, 'signing_app');
+        daily(cluster, 21, () => asUser(cluster, 'signing_app'));
+        cluster.pass(12 * hourSeconds);
+        asUser(cluster, 'signing_app');
       },
       'medium unusual-login',
       /^On 21 earlier days, signing_app never logged in within 4 hours of \d\d:\d\d UTC\.$/,
     ],
   ];
-  for (const [what, happens, alarm, why] of departures) {
+  for (const [what, scenario, alarm, why] of departures) {
     it(`is reported for ${what}`, () => {
-      const verdict = judge(happens);
+      const verdict = auditScenario(scenario);
       assert.deepEqual(alarms(verdict), [alarm]);
       assert.match(verdict.findings[0]?.why ?? '', why);
     });
   }
 
   it('in a large job that is regular from the start is only one incident, lowered as a habit', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       const keys = makeKeys(cluster, 12);
       daily(cluster, 15, (day) => day % 7 === 0 && exportKeys(cluster, keys, 77));
     });
@@ -221,7 +224,7 @@ describe('a departure from routine', () => {
   });
 
   it('is reported for a key that a weekly job has never exported before', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       const keys = makeKeys(cluster, 4);
       daily(cluster, 29, (day) => {
         if (day % 7 === 0) exportKeys(cluster, day === 28 ? keys : keys.slice(0, 3), 77);
@@ -231,37 +234,37 @@ describe('a departure from routine', () => {
   });
 
   it('is reported only once if a user keeps deleting keys that it has just created', () => {
-    const verdict = judge((cluster) =>
+    const verdict = auditScenario((cluster) =>
       daily(cluster, 4, () =>
-        visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
+        asUser(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
       ),
     );
     assert.deepEqual(alarms(verdict), ['medium key-deleted']);
   });
 
   it('is reported each time a user deletes a new key that another user created', () => {
-    const verdict = judge((cluster) =>
+    const verdict = auditScenario((cluster) =>
       daily(cluster, 3, () => {
         const [key = 0] = makeKeys(cluster, 1);
-        visit(cluster, 'signing_app', (client) => client.deleteKey(key));
+        asUser(cluster, 'signing_app', (client) => client.deleteKey(key));
       }),
     );
     assert.deepEqual(alarms(verdict), Array(3).fill('medium key-deleted'));
   });
 
   it('is not reported for a routine export if another login follows three refused ones', () => {
-    const verdict = judge((cluster) => {
-      const { key, wrapping } = escrow(cluster);
-      guess(cluster, 'payments_app', 3);
-      visit(cluster, 'payments_app');
-      cluster.pass(2 * anHour);
+    const verdict = auditScenario((cluster) => {
+      const { key, wrapping } = exportDaily(cluster);
+      guessPassword(cluster, 'payments_app', 3);
+      asUser(cluster, 'payments_app');
+      cluster.pass(2 * hourSeconds);
       exportKeys(cluster, [key], wrapping);
     });
     assert.deepEqual(alarms(verdict), []);
   });
 
   it('is not reported if every export has its own wrapping key', () => {
-    const verdict = judge((cluster) =>
+    const verdict = auditScenario((cluster) =>
       daily(cluster, 12, (day) => exportKeys(cluster, [7], 100 + day)),
     );
     assert.deepEqual(alarms(verdict), []);
@@ -270,16 +273,16 @@ describe('a departure from routine', () => {
 
 describe('the set-up of a cluster', () => {
   const cluster = smallCluster(1, false);
-  visit(cluster, 'payments_app', (client) =>
+  asUser(cluster, 'payments_app', (client) =>
     client.exportKey(client.makeTokenKey(opcodes.unwrapKey), 77),
   );
 
   it('is rated low, except for exports', () => {
-    assert.deepEqual(alarms(verdictOn(cluster.events)), ['high key-exported']);
+    assert.deepEqual(alarms(auditEvents(cluster.events)), ['high key-exported']);
   });
 
   it('is not assumed if the first event of the log is missing', () => {
-    const verdict = verdictOn(cluster.events.map((own) => own.slice(1)));
+    const verdict = auditEvents(cluster.events.map((hsmEvents) => hsmEvents.slice(1)));
     assert.deepEqual(alarms(verdict).toSorted(), [
       'high key-exported',
       'medium admin-changed',
@@ -291,7 +294,9 @@ describe('the set-up of a cluster', () => {
 
 describe('a finding that comes back every day', () => {
   it('keeps its level only the first time, and is then one low finding', () => {
-    const { findings } = judge((cluster) => daily(cluster, 10, () => visit(cluster, 'admin')));
+    const { findings } = auditScenario((cluster) =>
+      daily(cluster, 10, () => asUser(cluster, 'admin')),
+    );
     assert.deepEqual(
       findings
         .filter(({ rule }) => rule.id === 'shared-account')

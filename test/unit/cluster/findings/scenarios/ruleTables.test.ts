@@ -1,27 +1,27 @@
 import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import {
-  anHour,
+  hourSeconds,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   play,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
 /** The findings of a team's rule. */
 function matches(
-  happens: Scenario,
+  scenario: Scenario,
   table: string,
   where: object,
-  scope?: Parameters<typeof judge>[2],
+  scope?: Parameters<typeof auditScenario>[2],
 ): Verdict['findings'] {
   const rules = [{ id: 'own', level: 'high', title: 'Own', table, where }];
-  return judge(happens, { rules }, scope).findings.filter(({ rule }) => rule.id === 'own');
+  return auditScenario(scenario, { rules }, scope).findings.filter(({ rule }) => rule.id === 'own');
 }
 
 describe('the tables that a rule can query', () => {
@@ -37,19 +37,19 @@ describe('the tables that a rule can query', () => {
 
   it('leave out a deleted user', () => {
     const deletion: Scenario = (cluster) =>
-      visit(cluster, 'admin', (client) => client.deleteUser('archive_app'));
+      asUser(cluster, 'admin', (client) => client.deleteUser('archive_app'));
     assert.deepEqual(
       [nothing, deletion].map(
-        (happens) => matches(happens, 'users', { user: 'archive_app' }).length,
+        (scenario) => matches(scenario, 'users', { user: 'archive_app' }).length,
       ),
       [1, 0],
     );
   });
 
   it('measure a user’s silence from its last login, or else from its creation', () => {
-    const silent = (atLeast: string, isPart = false) =>
+    const silentUsers = (atLeast: string, isPart = false) =>
       matches(
-        (cluster) => visit(cluster, 'signing_app'),
+        (cluster) => asUser(cluster, 'signing_app'),
         'users',
         { user: '*_app', silence: { atLeast } },
         { isPart },
@@ -57,27 +57,27 @@ describe('the tables that a rule can query', () => {
         .flatMap(({ users }) => users)
         .sort();
     assert.deepEqual(
-      [silent('47h'), silent('49h'), silent('47h', true)],
+      [silentUsers('47h'), silentUsers('49h'), silentUsers('47h', true)],
       [['archive_app', 'payments_app'], [], []],
     );
   });
 
   it('measure a user’s silence only from the last gap in the logs', () => {
-    const silent = (hasGap: boolean): number =>
+    const silentCount = (hasGap: boolean): number =>
       matches(
         (cluster) => {
-          visit(cluster, 'signing_app');
+          asUser(cluster, 'signing_app');
           if (hasGap) for (const { events } of cluster.hsms) events.pop();
         },
         'users',
         { user: 'archive_app', silence: { atLeast: '47h' } },
       ).length;
-    assert.deepEqual([false, true].map(silent), [1, 0]);
+    assert.deepEqual([false, true].map(silentCount), [1, 0]);
   });
 
   it('count the other admins at a login, without the one who logs in', () => {
     const logins: Scenario = (cluster) =>
-      ['security_officer', 'signing_app'].map((user) => visit(cluster, user));
+      ['security_officer', 'signing_app'].map((user) => asUser(cluster, user));
     const users = (otherOfficers: number) =>
       matches(logins, 'logins', { otherOfficers }).flatMap((one) => one.users);
     assert.deepEqual([users(2), users(3)], [['security_officer'], ['signing_app']]);
@@ -87,7 +87,7 @@ describe('the tables that a rule can query', () => {
     const sentence = (count: number, table: string, where: object): string =>
       matches(
         (cluster) => {
-          guess(cluster, 'payments_app', count);
+          guessPassword(cluster, 'payments_app', count);
           exportKeys(cluster, [7], 77);
         },
         table,
@@ -101,7 +101,7 @@ describe('the tables that a rule can query', () => {
 
   it('have every new key, unless the rule asks for persistent ones', () => {
     const keys: Scenario = (cluster) =>
-      visit(cluster, 'payments_app', (client) => [
+      asUser(cluster, 'payments_app', (client) => [
         client.makeTokenKey(),
         client.makeSessionKey(),
         client.makeSessionKey(),
@@ -125,9 +125,9 @@ describe('the tables that a rule can query', () => {
   it('match “takenIn: false” only if all logs were loaded', () => {
     const copy: Scenario = (cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
-      cluster.pass(anHour);
-      visit(cluster, 'payments_app', (client) => client.takeCopy(key));
-      cluster.pass(anHour);
+      cluster.pass(hourSeconds);
+      asUser(cluster, 'payments_app', (client) => client.takeCopy(key));
+      cluster.pass(hourSeconds);
     };
     const where = { opcode: 'CN_EXTRACT_MASKED_OBJECT_USER', takenIn: false };
     assert.deepEqual(
@@ -147,7 +147,7 @@ describe('the commands without a known sender', () => {
       lost = cluster.events.map(({ length }) => length - 1);
       client.exportKey(7, 77);
     });
-    return verdictOn(events.map((own, at) => own.toSpliced(lost[at]!, 1)))
+    return auditEvents(events.map((hsmEvents, at) => hsmEvents.toSpliced(lost[at]!, 1)))
       .context.activities.filter(({ verb }) => verb === 'export')
       .map(({ user }) => user);
   };
@@ -163,9 +163,9 @@ describe('the commands without a known sender', () => {
 describe('the usual work of a user', () => {
   it('leaves out the login of an incident, unless it came over an hour before the incident', () => {
     const usualLogins = (seconds: number): number => {
-      const { context, history } = judge((cluster) => {
-        visit(cluster, 'payments_app');
-        visit(cluster, 'payments_app', (client) => {
+      const { context, history } = auditScenario((cluster) => {
+        asUser(cluster, 'payments_app');
+        asUser(cluster, 'payments_app', (client) => {
           cluster.pass(seconds);
           client.exportKey(7, 77);
         });

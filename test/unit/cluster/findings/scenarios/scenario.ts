@@ -11,22 +11,22 @@ import { namedListings } from '../../../../fixtures/listings';
 import type { Coded } from '../../../../fixtures/sample/eventText';
 
 /** In seconds, as the simulator counts. */
-export const anHour = 3600;
-export const aDay = 24 * anHour;
+export const hourSeconds = 3600;
+export const daySeconds = 24 * hourSeconds;
 
 export type Scenario = (cluster: SimulatedCluster) => unknown;
 
 /** Plays a scenario on the small cluster, two days after its set-up. */
-export function play(happens: Scenario): SimulatedCluster {
+export function play(scenario: Scenario): SimulatedCluster {
   const cluster = smallCluster(1, false);
-  cluster.pass(2 * aDay);
-  happens(cluster);
+  cluster.pass(2 * daySeconds);
+  scenario(cluster);
   // Give every HSM later events.
   for (const hsm of cluster.members) cluster.backUp(hsm);
   return cluster;
 }
 
-export function verdictOn(
+export function auditEvents(
   events: readonly (readonly KnownEvent[])[],
   rules: object | string = {},
   scope?: VerdictScope,
@@ -35,12 +35,16 @@ export function verdictOn(
   return atOnce(buildVerdict(new ClusterRecord(recordLogs(events)), readRules(text), scope));
 }
 
-export function judge(happens: Scenario, rules?: object | string, scope?: VerdictScope): Verdict {
-  return verdictOn(play(happens).events, rules, scope);
+export function auditScenario(
+  scenario: Scenario,
+  rules?: object | string,
+  scope?: VerdictScope,
+): Verdict {
+  return auditEvents(play(scenario).events, rules, scope);
 }
 
 /** @param files the text of each listing, by the name of its file */
-export function judgeListed(
+export function auditWithListings(
   { events }: Pick<SimulatedCluster, 'events'>,
   files: Readonly<Record<string, string>>,
   rules: object = {},
@@ -59,7 +63,7 @@ export function alarms({ findings }: Verdict): readonly string[] {
 }
 
 /** Logs in, works and logs out. */
-export function visit<Result>(
+export function asUser<Result>(
   cluster: SimulatedCluster,
   user: string,
   work?: (client: SimulatedClient) => Result,
@@ -83,7 +87,7 @@ export function daily(
   const start = cluster.now;
   times(days, (day) => {
     work(day);
-    cluster.now = start + BigInt((day + 1) * aDay * 1e6);
+    cluster.now = start + BigInt((day + 1) * daySeconds * 1e6);
   });
 }
 
@@ -93,13 +97,16 @@ export function onDays(
   days: number,
   work: (day: number, isWeekend: boolean) => unknown,
 ): void {
-  const [week, monday] = [BigInt(7 * aDay * 1e6), BigInt((4 * aDay + 9 * anHour) * 1e6)];
-  cluster.now += week - ((cluster.now - monday) % week);
+  const [weekUsecs, mondayUsecs] = [
+    BigInt(7 * daySeconds * 1e6),
+    BigInt((4 * daySeconds + 9 * hourSeconds) * 1e6),
+  ];
+  cluster.now += weekUsecs - ((cluster.now - mondayUsecs) % weekUsecs);
   daily(cluster, days, (day) => work(day, day % 7 >= 5));
 }
 
 export function makeKeys(cluster: SimulatedCluster, count: number): readonly number[] {
-  return visit(cluster, 'payments_app', (client) => times(count, () => client.makeTokenKey()));
+  return asUser(cluster, 'payments_app', (client) => times(count, () => client.makeTokenKey()));
 }
 
 export function exportKeys(
@@ -107,17 +114,17 @@ export function exportKeys(
   keys: readonly number[],
   wrapping: number,
 ): void {
-  visit(cluster, 'payments_app', (client) => {
+  asUser(cluster, 'payments_app', (client) => {
     for (const key of keys) client.exportKey(key, wrapping);
   });
 }
 
-export function guess(cluster: SimulatedCluster, user: string, count: number): void {
+export function guessPassword(cluster: SimulatedCluster, user: string, count: number): void {
   times(count, () => cluster.tryPassword(user, cluster.hsms[0]!));
 }
 
 /** Writes a command that the simulated client lacks, on a connection whose login is not in the log. */
-export function command(
+export function writeCommand(
   cluster: SimulatedCluster,
   opcode: Coded,
   key: number,

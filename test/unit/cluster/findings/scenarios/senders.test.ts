@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { UserIds } from '../../../../../src/cluster/record/senders';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { aDay, anHour, daily, play, times, verdictOn, visit } from './scenario';
+import { daySeconds, hourSeconds, daily, play, times, auditEvents, asUser } from './scenario';
 
 /** One application exports a new key every day, and another does so once. The log lacks the logins. */
 function twoApplications(hsm: number, isFirstNamed = false) {
@@ -13,13 +13,13 @@ function twoApplications(hsm: number, isFirstNamed = false) {
     starts = cluster.events.map(({ length }) => length);
     const steady = isFirstNamed ? connect('payments_app') : early;
     daily(cluster, 20, (day) => {
-      visit(cluster, 'archive_app');
+      asUser(cluster, 'archive_app');
       steady.exportKey(steady.makeTokenKey(), 77);
       cluster.pass(7200);
       if (day === 16) other.exportKey(other.makeTokenKey(), 77);
     });
   });
-  return verdictOn(events.map((own, at) => own.slice(starts[at])));
+  return auditEvents(events.map((hsmEvents, at) => hsmEvents.slice(starts[at])));
 }
 
 describe('senders who logged in before the log', () => {
@@ -68,7 +68,7 @@ describe('several senders without a name', () => {
       starts = cluster.events.map(({ length }) => length);
       work(cluster, clients);
     });
-    return verdictOn(events.map((own, at) => own.slice(starts[at]))).incidents.map(
+    return auditEvents(events.map((hsmEvents, at) => hsmEvents.slice(starts[at]))).incidents.map(
       ({ level, headline }) => `${level}: ${headline}`,
     );
   }
@@ -103,11 +103,11 @@ describe('several senders without a name', () => {
   it('prevent the headline “All clients lost their connections” if one of them keeps working', () => {
     const found = headlinesAfter(2, ['signing_app'], (cluster, [steady]) => {
       const others = times(2, () => cluster.connect().logIn('payments_app'));
-      cluster.pass(6 * aDay);
+      cluster.pass(6 * daySeconds);
       for (const client of others) client.leave();
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
       steady!.makeSessionKey();
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
       cluster.connect().logIn('payments_app');
     });
     assert.deepEqual(found, ['medium: payments_app was not logged in for 4 hours']);

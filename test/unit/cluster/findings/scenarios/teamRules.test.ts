@@ -8,13 +8,13 @@ import {
   alarms,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
   type Scenario,
 } from './scenario';
 
@@ -24,7 +24,7 @@ describe('a rules file of the released version', () => {
     'utf8',
   );
   let verdict: Verdict;
-  const of = (id: string): readonly DescribedFinding[] =>
+  const findingsOf = (id: string): readonly DescribedFinding[] =>
     verdict.findings.filter(({ rule }) => rule.id === id);
   const commands = (findings: readonly DescribedFinding[]): number =>
     findings.reduce((sum, { count }) => sum + count, 0);
@@ -32,57 +32,57 @@ describe('a rules file of the released version', () => {
   before(() => {
     const { events } = play((cluster) => {
       daily(cluster, 9, (day) => {
-        if (day === 8) guess(cluster, 'payments_app', 3);
+        if (day === 8) guessPassword(cluster, 'payments_app', 3);
         exportKeys(cluster, [7, 8], 77);
-        visit(cluster, 'backup_officer');
+        asUser(cluster, 'backup_officer');
       });
-      visit(cluster, 'archive_app', (client) => {
+      asUser(cluster, 'archive_app', (client) => {
         const key = client.makeSessionKey();
         client.exportKey(key, 77);
         client.deleteKey(key);
       });
-      visit(cluster, 'signing_app', (client) =>
+      asUser(cluster, 'signing_app', (client) =>
         times(12, () => client.deleteKey(client.makeTokenKey())),
       );
-      visit(cluster, 'admin', (client) => {
+      asUser(cluster, 'admin', (client) => {
         client.setQuorum();
         client.askApproval(['security_officer']);
         client.createUser('approved');
         client.createUser('alone');
       });
     });
-    verdict = verdictOn(events, text);
+    verdict = auditEvents(events, text);
   });
 
   it('reports each row that its own rules match, routine or not', () => {
-    const levels = of('payments-exports').map(({ level }) => level);
+    const levels = findingsOf('payments-exports').map(({ level }) => level);
     assert.deepEqual(levels, [
       ...Array<string>(2).fill('critical'),
       ...Array<string>(16).fill('low'),
     ]);
     assert.deepEqual(
-      of('unapproved').map(({ sentence }) => sentence),
+      findingsOf('unapproved').map(({ sentence }) => sentence),
       ['admin created alone.'],
     );
   });
 
   it('replaces a built-in rule, and turns one off', () => {
     assert.deepEqual(
-      of('shared-account').map(({ users }) => users.join()),
+      findingsOf('shared-account').map(({ users }) => users.join()),
       Array<string>(9).fill('backup_officer'),
     );
-    assert.deepEqual(of('user-without-quorum'), []);
+    assert.deepEqual(findingsOf('user-without-quorum'), []);
   });
 
   it('reports every export at the level that it sets, one finding for each occasion', () => {
-    const exports = of('key-exported');
+    const exports = findingsOf('key-exported');
     assert.ok(exports.every(({ level }) => level === 'critical'));
     assert.equal(commands(exports), 19);
     assert.equal(exports.filter(({ exception }) => exception === undefined).length, 10);
   });
 
   it('excuses only the commands that its exceptions name, until their end', () => {
-    const excused = of('key-exported').filter(({ exception }) => exception !== undefined);
+    const excused = findingsOf('key-exported').filter(({ exception }) => exception !== undefined);
     assert.deepEqual(
       excused.map(({ keys }) => keys.join()),
       Array<string>(3).fill('8,77'),
@@ -90,31 +90,31 @@ describe('a rules file of the released version', () => {
   });
 
   it('keeps a theft out of the routine even if the file asks for every export', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       daily(cluster, 12, () => exportKeys(cluster, [7], 77));
       exportKeys(cluster, [8, 9, 10], 77);
     };
-    const { routine } = judge(happens, { levels: { 'key-exported': 'high' } });
+    const { routine } = auditScenario(scenario, { levels: { 'key-exported': 'high' } });
     assert.equal(routine.find(({ verb }) => verb === 'export')?.count, 12);
   });
 
   it('still names the cause of the first occasion that its exceptions do not cover', () => {
-    const happens: Scenario = (cluster) =>
+    const scenario: Scenario = (cluster) =>
       daily(cluster, 30, (day) => {
-        visit(cluster, 'security_officer', (client) => client.changePassword('payments_app'));
+        asUser(cluster, 'security_officer', (client) => client.changePassword('payments_app'));
         if (day >= 20) exportKeys(cluster, [80 + day], 77);
       });
     const where = { key: ['100', '101', '102', '103', '104'] };
     const exceptions = [{ rule: 'key-exported', where, reason: 'Known', until: '2099-01-01' }];
     assert.match(
-      judge(happens, { exceptions }).incidents[0]!.headline,
+      auditScenario(scenario, { exceptions }).incidents[0]!.headline,
       /^payments_app exported key 105, after security_officer reset the password of payments_app/,
     );
   });
 
   it('covers a burst if its exceptions cover each of the commands', () => {
     assert.deepEqual(
-      [...of('key-deleted'), ...of('burst')].map(({ count, exception }) => [
+      [...findingsOf('key-deleted'), ...findingsOf('burst')].map(({ count, exception }) => [
         count,
         exception?.reason,
       ]),
@@ -131,8 +131,8 @@ describe('the values of a rule', () => {
     makeKeys(cluster, 1);
     exportKeys(cluster, [26], 77);
   });
-  const judged = (table: string, where: object): Verdict =>
-    verdictOn(events, { rules: [{ id: 'own', level: 'critical', title: 'Ours', table, where }] });
+  const auditWithRule = (table: string, where: object): Verdict =>
+    auditEvents(events, { rules: [{ id: 'own', level: 'critical', title: 'Ours', table, where }] });
 
   const spellings: readonly (readonly [string, object])[] = [
     ['actions', { opcode: 'cn_wrap_key' }],
@@ -148,7 +148,10 @@ describe('the values of a rule', () => {
   ];
   for (const [table, where] of spellings) {
     it(`accept the same spellings as a search: ${JSON.stringify(where)}`, () => {
-      assert.equal(alarms(judged(table, where)).filter((one) => one === 'critical own').length, 1);
+      assert.equal(
+        alarms(auditWithRule(table, where)).filter((one) => one === 'critical own').length,
+        1,
+      );
     });
   }
 
@@ -161,7 +164,7 @@ describe('the values of a rule', () => {
   ];
   for (const [table, where, reason] of mistakes) {
     it(`leave the rule untested if one cannot occur: ${JSON.stringify(where)}`, () => {
-      const verdict = judged(table, where);
+      const verdict = auditWithRule(table, where);
       assert.match(verdict.notTested.find(({ rule }) => rule.id === 'own')?.reason ?? '', reason);
       assert.equal(decideGate(verdict, 'critical'), 'untested');
     });

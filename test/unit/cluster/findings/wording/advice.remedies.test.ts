@@ -7,9 +7,9 @@ import { describeNewWrappingKeys } from '../../../../../src/cluster/findings/wor
 import { buildIncidentStory } from '../../../../../src/cluster/findings/wording/story';
 import { mergeTopic, groupTopics } from '../../../../../src/cluster/findings/wording/topics';
 import { finding, row } from '../madeUpFindings';
-import { aDay } from '../scenarios/scenario';
-import { described } from '../madeUpStages';
-import { alive, commandsIn, scripted } from '../scriptedAudit';
+import { daySeconds } from '../scenarios/scenario';
+import { describedFinding } from '../madeUpStages';
+import { heartbeat, commandsIn, contextOfLines } from '../scriptedAudit';
 
 type Findings = (acts: readonly ActionRow[]) => readonly DescribedFinding[];
 
@@ -20,7 +20,7 @@ function advice(
   more = ['900 a 1.1 LOGOUT bob'],
 ): string {
   const lines = commands.map((one, at) => `${60 * (at + 1)} a 1.1 ${one}`);
-  const context = scripted(['0 a 1.1 LOGIN bob', ...lines, ...more, ...alive(999)]);
+  const context = contextOfLines(['0 a 1.1 LOGIN bob', ...lines, ...more, ...heartbeat(999)]);
   const findings = findingsOf(commandsIn(context).slice(0, commands.length));
   return buildAdvice(
     findings.flatMap((one) => mergeTopic([one])),
@@ -29,17 +29,17 @@ function advice(
 }
 
 /** One finding with all commands. */
-function whole(id: RuleId): Findings {
-  return (acts) => [described(id, acts)];
+function oneFinding(id: RuleId): Findings {
+  return (acts) => [describedFinding(id, acts)];
 }
 
 /** A finding for each command. */
-function each(id: RuleId): Findings {
-  return (acts) => acts.map((act) => described(id, [act]));
+function findingPerCommand(id: RuleId): Findings {
+  return (acts) => acts.map((act) => describedFinding(id, [act]));
 }
 
 function ruleAdvice(id: RuleId): string {
-  return described(id, [0]).advice;
+  return describedFinding(id, [0]).advice;
 }
 
 const unplanned = 'Find out whether this was planned. If it was not, ';
@@ -53,7 +53,7 @@ describe('the remedies for an incident', () => {
       'CREATE_CO admin3',
       'DELETE_USER admin2',
     ];
-    const text = advice(commands, each('burst'), ['800 a 3.1 LOGIN admin3']);
+    const text = advice(commands, findingPerCommand('burst'), ['800 a 3.1 LOGIN admin3']);
     assert.equal(
       text,
       `${unplanned}stop the clients that are logged in as bob and admin3, change the password of bob, create admin2 again, delete admin3, restore key 8 from a backup made before 2026-03-02 08:03 UTC, restore the keys of ann from a backup made before 2026-03-02 08:02 UTC, and replace key 7.`,
@@ -62,7 +62,7 @@ describe('the remedies for an incident', () => {
 
   it('name a backup from before the first deletion, whichever finding leads the incident', () => {
     const text = advice(['TOMBSTONE_OBJECT 7', 'TOMBSTONE_OBJECT 8'], (acts) =>
-      each('key-deleted')(acts).toReversed(),
+      findingPerCommand('key-deleted')(acts).toReversed(),
     );
     assert.match(text, /restore keys 7 and 8 from a backup made before 2026-03-02 08:01 UTC\.$/);
   });
@@ -70,8 +70,8 @@ describe('the remedies for an incident', () => {
   it('restore only the keys that are older than the incident', () => {
     const deletions = [7, 8, 9, 10].map((key) => `TOMBSTONE_OBJECT ${key}`);
     const findings: Findings = (acts) => [
-      described('key-deleted', acts.slice(1)),
-      described('key-created', acts.slice(0, 1)),
+      describedFinding('key-deleted', acts.slice(1)),
+      describedFinding('key-created', acts.slice(0, 1)),
     ];
     assert.match(
       advice(['GENERATE_KEY 10', ...deletions], findings),
@@ -85,40 +85,43 @@ describe('the remedies for an incident', () => {
   });
 
   it('say “the keys” if the log names none', () => {
-    assert.match(advice(['WRAP_KEY'], whole('key-exported')), /replace the keys\.$/);
+    assert.match(advice(['WRAP_KEY'], oneFinding('key-exported')), /replace the keys\.$/);
   });
 
   it('do not include replacing a session key', () => {
     const text = advice(['GENERATE_KEY 7', 'WRAP_KEY 7', 'DESTROY_OBJECT 7'], (acts) => [
-      described('flood', [acts[1]!]),
+      describedFinding('flood', [acts[1]!]),
     ]);
     assert.equal(text, ruleAdvice('flood'));
   });
 
   it('are not given for a burst of new keys', () => {
-    assert.equal(advice(['GENERATE_KEY 7'], whole('burst')), ruleAdvice('burst'));
+    assert.equal(advice(['GENERATE_KEY 7'], oneFinding('burst')), ruleAdvice('burst'));
   });
 
   it('do not include deleting an admin who is gone, or a new password for a deleted sender', () => {
     const text = advice(['CREATE_CO admin2', 'DELETE_USER admin2'], (acts) => [
-      described('admin-changed', [acts[0]!]),
+      describedFinding('admin-changed', [acts[0]!]),
     ]);
     assert.equal(text, `${unplanned}change the password of bob.`);
     const gone = ['900 a 1.1 LOGOUT bob', '910 a 2.1 LOGIN admin', '999 a 2.1 DELETE_USER bob'];
-    assert.equal(advice(['WRAP_KEY 7'], whole('key-exported'), gone), `${unplanned}replace key 7.`);
+    assert.equal(
+      advice(['WRAP_KEY 7'], oneFinding('key-exported'), gone),
+      `${unplanned}replace key 7.`,
+    );
   });
 
   it('do not include a new password for an admin who is to be deleted', () => {
     assert.equal(
-      advice(['CREATE_CO admin2', 'CHANGE_PSWD admin2'], each('admin-changed')),
+      advice(['CREATE_CO admin2', 'CHANGE_PSWD admin2'], findingPerCommand('admin-changed')),
       `${unplanned}change the password of bob and delete admin2.`,
     );
   });
 
   it('are replaced by the rule’s own advice for an admin who exists on only some HSMs', () => {
     const findings: Findings = (acts) => [
-      described('user-on-some-hsms', [0]),
-      described('admin-changed', acts),
+      describedFinding('user-on-some-hsms', [0]),
+      describedFinding('admin-changed', acts),
     ];
     assert.equal(advice(['CREATE_CO admin2'], findings), ruleAdvice('user-on-some-hsms'));
   });
@@ -126,11 +129,14 @@ describe('the remedies for an incident', () => {
   it('come after the main rule’s advice if the harm is in another finding, or is a masked copy', () => {
     const rest = 'If this was not planned, change the password of bob and replace key 7.';
     assert.equal(
-      advice(['WRAP_KEY 7'], (acts) => [described('flood', [0]), described('key-exported', acts)]),
+      advice(['WRAP_KEY 7'], (acts) => [
+        describedFinding('flood', [0]),
+        describedFinding('key-exported', acts),
+      ]),
       `${ruleAdvice('flood')} ${rest}`,
     );
     assert.equal(
-      advice(['EXTRACT_MASKED_OBJECT_USER 7'], whole('masked-copy-out')),
+      advice(['EXTRACT_MASKED_OBJECT_USER 7'], oneFinding('masked-copy-out')),
       `${ruleAdvice('masked-copy-out')} ${rest}`,
     );
   });
@@ -138,8 +144,8 @@ describe('the remedies for an incident', () => {
   it('include a new password for a user whose password may have been guessed, if that is serious', () => {
     const after = (level: 'high' | 'low') =>
       advice(['WRAP_KEY 7'], (acts) => [
-        described('key-exported', acts),
-        described('login-after-failures', [row(0, { users: ['ann'] })], { level }),
+        describedFinding('key-exported', acts),
+        describedFinding('login-after-failures', [row(0, { users: ['ann'] })], { level }),
       ]);
     assert.deepEqual(
       [after('high'), after('low')],
@@ -151,14 +157,17 @@ describe('the remedies for an incident', () => {
   });
 
   it('are not given for a password change that did no harm', () => {
-    assert.equal(advice(['CHANGE_PSWD ann'], whole('admin-changed')), ruleAdvice('admin-changed'));
+    assert.equal(
+      advice(['CHANGE_PSWD ann'], oneFinding('admin-changed')),
+      ruleAdvice('admin-changed'),
+    );
   });
 
   it('ignore the findings of a custom rule, and are omitted if such a rule leads the incident', () => {
     const rule = { ...finding('key-exported', [0]).rule, method: undefined, advice: 'Call us.' };
     const findings: Findings = ([first, other]) => [
-      described('key-exported', [first!]),
-      described('key-exported', [other!], { rule }),
+      describedFinding('key-exported', [first!]),
+      describedFinding('key-exported', [other!], { rule }),
     ];
     const commands = ['WRAP_KEY 7', 'WRAP_KEY 8'];
     assert.match(advice(commands, findings), /replace key 7\.$/);
@@ -170,32 +179,35 @@ describe('the remedies for an incident', () => {
 
   it('do not include keys that were deleted when the activity recurred later', () => {
     const text = advice(['TOMBSTONE_OBJECT 7', 'TOMBSTONE_OBJECT 8'], (acts) => [
-      described('key-deleted', [acts[0]!], { laterRows: () => acts.slice(1) }),
+      describedFinding('key-deleted', [acts[0]!], { laterRows: () => acts.slice(1) }),
     ]);
     assert.match(text, /restore key 7 from/);
   });
 
-  const repaired = (commands: readonly string[], isCaused = true) =>
+  const adviceAfterReinsertion = (commands: readonly string[], isCaused = true) =>
     advice([...commands, 'INSERT_MASKED_OBJECT_USER 7'], (acts) => [
-      described('key-deleted', acts.slice(0, -1)),
-      described('key-inserted', acts.slice(-1), {
+      describedFinding('key-deleted', acts.slice(0, -1)),
+      describedFinding('key-inserted', acts.slice(-1), {
         causedBy: isCaused ? acts[0]!.event : undefined,
       }),
     ]);
 
   it('do not include restoring a key that was put back', () => {
     assert.equal(
-      repaired(['TOMBSTONE_OBJECT 7']),
+      adviceAfterReinsertion(['TOMBSTONE_OBJECT 7']),
       'The keys are back. Find out why they were deleted, and where the copies came from.',
     );
-    assert.match(repaired(['TOMBSTONE_OBJECT 7', 'TOMBSTONE_OBJECT 8']), /restore key 8 from/);
-    assert.match(repaired(['TOMBSTONE_OBJECT 7'], false), /restore key 7 from/);
+    assert.match(
+      adviceAfterReinsertion(['TOMBSTONE_OBJECT 7', 'TOMBSTONE_OBJECT 8']),
+      /restore key 8 from/,
+    );
+    assert.match(adviceAfterReinsertion(['TOMBSTONE_OBJECT 7'], false), /restore key 7 from/);
   });
 
   it('do not include restoring a key that was created after the incident began', () => {
     const text = advice(['WRAP_KEY 6', 'GENERATE_KEY 7', 'TOMBSTONE_OBJECT 7'], (acts) => [
-      described('key-exported', [acts[0]!]),
-      described('key-deleted', [acts[2]!]),
+      describedFinding('key-exported', [acts[0]!]),
+      describedFinding('key-deleted', [acts[2]!]),
     ]);
     assert.doesNotMatch(text, /restore/);
   });
@@ -203,8 +215,8 @@ describe('the remedies for an incident', () => {
   it('include a new password for a user whose password was reset, but not for a new user', () => {
     const after = (command: string) =>
       advice(['WRAP_KEY 7', command], ([first, other]) => [
-        described('key-exported', [first!]),
-        described('user-changed', [other!]),
+        describedFinding('key-exported', [first!]),
+        describedFinding('user-changed', [other!]),
       ]);
     assert.deepEqual(
       ['CHANGE_PSWD ann', 'CREATE_USER ann'].map((command) =>
@@ -216,8 +228,8 @@ describe('the remedies for an incident', () => {
 });
 
 describe('a new wrapping key', () => {
-  const exported = (opcode: string, age: number) => {
-    const context = scripted([
+  const scriptExport = (opcode: string, age: number) => {
+    const context = contextOfLines([
       '0 a 1.1 LOGIN bob',
       `10 a 1.1 ${opcode} 6`,
       `${10 + age} a 1.1 WRAP_KEY 7`,
@@ -226,13 +238,13 @@ describe('a new wrapping key', () => {
     return { acts: commandsIn(context), context };
   };
   const reasons = (opcode: string, age: number) => {
-    const { acts, context } = exported(opcode, age);
-    return describeNewWrappingKeys(described('key-exported', acts), context);
+    const { acts, context } = scriptExport(opcode, age);
+    return describeNewWrappingKeys(describedFinding('key-exported', acts), context);
   };
 
   it('is mentioned with its age until it is a day old', () => {
     assert.deepEqual(
-      [aDay - 1, aDay].map((age) => reasons('GENERATE_KEY', age)),
+      [daySeconds - 1, daySeconds].map((age) => reasons('GENERATE_KEY', age)),
       [['The wrapping key had been created 24 hours earlier.'], []],
     );
   });
@@ -244,10 +256,10 @@ describe('a new wrapping key', () => {
   });
 
   it('is given as a reason only for a serious step', () => {
-    const { acts, context } = exported('GENERATE_KEY', 300);
+    const { acts, context } = scriptExport('GENERATE_KEY', 300);
     const why = (level: 'high' | 'low') =>
       buildIncidentStory(
-        groupTopics([described('key-exported', acts, { level, why: () => '' })]),
+        groupTopics([describedFinding('key-exported', acts, { level, why: () => '' })]),
         context,
       ).steps[0]?.why;
     assert.deepEqual(

@@ -8,14 +8,14 @@ import { noteFormerIncidents } from '../../../../../src/cluster/findings/wording
 import { describeNewWrappingKeys } from '../../../../../src/cluster/findings/wording/newWrappingKeys';
 import { groupTopics } from '../../../../../src/cluster/findings/wording/topics';
 import { finding, quietContext, row } from '../madeUpFindings';
-import { exportKeys, judge, makeKeys, visit, type Scenario } from '../scenarios/scenario';
-import { described, verdictOf } from '../madeUpStages';
+import { exportKeys, auditScenario, makeKeys, asUser, type Scenario } from '../scenarios/scenario';
+import { describedFinding, verdictOfFindings } from '../madeUpStages';
 
 /** The advice if each act of a scenario, apart from the set-up, were a finding of this rule. */
-function adviceFor(id: RuleId, happens: Scenario, more: Partial<Finding> = {}): string {
-  const { history, facts } = judge(happens);
+function adviceFor(id: RuleId, scenario: Scenario, more: Partial<Finding> = {}): string {
+  const { history, facts } = auditScenario(scenario);
   const acts = history.activities.flatMap((one) => one.rows()).filter((act) => act.by !== 'admin');
-  return buildAdvice(groupTopics(acts.map((act) => described(id, [act], more))), facts);
+  return buildAdvice(groupTopics(acts.map((act) => describedFinding(id, [act], more))), facts);
 }
 
 function exportOf(...keys: number[]): Scenario {
@@ -24,13 +24,13 @@ function exportOf(...keys: number[]): Scenario {
 
 function resetOf(...users: string[]): Scenario {
   return (cluster) =>
-    visit(cluster, 'security_officer', (client) =>
+    asUser(cluster, 'security_officer', (client) =>
       users.map((user) => client.changePassword(user)),
     );
 }
 
 describe('the steps in the advice', () => {
-  const adviceOf = (id: RuleId): string => described(id, [0]).advice;
+  const ruleAdvice = (id: RuleId): string => describedFinding(id, [0]).advice;
 
   it('name up to two keys, and give a count for three', () => {
     assert.match(adviceFor('key-exported', exportOf(7, 8)), /replace keys 7 and 8\.$/);
@@ -52,7 +52,7 @@ describe('the steps in the advice', () => {
   it('are left out for a low finding', () => {
     assert.equal(
       adviceFor('key-exported', exportOf(7), { level: 'low' }),
-      adviceOf('key-exported'),
+      ruleAdvice('key-exported'),
     );
   });
 
@@ -63,15 +63,15 @@ describe('the steps in the advice', () => {
 
   it('restore the keys of a deleted user only after a burst or a spree', () => {
     const deletion: Scenario = (cluster) =>
-      visit(cluster, 'security_officer', (client) => client.deleteUser('archive_app'));
+      asUser(cluster, 'security_officer', (client) => client.deleteUser('archive_app'));
     for (const id of ['burst', 'spree'] as const)
       assert.match(adviceFor(id, deletion), /restore the keys of archive_app from a backup/);
-    assert.equal(adviceFor('short-lived-user', deletion), adviceOf('short-lived-user'));
+    assert.equal(adviceFor('short-lived-user', deletion), ruleAdvice('short-lived-user'));
   });
 
   it('say to reconnect the key store instead of changing the password of kmsuser', () => {
     const advice = adviceFor('burst', (cluster) => {
-      visit(cluster, 'admin', (client) => client.createUser('kmsuser'));
+      asUser(cluster, 'admin', (client) => client.createUser('kmsuser'));
       resetOf('kmsuser')(cluster);
       cluster.connect().logIn('kmsuser');
     });
@@ -82,20 +82,22 @@ describe('the steps in the advice', () => {
   });
 
   it('include the keys that were exported when the activity recurred later', () => {
-    const { history, facts } = judge(exportOf(7, 8));
+    const { history, facts } = auditScenario(exportOf(7, 8));
     const acts = history.activities.find(({ verb }) => verb === 'export')!.rows();
-    const habit = described('key-exported', acts.slice(0, 1), { laterRows: () => acts.slice(1) });
+    const habit = describedFinding('key-exported', acts.slice(0, 1), {
+      laterRows: () => acts.slice(1),
+    });
     assert.match(buildAdvice(groupTopics([habit]), facts), /replace keys 7 and 8\.$/);
   });
 });
 
 describe('the reasons for an export', () => {
   it('name at most two new wrapping keys', () => {
-    const { history, context } = judge((cluster) => {
+    const { history, context } = auditScenario((cluster) => {
       for (const wrapping of makeKeys(cluster, 3)) exportKeys(cluster, [900], wrapping);
     });
     const acts = history.activities.find(({ verb }) => verb === 'export')!.rows();
-    const reasons = describeNewWrappingKeys(described('key-exported', acts), context);
+    const reasons = describeNewWrappingKeys(describedFinding('key-exported', acts), context);
     assert.deepEqual(
       reasons.map((one) => /^Key \d+ had been created/.test(one)),
       [true, true],
@@ -118,7 +120,7 @@ describe('the note on an earlier incident', () => {
   it('is not given if the incident still exists, under that id or another', () => {
     const { end } = quietContext().facts;
     const rows = [end - 1e6, end].map((time) => ({ ...row(0, { users: ['alice'] }), time }));
-    const { incidents } = verdictOf(rows.map((one) => finding('burst', [one])));
+    const { incidents } = verdictOfFindings(rows.map((one) => finding('burst', [one])));
     assert.deepEqual(
       [end - 2e6, end - 1e6, end].map((time) => notes(idFromTime(time), incidents).length),
       [1, 0, 0],

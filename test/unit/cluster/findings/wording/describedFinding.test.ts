@@ -6,11 +6,11 @@ import {
 } from '../../../../../src/cluster/findings/wording/describedFinding';
 import { finding, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
-import { described } from '../madeUpStages';
+import { describedFinding } from '../madeUpStages';
 
 describe('a finding as front ends show it', () => {
   const byUsers = (...names: string[]) =>
-    described(
+    describedFinding(
       'burst',
       names.map((name, index) => row(index, { users: [name] })),
     );
@@ -23,17 +23,17 @@ describe('a finding as front ends show it', () => {
   });
 
   it('proposes no user if one sender is unknown', () => {
-    assert.deepEqual(described('burst', [row(1, { users: ['alice'] }), 2]).subject, {});
+    assert.deepEqual(describedFinding('burst', [row(1, { users: ['alice'] }), 2]).subject, {});
   });
 
   it('keeps its identity when it grows, gains a sender’s name or is cut to a period', () => {
     const whole = finding('burst', [0, 1]);
     const others = [
-      described('burst', [0]),
+      describedFinding('burst', [0]),
       byUsers('alice'),
-      described('burst', [1], { whole }),
-      described('burst', [1]),
-      described('flood', [0]),
+      describedFinding('burst', [1], { whole }),
+      describedFinding('burst', [1]),
+      describedFinding('flood', [0]),
     ];
     const { identity } = new DescribedFinding(whole);
     assert.deepEqual(
@@ -44,7 +44,7 @@ describe('a finding as front ends show it', () => {
 
   it('is identified by its subject and not by its time if it is a state', () => {
     const state = (hours: number, user: string) =>
-      described('burst', [{ ...row(hours, { users: [user] }), event: undefined }]).identity;
+      describedFinding('burst', [{ ...row(hours, { users: [user] }), event: undefined }]).identity;
     assert.equal(state(1, 'alice'), state(2, 'alice'));
     assert.notEqual(state(1, 'alice'), state(1, 'bob'));
   });
@@ -56,7 +56,7 @@ describe('a finding as front ends show it', () => {
         [inferred, 2],
         [0, inferred],
         [0, 2],
-      ].map((rows) => described('burst', rows).sure),
+      ].map((rows) => describedFinding('burst', rows).sure),
       ['inferred', 'inferred', 'recorded'],
     );
   });
@@ -64,21 +64,21 @@ describe('a finding as front ends show it', () => {
   it('gives the reasons of the whole finding if a period cuts it, and says so', () => {
     const why = (rows: readonly FactRow[]): string => `${rows.length} keys.`;
     assert.equal(
-      described('burst', [2], { why, whole: finding('burst', [1, 2], { why }) }).why,
+      describedFinding('burst', [2], { why, whole: finding('burst', [1, 2], { why }) }).why,
       'This began at 2030-01-01 01:00:00 UTC, before the audited period. These reasons include that earlier part. 2 keys.',
     );
   });
 
   it('cites its first and last row, and can be found by every row and its evidence', () => {
-    const { events, allEvents } = described('burst', [1, 2, 3], { evidence: [row(0)] });
+    const { events, allEvents } = describedFinding('burst', [1, 2, 3], { evidence: [row(0)] });
     assert.deepEqual(events, [3600, 10_800]);
     assert.deepEqual(new Set(allEvents), new Set([0, 3600, 7200, 10_800]));
   });
 
   it('is counted by level only while it is open', () => {
-    const open = [described('key-created', [1]), described('burst', [1])];
-    const reviewed = described('flood', [1], { review: { incident: 'a', reason: 'Drill' } });
-    const known = described('flood', [1], {
+    const open = [describedFinding('key-created', [1]), describedFinding('burst', [1])];
+    const reviewed = describedFinding('flood', [1], { review: { incident: 'a', reason: 'Drill' } });
+    const known = describedFinding('flood', [1], {
       exception: { rule: 'flood', where: {}, reason: 'Job', until: Infinity },
     });
     assert.deepEqual(formatFindingTotals(open), ['Findings: 1 high, 1 low.']);

@@ -5,16 +5,16 @@ import type { Finding } from '../../../../../src/cluster/findings/detect/finding
 import type { DescribedFinding } from '../../../../../src/cluster/findings/wording/describedFinding';
 import { buildIncidentStory } from '../../../../../src/cluster/findings/wording/story';
 import { groupTopics } from '../../../../../src/cluster/findings/wording/topics';
-import { activity, at, finding, quietContext, row } from '../madeUpFindings';
+import { activity, atHour, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
-import { acts, saying } from '../madeUpActs';
-import { described, headlineOf } from '../madeUpStages';
+import { acts, wordingOf } from '../madeUpActs';
+import { describedFinding, headlineOf } from '../madeUpStages';
 
 describe('the headline of several findings', () => {
   it('is taken from a finding that already covers the others of its rule', () => {
     const all = [
-      described('burst', [1], saying('ann', 'began')),
-      described('burst', [2], saying('ann', 'did all', { isOfAll: true })),
+      describedFinding('burst', [1], wordingOf('ann', 'began')),
+      describedFinding('burst', [2], wordingOf('ann', 'did all', { isOfAll: true })),
     ];
     assert.equal(headlineOf(all), 'ann did all');
   });
@@ -23,8 +23,8 @@ describe('the headline of several findings', () => {
     const { first, reset } = acts();
     const headline = (rule: Finding['rule']) =>
       headlineOf([
-        described('burst', [first], { rule, ...saying('bob', 'exported') }),
-        described('burst', [reset], { rule, ...saying('bob', 'reset') }),
+        describedFinding('burst', [first], { rule, ...wordingOf('bob', 'exported') }),
+        describedFinding('burst', [reset], { rule, ...wordingOf('bob', 'reset') }),
       ]);
     const { rule } = finding('burst', [0]);
     assert.deepEqual([rule, { ...rule, method: undefined }].map(headline), [
@@ -34,45 +34,59 @@ describe('the headline of several findings', () => {
   });
 
   it('gives an earlier minor change to the user as the cause of a recurring activity', () => {
-    const habit = described('burst', [5], { occasions: () => 3, ...saying('ann', 'exported') });
-    const after = (id: 'user-changed' | 'key-created', hours: number) =>
+    const habit = describedFinding('burst', [5], {
+      occasions: () => 3,
+      ...wordingOf('ann', 'exported'),
+    });
+    const headlineAfter = (id: 'user-changed' | 'key-created', hours: number) =>
       headlineOf([
         habit,
-        described(id, [row(hours, { users: ['eve', 'ann'] })], saying('eve', 'acted')),
+        describedFinding(id, [row(hours, { users: ['eve', 'ann'] })], wordingOf('eve', 'acted')),
       ]);
     const alone = 'ann exported, the first of 3 such occasions';
     assert.deepEqual(
-      [after('user-changed', 4), after('user-changed', 6), after('key-created', 4)],
+      [
+        headlineAfter('user-changed', 4),
+        headlineAfter('user-changed', 6),
+        headlineAfter('key-created', 4),
+      ],
       ['ann exported, after eve acted', alone, alone],
     );
   });
 
   it('prefers a cause that shares any user with the main finding to an earlier one', () => {
     const all = [
-      described('burst', [row(5, { users: ['ann'] })], saying('ann', 'exported')),
-      described('key-shared', [row(3, { users: ['joe'] })], saying('joe', 'shared')),
-      described('key-deleted', [row(4, { users: ['eve', 'ann'] })], saying('eve', 'deleted')),
+      describedFinding('burst', [row(5, { users: ['ann'] })], wordingOf('ann', 'exported')),
+      describedFinding('key-shared', [row(3, { users: ['joe'] })], wordingOf('joe', 'shared')),
+      describedFinding(
+        'key-deleted',
+        [row(4, { users: ['eve', 'ann'] })],
+        wordingOf('eve', 'deleted'),
+      ),
     ];
     assert.equal(headlineOf(all), 'ann exported, after eve deleted');
   });
 
   it('prefers a cause to a harmless later command by the same user', () => {
     const all = [
-      described('burst', [row(5, { users: ['ann'] })], saying('ann', 'exported')),
-      described('key-imported', [row(6, { users: ['ann'] })], saying('ann', 'imported')),
-      described('key-shared', [row(3, { users: ['joe'] })], saying('joe', 'shared')),
+      describedFinding('burst', [row(5, { users: ['ann'] })], wordingOf('ann', 'exported')),
+      describedFinding('key-imported', [row(6, { users: ['ann'] })], wordingOf('ann', 'imported')),
+      describedFinding('key-shared', [row(3, { users: ['joe'] })], wordingOf('joe', 'shared')),
     ];
     assert.equal(headlineOf(all), 'ann exported, after joe shared');
   });
 
   it('joins earlier commands with “after”, but an overlapping circumstantial finding with “and”', () => {
     const { first, next, third } = acts();
-    const beside = (isCircumstantial: boolean) =>
+    const headlineWith = (isCircumstantial: boolean) =>
       headlineOf([
-        described('burst', [next, acts().late], saying('ann', 'exported')),
-        described('flood', [first, third], { isCircumstantial, ...saying('eve', 'worked') }),
+        describedFinding('burst', [next, acts().late], wordingOf('ann', 'exported')),
+        describedFinding('flood', [first, third], {
+          isCircumstantial,
+          ...wordingOf('eve', 'worked'),
+        }),
       ]);
-    assert.deepEqual([false, true].map(beside), [
+    assert.deepEqual([false, true].map(headlineWith), [
       'ann exported, after eve worked',
       'ann exported, and eve worked',
     ]);
@@ -81,57 +95,58 @@ describe('the headline of several findings', () => {
   it('says “after” only of the commands that came before, and “and” if most came later', () => {
     const { first, next, third, late } = acts();
     const describe = ({ length }: readonly unknown[]) => describeClause('eve', `sent ${length}`);
-    const beside = (rows: readonly (typeof first)[]) =>
+    const headlineWith = (rows: readonly (typeof first)[]) =>
       headlineOf([
-        described('burst', [next], saying('ann', 'exported')),
-        described('flood', rows, { describe }),
+        describedFinding('burst', [next], wordingOf('ann', 'exported')),
+        describedFinding('flood', rows, { describe }),
       ]);
     assert.deepEqual(
       [
         [first, late],
         [first, third, late],
-      ].map(beside),
+      ].map(headlineWith),
       ['ann exported, after eve sent 1', 'ann exported, and eve sent 3'],
     );
   });
 
   it('uses its short form next to a password reset, or a command on which the HSMs differ', () => {
-    const main = described(
+    const main = describedFinding(
       'burst',
       [1],
-      saying('ann', 'was refused a new password', { actionAfterChange: 'was refused' }),
+      wordingOf('ann', 'was refused a new password', { actionAfterChange: 'was refused' }),
     );
-    const beside = (own: FactRow, more: Partial<Finding> = {}) =>
-      headlineOf([main, described('flood', [own], { ...more, ...saying('eve', 'acted') })]).split(
-        ',',
-      )[0];
+    const headlineWith = (otherRow: FactRow, more: Partial<Finding> = {}) =>
+      headlineOf([
+        main,
+        describedFinding('flood', [otherRow], { ...more, ...wordingOf('eve', 'acted') }),
+      ]).split(',')[0];
     const differing = { question: 'differing' } as const;
     const [short, long] = ['ann was refused', 'ann was refused a new password'];
     assert.deepEqual(
       [
-        beside(acts().reset),
-        beside(acts().first, differing),
-        beside(acts().first),
-        beside(row(0), differing),
+        headlineWith(acts().reset),
+        headlineWith(acts().first, differing),
+        headlineWith(acts().first),
+        headlineWith(row(0), differing),
       ],
       [short, short, long, long],
     );
   });
 
   it('does not quote a second headline unless it is the title of a rule', () => {
-    const other = described('flood', [2], {
+    const other = describedFinding('flood', [2], {
       describe: () => ({ headline: 'HSM a restarted', sentence: '' }),
     });
     assert.equal(
-      headlineOf([described('burst', [1], saying('ann', 'exported')), other]),
+      headlineOf([describedFinding('burst', [1], wordingOf('ann', 'exported')), other]),
       'ann exported, then HSM a restarted',
     );
   });
 
   it('uses “then” for a finding that begins as the main finding ends', () => {
     const all = [
-      described('burst', [1, 2], saying('ann', 'exported')),
-      described('flood', [2], saying('eve', 'worked')),
+      describedFinding('burst', [1, 2], wordingOf('ann', 'exported')),
+      describedFinding('flood', [2], wordingOf('eve', 'worked')),
     ];
     assert.equal(headlineOf(all), 'ann exported, then eve worked');
   });
@@ -141,9 +156,9 @@ describe('the topic of a recurring activity', () => {
   it('drops its count of occasions once all the repeats are merged into it', () => {
     const occasions = (...repeats: (string | undefined)[]) =>
       groupTopics([
-        described('burst', [0], { mergeKey: 'a', occasions: () => 3 }),
+        describedFinding('burst', [0], { mergeKey: 'a', occasions: () => 3 }),
         ...repeats.map((repeatOf, index) =>
-          described('burst', [index + 1], { mergeKey: 'a', repeatOf }),
+          describedFinding('burst', [index + 1], { mergeKey: 'a', repeatOf }),
         ),
       ])[0]?.merged.plain.occasions?.();
     assert.deepEqual(
@@ -157,7 +172,7 @@ describe('a step of an incident', () => {
   const steps = (...findings: DescribedFinding[]) =>
     buildIncidentStory(groupTopics(findings), quietContext()).steps;
   const stepCount = (...parts: (readonly (FactRow | number)[])[]) =>
-    steps(...parts.map((rows) => described('burst', rows, { mergeKey: 'a' }))).length;
+    steps(...parts.map((rows) => describedFinding('burst', rows, { mergeKey: 'a' }))).length;
   const sentence = (text: string, more: Partial<Finding> = {}) => ({
     describe: () => ({ headline: '', sentence: text }),
     why: () => '',
@@ -183,31 +198,35 @@ describe('a step of an incident', () => {
 
   it('has the sentence of the finding with the most commands, or else of the more serious one', () => {
     const { first, next } = acts();
-    const told = (rows: readonly FactRow[], more?: Partial<Finding>) =>
+    const stepSentences = (rows: readonly FactRow[], more?: Partial<Finding>) =>
       steps(
-        described('burst', [first], sentence('Burst.')),
-        described('flood', rows, sentence('Flood.', more)),
+        describedFinding('burst', [first], sentence('Burst.')),
+        describedFinding('flood', rows, sentence('Flood.', more)),
       ).map((step) => step.sentence);
     assert.deepEqual(
-      [told([first]), told([first, next]), told([first], { question: 'differing' })],
+      [
+        stepSentences([first]),
+        stepSentences([first, next]),
+        stepSentences([first], { question: 'differing' }),
+      ],
       [['Burst.'], ['Flood.'], ['Flood.']],
     );
   });
 
   it('keeps the other finding’s sentence as a reason only if it is about a login after a silence', () => {
     const logins = activity('bob', 'login', 'cluster');
-    const back = described(
+    const back = describedFinding(
       'unusual-login',
       [1],
       sentence('Back.', { question: 'back', activity: logins }),
     );
     const why = (other: DescribedFinding) =>
-      steps(described('burst', [1], sentence('Burst.')), other)[0]?.why;
+      steps(describedFinding('burst', [1], sentence('Burst.')), other)[0]?.why;
     assert.deepEqual(
       [
         why(back),
-        why(described('flood', [1], sentence('Other.', { activity: logins }))),
-        why(described('flood', [1], sentence('Other.', { question: 'back' }))),
+        why(describedFinding('flood', [1], sentence('Other.', { activity: logins }))),
+        why(describedFinding('flood', [1], sentence('Other.', { question: 'back' }))),
         steps(back)[0]?.why,
       ],
       ['Back.', undefined, undefined, undefined],
@@ -216,8 +235,10 @@ describe('a step of an incident', () => {
 
   it('is never shared by a finding about a state and one about an event at the same time', () => {
     assert.equal(
-      steps(described('burst', [1]), described('few-officers', [{ ...row(1), event: undefined }]))
-        .length,
+      steps(
+        describedFinding('burst', [1]),
+        describedFinding('few-officers', [{ ...row(1), event: undefined }]),
+      ).length,
       2,
     );
   });
@@ -225,13 +246,13 @@ describe('a step of an incident', () => {
   it('is built from findings in time order, whatever their levels', () => {
     const { first, next, late } = acts();
     const parts = [
-      described('burst', [late], { mergeKey: 'a' }),
-      described('burst', [first], { mergeKey: 'a', level: 'low' }),
+      describedFinding('burst', [late], { mergeKey: 'a' }),
+      describedFinding('burst', [first], { mergeKey: 'a', level: 'low' }),
     ];
     assert.equal(steps(...parts).length, 2);
     const together = steps(
-      described('burst', [next], sentence('Serious.', { mergeKey: 'a' })),
-      described('burst', [first], sentence('Minor.', { mergeKey: 'a', level: 'low' })),
+      describedFinding('burst', [next], sentence('Serious.', { mergeKey: 'a' })),
+      describedFinding('burst', [first], sentence('Minor.', { mergeKey: 'a', level: 'low' })),
     );
     assert.deepEqual(
       together.map((step) => step.sentence),
@@ -241,17 +262,20 @@ describe('a step of an incident', () => {
 
   it('is kept for the most serious occasion of a topic if there are too many steps', () => {
     const minor = times(12, (index) =>
-      described('burst', [index], { mergeKey: 'a', level: 'low' }),
+      describedFinding('burst', [index], { mergeKey: 'a', level: 'low' }),
     );
-    assert.equal(steps(...minor, described('burst', [20], { mergeKey: 'a' })).at(-1)?.time, at(20));
+    assert.equal(
+      steps(...minor, describedFinding('burst', [20], { mergeKey: 'a' })).at(-1)?.time,
+      atHour(20),
+    );
   });
 
   it('comes between the steps of another finding if it happened between them', () => {
-    const own = [1, 3].map((hours) => described('burst', [hours]).steps[0]!);
-    const long = described('burst', [1, 3], saying('ann', 'acted', { steps: own }));
+    const ownSteps = [1, 3].map((hours) => describedFinding('burst', [hours]).steps[0]!);
+    const long = describedFinding('burst', [1, 3], wordingOf('ann', 'acted', { steps: ownSteps }));
     assert.deepEqual(
-      steps(long, described('flood', [2])).map(({ time }) => time),
-      [1, 2, 3].map(at),
+      steps(long, describedFinding('flood', [2])).map(({ time }) => time),
+      [1, 2, 3].map(atHour),
     );
   });
 });

@@ -3,49 +3,49 @@ import { describeClause } from '../../../../../src/cluster/findings/activity/wor
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { RuleId, Level } from '../../../../../src/cluster/findings/rules/rule';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/wording/describedFinding';
-import { at, finding, row } from '../madeUpFindings';
-import { described, headlineOf } from '../madeUpStages';
+import { atHour, finding, row } from '../madeUpFindings';
+import { describedFinding, headlineOf } from '../madeUpStages';
 
 /** A finding in which a user did something at some hours. */
-function did(
+function findingBy(
   id: RuleId,
   user: string,
-  what: string,
+  action: string,
   hours: readonly number[],
   more: Partial<Finding> = {},
 ): DescribedFinding {
   const rows = hours.map((one) => row(one, { users: [user] }));
-  return described(id, rows, { describe: () => describeClause(user, what), ...more });
+  return describedFinding(id, rows, { describe: () => describeClause(user, action), ...more });
 }
 
 describe('a headline', () => {
-  const main = did('key-exported', 'alice', 'exported', [5]);
-  const beside = (...others: DescribedFinding[]): string => headlineOf([main, ...others]);
+  const main = findingBy('key-exported', 'alice', 'exported', [5]);
+  const headlineWith = (...others: DescribedFinding[]): string => headlineOf([main, ...others]);
 
   it('adds a second finding: further harm first, or else the cause, or else what followed', () => {
-    const cause = did('key-shared', 'bob', 'shared', [4]);
-    const sequel = did('key-imported', 'bob', 'imported', [6]);
-    const harm = did('key-deleted', 'bob', 'deleted', [7]);
-    assert.equal(beside(sequel), 'alice exported, then bob imported');
-    assert.equal(beside(sequel, cause), 'alice exported, after bob shared');
-    assert.equal(beside(sequel, cause, harm), 'alice exported, then bob deleted');
+    const cause = findingBy('key-shared', 'bob', 'shared', [4]);
+    const sequel = findingBy('key-imported', 'bob', 'imported', [6]);
+    const harm = findingBy('key-deleted', 'bob', 'deleted', [7]);
+    assert.equal(headlineWith(sequel), 'alice exported, then bob imported');
+    assert.equal(headlineWith(sequel, cause), 'alice exported, after bob shared');
+    assert.equal(headlineWith(sequel, cause, harm), 'alice exported, then bob deleted');
   });
 
   it('gives the earliest cause, unless a later cause involves the same user', () => {
     const others = [
-      did('key-shared', 'bob', 'shared', [4]),
-      did('key-deleted', 'eve', 'deleted', [3]),
+      findingBy('key-shared', 'bob', 'shared', [4]),
+      findingBy('key-deleted', 'eve', 'deleted', [3]),
     ];
-    assert.equal(beside(...others), 'alice exported, after eve deleted');
+    assert.equal(headlineWith(...others), 'alice exported, after eve deleted');
     assert.equal(
-      beside(...others, did('key-modified', 'alice', 'changed', [4.5])),
+      headlineWith(...others, findingBy('key-modified', 'alice', 'changed', [4.5])),
       'alice exported, after it changed',
     );
   });
 
   it('leaves out a user’s own password change', () => {
     assert.equal(
-      beside(did('user-changed', 'alice', 'changed its password', [3])),
+      headlineWith(findingBy('user-changed', 'alice', 'changed its password', [3])),
       'alice exported',
     );
   });
@@ -53,75 +53,79 @@ describe('a headline', () => {
   it('leaves out a finding with the same event or the same time', () => {
     const rows = [
       { ...row(4), event: row(5).event },
-      { ...row(4), time: at(5) },
+      { ...row(4), time: atHour(5) },
     ];
-    for (const one of rows) assert.equal(beside(described('key-shared', [one])), 'alice exported');
+    for (const one of rows)
+      assert.equal(headlineWith(describedFinding('key-shared', [one])), 'alice exported');
   });
 
   it('mentions a circumstantial finding only if it is serious', () => {
     const login = (level: Level) =>
-      did('flood', 'bob', 'logged in', [4], { isCircumstantial: true, level });
-    assert.equal(beside(login('medium')), 'alice exported, after bob logged in');
-    assert.equal(beside(login('low')), 'alice exported');
+      findingBy('flood', 'bob', 'logged in', [4], { isCircumstantial: true, level });
+    assert.equal(headlineWith(login('medium')), 'alice exported, after bob logged in');
+    assert.equal(headlineWith(login('low')), 'alice exported');
   });
 
   it('mentions an unusual login only if it has a short phrase for what is unusual', () => {
     const login = (more: object) =>
-      did('unusual-login', 'alice', '', [4], {
+      findingBy('unusual-login', 'alice', '', [4], {
         describe: () => ({ ...describeClause('alice', 'logged in'), ...more }),
       });
-    assert.equal(beside(login({})), 'alice exported');
-    assert.equal(beside(login({ asCause: 'a long pause' })), 'alice exported, after a long pause');
+    assert.equal(headlineWith(login({})), 'alice exported');
+    assert.equal(
+      headlineWith(login({ asCause: 'a long pause' })),
+      'alice exported, after a long pause',
+    );
   });
 
   it('says “after” only if the cause had ended', () => {
     assert.equal(
-      beside(did('key-shared', 'bob', 'shared', [4, 5])),
+      headlineWith(findingBy('key-shared', 'bob', 'shared', [4, 5])),
       'alice exported, after bob shared',
     );
     assert.equal(
-      beside(did('key-shared', 'bob', 'shared', [4, 5.01])),
+      headlineWith(findingBy('key-shared', 'bob', 'shared', [4, 5.01])),
       'alice exported, and bob shared',
     );
   });
 
   it('counts the other findings of the same rule and level', () => {
-    const again = did('key-exported', 'alice', 'exported', [6]);
-    assert.equal(beside(again), 'alice exported, twice');
+    const again = findingBy('key-exported', 'alice', 'exported', [6]);
+    assert.equal(headlineWith(again), 'alice exported, twice');
     assert.equal(
-      beside(again, did('key-exported', 'bob', 'exported', [7])),
+      headlineWith(again, findingBy('key-exported', 'bob', 'exported', [7])),
       'alice exported (and 2 more like it)',
     );
     assert.equal(
-      beside(did('key-exported', 'alice', 'exported', [6], { level: 'low' })),
+      headlineWith(findingBy('key-exported', 'alice', 'exported', [6], { level: 'low' })),
       'alice exported',
     );
   });
 
   it('counts the occasions of a recurring activity, unless a serious finding followed', () => {
-    const habit = did('key-exported', 'alice', 'exported', [5], { occasions: () => 2 });
+    const habit = findingBy('key-exported', 'alice', 'exported', [5], { occasions: () => 2 });
     const followedBy = (level: Level) =>
-      headlineOf([habit, did('key-deleted', 'bob', 'deleted', [6], { level })]);
+      headlineOf([habit, findingBy('key-deleted', 'bob', 'deleted', [6], { level })]);
     assert.equal(followedBy('low'), 'alice exported, the first of 2 such occasions');
     assert.equal(followedBy('medium'), 'alice exported, then bob deleted');
   });
 
   it('repeats “someone”, since it may be a different person', () => {
-    const describing = (what: string) => ({
-      describe: () => describeClause({ phrase: 'someone' }, what),
+    const bySomeone = (action: string) => ({
+      describe: () => describeClause({ phrase: 'someone' }, action),
     });
     const both = [
-      described('key-exported', [1], describing('exported')),
-      described('key-deleted', [2], describing('deleted')),
+      describedFinding('key-exported', [1], bySomeone('exported')),
+      describedFinding('key-deleted', [2], bySomeone('deleted')),
     ];
     assert.equal(headlineOf(both), 'Someone exported, then someone deleted');
   });
 
   it('quotes the second headline if that is the title of a rule', () => {
     const { title } = finding('key-deleted', [6]).rule;
-    const titled = described('key-deleted', [6], {
+    const titled = describedFinding('key-deleted', [6], {
       describe: () => ({ headline: title, sentence: '' }),
     });
-    assert.equal(beside(titled), `alice exported, then “${title}”`);
+    assert.equal(headlineWith(titled), `alice exported, then “${title}”`);
   });
 });

@@ -13,14 +13,14 @@ import {
   proposeException,
 } from '../../../../../src/cluster/findings/wording/proposedExceptions';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
-import { activity, at, finding, quietContext, row } from '../madeUpFindings';
+import { activity, atHour, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
-import { acts, saying } from '../madeUpActs';
-import { described, verdictOf } from '../madeUpStages';
+import { acts, wordingOf } from '../madeUpActs';
+import { describedFinding, verdictOfFindings } from '../madeUpStages';
 
 function incidentOf(...findings: DescribedFinding[]): Incident {
   return new Incident(
-    verdictOf([finding('burst', [0])]).incidents[0]!.record,
+    verdictOfFindings([finding('burst', [0])]).incidents[0]!.record,
     findings,
     quietContext(),
   );
@@ -28,18 +28,18 @@ function incidentOf(...findings: DescribedFinding[]): Incident {
 
 describe('an incident', () => {
   const [minor, late, early] = [
-    described('key-created', [row(0, { users: ['ann'], keys: ['7'], hsms: ['a'] })]),
-    described('burst', [row(2, { users: ['bob', 'ann'], keys: ['8'], hsms: ['b'] })], {
+    describedFinding('key-created', [row(0, { users: ['ann'], keys: ['7'], hsms: ['a'] })]),
+    describedFinding('burst', [row(2, { users: ['bob', 'ann'], keys: ['8'], hsms: ['b'] })], {
       why: () => 'Late.',
     }),
-    described('burst', [1], { why: () => ['Early.', 'Many.'] }),
+    describedFinding('burst', [1], { why: () => ['Early.', 'Many.'] }),
   ];
 
   it('lists its findings by level and then by time, and is explained by the first', () => {
     const { findings, lead, why } = incidentOf(minor, late, early);
     assert.deepEqual(
       [findings.map(({ time }) => time), lead?.time, why],
-      [[at(1), at(2), at(0)], at(1), 'Early. Many.'],
+      [[atHour(1), atHour(2), atHour(0)], atHour(1), 'Early. Many.'],
     );
   });
 
@@ -56,8 +56,8 @@ describe('an incident', () => {
     );
   });
 
-  const change = () => described('key-exported', [acts().first]);
-  const failure = described('failed-commands', [1], {
+  const change = () => describedFinding('key-exported', [acts().first]);
+  const failure = describedFinding('failed-commands', [1], {
     activity: activity('bob', 'fail', 'cluster'),
   });
   const mayBeInnocent = (...findings: DescribedFinding[]) =>
@@ -71,7 +71,7 @@ describe('an incident', () => {
   });
 
   it('keeps its innocent explanation if the failures followed no change', () => {
-    const failing = described('key-exported', [acts().first], { question: 'failing' });
+    const failing = describedFinding('key-exported', [acts().first], { question: 'failing' });
     assert.deepEqual(
       [mayBeInnocent(early, failure), mayBeInnocent(failing, failure)],
       [true, true],
@@ -86,16 +86,16 @@ describe('an incident', () => {
       { causedBy: toEventRef(0, 1) },
     ];
     assert.deepEqual(
-      others.map((more) => mayBeInnocent(change(), described('refused-logins', [1], more))),
+      others.map((more) => mayBeInnocent(change(), describedFinding('refused-logins', [1], more))),
       [false, true, true],
     );
   });
 
   it('has no innocent explanation if a serious finding is an outage', () => {
     const outage = (level: 'medium' | 'low') =>
-      described('flood', [3], {
+      describedFinding('flood', [3], {
         level,
-        ...saying('ann', 'failed', { guidance: { isOutage: true } }),
+        ...wordingOf('ann', 'failed', { guidance: { isOutage: true } }),
       });
     assert.deepEqual(
       [mayBeInnocent(early, outage('medium')), mayBeInnocent(early, outage('low'))],
@@ -108,8 +108,8 @@ describe('an incident', () => {
     const warns = (before: number) =>
       buildIncidentFooter(
         incidentOf(
-          ...times(before, (index) => described('burst', [index])),
-          described('burst', [{ ...row(99), gaps }]),
+          ...times(before, (index) => describedFinding('burst', [index])),
+          describedFinding('burst', [{ ...row(99), gaps }]),
         ),
       ).remarks.includes('Missing events could change it.');
     assert.deepEqual([19, 20].map(warns), [true, false]);
@@ -129,33 +129,39 @@ describe('the exceptions that an incident offers', () => {
   const byAnn = [row(1, { users: ['ann'] })];
 
   it('cover the findings that have a subject, provided that one of them is serious', () => {
-    const offered = (...findings: DescribedFinding[]) =>
+    const offeredRules = (...findings: DescribedFinding[]) =>
       listExceptable(incidentOf(...findings)).map(({ rule }) => rule.id);
-    const [nameless, minor] = [described('flood', [1]), described('key-created', byAnn)];
+    const [nameless, minor] = [
+      describedFinding('flood', [1]),
+      describedFinding('key-created', byAnn),
+    ];
     assert.deepEqual(
-      [offered(described('burst', byAnn), nameless, minor), offered(nameless, minor)],
+      [
+        offeredRules(describedFinding('burst', byAnn), nameless, minor),
+        offeredRules(nameless, minor),
+      ],
       [['burst', 'key-created'], []],
     );
   });
 
   it('do not include one for missing events', () => {
-    assert.deepEqual(listExceptable(incidentOf(described('events-missing', byAnn))), []);
+    assert.deepEqual(listExceptable(incidentOf(describedFinding('events-missing', byAnn))), []);
   });
 
   it('say whom and what they would silence', () => {
-    const about = (values: Record<string, string>): FactRow => ({
+    const rowWith = (values: Record<string, string>): FactRow => ({
       ...row(1),
       value: (column) => values[column],
     });
     const { title } = finding('burst', [0]).rule;
     assert.deepEqual(
       [
-        described(
+        describedFinding(
           'burst',
-          ['7', '8'].map((key) => about({ by: 'ann', key })),
+          ['7', '8'].map((key) => rowWith({ by: 'ann', key })),
         ),
-        described('burst', [about({ user: 'a b' })]),
-        described('burst', [about({ by: 'ann', hsm: 'hsm-a' })], { joins: 'hsm' }),
+        describedFinding('burst', [rowWith({ user: 'a b' })]),
+        describedFinding('burst', [rowWith({ by: 'ann', hsm: 'hsm-a' })], { joins: 'hsm' }),
       ].map((one) => formatSilenced(proposeException(one))),
       ['commands by ann on key 7, 8', 'user "a b"', 'hsm-a'].map(
         (whom) => `“${title}” for ${whom}`,
@@ -167,7 +173,8 @@ describe('the exceptions that an incident offers', () => {
 describe('a described finding', () => {
   it('is distinguished from another group of the same rule by its subject', () => {
     const identity = (subject: string) =>
-      described('key-gone', [1], { anchor: { subject, isDated: false, isGroup: true } }).identity;
+      describedFinding('key-gone', [1], { anchor: { subject, isDated: false, isGroup: true } })
+        .identity;
     assert.notEqual(identity('a'), identity('b'));
   });
 
@@ -175,7 +182,8 @@ describe('a described finding', () => {
     const isSame = (isDated: boolean) =>
       new Set(
         [1, 2].map(
-          (hours) => described('key-gone', [hours], { anchor: { subject: 'a', isDated } }).identity,
+          (hours) =>
+            describedFinding('key-gone', [hours], { anchor: { subject: 'a', isDated } }).identity,
         ),
       ).size === 1;
     assert.deepEqual([true, false].map(isSame), [false, true]);
@@ -183,8 +191,9 @@ describe('a described finding', () => {
 
   it('also has the identities of the findings that it has as aliases', () => {
     assert.deepEqual(
-      described('burst', [2], { aliases: [{ rule: 'flood', time: at(1) }] }).otherIdentities,
-      [described('flood', [1]).identity],
+      describedFinding('burst', [2], { aliases: [{ rule: 'flood', time: atHour(1) }] })
+        .otherIdentities,
+      [describedFinding('flood', [1]).identity],
     );
   });
 
@@ -193,22 +202,25 @@ describe('a described finding', () => {
       { ...row(1), event: undefined, events: rows.map((one) => toEventRef(0, one)) },
     ];
     assert.deepEqual(
-      [[1, 2], state([5, 6]), state([])].map((rows) => described('burst', rows).event),
+      [[1, 2], state([5, 6]), state([])].map((rows) => describedFinding('burst', rows).event),
       [3600, 6, 0],
     );
   });
 
   it('prefers its own advice and innocent explanation to those of its rule', () => {
-    const { advice, innocent } = described(
+    const { advice, innocent } = describedFinding(
       'burst',
       [1],
-      saying('ann', 'acted', { guidance: { advice: 'Wait.', innocent: 'A drill.' } }),
+      wordingOf('ann', 'acted', { guidance: { advice: 'Wait.', innocent: 'A drill.' } }),
     );
     assert.deepEqual([advice, innocent], ['Wait.', 'A drill.']);
   });
 
   it('cites the events that its wording specifies', () => {
     const events = [toEventRef(0, 5)];
-    assert.deepEqual(described('burst', [1], saying('ann', 'acted', { events })).events, [5]);
+    assert.deepEqual(
+      describedFinding('burst', [1], wordingOf('ann', 'acted', { events })).events,
+      [5],
+    );
   });
 });

@@ -2,25 +2,25 @@ import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { buildIncidentChart } from '../../../../../src/cluster/findings/wording/incidentChart';
-import { at, quietContext } from '../madeUpFindings';
+import { atHour, quietContext } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
-import { actsAt, described } from '../madeUpStages';
+import { actsAt, describedFinding } from '../madeUpStages';
 
 /** The chart of a finding at some hours, in a log from hour 0 to `end` that also has `usual` acts. */
 function chartOf(
   usual: readonly number[],
-  own: readonly number[],
+  incidentHours: readonly number[],
   end: number,
   more: Partial<Finding> = {},
 ): ReturnType<typeof buildIncidentChart> {
-  const all = more.question === 'stopped' ? usual : [...usual, ...own];
-  const lead = described('burst', own, {
+  const all = more.question === 'stopped' ? usual : [...usual, ...incidentHours];
+  const lead = describedFinding('burst', incidentHours, {
     activity: actsAt(all.toSorted((one, other) => one - other)),
     ...more,
   });
   const facts = Object.create(quietContext().facts, {
-    first: { value: at(0) },
-    end: { value: at(end) },
+    first: { value: atHour(0) },
+    end: { value: atHour(end) },
   }) as Verdict['facts'];
   const context = Object.create(quietContext(), { facts: { value: facts } }) as Verdict['context'];
   return buildIncidentChart({ lead }, { context, isPart: false });
@@ -68,7 +68,7 @@ describe('the bars of a chart', () => {
       [24 * 200],
       24 * 300,
     );
-    assert.deepEqual([chart?.from, chart?.to], [at(24 * 110), at(24 * 230) - 1]);
+    assert.deepEqual([chart?.from, chart?.to], [atHour(24 * 110), atHour(24 * 230) - 1]);
   });
 
   it('number at most 120 and include the whole incident, however long it lasts', () => {

@@ -4,16 +4,16 @@ import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { runCommand } from '../../../cli/fakeIo';
 import {
-  anHour,
+  hourSeconds,
   daily,
   exportKeys,
-  guess,
-  judge,
+  guessPassword,
+  auditScenario,
   makeKeys,
   play,
   times,
-  verdictOn,
-  visit,
+  auditEvents,
+  asUser,
 } from '../scenarios/scenario';
 
 function chartOf(verdict: Verdict, rule: string): ReturnType<typeof buildIncidentChart> {
@@ -32,14 +32,14 @@ function hourly(cluster: SimulatedCluster, hours: number, work: () => unknown): 
   const start = cluster.now;
   times(hours, (hour) => {
     work();
-    cluster.now = start + BigInt((hour + 1) * anHour * 1e6);
+    cluster.now = start + BigInt((hour + 1) * hourSeconds * 1e6);
   });
 }
 
 describe('the chart of an incident', () => {
   it('compares a burst with the other days, also in its text and in the HTML report @slow', async () => {
     const cluster = play(theft);
-    const verdict = verdictOn(cluster.events);
+    const verdict = auditEvents(cluster.events);
     const { bars, marked, scale, text, title } = chartOf(verdict, 'burst')!;
     assert.deepEqual(bars.slice(-22), [0, ...times(20, () => 1), 40]);
     assert.deepEqual(marked, [{ bar: bars.length - 1, count: 40 }]);
@@ -64,11 +64,11 @@ describe('the chart of an incident', () => {
   });
 
   it('shows in hourly bars that the successful logins of a refused user have stopped', () => {
-    const verdict = judge((cluster) => {
-      cluster.now += BigInt(anHour * 1e6) - (cluster.now % BigInt(anHour * 1e6));
+    const verdict = auditScenario((cluster) => {
+      cluster.now += BigInt(hourSeconds * 1e6) - (cluster.now % BigInt(hourSeconds * 1e6));
       cluster.pass(600);
-      hourly(cluster, 50, () => visit(cluster, 'signing_app'));
-      hourly(cluster, 3, () => guess(cluster, 'signing_app', 10));
+      hourly(cluster, 50, () => asUser(cluster, 'signing_app'));
+      hourly(cluster, 3, () => guessPassword(cluster, 'signing_app', 10));
     });
     const { bars, marked, isHourly, title } = chartOf(verdict, 'refused-logins')!;
     assert.match(title, /signing_app logged in/);
@@ -81,9 +81,9 @@ describe('the chart of an incident', () => {
   });
 
   it('marks the empty bars after a routine has stopped @slow', () => {
-    const verdict = judge((cluster) => {
-      hourly(cluster, 10 * 24, () => visit(cluster, 'signing_app'));
-      hourly(cluster, 30, () => visit(cluster, 'payments_app'));
+    const verdict = auditScenario((cluster) => {
+      hourly(cluster, 10 * 24, () => asUser(cluster, 'signing_app'));
+      hourly(cluster, 30, () => asUser(cluster, 'payments_app'));
     });
     const { bars, marked } = chartOf(verdict, 'routine-stopped')!;
     assert.ok(marked.length > 20 && marked.every(({ bar }) => bars[bar] === 0));
@@ -91,15 +91,15 @@ describe('the chart of an incident', () => {
   });
 
   it('is left out if there is no earlier activity to compare with', () => {
-    const verdict = judge((cluster) => {
+    const verdict = auditScenario((cluster) => {
       const [wrapping = 0, ...keys] = makeKeys(cluster, 2);
       exportKeys(cluster, keys, wrapping);
     });
     assert.equal(chartOf(verdict, 'key-exported'), undefined);
-    const brief = judge((cluster) => {
-      daily(cluster, 8, () => visit(cluster, 'signing_app'));
-      guess(cluster, 'signing_app', 8);
-      visit(cluster, 'signing_app');
+    const brief = auditScenario((cluster) => {
+      daily(cluster, 8, () => asUser(cluster, 'signing_app'));
+      guessPassword(cluster, 'signing_app', 8);
+      asUser(cluster, 'signing_app');
     });
     assert.equal(chartOf(brief, 'login-after-failures'), undefined);
   });

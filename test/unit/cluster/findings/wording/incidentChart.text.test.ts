@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import { buildIncidentChart } from '../../../../../src/cluster/findings/wording/incidentChart';
-import { second } from '../detect/contexts';
+import { atSecond } from '../detect/contexts';
 import { row } from '../madeUpFindings';
-import { anHour, times } from '../scenarios/scenario';
-import { described } from '../madeUpStages';
-import { alive, scripted } from '../scriptedAudit';
+import { hourSeconds, times } from '../scenarios/scenario';
+import { describedFinding } from '../madeUpStages';
+import { heartbeat, contextOfLines } from '../scriptedAudit';
 
 interface Options {
   readonly id?: RuleId;
@@ -17,20 +17,20 @@ interface Options {
 /** Hours count from 08:00 on 2 March 2026. bob logs in and exports a key at each of `work`. */
 function chartOf(
   work: readonly number[],
-  own: readonly number[],
+  incidentHours: readonly number[],
   end: number,
   { id = 'burst', isPart = false, more }: Options = {},
 ) {
   const visits = work.flatMap((hours, at) =>
-    ['LOGIN bob', 'WRAP_KEY 7'].map((command) => `${hours * anHour} a ${at + 1}.1 ${command}`),
+    ['LOGIN bob', 'WRAP_KEY 7'].map((command) => `${hours * hourSeconds} a ${at + 1}.1 ${command}`),
   );
-  const context = scripted([...visits, ...alive(end * anHour)]);
-  const rows = own.map((hours) => ({
+  const context = contextOfLines([...visits, ...heartbeat(end * hourSeconds)]);
+  const rows = incidentHours.map((hours) => ({
     ...row(0, { users: ['bob'] }),
-    time: second(hours * anHour),
+    time: atSecond(hours * hourSeconds),
   }));
   return buildIncidentChart(
-    { lead: described(id, rows, { activity: context.history.activities[0], ...more }) },
+    { lead: describedFinding(id, rows, { activity: context.history.activities[0], ...more }) },
     { context, isPart },
   );
 }
@@ -39,9 +39,14 @@ const days = (count: number) => times(count, (day) => 24 * day);
 
 describe('the text of a chart', () => {
   it('gives the hours of an hourly chart, and a single count for the incident', () => {
-    const { title, scale, text, marked } = chartOf([0, 1, 2, 2.5, 4, 4.1, 4.2], [4.1, 4.2], 5)!;
+    const {
+      title,
+      scale,
+      text,
+      marked: markedBars,
+    } = chartOf([0, 1, 2, 2.5, 4, 4.1, 4.2], [4.1, 4.2], 5)!;
     assert.deepEqual(
-      [title, scale, text, marked],
+      [title, scale, text, markedBars],
       [
         'How often bob exported persistent keys',
         'per hour, up to 3',
@@ -74,7 +79,7 @@ describe('a chart', () => {
 
   it('shows 120 days even if the incident is early in the log', () => {
     const { from, to, bars } = chartOf(days(200), [240], 24 * 200)!;
-    assert.deepEqual([to + 1 - from, bars.length], [120 * 24 * anHour * 1e6, 120]);
+    assert.deepEqual([to + 1 - from, bars.length], [120 * 24 * hourSeconds * 1e6, 120]);
   });
 
   it('shows two days before the incident and one after it, if it is hourly', () => {
@@ -83,7 +88,10 @@ describe('a chart', () => {
       [60],
       120,
     );
-    assert.deepEqual([chart?.from, chart?.to], [second(12 * anHour), second(84 * anHour)]);
+    assert.deepEqual(
+      [chart?.from, chart?.to],
+      [atSecond(12 * hourSeconds), atSecond(84 * hourSeconds)],
+    );
   });
 
   it('shows the logins of a user who is refused', () => {
@@ -92,10 +100,10 @@ describe('a chart', () => {
   });
 
   it('marks a silence up to the end of the log only while it is ongoing', () => {
-    const marked = (isOngoing: boolean) =>
+    const markedBars = (isOngoing: boolean) =>
       chartOf(days(10), [240, 264], 300, { more: { question: 'stopped', isOngoing } })?.marked;
     assert.deepEqual(
-      [false, true].map(marked),
+      [false, true].map(markedBars),
       [
         [10, 11],
         [10, 11, 12],

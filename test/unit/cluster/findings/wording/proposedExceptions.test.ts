@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import { listExceptable } from '../../../../../src/cluster/findings/wording/proposedExceptions';
 import { finding, row } from '../madeUpFindings';
-import { verdictOf } from '../madeUpStages';
+import { verdictOfFindings } from '../madeUpStages';
 
 describe('an exception for an incident', () => {
   const isOffered = (id: RuleId): boolean => {
-    const { incidents } = verdictOf([
+    const { incidents } = verdictOfFindings([
       finding(id, [{ ...row(1), value: () => 'alice' }], { level: 'high' }),
     ]);
     return listExceptable(incidents[0]!).length > 0;

@@ -4,9 +4,9 @@ import type { DescribedFinding } from '../../../../../src/cluster/findings/wordi
 import { buildIncidentFooter } from '../../../../../src/cluster/findings/wording/incidentFooter';
 import { buildIncidentStory } from '../../../../../src/cluster/findings/wording/story';
 import { groupTopics } from '../../../../../src/cluster/findings/wording/topics';
-import { activity, at, finding, quietContext, row } from '../madeUpFindings';
-import { judge, times, visit } from '../scenarios/scenario';
-import { described, verdictOf } from '../madeUpStages';
+import { activity, atHour, finding, quietContext, row } from '../madeUpFindings';
+import { auditScenario, times, asUser } from '../scenarios/scenario';
+import { describedFinding, verdictOfFindings } from '../madeUpStages';
 
 function story(...findings: DescribedFinding[]): ReturnType<typeof buildIncidentStory> {
   return buildIncidentStory(groupTopics(findings), quietContext());
@@ -20,7 +20,7 @@ describe('the story of an incident', () => {
   it('has at most twelve steps, and counts the findings that it leaves out', () => {
     const sizes = [12, 13].map((count) => {
       const { steps, moreFindings } = story(
-        ...times(count, (index) => described('burst', [index])),
+        ...times(count, (index) => describedFinding('burst', [index])),
       );
       return [steps.length, moreFindings];
     });
@@ -31,25 +31,30 @@ describe('the story of an incident', () => {
   });
 
   it('counts every finding of a step that it leaves out', () => {
-    const { history } = judge((cluster) =>
-      visit(cluster, 'payments_app', (client) => [7, 8].forEach((key) => client.deleteKey(key))),
+    const { history } = auditScenario((cluster) =>
+      asUser(cluster, 'payments_app', (client) => [7, 8].forEach((key) => client.deleteKey(key))),
     );
     const acts = history.activities.find(({ verb }) => verb === 'delete')!.rows();
-    const oneStep = acts.map((act) => described('burst', [act], { mergeKey: 'a', level: 'low' }));
-    const others = times(12, (index) => described('burst', [index]));
+    const oneStep = acts.map((act) =>
+      describedFinding('burst', [act], { mergeKey: 'a', level: 'low' }),
+    );
+    const others = times(12, (index) => describedFinding('burst', [index]));
     assert.equal(story(...oneStep).steps.length, 1);
     assert.equal(story(...others, ...oneStep).moreFindings, 2);
   });
 
   it('gives every topic one step before any topic gets a second', () => {
-    const many = times(13, (index) => described('burst', [index], { mergeKey: 'a' }));
-    assert.equal(sentences(...many, described('key-created', [20])).at(-1), 'key-created at 20.');
+    const many = times(13, (index) => describedFinding('burst', [index], { mergeKey: 'a' }));
+    assert.equal(
+      sentences(...many, describedFinding('key-created', [20])).at(-1),
+      'key-created at 20.',
+    );
   });
 
   it('gives a reason once, at the earliest step that has it', () => {
     const { steps } = story(
-      described('burst', [2], { why: () => ['Rare.', 'Large.'] }),
-      described('flood', [1], { why: () => 'Rare.' }),
+      describedFinding('burst', [2], { why: () => ['Rare.', 'Large.'] }),
+      describedFinding('flood', [1], { why: () => 'Rare.' }),
     );
     assert.deepEqual(
       steps.map(({ why }) => why),
@@ -59,14 +64,15 @@ describe('the story of an incident', () => {
 
   it('explains a low finding only if it is circumstantial', () => {
     const whyOf = (isCircumstantial: boolean) =>
-      story(described('key-created', [1], { why: () => 'Rare.', isCircumstantial })).steps[0]?.why;
+      story(describedFinding('key-created', [1], { why: () => 'Rare.', isCircumstantial })).steps[0]
+        ?.why;
     assert.deepEqual([whyOf(true), whyOf(false)], ['Rare.', undefined]);
   });
 
   it('makes one step of two findings at the same event, with both reasons', () => {
     const { steps } = story(
-      described('burst', [1], { why: () => 'Large.' }),
-      described('flood', [1], { why: () => 'Fast.' }),
+      describedFinding('burst', [1], { why: () => 'Large.' }),
+      describedFinding('flood', [1], { why: () => 'Fast.' }),
     );
     assert.deepEqual(
       steps.map(({ sentence, why }) => [sentence, why]),
@@ -75,34 +81,36 @@ describe('the story of an incident', () => {
   });
 
   it('still mentions a silence if the login that ends it shares a step with another finding', () => {
-    const back = described('unusual-login', [1], {
+    const back = describedFinding('unusual-login', [1], {
       question: 'back',
       activity: activity('alice', 'login', 'cluster'),
       why: () => 'Retired.',
     });
-    const { steps } = story(described('burst', [1], { why: () => 'Large.' }), back);
+    const { steps } = story(describedFinding('burst', [1], { why: () => 'Large.' }), back);
     assert.equal(steps[0]?.why, 'Large. unusual-login at 1. Retired.');
   });
 
   it('gives a finding that has a duration a step of its own', () => {
     assert.equal(
-      sentences(described('burst', [1]), described('hsm-silent', [{ ...row(1), last: at(2) }]))
-        .length,
+      sentences(
+        describedFinding('burst', [1]),
+        describedFinding('hsm-silent', [{ ...row(1), last: atHour(2) }]),
+      ).length,
       2,
     );
   });
 
   it('splits the commands of one login at a pause of ten minutes', () => {
     const stepsAfter = (seconds: number): number => {
-      const { history, context } = judge((cluster) =>
-        visit(cluster, 'payments_app', (client) => {
+      const { history, context } = auditScenario((cluster) =>
+        asUser(cluster, 'payments_app', (client) => {
           client.deleteKey(7);
           cluster.pass(seconds);
           client.deleteKey(8);
         }),
       );
       const acts = history.activities.find(({ verb }) => verb === 'delete')!.rows();
-      const parts = acts.map((act) => described('key-deleted', [act], { mergeKey: 'a' }));
+      const parts = acts.map((act) => describedFinding('key-deleted', [act], { mergeKey: 'a' }));
       return buildIncidentStory(groupTopics(parts), context).steps.length;
     };
     assert.deepEqual([stepsAfter(540), stepsAfter(601)], [1, 2]);
@@ -116,7 +124,8 @@ describe('the text below the steps', () => {
     const remarks = [12, 13, 14].map(
       (count) =>
         buildIncidentFooter(
-          verdictOf(times(count, (index) => finding('burst', [row(index, alice)]))).incidents[0]!,
+          verdictOfFindings(times(count, (index) => finding('burst', [row(index, alice)])))
+            .incidents[0]!,
         ).remarks,
     );
     assert.deepEqual(remarks, [[], ['It has 1 more finding.'], ['It has 2 more findings.']]);
@@ -126,13 +135,13 @@ describe('the text below the steps', () => {
     const findings = [1, 2].map((hours) => finding('burst', [row(hours, alice)]));
     const labels = (...counts: number[]) => {
       const reviews = counts.map((count) => ({
-        incident: idFromTime(at(1)),
+        incident: idFromTime(atHour(1)),
         reason: 'Drill',
         findings: count,
       }));
-      return buildIncidentFooter(verdictOf(findings, reviews).incidents[0]!).explanations.map(
-        ({ label }) => label,
-      );
+      return buildIncidentFooter(
+        verdictOfFindings(findings, reviews).incidents[0]!,
+      ).explanations.map(({ label }) => label);
     };
     assert.deepEqual(labels(), ['What to do', 'Could be innocent']);
     assert.deepEqual(labels(2), ['Reviewed', 'Could be innocent']);

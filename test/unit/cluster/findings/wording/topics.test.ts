@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/wording/describedFinding';
 import { groupTopics } from '../../../../../src/cluster/findings/wording/topics';
 import { hoursOf, row } from '../madeUpFindings';
-import { described } from '../madeUpStages';
+import { describedFinding } from '../madeUpStages';
 
 /** The hours of each topic's rows, the most important topic first. */
 function order(...findings: DescribedFinding[]): readonly string[] {
@@ -13,27 +13,34 @@ describe('the topics of an incident', () => {
   it('merge findings with the same key, in time order and with each event once', () => {
     const same = { mergeKey: 'exports' };
     assert.deepEqual(
-      order(described('burst', [2, 3], same), described('key-exported', [1, 2], same)),
+      order(
+        describedFinding('burst', [2, 3], same),
+        describedFinding('key-exported', [1, 2], same),
+      ),
       ['1,2,3'],
     );
-    assert.deepEqual(order(described('burst', [2, 3]), described('key-exported', [1, 2])), [
-      '1,2',
-      '2,3',
-    ]);
+    assert.deepEqual(
+      order(describedFinding('burst', [2, 3]), describedFinding('key-exported', [1, 2])),
+      ['1,2', '2,3'],
+    );
   });
 
   it('are ongoing if any of their findings is', () => {
     const isOngoing = (second: boolean) =>
       groupTopics([
-        described('burst', [1], { mergeKey: 'a' }),
-        described('spree', [2], { mergeKey: 'a', isOngoing: second }),
+        describedFinding('burst', [1], { mergeKey: 'a' }),
+        describedFinding('spree', [2], { mergeKey: 'a', isOngoing: second }),
       ])[0]?.merged.isOngoing;
     assert.deepEqual([isOngoing(true), isOngoing(false)], [true, false]);
   });
 
   it('list one topic of every rule before a second of any', () => {
     assert.deepEqual(
-      order(described('burst', [1]), described('burst', [2]), described('key-created', [3])),
+      order(
+        describedFinding('burst', [1]),
+        describedFinding('burst', [2]),
+        describedFinding('key-created', [3]),
+      ),
       ['1', '3', '2'],
     );
   });
@@ -42,50 +49,50 @@ describe('the topics of an incident', () => {
   for (const [what, first, second] of [
     [
       'a higher level before an ongoing finding',
-      described('burst', [1]),
-      described('flood', [2], { isOngoing: true }),
+      describedFinding('burst', [1]),
+      describedFinding('flood', [2], { isOngoing: true }),
     ],
     [
       'an ongoing finding before a finding about keys',
-      described('flood', [0], { isOngoing: true }),
-      described('spree', onKey),
+      describedFinding('flood', [0], { isOngoing: true }),
+      describedFinding('spree', onKey),
     ],
     [
       'a finding about keys before a newer finding',
-      described('spree', onKey),
-      described('flood', [2]),
+      describedFinding('spree', onKey),
+      describedFinding('flood', [2]),
     ],
     [
       'HSMs that differ before a newer finding',
-      described('hsms-differ', [1], { question: 'differing' }),
-      described('flood', [2]),
+      describedFinding('hsms-differ', [1], { question: 'differing' }),
+      describedFinding('flood', [2]),
     ],
     [
       'an older finding before an unusual hour',
-      described('flood', [1]),
-      described('unusual-login', [2], { question: 'off-hours' }),
+      describedFinding('flood', [1]),
+      describedFinding('unusual-login', [2], { question: 'off-hours' }),
     ],
     [
       'an older finding before a surge',
-      described('spree', [1]),
-      described('surge', [2], { question: 'more' }),
+      describedFinding('spree', [1]),
+      describedFinding('surge', [2], { question: 'more' }),
     ],
     [
       'a long login before an earlier unusual hour',
-      described('long-login', [2]),
-      described('unusual-login', [1], { question: 'off-hours' }),
+      describedFinding('long-login', [2]),
+      describedFinding('unusual-login', [1], { question: 'off-hours' }),
     ],
     [
       'a deletion before an earlier import',
-      described('key-deleted', [2]),
-      described('key-imported', [1]),
+      describedFinding('key-deleted', [2]),
+      describedFinding('key-imported', [1]),
     ],
   ] as const)
     it(`put ${what}`, () => {
-      for (const given of [
+      for (const findings of [
         [first, second],
         [second, first],
       ])
-        assert.equal(groupTopics(given)[0]?.merged.rule.id, first.rule.id);
+        assert.equal(groupTopics(findings)[0]?.merged.rule.id, first.rule.id);
     });
 });

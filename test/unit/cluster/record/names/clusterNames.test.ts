@@ -6,7 +6,7 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import {
   scriptedLogs,
   scriptedRecord,
-  scriptStart,
+  scriptStartUsecs,
 } from '../../../../fixtures/cluster/scriptedLog';
 import {
   cliAnswer,
@@ -17,8 +17,8 @@ import {
   verboseKey,
 } from '../../../../fixtures/listings';
 
-const day = 86_400;
-const at = (second: number): number => scriptStart + second * 1e6;
+const daySeconds = 86_400;
+const at = (second: number): number => scriptStartUsecs + second * 1e6;
 
 /** Handle 7 is one key on 2 March and another from 4 March. Key 6 is deleted on 2 March. */
 const record = scriptedRecord(
@@ -29,24 +29,26 @@ const record = scriptedRecord(
   '5 a 2.1 LOGIN eve',
   '6 a 2.1 GENERATE_KEY 9',
   '7 a 1.1 TOMBSTONE_OBJECT 6',
-  `${day} a 1.1 TOMBSTONE_OBJECT 7`,
-  `${2 * day} a 1.1 GENERATE_KEY 7`,
+  `${daySeconds} a 1.1 TOMBSTONE_OBJECT 7`,
+  `${2 * daySeconds} a 1.1 GENERATE_KEY 7`,
 );
 
 function namesOf(files: Readonly<Record<string, string>>): ClusterNames {
   return new ClusterNames(record, namedListings(files));
 }
-const said = ({ notes }: ClusterNames): string => notes.map(({ sentence }) => sentence).join('\n');
+const notesOf = ({ notes }: ClusterNames): string =>
+  notes.map(({ sentence }) => sentence).join('\n');
 
 describe('the labels and names from key and user lists', () => {
   it('give each key that reuses a handle its own label', () => {
     const old = { 'a-2026-03-02': keyList([plainKey(7, 'old')]) };
-    const texts = (names: ClusterNames) => [2, 2 * day].map((second) => names.text(7, at(second)));
+    const texts = (names: ClusterNames) =>
+      [2, 2 * daySeconds].map((second) => names.text(7, at(second)));
     assert.deepEqual(texts(namesOf(old)), ['old 7', '7']);
     assert.deepEqual(texts(namesOf({ b: keyList([plainKey(7, 'new')]) })), ['7', 'new 7']);
     const names = namesOf({ ...old, b: keyList([plainKey(7, 'new')]) });
     assert.deepEqual(
-      Array.from(record.keys.withHandle(7), (life) => names.keyOf(life)?.label),
+      Array.from(record.keys.withHandle(7), (lifetime) => names.keyOf(lifetime)?.label),
       ['old', 'new'],
     );
   });
@@ -57,7 +59,7 @@ describe('the labels and names from key and user lists', () => {
       'a-2026-03-02': keyList([verboseKey(8, 'before', 'bob')]),
     });
     assert.equal(names.label(8, at(3)), 'before');
-    const key = names.key(8, at(2 * day));
+    const key = names.key(8, at(2 * daySeconds));
     assert.deepEqual([key?.label, key?.type, key?.match], ['after', 'AES-256', 'owner']);
     assert.equal(names.findByLabel('before')[0]?.handle, 8);
   });
@@ -73,24 +75,27 @@ describe('the labels and names from key and user lists', () => {
       ['living owner', 'deleted owner', 'unseen handle'],
     );
     assert.deepEqual(names.findByLabel('sam'), []);
-    assert.match(said(names), /matches 1 of 3 current keys in the log, and 1 that the log deleted/);
+    assert.match(
+      notesOf(names),
+      /matches 1 of 3 current keys in the log, and 1 that the log deleted/,
+    );
   });
 
   it('are not applied if the list matches no current key', () => {
     const names = namesOf({ a: keyList([plainKey(5, 'x'), plainKey(6, 'y')]) });
     assert.deepEqual([names.keysAt(at(5)), names.listings[0]?.isApplied], [[], false]);
-    assert.match(said(names), /no label is applied[^]*assumed to be the end of the log/);
+    assert.match(notesOf(names), /no label is applied[^]*assumed to be the end of the log/);
   });
 
   it('are not applied if the list’s owners differ from the creators in the log', () => {
-    const own = verboseKey(8, 'own', 'bob');
+    const ownKey = verboseKey(8, 'own', 'bob');
     const other = verboseKey(9, 'other', 'bob');
-    const foreign = namesOf({ a: keyList([own, other, verboseKey(7, 'x', 'billing')]) });
+    const foreign = namesOf({ a: keyList([ownKey, other, verboseKey(7, 'x', 'billing')]) });
     assert.deepEqual(foreign.keysAt(at(9)), []);
-    assert.match(said(foreign), /no label is applied: the owners/);
-    const names = namesOf({ a: keyList([own, other]) });
+    assert.match(notesOf(foreign), /no label is applied: the owners/);
+    const names = namesOf({ a: keyList([ownKey, other]) });
     assert.deepEqual([names.label(8, at(9)), names.label(9, at(9))], ['own', undefined]);
-    assert.match(said(names), /did not create them in the log: 9\./);
+    assert.match(notesOf(names), /did not create them in the log: 9\./);
   });
 
   it('are not taken from a transcript whose prompts name another cluster', () => {
@@ -103,7 +108,7 @@ describe('the labels and names from key and user lists', () => {
     assert.equal(namesIn('cluster-aaaaaaaaaaa').label(8, at(9)), 'x');
     const other = namesIn('cluster-bbbbbbbbbbb');
     assert.deepEqual([other.keysAt(at(9)), other.usersAt(at(9))], [[], []]);
-    assert.match(said(other), /prompts name another cluster, cluster-aaaaaaaaaaa/);
+    assert.match(notesOf(other), /prompts name another cluster, cluster-aaaaaaaaaaa/);
   });
 
   it('are assigned to the cluster in --cluster-id, which overrides the prompt', () => {
@@ -146,7 +151,10 @@ describe('the labels and names from key and user lists', () => {
 
   it('leave out a handle to which a table gives two labels', () => {
     const names = namesOf({ a: 'handle,label\n7,old\n8,same\n7,new\n8,same' });
-    assert.deepEqual([names.label(7, at(2 * day)), names.label(8, at(9))], [undefined, 'same']);
+    assert.deepEqual(
+      [names.label(7, at(2 * daySeconds)), names.label(8, at(9))],
+      [undefined, 'same'],
+    );
     assert.match(names.listings[0]!.problems.join(), /more than one label.*The first is 7\./);
   });
 
@@ -156,15 +164,15 @@ describe('the labels and names from key and user lists', () => {
 
   it('combine pages from several files, with a note if a list is incomplete or filtered', () => {
     const first = keyList([verboseKey(7, 'a', 'bob'), verboseKey(8, 'b', 'bob')], 3);
-    assert.match(said(namesOf({ first })), /has 2 of the 3 keys.*--max-items/);
+    assert.match(notesOf(namesOf({ first })), /has 2 of the 3 keys.*--max-items/);
     const names = namesOf({ first, second: keyList([verboseKey(5, 'c', 'bob')], 3) });
     const [list] = names.listings[1]?.lists ?? [];
     assert.deepEqual([list?.isWhole, list?.owners, names.label(5, at(1))], [true, ['bob'], 'c']);
-    assert.match(said(names), /For the others, run “cloudhsm-cli key list .*” as eve/);
+    assert.match(notesOf(names), /For the others, run “cloudhsm-cli key list .*” as eve/);
     const filtered = `aws-cloudhsm > key list --filter attr.label=b\n${keyList([plainKey(8, 'b')])}`;
-    assert.match(said(namesOf({ filtered })), /made with --filter/);
+    assert.match(notesOf(namesOf({ filtered })), /made with --filter/);
     const continued = filtered.replace('list ', 'list \\\n  ');
-    assert.match(said(namesOf({ continued })), /made with --filter/);
+    assert.match(notesOf(namesOf({ continued })), /made with --filter/);
   });
 
   it('show and find a KMS key by its id', () => {
@@ -173,7 +181,7 @@ describe('the labels and names from key and user lists', () => {
     const names = namesOf({ a: keyList([plainKey(8, arn), plainKey(9, 'a\n\u202eb')]) });
     assert.equal(names.text(8, at(9)), 'KMS key 7d1f0c52… 8');
     assert.equal(names.text(9, at(9)), 'a\\n\\u202eb 9');
-    for (const wanted of [arn, id, '7d1f0c52']) assert.equal(names.findByLabel(wanted).length, 1);
+    for (const query of [arn, id, '7d1f0c52']) assert.equal(names.findByLabel(query).length, 1);
   });
 
   it('find a user in any case', () => {
@@ -182,22 +190,23 @@ describe('the labels and names from key and user lists', () => {
   });
 
   it('do not scan the log’s users and logins more often for a longer list', () => {
-    const passes = (length: number): number => {
+    const countScans = (length: number): number => {
       const names = Array.from({ length }, (_, number) => `u${number}`);
       const logs = scriptedLogs(...names.map((name, one) => `${one} a ${one}.1 LOGIN ${name}`));
       const users = userList(...names.map((username) => ({ username, locked: 'true' })));
-      const own = new ClusterRecord(logs, undefined, namedListings({ users }));
+      const countedRecord = new ClusterRecord(logs, undefined, namedListings({ users }));
       let count = 0;
       for (const member of ['users', 'logins'] as const) {
-        const value = own[member];
-        Object.defineProperty(own, member, { get: () => (count++, value) });
+        const value = countedRecord[member];
+        Object.defineProperty(countedRecord, member, { get: () => (count++, value) });
       }
       assert.equal(
-        buildNamedState(own, own.last).users.filter((user) => user.locked).length,
+        buildNamedState(countedRecord, countedRecord.last).users.filter((user) => user.locked)
+          .length,
         length,
       );
       return count;
     };
-    assert.equal(passes(40), passes(2));
+    assert.equal(countScans(40), countScans(2));
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ClusterNames } from '../../../../../src/cluster/record/names/clusterNames';
-import { scriptedRecord, scriptStart } from '../../../../fixtures/cluster/scriptedLog';
+import { scriptedRecord, scriptStartUsecs } from '../../../../fixtures/cluster/scriptedLog';
 import {
   keyList,
   kmsArn,
@@ -24,11 +24,11 @@ const record = scriptedRecord(
   '600 a 1.1 GENERATE_KEY 7',
 );
 const cluster = 'cluster-aaaaaaaaaaa';
-const ms = (second: number): number => scriptStart / 1000 + second * 1000;
-const created = (id: number, second: number, material?: object) =>
-  kmsCall('CreateKey', id, ms(second), cluster, material);
-const deleted = (id: number, second: number, material?: object) =>
-  kmsCall('DeleteKey', id, ms(second), cluster, material);
+const timeMs = (second: number): number => scriptStartUsecs / 1000 + second * 1000;
+const createKeyCall = (id: number, second: number, material?: object) =>
+  kmsCall('CreateKey', id, timeMs(second), cluster, material);
+const deleteKeyCall = (id: number, second: number, material?: object) =>
+  kmsCall('DeleteKey', id, timeMs(second), cluster, material);
 
 function namesOf(calls: readonly object[], files = {}): ClusterNames {
   return new ClusterNames(
@@ -37,51 +37,70 @@ function namesOf(calls: readonly object[], files = {}): ClusterNames {
   );
 }
 /** The handle of each KMS key, by its id. */
-function paired(...calls: readonly object[]): readonly (number | bigint | undefined)[] {
+function pairedHandles(...calls: readonly object[]): readonly (number | bigint | undefined)[] {
   const names = namesOf(calls);
   return [1, 2].map((id) => names.findByLabel(kmsArn(id))[0]?.handle);
 }
 
 describe('the CloudTrail calls of AWS KMS', () => {
   it('label the one key that kmsuser created or deleted at that time', () => {
-    assert.deepEqual(paired(created(1, 100), created(1, 100), deleted(2, 401)), [7, 8]);
-    const names = namesOf([created(1, 100)]);
     assert.deepEqual(
-      [150, 600].map((second) => names.text(7, ms(second) * 1000)),
+      pairedHandles(createKeyCall(1, 100), createKeyCall(1, 100), deleteKeyCall(2, 401)),
+      [7, 8],
+    );
+    const names = namesOf([createKeyCall(1, 100)]);
+    assert.deepEqual(
+      [150, 600].map((second) => names.text(7, timeMs(second) * 1000)),
       ['KMS key 00000001… (inferred) 7', '7'],
     );
     assert.match(names.notes[0]!.sentence, /has 1 of the 1 KMS keys.*inferred/);
   });
 
   for (const [when, calls] of Object.entries({
-    'no event is near': [created(1, 110)],
-    'two events are near': [created(1, 201)],
-    'two calls are near': [created(1, 100), created(2, 102)],
-    'an unknown user created a key too': [created(1, 300)],
-    'the creation and the deletion name two KMS keys': [created(1, 100), deleted(2, 500)],
-    'the creation and the deletion name two handles': [created(1, 100), deleted(1, 400)],
-    'the deletion failed': [deleted(1, 400, { deletionStatus: 'FAILURE' })],
-    'the handle is that of another user’s key': [created(1, 150, { keyHandle: '20' })],
-    'they are of two clusters': [created(1, 100), kmsCall('CreateKey', 2, ms(600), 'cluster-b')],
+    'no event is near': [createKeyCall(1, 110)],
+    'two events are near': [createKeyCall(1, 201)],
+    'two calls are near': [createKeyCall(1, 100), createKeyCall(2, 102)],
+    'an unknown user created a key too': [createKeyCall(1, 300)],
+    'the creation and the deletion name two KMS keys': [
+      createKeyCall(1, 100),
+      deleteKeyCall(2, 500),
+    ],
+    'the creation and the deletion name two handles': [
+      createKeyCall(1, 100),
+      deleteKeyCall(1, 400),
+    ],
+    'the deletion failed': [deleteKeyCall(1, 400, { deletionStatus: 'FAILURE' })],
+    'the handle is that of another user’s key': [createKeyCall(1, 150, { keyHandle: '20' })],
+    'they are of two clusters': [
+      createKeyCall(1, 100),
+      kmsCall('CreateKey', 2, timeMs(600), 'cluster-b'),
+    ],
   })) {
-    it(`label no key if ${when}`, () => assert.deepEqual(paired(...calls), [undefined, undefined]));
+    it(`label no key if ${when}`, () =>
+      assert.deepEqual(pairedHandles(...calls), [undefined, undefined]));
   }
 
   it('are matched by handle if an older event has one', () => {
     assert.deepEqual(
-      paired(created(1, 201, { keyHandle: '9' }), created(2, 201, { keyHandle: '08' })),
+      pairedHandles(
+        createKeyCall(1, 201, { keyHandle: '9' }),
+        createKeyCall(2, 201, { keyHandle: '08' }),
+      ),
       [9, 8],
     );
   });
 
   it('do not override a label from a key list', () => {
-    const names = namesOf([created(1, 600)], { keys: keyList([plainKey(7, 'listed')]) });
-    assert.equal(names.label(7, ms(600) * 1000), 'listed');
+    const names = namesOf([createKeyCall(1, 600)], { keys: keyList([plainKey(7, 'listed')]) });
+    assert.equal(names.label(7, timeMs(600) * 1000), 'listed');
   });
 
   it('are still read if a record is damaged', () => {
-    const damaged = { ...created(1, 100), additionalEventData: { backingKey: '{"keyH' } };
-    assert.deepEqual(paired(damaged, { ...created(2, 600), eventTime: 'never' }), [7, undefined]);
+    const damaged = { ...createKeyCall(1, 100), additionalEventData: { backingKey: '{"keyH' } };
+    assert.deepEqual(pairedHandles(damaged, { ...createKeyCall(2, 600), eventTime: 'never' }), [
+      7,
+      undefined,
+    ]);
   });
 
   it('never result in advice to list the keys as kmsuser', () => {

@@ -11,7 +11,7 @@ import type { ClientLog } from '../../../../../src/log/client/clientLog';
 import { matchClientRows } from '../../../../../src/log/client/clientSearch';
 import { readClientLog } from '../../../../../src/sources/files/clientFile';
 import { loginOf } from '../../../../extension/auditTexts';
-import { clientRecord, connected } from '../../../../fixtures/clientLines';
+import { clientRecord, connectedLine } from '../../../../fixtures/clientLines';
 
 const unavailable = (key: number): string =>
   clientRecord({ message: `Key ${key} does not meet the availability requirements` });
@@ -20,7 +20,7 @@ const text = [
   'größe HSM_PASSWORD=hunter22',
   '',
   unavailable(7) + clientRecord(),
-  JSON.stringify({ log: connected('10.0.1.10') }),
+  JSON.stringify({ log: connectedLine('10.0.1.10') }),
   daemon,
   'Response Code: 163',
 ].join('\r\n');
@@ -28,14 +28,14 @@ const rows = [
   [1, 'größe HSM_PASSWORD=****'],
   [3, unavailable(7)],
   [3, clientRecord()],
-  [4, connected('10.0.1.10')],
+  [4, connectedLine('10.0.1.10')],
   [5, `${daemon} Response Code: 163`],
 ];
 
 const rowsOf = (log: ClientLog) =>
   Array.from(log.kinds, (_, row) => [log.lineNumber(row), log.text(row)]);
 
-function found(log: ClientLog, search: string): number[] {
+function searchRows(log: ClientLog, search: string): number[] {
   const { terms } = parseSearch(search, clockOfNow(0));
   const matches = atOnce(matchClientRows(log, terms, { hsmAt: () => 'hsm-abcdefghijk' }));
   return [...matches.keys()].filter((row) => matches[row] === 1);
@@ -83,7 +83,7 @@ describe('the index of a client log', () => {
     );
     const log = atOnce(indexClientLog(lines.join('\n')));
     assert.ok(log.samples.length < 600);
-    assert.deepEqual(found(log, 'key:3,400,2999'), [6, 800, 5998]);
+    assert.deepEqual(searchRows(log, 'key:3,400,2999'), [6, 800, 5998]);
   });
 
   for (const [search, expected] of Object.entries({
@@ -103,7 +103,7 @@ describe('the index of a client log', () => {
     'what:client -user:a': [0, 1, 2, 3, 4],
   })) {
     it(`returns the matching rows for the search ${search}`, () => {
-      assert.deepEqual(found(atOnce(indexClientLog(text)), search), expected);
+      assert.deepEqual(searchRows(atOnce(indexClientLog(text)), search), expected);
     });
   }
 
@@ -117,8 +117,8 @@ describe('the index of a client log', () => {
     };
 
     it('is the same in every encoding', async () => {
-      const marked = `\ufeff${text}`;
-      for (const content of [text, marked, gzipSync(text), Buffer.from(marked, 'utf16le')]) {
+      const withBom = `\ufeff${text}`;
+      for (const content of [text, withBom, gzipSync(text), Buffer.from(withBom, 'utf16le')]) {
         const { log, notes } = (await read(content))!;
         assert.deepEqual([rowsOf(log), notes], [rows, []]);
       }

@@ -20,15 +20,15 @@ import { clientMessages } from '../../../../../src/log/client/reference/messages
 import {
   clientLogLines,
   clientRecord,
-  connected,
-  connecting,
+  connectedLine,
+  connectingLine,
   containerLines,
 } from '../../../../fixtures/clientLines';
 import { failuresIn, piecesIn } from '../../../../fixtures/clientFailures';
 import { seededRandom } from '../../../../fixtures/sample/random';
 
 /** Lines in which one digit can change the meaning, in several wrappers. */
-const delicate = [
+const digitSensitiveLines = [
   clientRecord(),
   clientRecord({
     time: '2026-02-28T23:59:59.123456-03:30',
@@ -38,8 +38,8 @@ const delicate = [
   clientRecord({ message: 'Key 262151 does not meet the availability requirements' }),
   clientRecord({ message: 'Key 1234567a in 0x1f' }),
   clientRecord({ message: 'HSM IP: "1", Port: 2 HSM IP: "2", Port: 2' }),
-  `\u001b[31m${connecting('10.0.1.10')}\u001b[0m\r`,
-  JSON.stringify({ time: '2026-03-12T03:12:07.140Z', log: `${connected('10.0.1.10')}\n` }),
+  `\u001b[31m${connectingLine('10.0.1.10')}\u001b[0m\r`,
+  JSON.stringify({ time: '2026-03-12T03:12:07.140Z', log: `${connectedLine('10.0.1.10')}\n` }),
   'Mar 12 03:12:07 host client[812]: 2026-03-12T03:12:07Z liquidSecurity ERR: f: Key 12 on node:1',
   'Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS',
   'HSM_PASSWORD=12345678',
@@ -101,13 +101,13 @@ function wordyLines(): string[] {
   ]).flat();
 }
 
-function someLines(): string[] {
+function mixedLines(): string[] {
   const random = seededRandom(1);
   const logs = [clientLogLines(1), containerLines(1)];
   return Array.from({ length: 6000 }, () => {
     if (random.integer(0, 1) === 0) {
       return random
-        .pick(delicate)
+        .pick(digitSensitiveLines)
         .replace(/\d/g, (digit) =>
           random.integer(0, 15) === 0 ? String(random.integer(0, 9)) : digit,
         );
@@ -121,10 +121,10 @@ function someLines(): string[] {
 }
 
 describe('client lines that are recognised by a pattern', () => {
-  const lines = [...someLines(), ...wordyLines()];
+  const lines = [...mixedLines(), ...wordyLines()];
   const text = `${lines.join('\n')}\n`;
   let index: ClientLog | undefined;
-  const indexed = (): ClientLog => (index ??= atOnce(indexClientLog(text)));
+  const indexedLog = (): ClientLog => (index ??= atOnce(indexClientLog(text)));
 
   const zone = process.env.TZ;
   before(() => (process.env.TZ = 'America/St_Johns'));
@@ -134,7 +134,7 @@ describe('client lines that are recognised by a pattern', () => {
   });
 
   it('give the same fields, times and failures as the decoder @slow', () => {
-    const log = indexed();
+    const log = indexedLog();
     assert.ok(log.kinds.filter((_, row) => log.pattern(row) !== undefined).length > 2500);
     const facts = (line: ClientLine) => [
       line.level,
@@ -206,11 +206,11 @@ describe('client lines that are recognised by a pattern', () => {
   });
 
   it('get the same time as from the decoder on any date', () => {
-    const two = (number: number) => String(number).padStart(2, '0');
+    const twoDigits = (number: number) => String(number).padStart(2, '0');
     const dated = [2000, 2023, 2024, 2099, 2100].flatMap((year) =>
       Array.from({ length: 14 * 33 }, (_, at) =>
         clientRecord({
-          time: `${year}-${two(at % 14)}-${two(at % 33)}T${two(at % 25)}:${two(at % 61)}:07.140Z`,
+          time: `${year}-${twoDigits(at % 14)}-${twoDigits(at % 33)}T${twoDigits(at % 25)}:${twoDigits(at % 61)}:07.140Z`,
         }),
       ),
     );
@@ -242,13 +242,13 @@ describe('client lines that are recognised by a pattern', () => {
   });
 
   it('are matched by a text search against their own text @slow', () => {
-    const log = indexed();
+    const log = indexedLog();
     const texts = Array.from(log.kinds, (_, row) => log.text(row));
-    for (const wanted of ['262151', 'ThreadId(3)', 'ab', 'invoked', '12345678']) {
-      const { terms } = parseSearch(`"${wanted}"`, clockOfNow(0));
+    for (const query of ['262151', 'ThreadId(3)', 'ab', 'invoked', '12345678']) {
+      const { terms } = parseSearch(`"${query}"`, clockOfNow(0));
       assert.deepEqual(
         atOnce(matchClientRows(log, terms)),
-        Uint8Array.from(texts, (one) => Number(one.includes(wanted))),
+        Uint8Array.from(texts, (one) => Number(one.includes(query))),
       );
     }
   });
@@ -277,12 +277,14 @@ describe('client lines that are recognised by a pattern', () => {
       await output.flush();
       const printed = written.split(/(?<=\n)/);
       assert.equal(printed.length, batch.length);
-      const log = indexed();
+      const log = indexedLog();
       decoded ??= printed.map((_, row) => {
         const { line, source } = batch.client(row);
         return { line: withRemedy(line, findRemedyFromCause(line, log, row)), source };
       });
-      decoded.forEach((alone, row) => assert.equal(printed[row], format.client(alone)));
+      decoded.forEach((expectedLine, row) =>
+        assert.equal(printed[row], format.client(expectedLine)),
+      );
     });
   }
 });

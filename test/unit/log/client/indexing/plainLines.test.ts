@@ -10,7 +10,7 @@ import { piecesIn } from '../../../../fixtures/clientFailures';
 
 const time = '2026-03-12T03:12:07.140Z';
 
-function decodedLines(lines: readonly string[]): readonly string[] | undefined {
+function linesSentToDecoder(lines: readonly string[]): readonly string[] | undefined {
   const form = detectClientFileForm('');
   return new LineMatcher(form).match(Buffer.from(`${lines.join('\n')}\n`), form)?.texts;
 }
@@ -23,7 +23,7 @@ describe('an application’s lines with a level of INFO or lower', () => {
       `${time} [main] DEBUG shop.Api - the coupon is invalid`,
       '[TRACE] HSM: 0 failures',
     ];
-    assert.deepEqual(decodedLines([...quiet, ...errors]), errors);
+    assert.deepEqual(linesSentToDecoder([...quiet, ...errors]), errors);
   });
 
   it('are classified and masked as the decoder does it @slow', () => {
@@ -60,7 +60,7 @@ describe('an application’s errors that name no HSM', () => {
       '2026-03-12T03:12:07.140+01:00 [ERROR] core: cannot pay',
       'java.io.IOException: no order',
     ];
-    assert.deepEqual(decodedLines([...lines, error('no HSM')]), [error('no HSM')]);
+    assert.deepEqual(linesSentToDecoder([...lines, error('no HSM')]), [error('no HSM')]);
   });
 
   it('are classified the same as if they were decoded', () => {
@@ -88,13 +88,13 @@ describe('an application’s errors that name no HSM', () => {
   });
 
   it('keep their own message if the line below names an HSM', () => {
-    const words = ['no order', 'no money'];
-    const lines = words.flatMap((text) => [error(text), '   the HSM went quiet']);
+    const messages = ['no order', 'no money'];
+    const lines = messages.flatMap((text) => [error(text), '   the HSM went quiet']);
     const filler = `${time} INFO waiting\n`.repeat(500);
     const { failures, samples } = atOnce(indexClientLog(`${filler}${lines.join('\n')}\n`));
     assert.deepEqual(
       failures.map(({ first }) => first.line.message),
-      words.map(error),
+      messages.map(error),
     );
     assert.match(samples.map(errorKey).join(), /no order.*no money/);
   });

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import Ajv from 'ajv';
 import { formatClientJson } from '../../../../../src/log/client/lines/clientJson';
 import { decodeClientLine } from '../../../../../src/log/client/lines/decodeClientLine';
-import { clientRecord, connected } from '../../../../fixtures/clientLines';
-import { hostileTexts, inLine } from '../../../../fixtures/hostileTexts';
+import { clientRecord, connectedLine } from '../../../../fixtures/clientLines';
+import { hostileTexts, toOneLine } from '../../../../fixtures/hostileTexts';
 
 const schema = JSON.parse(readFileSync('schemas/client-1.schema.json', 'utf8')) as {
   readonly properties: object;
@@ -51,12 +51,12 @@ describe('a line of a client log as JSON', () => {
     const validate = new Ajv({ allErrors: true }).compile(schema);
     const lines = [
       clientRecord(),
-      connected('10.0.1.10'),
+      connectedLine('10.0.1.10'),
       '2019-02-03T04:05:06Z liquidSecurity ERR: x: Key: 77 failed to tombstone on node:2',
       'Cfm3Sign returned: 0x777 : HSM Error: Something new',
       'quorum: RET_MXN_AUTH_FAILED',
       ...hostileTexts.map(({ text }) =>
-        clientRecord({ module: inLine(text), message: inLine(text) }),
+        clientRecord({ module: toOneLine(text), message: toOneLine(text) }),
       ),
     ];
     for (const line of lines) {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { unwrapRecords } from '../../../../../src/log/client/lines/wrappedRecords';
 import { decodeClientLine } from '../../../../../src/log/client/lines/decodeClientLine';
-import { clientRecord, connected } from '../../../../fixtures/clientLines';
+import { clientRecord, connectedLine } from '../../../../fixtures/clientLines';
 
 const word = fc.stringMatching(/^[a-zA-Z_]{1,12}$/);
 const numbers = fc.integer({ min: 0, max: 4_000_000 });
@@ -45,12 +45,12 @@ describe('a line of a client log', () => {
       JSON.stringify({ log: `${record}\n`, stream: 'stderr' }),
       JSON.stringify({ timestamp: 1, message: record }),
     ]) {
-      const decoded = decodeClientLine(line);
-      assert.equal(decoded.time, Date.parse('2026-03-12T03:12:07.140Z'), line);
-      assert.equal(decoded.process, 4711, line);
-      assert.equal(decoded.message, message, line);
+      const decodeSummary = decodeClientLine(line);
+      assert.equal(decodeSummary.time, Date.parse('2026-03-12T03:12:07.140Z'), line);
+      assert.equal(decodeSummary.process, 4711, line);
+      assert.equal(decodeSummary.message, message, line);
     }
-    const quoted = decodeClientLine(JSON.stringify({ log: `${connected('10.0.3.7')}\n` }));
+    const quoted = decodeClientLine(JSON.stringify({ log: `${connectedLine('10.0.3.7')}\n` }));
     assert.equal(quoted.hsm, '10.0.3.7');
   });
 
@@ -82,12 +82,12 @@ describe('a line of a client log', () => {
   });
 
   it('has an HSM only if it names exactly one', () => {
-    const named = (message: string) => decodeClientLine(clientRecord({ message })).hsm;
+    const hsmOf = (message: string) => decodeClientLine(clientRecord({ message })).hsm;
     const hsm = (address: string) => `HSM { IP: "${address}", Port: 2223 }`;
-    assert.equal(named(`HSMs to be added: {${hsm('10.0.1.7')}}`), '10.0.1.7');
-    assert.equal(named(`HSMs to be added: {${hsm('fd00::7')}}`), 'fd00::7');
-    assert.equal(named(`HSMs to be added: {${hsm('10.0.1.7')}, ${hsm('10.0.2.7')}}`), undefined);
-    assert.equal(named('HSMs to be removed: {}'), undefined);
+    assert.equal(hsmOf(`HSMs to be added: {${hsm('10.0.1.7')}}`), '10.0.1.7');
+    assert.equal(hsmOf(`HSMs to be added: {${hsm('fd00::7')}}`), 'fd00::7');
+    assert.equal(hsmOf(`HSMs to be added: {${hsm('10.0.1.7')}, ${hsm('10.0.2.7')}}`), undefined);
+    assert.equal(hsmOf('HSMs to be removed: {}'), undefined);
   });
 
   it('gives a key handle in decimal, as the audit log has it', () => {
@@ -115,34 +115,37 @@ describe('a line of a client log', () => {
   });
 
   it('is classified by its kind if a tool wrote it', () => {
-    const decoded = (line: string) => {
+    const decodeSummary = (line: string) => {
       const { codes, lines, ...rest } = decodeClientLine(line);
       assert.equal(lines, 1);
       return { ...rest, codes: codes.map(({ set, code }) => `${set} ${code}`) };
     };
-    assert.deepEqual(decoded('Command:  deleteKey -k 77'), {
+    assert.deepEqual(decodeSummary('Command:  deleteKey -k 77'), {
       ...{ kind: 'command', message: 'deleteKey -k 77', codes: [] },
     });
-    assert.deepEqual(decoded('\tCfm3DeleteKey returned: 0xc6 : HSM Error: Key Access is denied'), {
-      ...{ kind: 'result', function: 'Cfm3DeleteKey', codes: ['hsm 198'] },
-      message: 'HSM Error: Key Access is denied',
-    });
     assert.deepEqual(
-      decoded('Node id 4 and err state 0x000000c6 : HSM Error: Key Access is denied'),
+      decodeSummary('\tCfm3DeleteKey returned: 0xc6 : HSM Error: Key Access is denied'),
+      {
+        ...{ kind: 'result', function: 'Cfm3DeleteKey', codes: ['hsm 198'] },
+        message: 'HSM Error: Key Access is denied',
+      },
+    );
+    assert.deepEqual(
+      decodeSummary('Node id 4 and err state 0x000000c6 : HSM Error: Key Access is denied'),
       {
         ...{ kind: 'node', codes: ['hsm 198'] },
         message: 'HSM Error: Key Access is denied',
       },
     );
-    assert.deepEqual(decoded('loginHSM success on server 1(10.0.4.4)'), {
+    assert.deepEqual(decodeSummary('loginHSM success on server 1(10.0.4.4)'), {
       ...{ kind: 'server', hsm: '10.0.4.4', message: 'loginHSM success', codes: [] },
     });
     const line = "Connecting to server '10.0.4.4': hostname '10.0.4.4', port 2225...";
-    assert.deepEqual(decoded(line), {
+    assert.deepEqual(decodeSummary(line), {
       ...{ kind: 'connection', hsm: '10.0.4.4', message: line, codes: [] },
     });
-    assert.equal(decoded('        SDK Version: 3.04').kind, 'version');
-    const refused = decoded('C_WrapKey failed with error CKR_KEY_UNEXTRACTABLE : 0x0000006a');
+    assert.equal(decodeSummary('        SDK Version: 3.04').kind, 'version');
+    const refused = decodeSummary('C_WrapKey failed with error CKR_KEY_UNEXTRACTABLE : 0x0000006a');
     assert.deepEqual([refused.kind, refused.function], ['pkcs11', 'C_WrapKey']);
     assert.deepEqual(refused.codes, ['pkcs11 106']);
   });
@@ -156,8 +159,8 @@ describe('a code in a line', () => {
     const returned = clientRecord({ message: 'C_Sign failed, returning 0x000000B3' });
     assert.deepEqual(codes(returned), ['pkcs11 179 CKR_SESSION_HANDLE_INVALID']);
     const policy = 'hsm 179 This operation violates the current configured/FIPS policies';
-    for (const words of ['Internal error code: 0x000000B3', 'Response Code: 179']) {
-      assert.deepEqual(codes(clientRecord({ message: `It failed. ${words}` })), [policy]);
+    for (const codeText of ['Internal error code: 0x000000B3', 'Response Code: 179']) {
+      assert.deepEqual(codes(clientRecord({ message: `It failed. ${codeText}` })), [policy]);
     }
   });
 

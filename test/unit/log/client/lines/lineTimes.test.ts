@@ -6,9 +6,9 @@ import { clientRecord } from '../../../../fixtures/clientLines';
 
 const exception = 'com.amazonaws.cloudhsm.jce.jni.exception.InternalException: it failed';
 const morning = clientRecord({ time: '2026-05-04T08:00:00.000Z', level: 'INFO', message: 'up' });
-const time = Date.parse('2026-05-04T14:30:00Z');
-const early = Date.parse('2026-05-04T08:00:00Z');
-const indented = (value: unknown): string => JSON.stringify(value, undefined, 4);
+const timeMs = Date.parse('2026-05-04T14:30:00Z');
+const morningMs = Date.parse('2026-05-04T08:00:00Z');
+const indentJson = (value: unknown): string => JSON.stringify(value, undefined, 4);
 
 /** The times of the rows that have the exception. */
 function timesIn(text: string): (number | undefined)[] {
@@ -39,7 +39,7 @@ const lines: Readonly<Record<string, string>> = {
   'Go and nginx': `2026/05/04 14:30:00 ${exception}`,
   logfmt: `time="2026-05-04T14:30:00Z" level=error msg="${exception}"`,
   klog: `E0504 14:30:00.000123 1 a.go:1] ${exception}`,
-  zap: JSON.stringify({ level: 'error', ts: time / 1000 + 0.0001, error: exception }),
+  zap: JSON.stringify({ level: 'error', ts: timeMs / 1000 + 0.0001, error: exception }),
   'the journal': `May 04 14:30:00 host java[812]: ${exception}`,
   'the journal in ISO': `2026-05-04T16:30:00+0200 host java[812]: ${exception}`,
   'the journal in full': `Mon 2026-05-04 14:30:00 UTC host java[812]: ${exception}`,
@@ -54,18 +54,21 @@ const lines: Readonly<Record<string, string>> = {
   'an offset in hours': `2026-05-04 16:30:00+02 ${exception}`,
   'an offset after GMT': `2026-05-04 09:30:00 GMT-5 ${exception}`,
   'an offset after UTC': `2026-05-04 20:00:00 UTC+05:30 ${exception}`,
-  'the journal in Unix time': `${time / 1000}.000123 host java[812]: ${exception}`,
-  'Log4j’s JSON': JSON.stringify({ instant: { epochSecond: time / 1000 }, message: exception }),
+  'the journal in Unix time': `${timeMs / 1000}.000123 host java[812]: ${exception}`,
+  'Log4j’s JSON': JSON.stringify({ instant: { epochSecond: timeMs / 1000 }, message: exception }),
   'Logs Insights’ Markdown': `| 2026-05-04 14:30:00.000 | ${exception} |`,
-  'the journal’s JSON': JSON.stringify({ MESSAGE: exception, __REALTIME_TIMESTAMP: `${time}000` }),
-  'the AWS CLI’s text': `EVENTS\t${time + 900}\t${exception}\t${time}`,
-  'the console’s CSV': `${time},"${exception}"`,
+  'the journal’s JSON': JSON.stringify({
+    MESSAGE: exception,
+    __REALTIME_TIMESTAMP: `${timeMs}000`,
+  }),
+  'the AWS CLI’s text': `EVENTS\t${timeMs + 900}\t${exception}\t${timeMs}`,
+  'the console’s CSV': `${timeMs},"${exception}"`,
 };
 
 const events = [
-  { timestamp: early, message: morning },
-  { timestamp: time, message: `no\n${exception}` },
-  { timestamp: time + 5000, message: 'later' },
+  { timestamp: morningMs, message: morning },
+  { timestamp: timeMs, message: `no\n${exception}` },
+  { timestamp: timeMs + 5000, message: 'later' },
 ];
 const sorted = events.map(({ timestamp, message }) => ({ message, timestamp }));
 const results = events.map(({ timestamp, message }) => [
@@ -76,9 +79,9 @@ const results = events.map(({ timestamp, message }) => [
 describe('the time of an application’s line', () => {
   for (const [name, text] of Object.entries(lines)) {
     it(`is that of its record in the format of ${name}`, () => {
-      assert.deepEqual(timesIn(`${morning}\n${text}\n`), [time]);
+      assert.deepEqual(timesIn(`${morning}\n${text}\n`), [timeMs]);
       // Frequent lines are matched instead of decoded.
-      assert.deepEqual(new Set(timesIn(`${morning}\n${text}\n`.repeat(150))), new Set([time]));
+      assert.deepEqual(new Set(timesIn(`${morning}\n${text}\n`.repeat(150))), new Set([timeMs]));
     });
   }
 
@@ -88,27 +91,28 @@ describe('the time of an application’s line', () => {
     results,
   })) {
     it(`is that of its event among CloudWatch’s ${name} @slow`, () => {
-      const pasted = (value: unknown) => `$ aws logs filter-log-events\n${indented(value)}`;
-      for (const print of [indented, pasted, JSON.stringify]) {
+      const asTerminalOutput = (value: unknown) =>
+        `$ aws logs filter-log-events\n${indentJson(value)}`;
+      for (const print of [indentJson, asTerminalOutput, JSON.stringify]) {
         const many = new Array<unknown[]>(200).fill(list).flat();
-        assert.deepEqual(timesIn(print({ events: many })), new Array(200).fill(time));
+        assert.deepEqual(timesIn(print({ events: many })), new Array(200).fill(timeMs));
       }
     });
   }
 
   it('is the fetched event’s time, unless the record has its own', () => {
-    const log = atOnce(indexClientLog(`${morning}\n${exception}`, (line) => time + line));
-    assert.deepEqual([log.line(0).time, log.line(1).time], [early, time + 2]);
+    const log = atOnce(indexClientLog(`${morning}\n${exception}`, (line) => timeMs + line));
+    assert.deepEqual([log.line(0).time, log.line(1).time], [morningMs, timeMs + 2]);
   });
 
   it('is in the zone of the SDK’s records if it has none', () => {
     const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
-    assert.deepEqual(timesIn(`2026-05-04 16:30:00 ${exception}\n${record}`), [time]);
+    assert.deepEqual(timesIn(`2026-05-04 16:30:00 ${exception}\n${record}`), [timeMs]);
   });
 
   it('is not read as UTC just because the next word begins with Z', () => {
     const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
-    assert.deepEqual(timesIn(`2026-05-04 16:30:00 Zeebe ${exception}\n${record}`), [time]);
+    assert.deepEqual(timesIn(`2026-05-04 16:30:00 Zeebe ${exception}\n${record}`), [timeMs]);
   });
 
   it('is unknown if its zone’s name has several meanings', () => {
@@ -118,12 +122,12 @@ describe('the time of an application’s line', () => {
 
   it('is on the next day if it has no date and midnight has passed', () => {
     const times = timesIn(`2026-05-03 23:59:00 up\n14:30:00.000 [main] ${exception}`);
-    assert.deepEqual(times, [time]);
+    assert.deepEqual(times, [timeMs]);
   });
 
   it('is not in the future if the log has no year', () => {
     const clock = inferLogClock('', Date.parse('2027-01-02T00:00Z'));
-    assert.equal(readLineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, time);
+    assert.equal(readLineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, timeMs);
   });
 
   it('is placed in the last leap year if a log without years has 29 February', () => {

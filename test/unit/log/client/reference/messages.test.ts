@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { decodeClientLine } from '../../../../../src/log/client/lines/decodeClientLine';
 import { describeClientLine } from '../../../../../src/log/client/lines/describeClientLine';
 import { clientMessages } from '../../../../../src/log/client/reference/messages';
-import { clientRecord, connected } from '../../../../fixtures/clientLines';
+import { clientRecord, connectedLine } from '../../../../fixtures/clientLines';
 
 const inRecord = (message: string, level: 'ERROR' | 'INFO' = 'ERROR') =>
   clientRecord({ message, level });
-const returning = (call: string, code: string) =>
+const failedCall = (call: string, code: string) =>
   inRecord(`${call} failed, returning 0x000000${code}`);
 
 /** Client lines, each with a fragment of its expected explanation. */
@@ -72,10 +72,10 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['ERROR: rv=0x7: C_Login', /CKR_ARGUMENTS_BAD.*a colon/],
   ],
   'codes with several causes': [
-    [returning('C_OpenSession', '03'), /Possible causes .*fixed slot ID.*32 bits/],
-    [returning('C_GenerateKeyPair', 'd1'), /Possible causes .*does not support.*CKA_PRIVATE/],
-    [returning('C_GenerateKeyPair', '13'), /type of key/],
-    [returning('C_EncryptUpdate', '70'), /\(1\) AES-GCM.*\(2\) .*FIPS/],
+    [failedCall('C_OpenSession', '03'), /Possible causes .*fixed slot ID.*32 bits/],
+    [failedCall('C_GenerateKeyPair', 'd1'), /Possible causes .*does not support.*CKA_PRIVATE/],
+    [failedCall('C_GenerateKeyPair', '13'), /type of key/],
+    [failedCall('C_EncryptUpdate', '70'), /\(1\) AES-GCM.*\(2\) .*FIPS/],
   ],
   'connections that went stale': [
     [inRecord('Keep-alive failed for 10.0.9.9. Error: HSM is disconnected'), /^(?!.*mTLS).*Lambda/],
@@ -85,12 +85,12 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
   'PKCS #11 calls': [
     ['Method C_Initialize returned CKR_GENERAL_ERROR', /port 2223.*SDK’s log/],
     ['PyKCS11.PyKCS11Error: CKR_GENERAL_ERROR (0x00000005)', /At startup/],
-    [returning('C_Sign', '05'), /^(?!.*2223).*SDK’s log/],
-    [returning('C_UnwrapKey', '70'), /CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD/],
+    [failedCall('C_Sign', '05'), /^(?!.*2223).*SDK’s log/],
+    [failedCall('C_UnwrapKey', '70'), /CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD/],
     ['cannot wrap the key: pkcs11: 0x70: CKR_MECHANISM_INVALID', /CKM_CLOUDHSM_AES_KEY_WRAP/],
     ['pkcs11.wrapper.PKCS11Exception: CKR_MECHANISM_INVALID', /^(?!.*KEY_WRAP).*FIPS mode/],
-    [returning('C_DeriveKey', '13'), /need not be unique.*CKA_PRIVATE.*CKA_SENSITIVE/],
-    [returning('C_SignInit', '68'), /CKA_SIGN.*key set-attribute/],
+    [failedCall('C_DeriveKey', '13'), /need not be unique.*CKA_PRIVATE.*CKA_SENSITIVE/],
+    [failedCall('C_SignInit', '68'), /CKA_SIGN.*key set-attribute/],
     [inRecord('Ed25519 key generation not available'), /not in FIPS mode/],
     [
       'warning: PKCS11 function C_GetAttributeValue(VALUE) failed: rv = CKR_ATTRIBUTE_SENSITIVE (0x11)',
@@ -146,13 +146,13 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['CFM2Exception: it failed, status: 187', /too busy/],
     ['The HSM could not queue the request for processing.', /too busy/],
     ['HSM is already busy generating the keys(or random bytes) for another', /too busy/],
-    [returning('C_Sign', '90'), /the HSM is busy/],
-    [returning('C_Sign', '06'), /error before it/],
-    [returning('C_GetAttributeValue', '30'), /more than ten certificates a second/],
-    [returning('C_CreateObject', '06'), /60 certificates are stored already/],
+    [failedCall('C_Sign', '90'), /the HSM is busy/],
+    [failedCall('C_Sign', '06'), /error before it/],
+    [failedCall('C_GetAttributeValue', '30'), /more than ten certificates a second/],
+    [failedCall('C_CreateObject', '06'), /60 certificates are stored already/],
     ['Reached max number of sessions in session pool: 1000', /no session left/],
     ['Cfm3OpenSession returned: 0x8c', /limit of sessions/],
-    [returning('C_Initialize', '31'), /right after a start/],
+    [failedCall('C_Initialize', '31'), /right after a start/],
   ],
   keys: [
     [inRecord('Key 7 does not meet the availability requirements - x'), /fewer than two HSMs/],
@@ -162,7 +162,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ],
     ['Cfm3FindKey returned: 0xa8', /no key with this handle/],
     ['Cfm3DeleteKey returned: 0xc6', /does not own the key/],
-    [returning('C_Sign', '82'), /handles are specific to a session/],
+    [failedCall('C_Sign', '82'), /handles are specific to a session/],
     ['Could not find the given key label', /was a session key/],
     ['KeyStore should return only one key but found 2', /Several keys have the label/],
     ['because the return value of "java.security.Key.getEncoded()" is null', /off by default/],
@@ -179,7 +179,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['error code UNAUTHENTICATED', /provider is not logged in/],
     ['Incorrect authentication credentials', /name or the password is wrong/],
     ['Failed to login to HSM 10.0.9.9: User is already logged in', /second time on the same slot/],
-    [returning('C_Login', 'A0'), /a colon and the password/],
+    [failedCall('C_Login', 'A0'), /a colon and the password/],
     ['      "role": "inconsistent",', /another role on some HSMs/],
     ['      "cluster-coverage": "inconsistent"', /user, key or trust anchor/],
     ['"username": "a", "mfa": [], "cluster-coverage": "inconsistent"', /do not have the user/],
@@ -201,17 +201,17 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
       inRecord('BP000: Notify callback function is not supported, please pass NULL'),
       /takes no callback.*perhaps a bad parameter/,
     ],
-    [returning('C_SignFinal', '07'), /sign in one part/],
+    [failedCall('C_SignFinal', '07'), /sign in one part/],
     ['Cfm3GenerateKeyPair returned: 0xb3', /policy of the HSM/],
-    [returning('C_CreateObject', 'D1'), /does not support.*remove that attribute/],
-    [returning('C_GetAttributeValue', '12'), /harmless/],
+    [failedCall('C_CreateObject', 'D1'), /does not support.*remove that attribute/],
+    [failedCall('C_GetAttributeValue', '12'), /harmless/],
     ['it failed with CKR_ATTRIBUTE_INCOMPLETE', /CKR_TEMPLATE_INCOMPLETE/],
-    [returning('C_CreateObject', 'D0'), /lacks an attribute/],
-    [returning('C_CreateObject', '10'), /may not set this attribute/],
-    [returning('C_GenerateKey', '13'), /CKA_PRIVATE is false/],
-    [returning('C_EncryptUpdate', '70'), /more than 16 KB/],
-    [returning('C_SignInit', '70'), /hash that is weaker/],
-    [returning('C_VerifyInit', '02'), /secp256k1/],
+    [failedCall('C_CreateObject', 'D0'), /lacks an attribute/],
+    [failedCall('C_CreateObject', '10'), /may not set this attribute/],
+    [failedCall('C_GenerateKey', '13'), /CKA_PRIVATE is false/],
+    [failedCall('C_EncryptUpdate', '70'), /more than 16 KB/],
+    [failedCall('C_SignInit', '70'), /hash that is weaker/],
+    [failedCall('C_VerifyInit', '02'), /secp256k1/],
     ['C_OpenSession failed with error CKR_CRYPTOKI_NOT_INITIALIZED : 0x190', /C_Initialize failed/],
     ['could not find token with label cavium', /called hsm1 with Client SDK 5/],
     ['WARNING: An illegal reflective access operation has occurred', /everything works/],
@@ -327,17 +327,17 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['cannot log in: pkcs11: 0x7: CKR_ARGUMENTS_BAD', /a colon/],
   ],
   'codes that the call makes specific': [
-    [returning('C_SetAttributeValue', '13'), /key set-attribute/],
-    [returning('C_Sign', '21'), /Hash the message first/],
-    [returning('C_Decrypt', '40'), /IV that the HSM returned/],
+    [failedCall('C_SetAttributeValue', '13'), /key set-attribute/],
+    [failedCall('C_Sign', '21'), /Hash the message first/],
+    [failedCall('C_Decrypt', '40'), /IV that the HSM returned/],
     ['C_UnwrapKey failed: rv = CKR_WRAPPED_KEY_INVALID (0x110)', /same padding/],
-    [returning('C_Verify', 'c0'), /not in DER/],
-    [returning('C_DestroyObject', '1b'), /CKA_DESTROYABLE/],
-    [returning('C_Sign', '91'), /C_SignInit/],
+    [failedCall('C_Verify', 'c0'), /not in DER/],
+    [failedCall('C_DestroyObject', '1b'), /CKA_DESTROYABLE/],
+    [failedCall('C_Sign', '91'), /C_SignInit/],
     ['C_Sign failed: rv = CKR_BUFFER_TOO_SMALL (0x150)', /NULL buffer/],
     ['C_Login failed: rv = CKR_USER_TYPE_INVALID (0x103)', /CKU_USER/],
-    [returning('C_Login', 'e0'), /SDK’s log/],
-    [returning('C_GenerateKey', '31'), /HsmKeysTokenOccupied.*inferred/],
+    [failedCall('C_Login', 'e0'), /SDK’s log/],
+    [failedCall('C_GenerateKey', '31'), /HsmKeysTokenOccupied.*inferred/],
   ],
   'requests that are refused': [
     ['(CloudHsmInvalidRequestException) when calling the DeleteCluster operation', /delete-hsm/],
@@ -345,7 +345,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['"data": "Insufficient permissions"', /right role/],
   ],
   'what a client says while it works': [
-    [connected('10.0.9.9'), /is connected to this HSM/],
+    [connectedLine('10.0.9.9'), /is connected to this HSM/],
     [inRecord('Initializing new connection: x', 'INFO'), /begins to set up a connection/],
     [inRecord('Version handshake with server succeeded. x', 'INFO'), /the HSM has answered/i],
     [inRecord('Reporting sdk version Jce:5.1.0:x', 'INFO'), /which component and version/],
@@ -366,7 +366,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
   ],
 };
 
-function explained(line: string): string {
+function explanationOf(line: string): string {
   const { title, sentences, facts } = describeClientLine(decodeClientLine(line)) ?? {};
   return [title, ...(sentences ?? []), ...(facts ?? []).flat()].join(' ');
 }
@@ -374,7 +374,7 @@ function explained(line: string): string {
 describe('the explanation of a client log', () => {
   for (const [about, cases] of Object.entries(lines)) {
     it(`gives the meaning of each line about ${about}`, () => {
-      for (const [line, words] of cases) assert.match(explained(line), words, line);
+      for (const [line, expected] of cases) assert.match(explanationOf(line), expected, line);
     });
   }
 
@@ -392,13 +392,13 @@ describe('the explanation of a client log', () => {
 
   it('gives a code’s cause only for the calls to which that cause applies', () => {
     for (const line of [
-      returning('C_Encrypt', '07'),
-      returning('C_Sign', '02'),
-      returning('C_FindObjectsInit', '13'),
+      failedCall('C_Encrypt', '07'),
+      failedCall('C_Sign', '02'),
+      failedCall('C_FindObjectsInit', '13'),
       'it failed: pkcs11: 0x7: CKR_ARGUMENTS_BAD',
     ])
-      assert.doesNotMatch(explained(line), /Usual cause|Possible causes|What to do/, line);
-    assert.doesNotMatch(explained(returning('C_Login', '07')), /callback|one part/);
+      assert.doesNotMatch(explanationOf(line), /Usual cause|Possible causes|What to do/, line);
+    assert.doesNotMatch(explanationOf(failedCall('C_Login', '07')), /callback|one part/);
   });
 
   it('is the same with or without contractions and capitals', () => {
@@ -411,14 +411,14 @@ describe('the explanation of a client log', () => {
       ],
       ["partition owner certificate doesn't exist", 'Partition owner certificate does not exist'],
     ] as const) {
-      assert.match(explained(one), /What to do/);
-      for (const other of others) assert.equal(explained(other), explained(one));
+      assert.match(explanationOf(one), /What to do/);
+      for (const other of others) assert.equal(explanationOf(other), explanationOf(one));
     }
   });
 
   it('says that an unknown error’s meaning is not known, and is empty for other lines', () => {
-    assert.match(explained(inRecord('Something new')), /meaning of this message is not known/);
-    assert.equal(explained(inRecord('Something new', 'INFO')), '');
-    assert.equal(explained('INFO the application has started'), '');
+    assert.match(explanationOf(inRecord('Something new')), /meaning of this message is not known/);
+    assert.equal(explanationOf(inRecord('Something new', 'INFO')), '');
+    assert.equal(explanationOf('INFO the application has started'), '');
   });
 });

@@ -33,10 +33,10 @@ describe('CSV that lost a closing quote', () => {
       const content = write(events) as string;
       fc.assert(
         fc.property(fc.nat(content.length), fc.boolean(), (at, isLost) => {
-          const place = isLost ? content.indexOf('"', at) : at;
-          fc.pre(place > content.indexOf('\n'));
-          const rest = content.slice(isLost ? place + 1 : place);
-          const { records } = readBytes(content.slice(0, place) + (isLost ? '' : '"') + rest);
+          const position = isLost ? content.indexOf('"', at) : at;
+          fc.pre(position > content.indexOf('\n'));
+          const rest = content.slice(isLost ? position + 1 : position);
+          const { records } = readBytes(content.slice(0, position) + (isLost ? '' : '"') + rest);
           const found = new Set(records.map(({ message }) => message));
           const lost = whole.filter((message) => !found.has(message));
           assert.ok(lost.length <= 1, `${title}: ${lost.length} lost`);

@@ -47,15 +47,15 @@ describe('flat JSON', () => {
     });
     fc.assert(
       fc.property(storedEvents, styles, chunkSizes, (stored, style, sizes) => {
-        const { indent, around, areNumbers } = style;
+        const { indent, around: delimiters, areNumbers } = style;
         const events = stored.filter(isAudit);
         const objects = events.map((event) => {
           const json = JSON.stringify(flatObject(event), null, indent);
           // Handles can exceed JavaScript's safe integers.
           return areNumbers ? json.replace(/(?<=":\s?)"(0|[1-9]\d*)"/g, '$1') : json;
         });
-        const [before = '', between = '', behind = ''] = around;
-        const { records, reading } = readBytes(before + objects.join(between) + behind, sizes);
+        const [before = '', between = '', after = ''] = delimiters;
+        const { records, reading } = readBytes(before + objects.join(between) + after, sizes);
         assert.equal(records.length, events.length);
         records.forEach(({ message, stream }, index) => {
           assert.deepEqual(fields(message), firstFields(events[index]!.message));
@@ -102,13 +102,13 @@ describe('flat JSON', () => {
         const { message, stream, cluster: of } = records[0]!;
         const log = AuditLog.of(`${message}\n`);
         assert.equal(log.length, 1, message);
-        const said = all.filter(([, value]) => value !== null);
-        const origins = said.filter(
+        const nonNull = all.filter(([, value]) => value !== null);
+        const origins = nonNull.filter(
           ([, value]) =>
             typeof value === 'string' && (value.trim() === stream || value.includes(of ?? '\0')),
         );
         const lines = message.split('\n').length;
-        assert.ok(lines <= said.length && lines >= said.length - origins.length, message);
+        assert.ok(lines <= nonNull.length && lines >= nonNull.length - origins.length, message);
         assert.deepEqual([reading.foreignCount, reading.damaged.length], [0, 0]);
       }),
       { numRuns: caseCount(200) },
@@ -143,30 +143,30 @@ describe('flat JSON', () => {
 });
 
 /** The members of our JSON lines that these tests use. */
-interface OwnLine {
+interface ExportedLine {
   readonly kind: string;
   readonly time: string;
   readonly opcode: { readonly name: string };
   readonly response: { readonly success: boolean };
 }
 
-function isAudit({ kind }: OwnLine): boolean {
+function isAudit({ kind }: ExportedLine): boolean {
   return kind === 'audit';
 }
 
 /** Flattens an object, joining names with `separator`. */
-function joinedMembers(value: object, before: string, sign: string): Record<string, unknown> {
+function flattenMembers(value: object, prefix: string, separator: string): Record<string, unknown> {
   return Object.fromEntries(
-    Object.entries(value).flatMap(([name, own]: [string, unknown]) =>
-      typeof own === 'object' && own !== null
-        ? Object.entries(joinedMembers(own, `${before}${name}${sign}`, sign))
-        : [[`${before}${name}`, own]],
+    Object.entries(value).flatMap(([name, member]: [string, unknown]) =>
+      typeof member === 'object' && member !== null
+        ? Object.entries(flattenMembers(member, `${prefix}${name}${separator}`, separator))
+        : [[`${prefix}${name}`, member]],
     ),
   );
 }
 
 describe('this product’s own exports', () => {
-  const written = sampleEvents().map(({ message, stream }) => {
+  const exports = sampleEvents().map(({ message, stream }) => {
     const kind = message.startsWith('{') ? 'certificate' : 'audit';
     const event = decodeEvent(message, { kind, start: 0, end: message.length });
     return {
@@ -174,9 +174,9 @@ describe('this product’s own exports', () => {
       csv: formatCsvEvent(event, message, { stream, cluster }),
     };
   });
-  const lines = written.map(({ json }) => json);
+  const lines = exports.map(({ json }) => json);
 
-  function readAgain(content: string): readonly string[] {
+  function roundTrip(content: string): readonly string[] {
     const { records, reading } = readBytes(content);
     assert.deepEqual([reading.foreign, reading.damaged], [[], []]);
     return records.map(({ kind, message, stream, cluster: of }) => {
@@ -186,13 +186,13 @@ describe('this product’s own exports', () => {
   }
 
   it('are read back as the same events from JSON lines, in any member order', () => {
-    assert.deepEqual(readAgain(lines.join('\n')), lines);
+    assert.deepEqual(roundTrip(lines.join('\n')), lines);
     const reversed = lines.map((line) => {
       return JSON.stringify(
         Object.fromEntries(Object.entries(JSON.parse(line) as object).reverse()),
       );
     });
-    assert.deepEqual(readAgain(reversed.join('\n')), lines);
+    assert.deepEqual(roundTrip(reversed.join('\n')), lines);
   });
 
   it('are read back from JSON lines of which only some members were kept', () => {
@@ -201,7 +201,7 @@ describe('this product’s own exports', () => {
       .map((line) => JSON.parse(line) as Record<string, unknown>)
       .filter(({ kind }) => kind === 'audit')
       .map((event) => Object.fromEntries(members.map((name) => [name, event[name]])));
-    const again = readAgain(picked.map((event) => JSON.stringify(event)).join('\n'));
+    const again = roundTrip(picked.map((event) => JSON.stringify(event)).join('\n'));
     assert.deepEqual(
       again.map((line) => {
         const event = JSON.parse(line) as Record<string, unknown>;
@@ -213,16 +213,16 @@ describe('this product’s own exports', () => {
 
   it('are read back as the same events if a tool has flattened them with any separator @slow', () => {
     const audit = lines.filter((line) => line.includes('"kind":"audit"'));
-    for (const sign of ['.', '_', ':', '/', ' ']) {
+    for (const separator of ['.', '_', ':', '/', ' ']) {
       const flat = audit.map((line) =>
-        JSON.stringify(joinedMembers(JSON.parse(line) as object, '', sign)),
+        JSON.stringify(flattenMembers(JSON.parse(line) as object, '', separator)),
       );
-      assert.deepEqual(readAgain(flat.join('\n')), audit, sign);
+      assert.deepEqual(roundTrip(flat.join('\n')), audit, separator);
     }
   });
 
   it('show which commands failed even if only the success flag was kept', () => {
-    const audit = lines.map((line) => JSON.parse(line) as OwnLine).filter(isAudit);
+    const audit = lines.map((line) => JSON.parse(line) as ExportedLine).filter(isAudit);
     const failed = audit.map(({ response }) => response.success);
     assert.ok(new Set(failed).size === 2);
     const objects = audit.map(({ time, opcode, response: { success } }) =>
@@ -235,7 +235,7 @@ describe('this product’s own exports', () => {
         )
         .join('\r\n')}`;
     for (const content of [objects.join('\n'), cells('TRUE', 'FALSE'), cells('WAHR', 'FALSCH')]) {
-      const again = readAgain(content).map((line) => JSON.parse(line) as OwnLine);
+      const again = roundTrip(content).map((line) => JSON.parse(line) as ExportedLine);
       assert.deepEqual(
         again.map(({ response }) => response.success),
         failed,
@@ -255,7 +255,7 @@ describe('this product’s own exports', () => {
   });
 
   it('show both times if one was edited, and keep a less precise time as it is', () => {
-    const said = { timeUsecs: '1773285127140812', opcode: { name: 'CN_LOGIN', code: '0xd' } };
+    const members = { timeUsecs: '1773285127140812', opcode: { name: 'CN_LOGIN', code: '0xd' } };
     for (const [time, text] of [
       ['2026-03-12T03:12:07.140812Z', '03/12/26 03:12:07.140812, usecs:1773285127140812'],
       ['2026-03-12T03:12:07.140Z', '03/12/26 03:12:07.140812, usecs:1773285127140812'],
@@ -263,7 +263,7 @@ describe('this product’s own exports', () => {
       ['2026-03-12T04:12:07.140812Z', '03/12/26 04:12:07.140812, usecs:1773285127140812'],
       ['12.03.2026 03:14', '03/12/26 03:14, usecs:1773285127140812'],
     ] as const) {
-      const [record] = readBytes(JSON.stringify({ time, ...said })).records;
+      const [record] = readBytes(JSON.stringify({ time, ...members })).records;
       assert.equal(record?.message, `Time : ${text}\nOpcode : CN_LOGIN (0xd)`);
     }
     const [short] = readBytes('{"time":"2026-03-12T03:12:07.140Z","opcode":"CN_LOGIN"}').records;
@@ -322,14 +322,14 @@ describe('this product’s own exports', () => {
   });
 
   it('are read back as the same events from CSV, also as a spreadsheet saves it', () => {
-    const table = csvHeader() + written.map(({ csv }) => csv).join('');
+    const table = csvHeader() + exports.map(({ csv }) => csv).join('');
     const semicolons = table.replace(/"(?:[^"]|"")*"|,/g, (part) => (part === ',' ? ';' : part));
     const titled = `Logins in March${';'.repeat(31)}\r\n${';'.repeat(31)}\r\n${semicolons}`;
     // CSV cannot represent a null member or the code of an unknown log type.
     const inColumns = lines.map((line) =>
       line.replace(/,"(?:objectHandle|attributes)":null|,"code":126/g, ''),
     );
-    assert.deepEqual(readAgain(table), inColumns);
+    assert.deepEqual(roundTrip(table), inColumns);
     const { records, reading } = readBytes(titled);
     assert.equal(records.length, lines.length);
     assert.deepEqual(

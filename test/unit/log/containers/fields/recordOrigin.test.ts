@@ -117,7 +117,7 @@ describe('the origin of an event', () => {
       '_sourceName',
       '$path',
     ]) {
-      const said = name === '$path' ? path : stream;
+      const cellValue = name === '$path' ? path : stream;
       for (const [separator, mark] of [
         [',', ''],
         [';', '\ufeff'],
@@ -125,7 +125,7 @@ describe('the origin of an event', () => {
       ] as const) {
         const rows = [
           ['No', name, 'Event'],
-          ['1', said, cell],
+          ['1', cellValue, cell],
         ];
         const { records: found } = readBytes(
           mark + rows.map((row) => row.join(separator)).join('\r\n'),
@@ -160,13 +160,13 @@ describe('the origin of an event', () => {
   });
 
   it('is the HSM whose id appears within a longer name', () => {
-    for (const said of [
+    for (const streamName of [
       `**${stream}**`,
       `\u001b[32m${stream}\u001b[0m`,
       `${stream}\0`,
       `<b>${stream}`,
     ]) {
-      const [found] = readBytes(JSON.stringify({ message, logStreamName: said })).records;
+      const [found] = readBytes(JSON.stringify({ message, logStreamName: streamName })).records;
       assert.equal(found?.stream, stream);
     }
   });

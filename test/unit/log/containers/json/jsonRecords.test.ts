@@ -9,8 +9,8 @@ describe('JSON that is truncated inside a message', () => {
     const cut = record.slice(0, -3);
     const { reading } = readBytes(cut);
     assert.deepEqual([reading.foreignCount, reading.damaged.length], [1, 1]);
-    const behind = cut.length - cut.indexOf(',"ingestionTime');
-    assert.equal(reading.foreignBytes, '{"other":1}'.length + behind);
+    const trailingBytes = cut.length - cut.indexOf(',"ingestionTime');
+    assert.equal(reading.foreignBytes, '{"other":1}'.length + trailingBytes);
   });
 });
 
@@ -29,25 +29,27 @@ describe('a message that is an object', () => {
 
 describe('lines that grep took from a JSON response', () => {
   const events = sampleEvents(1, 6);
-  const answer = JSON.stringify(
+  const responseLines = JSON.stringify(
     { events: events.map(({ message, timestamp }) => ({ timestamp, message, ingestionTime: 1 })) },
     null,
     4,
   ).split('\n');
 
   it('yield their events, with or without context lines', () => {
-    for (const [before, behind] of [
+    for (const [before, after] of [
       [0, 0],
       [1, 0],
       [0, 1],
       [2, 2],
     ] as const) {
-      const found = answer.flatMap((line, at) =>
-        line.includes('"message"') ? [...answer.slice(at - before, at + behind + 1), '--'] : [],
+      const found = responseLines.flatMap((line, at) =>
+        line.includes('"message"')
+          ? [...responseLines.slice(at - before, at + after + 1), '--']
+          : [],
       );
       for (const size of [Infinity, 50]) {
         const { records } = readBytes(
-          found.join('\n').replace(/\n--(?=\n)/g, before + behind > 0 ? '$&' : ''),
+          found.join('\n').replace(/\n--(?=\n)/g, before + after > 0 ? '$&' : ''),
           [size],
         );
         assert.deepEqual(
@@ -94,9 +96,9 @@ describe('a list that lost its brackets', () => {
 
 describe('damaged JSON', () => {
   const events = sampleEvents(1, 3).slice(0, 3);
-  const answer = (message: string): string =>
+  const responseWith = (message: string): string =>
     JSON.stringify({ events: [{ timestamp: 1, message }] });
-  const [one, two] = events.map(({ message }) => answer(message));
+  const [one, two] = events.map(({ message }) => responseWith(message));
 
   it('is reported as one fault, and its bytes belong to no event', () => {
     for (const wrong of ['{"events": [x}', '{"events": [{"a" 1}]}', '{"message":"cut']) {
@@ -143,7 +145,7 @@ describe('damaged JSON', () => {
   });
 
   it('is reported as cut off if a list or a response does not end', () => {
-    const whole = answer(events[0]!.message);
+    const whole = responseWith(events[0]!.message);
     for (const content of [whole.slice(0, -1), whole.slice(0, -2), `[${whole},`]) {
       const { records, reading } = readBytes(content);
       assert.equal(records.length, 1);

@@ -11,7 +11,7 @@ import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { subscriptionRecord } from '../../../../fixtures/containers/recordForms';
 import { mixedForms } from '../../../../fixtures/printedForms';
 import { seededRandom } from '../../../../fixtures/sample/random';
-import { mutated } from '../../../../fuzz/mutatedLog';
+import { mutate } from '../../../../fuzz/mutatedLog';
 import { caseCount } from '../../../../host/caseCount';
 
 function recordOf(messages: readonly string[]): string {
@@ -19,7 +19,7 @@ function recordOf(messages: readonly string[]): string {
   return subscriptionRecord(messages.map((message) => ({ message, stream, timestamp: 1.77e12 })));
 }
 
-function isQuick(record: string): boolean {
+function takesFastPath(record: string): boolean {
   return readSubscriptionRecord(new ByteText(Buffer.from(record)), 0)?.end === record.length;
 }
 
@@ -37,13 +37,13 @@ function read(text: string, sizes: readonly number[]): string {
 /** Records of intact, changed, joined and split events, and of other messages. */
 function randomRecords(seed: number): readonly string[] {
   const random = seededRandom(seed);
-  const sound = auditEvents(seed, mixedForms);
-  const event = (): string => sound.next().value.trim();
+  const intact = auditEvents(seed, mixedForms);
+  const event = (): string => intact.next().value.trim();
   const changed = changedLog(60, seed).split('\n\n');
   const kinds: readonly (() => readonly string[])[] = [
     () => [event(), `${event()}\n`, `\n${event()}`],
     () => [event().replaceAll('\n', '\r\n'), `${event()} \n\n`],
-    () => [random.pick(changed), mutated(random, event())],
+    () => [random.pick(changed), mutate(random, event())],
     () => [`${event()}\n${event()}`, `${event()}${event()}`],
     () => [`${event()}\n${random.pick(event().split('\n'))}`],
     () => [...event().split('\n').slice(0, 3), event()],
@@ -62,17 +62,19 @@ describe('the fast path for subscription records', () => {
     const source = auditEvents(5, mixedForms);
     const events = Array.from({ length: 300 }, () => source.next().value);
     const record = recordOf(events);
-    assert.ok(isQuick(record));
-    assert.ok(isQuick(record.replace('"logEvents"', '"policyLevel": "ACCOUNT_LEVEL_POLICY", $&')));
-    assert.ok(!isQuick(forGeneralReader(record)));
+    assert.ok(takesFastPath(record));
+    assert.ok(
+      takesFastPath(record.replace('"logEvents"', '"policyLevel": "ACCOUNT_LEVEL_POLICY", $&')),
+    );
+    assert.ok(!takesFastPath(forGeneralReader(record)));
     assert.ok(events.filter(findPlainEvent).length >= 285);
   });
 
   it('leaves control messages and other log groups to the general reader', () => {
     const record = recordOf(['text']);
-    assert.ok(isQuick(record));
-    assert.ok(!isQuick(record.replace('DATA_', 'CONTROL_')));
-    assert.ok(!isQuick(record.replace('/aws/cloudhsm/', '/aws/lambda/')));
+    assert.ok(takesFastPath(record));
+    assert.ok(!takesFastPath(record.replace('DATA_', 'CONTROL_')));
+    assert.ok(!takesFastPath(record.replace('/aws/cloudhsm/', '/aws/lambda/')));
   });
 
   for (let seed = 1; seed <= caseCount(12); seed++) {
@@ -83,14 +85,14 @@ describe('the fast path for subscription records', () => {
       let text = [records.join(''), records.join('\n'), `[${records.join()}]`][seed % 3]!;
       for (let round = 0; round < 8; round++) {
         assert.equal(read(text, sizes), read(forGeneralReader(text), sizes));
-        text = mutated(random, text);
+        text = mutate(random, text);
       }
     });
 
     it(`gives the same events as the general reader inside Lambda events (${seed})`, () => {
       const random = seededRandom(seed);
       const records = randomRecords(seed).map((one) =>
-        random.chance(0.3) ? mutated(random, one) : one,
+        random.chance(0.3) ? mutate(random, one) : one,
       );
       const inLambda = (record: string): string => {
         // Uncompressed blocks keep the offsets the same.

@@ -8,7 +8,7 @@ import {
   messageLines,
 } from '../../../../fixtures/containers/changedForms';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
-import { piped } from '../../../../fixtures/containers/readLog';
+import { readPiped } from '../../../../fixtures/containers/readLog';
 import {
   sampleEvents,
   storedEvents,
@@ -49,10 +49,10 @@ describe('lines that a tool has changed', () => {
     const [first = '', second = ''] = sampleEvents()
       .filter(isAudit)
       .map(({ message }) => message);
-    const piece = (event: string, next: string): string =>
+    const excerpt = (event: string, next: string): string =>
       `${event.slice(event.indexOf('Opcode'))}\n${next.split('\n')[0]}\n`;
-    for (const parting of ['', '--\n']) {
-      const found = messages([piece(first, second), piece(second, first)].join(parting));
+    for (const separator of ['', '--\n']) {
+      const found = messages([excerpt(first, second), excerpt(second, first)].join(separator));
       assert.deepEqual(
         found.map((message) => message.startsWith('Time')),
         [false, true, false, true],
@@ -65,18 +65,18 @@ describe('lines that a tool has changed', () => {
       .filter(isAudit)
       .map(({ message }) => `${message.split('\n').sort().join('\n')}\n\n`)
       .join('');
-    const { log, records } = await piped([Buffer.from(sorted)]);
+    const { log, records } = await readPiped([Buffer.from(sorted)]);
     assert.deepEqual([records, log.reading.damaged[0]?.damage], [[], 'lines']);
   });
 
   it('are reported if they are sorted, or their labels are damaged', async () => {
-    const own = messageLines(sampleEvents().filter(isAudit));
+    const lines = messageLines(sampleEvents().filter(isAudit));
     for (const [text, damage] of [
-      [own.toSorted().join('\n'), 'lines'],
-      [own.map((line) => line.slice(3)).join('\n'), 'lines'],
-      [own.join('\n').toUpperCase(), 'lines'],
+      [lines.toSorted().join('\n'), 'lines'],
+      [lines.map((line) => line.slice(3)).join('\n'), 'lines'],
+      [lines.join('\n').toUpperCase(), 'lines'],
     ] as const) {
-      const { log, records } = await piped([Buffer.from(text)]);
+      const { log, records } = await readPiped([Buffer.from(text)]);
       assert.deepEqual([records, log.reading.damaged[0]?.damage], [[], damage]);
     }
   });
@@ -84,21 +84,24 @@ describe('lines that a tool has changed', () => {
   it('are not detected in an unchanged log, whatever names it contains', () => {
     fc.assert(
       fc.property(storedEvents, (events) => {
-        const own = events.filter(isAudit);
-        fc.pre(own.length > 0);
-        assert.equal(readBytes(own.map(({ message }) => `${message}\n`).join('')).container, 'raw');
+        const auditEvents = events.filter(isAudit);
+        fc.pre(auditEvents.length > 0);
+        assert.equal(
+          readBytes(auditEvents.map(({ message }) => `${message}\n`).join('')).container,
+          'raw',
+        );
       }),
     );
   });
 
   it('are not detected just because of an unknown label after the longest lines', () => {
-    const own = messageLines(sampleEvents().filter(isAudit)).map((line) => `${line}\n`);
+    const lines = messageLines(sampleEvents().filter(isAudit)).map((line) => `${line}\n`);
     const longest = `User Name : ${'x'.repeat(60)}\n`;
-    for (const [before, behind] of [
+    for (const [pattern, replacement] of [
       [/^Time.*\n/, '$&Host Serial : ab\n'],
       [/^User Name.*\n/, `${longest}Host Serial : ab\n`],
     ] as const) {
-      const content = own.map((line) => line.replace(before, behind)).join('');
+      const content = lines.map((line) => line.replace(pattern, replacement)).join('');
       assert.match(content, /Host Serial/);
       assert.equal(readBytes(content).container, 'raw');
       assert.equal(readBytes(content.replaceAll('\n', '\r\n')).container, 'raw');
@@ -113,18 +116,18 @@ describe('lines that a tool has changed', () => {
   });
 
   it('are not detected in a log that starts in mid-event, however little has arrived', () => {
-    const own = messageLines(sampleEvents().filter(isAudit));
-    const text = `${own.slice(4).join('\n')}\n`;
+    const lines = messageLines(sampleEvents().filter(isAudit));
+    const text = `${lines.slice(4).join('\n')}\n`;
     const next = text.indexOf('\n', text.indexOf('Time')) + 1;
     assert.equal(detectContainer(text.slice(0, next), true), undefined);
     assert.equal(detectContainer(text, true)?.name, 'raw');
   });
 
   it('are not reported if only the Time lines are missing', async () => {
-    const own = messageLines(sampleEvents().filter(isAudit)).filter(
+    const lines = messageLines(sampleEvents().filter(isAudit)).filter(
       (line) => !line.startsWith('Time'),
     );
-    const { log, records } = await piped([Buffer.from(own.join('\n'))]);
+    const { log, records } = await readPiped([Buffer.from(lines.join('\n'))]);
     assert.notEqual(records.length, 0);
     assert.deepEqual(log.reading.damaged, []);
   });

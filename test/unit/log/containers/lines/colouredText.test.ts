@@ -34,8 +34,8 @@ describe('a log that a tool has coloured', () => {
         title,
       );
       for (const { source, message } of records) {
-        const place = text.slice(source!.offset, source!.offset + source!.length);
-        assert.equal(JSON.parse(place), message);
+        const slice = text.slice(source!.offset, source!.offset + source!.length);
+        assert.equal(JSON.parse(slice), message);
         assert.equal(text.slice(0, source!.offset).split('\n').length, source!.line);
       }
     }

@@ -22,7 +22,7 @@ const names = [
   '{\\"op_code\\": 1',
 ];
 
-const once = (text: string): string => JSON.stringify(text).slice(1, -1);
+const escapeJson = (text: string): string => JSON.stringify(text).slice(1, -1);
 const header = 'Mar 12 03:12:07 collector cloudhsm[12]: ';
 const syslog = (text: string): string => header + text.replaceAll('\n', '#012');
 
@@ -42,7 +42,7 @@ describe('events on one line each', () => {
       const log = `${event}\n${event}\n`;
       assert.equal(readBytes(log).container, 'raw');
       assert.deepEqual(messages(log), [event, event]);
-      for (const write of [once, (text: string) => once(once(text)), syslog]) {
+      for (const write of [escapeJson, (text: string) => escapeJson(escapeJson(text)), syslog]) {
         const lines = `${write(event)}\n${write(event)}\n`;
         assert.equal(readBytes(lines).container, 'escaped-lines');
         assert.deepEqual(messages(lines), [event, event]);
@@ -52,7 +52,7 @@ describe('events on one line each', () => {
 
   it('accept carriage returns and non-breaking spaces', () => {
     const event = login('alice');
-    for (const write of [once, (text: string) => once(once(text)), syslog]) {
+    for (const write of [escapeJson, (text: string) => escapeJson(escapeJson(text)), syslog]) {
       const line = write(event);
       assert.deepEqual(messages(`${line}\r${line}\r`), [event, event]);
       const wide = messages(`${line}\n${line}\n`.replaceAll(' ', '\u00a0'));
@@ -64,13 +64,14 @@ describe('events on one line each', () => {
   });
 
   it('do not let a user name start another event in a JSON string', () => {
-    const event = login(`x\\n${once(login('y'))}`);
-    for (const line of [once(event), once(once(event))]) assert.deepEqual(messages(line), [event]);
+    const event = login(`x\\n${escapeJson(login('y'))}`);
+    for (const line of [escapeJson(event), escapeJson(escapeJson(event))])
+      assert.deepEqual(messages(line), [event]);
   });
 
   it('are read in the messages of other containers too', () => {
     const event = login('CORP\\nancy');
-    assert.deepEqual(messages(JSON.stringify({ log: `${once(event)}\n` })), [event]);
+    assert.deepEqual(messages(JSON.stringify({ log: `${escapeJson(event)}\n` })), [event]);
   });
 
   it('do not let a user name start another event in syslog', () => {
@@ -83,12 +84,12 @@ describe('events on one line each', () => {
 
   it('are read once each if only a carriage return separates them', () => {
     const [a, b, c] = [login('a'), login('b'), login('c')];
-    assert.deepEqual(messages(`${once(a)}\n${once(b)}\r${once(c)}\n`), [a, b, c]);
+    assert.deepEqual(messages(`${escapeJson(a)}\n${escapeJson(b)}\r${escapeJson(c)}\n`), [a, b, c]);
   });
 
   it('are not detected if the log’s first event has real line ends', () => {
     const event = login('a');
-    const content = `${event}\n\n${once(event)}\n`;
+    const content = `${event}\n\n${escapeJson(event)}\n`;
     assert.equal(readBytes(content).container, 'raw');
   });
 
@@ -100,7 +101,7 @@ describe('events on one line each', () => {
       records.map(({ message, source }) => [message, source?.line]),
       [[event, 2]],
     );
-    const places = notes.map((note) => 'location' in note && note.location?.line);
-    assert.deepEqual(places, [1, 3]);
+    const noteLines = notes.map((note) => 'location' in note && note.location?.line);
+    assert.deepEqual(noteLines, [1, 3]);
   });
 });

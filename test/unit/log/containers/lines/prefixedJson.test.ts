@@ -11,10 +11,10 @@ describe('JSON with a prefix on each line', () => {
   for (const [what, prefix] of Object.entries(linePrefixes)) {
     it(`is read in any format, with the location of each event: ${what}`, () => {
       for (const { title, write, reread } of recordForms) {
-        const inside = write(events).toString();
-        if (!/^[{[]/.test(inside) || reread === undefined) continue;
+        const json = write(events).toString();
+        if (!/^[{[]/.test(json) || reread === undefined) continue;
         let line = 0;
-        const text = inside.replace(/^(?=.)/gm, () => prefix(++line));
+        const text = json.replace(/^(?=.)/gm, () => prefix(++line));
         const { records, reading } = readBytes(text);
         assert.deepEqual(
           records.map(({ message }) => message),
@@ -25,9 +25,9 @@ describe('JSON with a prefix on each line', () => {
         assert.deepEqual(readBytes(text, [900, 1]).records, records, title);
         const bytes = Buffer.from(text);
         for (const { source, message } of records) {
-          const { offset, length, line: its } = source!;
+          const { offset, length, line: sourceLine } = source!;
           assert.equal(reread(bytes.subarray(offset, offset + length).toString()), message);
-          assert.equal(bytes.subarray(0, offset).toString('latin1').split('\n').length, its);
+          assert.equal(bytes.subarray(0, offset).toString('latin1').split('\n').length, sourceLine);
         }
       }
     });

@@ -17,7 +17,7 @@ import { readBytes, type ReadBytes } from '../../../../fixtures/containers/readB
 import { flatObject, recordForms } from '../../../../fixtures/containers/recordForms';
 import type { StoredEvent } from '../../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../../fixtures/containers/textForms';
-import { mutated } from '../../../../fuzz/mutatedLog';
+import { mutate } from '../../../../fuzz/mutatedLog';
 import { casesAmong } from '../../../../host/caseCount';
 
 interface Form {
@@ -25,7 +25,7 @@ interface Form {
   readonly write: (events: readonly StoredEvent[]) => string | Uint8Array;
 }
 
-function exported(
+function exportForm(
   title: string,
   head: string,
   line: (event: ReturnType<typeof decodeEvent>, text: string, origin: EventOrigin) => string,
@@ -47,9 +47,9 @@ function exported(
 const forms: readonly Form[] = [
   ...recordForms.filter(({ reread }) => reread !== undefined),
   ...textForms,
-  exported('our JSON lines', '', (...event) => `${formatNdjsonEvent(...event)}\n`),
-  exported('our CSV', csvHeader(), formatCsvEvent),
-  exported('our JSON lines with other times in some, in any order', '', (event, text, origin) => {
+  exportForm('our JSON lines', '', (...event) => `${formatNdjsonEvent(...event)}\n`),
+  exportForm('our CSV', csvHeader(), formatCsvEvent),
+  exportForm('our JSON lines with other times in some, in any order', '', (event, text, origin) => {
     const line = formatNdjsonEvent(event, text, origin);
     const number = origin.source?.line ?? 0;
     const changed = number % 7 === 0 ? line.replace(/(?<="time":"20..-..-..T)../, '23') : line;
@@ -61,27 +61,31 @@ const forms: readonly Form[] = [
     ['seen', 'timeUsecs'],
     ['time', 'seen'],
   ].map((names) =>
-    exported(`our JSON lines with ${names.join(', ')}`, '', (event, text, origin) => {
+    exportForm(`our JSON lines with ${names.join(', ')}`, '', (event, text, origin) => {
       const { time, timeUsecs, ...rest } = JSON.parse(formatNdjsonEvent(event, text, origin)) as {
         readonly [member: string]: unknown;
         readonly time?: string;
       };
       // The times mostly agree, so that templates are learned from such records.
-      const odd = (every: number): string | undefined =>
+      const sometimesWrongTime = (every: number): string | undefined =>
         (origin.source?.line ?? 0) % every === 0 ? time?.replace(/(?<=T)../, '23') : time;
-      const times: Record<string, unknown> = { time: odd(11), seen: odd(7), timeUsecs };
+      const times: Record<string, unknown> = {
+        time: sometimesWrongTime(11),
+        seen: sometimesWrongTime(7),
+        timeUsecs,
+      };
       const members = Object.fromEntries(names.map((name) => [name, times[name]]));
       return `${JSON.stringify({ ...members, ...rest })}\n`;
     }),
   ),
-  exported('our JSON lines with their success alone', '', (event, text, origin) => {
+  exportForm('our JSON lines with their success alone', '', (event, text, origin) => {
     const { time, opcode, user, response } = JSON.parse(formatNdjsonEvent(event, text, origin)) as {
       readonly [member: string]: unknown;
       readonly response?: { readonly success?: boolean };
     };
     return `${JSON.stringify({ time, opcode, user, success: response?.success })}\n`;
   }),
-  exported(
+  exportForm(
     'our CSV with NULL for empty cells, which may also be a user name',
     csvHeader(),
     (...event) => {
@@ -118,8 +122,8 @@ function read(
   hasTemplates: boolean,
 ): { readonly found: ReadBytes; readonly known: number } {
   const { prototype } = RecordTemplates;
-  const own = Object.getOwnPropertyDescriptor(prototype, 'emit')!;
-  const emit = own.value as RecordTemplates['emit'];
+  const descriptor = Object.getOwnPropertyDescriptor(prototype, 'emit')!;
+  const emit = descriptor.value as RecordTemplates['emit'];
   let known = 0;
   prototype.emit = function (...input) {
     const consumed = hasTemplates ? emit.apply(this, input) : { length: 0, lineEnds: 0 };
@@ -132,7 +136,7 @@ function read(
     });
     return { found, known };
   } finally {
-    Object.defineProperty(prototype, 'emit', own);
+    Object.defineProperty(prototype, 'emit', descriptor);
   }
 }
 
@@ -149,7 +153,7 @@ function storedEvents(seed: number): readonly StoredEvent[] {
 }
 
 /** Templates do not cover pages of events, unknown member names, dateless times, YAML, tables or a leading line end. */
-const isUnknown =
+const withoutTemplates =
   /back to back|forwarder|success alone|Toolkit's|--output (yaml|table)|with a line end/;
 
 describe('records that are read with templates @slow', () => {
@@ -187,11 +191,11 @@ describe('records that are read with templates @slow', () => {
       const content = Buffer.from(write(events) as string);
       const { found, known } = read(content, true);
       assert.deepEqual(found, read(content, false).found);
-      if (!isUnknown.test(title)) {
+      if (!withoutTemplates.test(title)) {
         assert.ok(known > 0.2 * content.length, `${known} of ${content.length} bytes are alike`);
       }
       let text = content.toString('latin1');
-      for (let left = 30; left > 0; left--) text = mutated(random, text);
+      for (let left = 30; left > 0; left--) text = mutate(random, text);
       const damaged = Buffer.from(text, 'latin1');
       assert.deepEqual(read(damaged, true).found, read(damaged, false).found);
     });

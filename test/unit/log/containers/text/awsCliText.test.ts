@@ -48,7 +48,7 @@ describe('output of the AWS command line', () => {
   it('takes the stream from a column before the message', () => {
     const { records } = readBytes(`hsm-abcdefghij2\t${timestamp}\t${message}\n`.repeat(2));
     assert.deepEqual(
-      records.map(({ stream, message: own }) => [stream, own]),
+      records.map(({ stream, message: text }) => [stream, text]),
       Array(2).fill(['hsm-abcdefghij2', message]),
     );
   });
@@ -80,9 +80,9 @@ describe('output of the AWS command line', () => {
       const events = sampleEvents(1, 3);
       const log = `111122223333:${logGroup}`;
       for (const end of ['', '\n']) {
-        const rows = events.map(({ message: own, stream }) => {
+        const rows = events.map(({ message: text, stream }) => {
           const values = new Map(
-            Object.entries({ time: insightsTime, message: own.trim() + end, stream, log }),
+            Object.entries({ time: insightsTime, message: text.trim() + end, stream, log }),
           );
           return `${fields
             .split(' ')
@@ -116,26 +116,26 @@ describe('output of the AWS command line', () => {
 
   it('is reported as incomplete if it has a bare next-page token, but not if it has a heading', async () => {
     const filtered = row.replace(message, `${timestamp}\thsm-abcdefghij2\t${message}`);
-    const complain = async (line: string) =>
+    const auditStderr = async (line: string) =>
       (await runCommand(['audit', 'page'], { page: `${line}\n${filtered}` })).stderr;
     assert.match(
-      await complain('Bxkq6kVGFtq2y_Moig-eqscPOdhXVbhi'),
+      await auditStderr('Bxkq6kVGFtq2y_Moig-eqscPOdhXVbhi'),
       /^.*token for the next page.*\n$/,
     );
     for (const heading of ['Monday', 'cluster-abcdefghijk'])
-      assert.match(await complain(heading), /^.*is not an audit event.*\n$/);
+      assert.match(await auditStderr(heading), /^.*is not an audit event.*\n$/);
   });
 
   it('is not detected just because of tabs in a user name', () => {
-    for (const word of ['hsm-abcdefghij2', '1773285127140']) {
+    for (const value of ['hsm-abcdefghij2', '1773285127140']) {
       const named = message.replace(
         /$/,
-        `\nUser Name : bob\t${word}\nUser Type : CN_CRYPTO_USER (1)`,
+        `\nUser Name : bob\t${value}\nUser Type : CN_CRYPTO_USER (1)`,
       );
       const { container, records } = readBytes(`${named}\n\n${message}\n`);
       assert.equal(container, 'raw');
       assert.deepEqual(
-        records.map(({ message: own, stream }) => [own, stream]),
+        records.map(({ message: text, stream }) => [text, stream]),
         [
           [named, undefined],
           [message, undefined],

@@ -6,7 +6,7 @@ const events = sampleEvents(1, 6).map(({ message, stream }) => ({
   message: message.replace(/(?<=User Name\s*: ).*/, 'a | hsm-zzzzzzzzzzz |'),
   stream,
 }));
-const words = (text: string): string => text.trim().replace(/\s+/g, ' ');
+const collapseSpaces = (text: string): string => text.trim().replace(/\s+/g, ' ');
 const query =
   '**CloudWatch Logs Insights**  \nregion: eu-west-1\nquery-string:\n```\nfields @timestamp, @message\n| limit 20\n```\n---\n';
 const markdown = '| @timestamp | @message | @logStream | @log |\n| --- | --- | --- | --- |\n';
@@ -20,7 +20,8 @@ const rows = (lineBreak: string): string =>
 
 describe('a copied table', () => {
   const ascii = events.map(
-    ({ message, stream }) => `| ${stream} | ${logGroup} | ${words(message).padEnd(600)} |\n`,
+    ({ message, stream }) =>
+      `| ${stream} | ${logGroup} | ${collapseSpaces(message).padEnd(600)} |\n`,
   );
   for (const [name, text] of Object.entries({
     'its query above it': query + markdown + rows(' '),
@@ -34,8 +35,8 @@ describe('a copied table', () => {
     it(`is read with ${name}, and a user name cannot end a cell`, () => {
       const { records, reading } = readBytes(text);
       assert.deepEqual(
-        records.map((one) => [words(one.message), one.stream, one.cluster]),
-        events.map(({ message, stream }) => [words(message), stream, cluster]),
+        records.map((one) => [collapseSpaces(one.message), one.stream, one.cluster]),
+        events.map(({ message, stream }) => [collapseSpaces(message), stream, cluster]),
       );
       assert.deepEqual([reading.foreign, reading.damaged], [[], []]);
     });

@@ -4,7 +4,7 @@ import { RequestRates } from '../../../../../src/sources/cloudwatch/calls/reques
 import { Quotas } from '../../../../endpoint/quotas';
 import { EagerClock } from '../../../../fixtures/eagerClock';
 
-const now = 1_750_000_000_000;
+const nowMs = 1_750_000_000_000;
 
 interface Load {
   readonly taken: number;
@@ -39,7 +39,7 @@ describe('the rate of requests', () => {
   let clock: EagerClock;
   let rate: AdaptiveRate;
   beforeEach(() => {
-    clock = new EagerClock(now);
+    clock = new EagerClock(nowMs);
     rate = new AdaptiveRate(clock);
   });
 
@@ -71,10 +71,10 @@ describe('the rate of requests', () => {
 
   it('backs off for other clients even if the quota is known', async () => {
     const known = new AdaptiveRate(clock, 25);
-    const few = quota(4);
-    await load(known, clock, few, 10);
+    const lowQuota = quota(4);
+    await load(known, clock, lowQuota, 10);
 
-    const { taken, refused } = await load(known, clock, few, 30);
+    const { taken, refused } = await load(known, clock, lowQuota, 30);
 
     assert.ok(refused <= 0.15 * taken, `${refused} of ${taken} refused`);
   });
@@ -111,9 +111,9 @@ describe('the rate of requests', () => {
   it('backs off when other clients use up the quota, and recovers when they stop', async () => {
     await load(rate, clock, quota(25), 20);
 
-    const few = quota(4);
-    await load(rate, clock, few, 20);
-    const busy = await load(rate, clock, few, 30);
+    const lowQuota = quota(4);
+    await load(rate, clock, lowQuota, 20);
+    const busy = await load(rate, clock, lowQuota, 30);
     await load(rate, clock, quota(25), 60);
     const free = await load(rate, clock, quota(25), 30);
 
@@ -122,7 +122,7 @@ describe('the rate of requests', () => {
   });
 
   it('recovers quickly from a single throttled request', async () => {
-    rate.throttled(now + 1);
+    rate.throttled(nowMs + 1);
     clock.time += 50;
 
     const { taken } = await load(rate, clock, quota(25), 6);
@@ -133,7 +133,7 @@ describe('the rate of requests', () => {
   it('is halved only once when concurrent requests are throttled', () => {
     const before = rate.perSecond;
 
-    for (let request = 0; request < 6; request++) rate.throttled(now);
+    for (let request = 0; request < 6; request++) rate.throttled(nowMs);
 
     assert.equal(rate.perSecond, before / 2);
     assert.ok(rate.isThrottled);
@@ -151,7 +151,7 @@ describe('the rate of requests', () => {
   });
 
   it('serves requests in order, and drops an aborted one at once', async () => {
-    rate.throttled(now);
+    rate.throttled(nowMs);
     const order: string[] = [];
     const stopping = new AbortController();
     const ask = (name: string, signal?: AbortSignal) =>

@@ -3,7 +3,7 @@ import { GetLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
 import { interceptEvents } from '../../../../../src/sources/cloudwatch/calls/eventPages';
 
 /** Returns the body that the SDK receives and the extracted events. */
-async function taken(body: string) {
+async function intercept(body: string) {
   const command = new GetLogEventsCommand({ logStreamName: 'hsm-a' });
   const events = interceptEvents(command);
   const response = { statusCode: 200, body: Buffer.from(body) };
@@ -15,7 +15,7 @@ async function taken(body: string) {
 describe('a page of events', () => {
   it('is extracted from the response before the SDK parses the rest', async () => {
     const events = [{ timestamp: 1, message: 'a' }];
-    assert.deepEqual(await taken(JSON.stringify({ events, nextForwardToken: 'f/1' })), {
+    assert.deepEqual(await intercept(JSON.stringify({ events, nextForwardToken: 'f/1' })), {
       events,
       rest: '{"events":[],"nextForwardToken":"f/1"}',
     });
@@ -26,7 +26,7 @@ describe('a page of events', () => {
     ['empty', ''],
   ] as const) {
     it(`is left to the SDK to reject if the body is ${what}`, async () => {
-      const { events, rest } = await taken(body);
+      const { events, rest } = await intercept(body);
       assert.equal(events, undefined);
       assert.equal(rest.trim(), body);
       assert.throws(() => JSON.parse(rest), SyntaxError);

@@ -7,7 +7,7 @@ import {
 
 const proxy = 'http://proxy.test:3128';
 
-function chosen(environment: Readonly<Record<string, string>>, url: string): string | undefined {
+function proxyFor(environment: Readonly<Record<string, string>>, url: string): string | undefined {
   return proxyChoice(() => environmentProxy(environment))(new URL(url));
 }
 
@@ -34,7 +34,7 @@ describe('the proxy of the environment', () => {
     ['is never used for localhost', { HTTP_PROXY: proxy }, 'http://localhost:4566', undefined],
     ['is never used for ::1', { HTTP_PROXY: proxy }, 'http://[::1]:4566', undefined],
   ] as const) {
-    it(what, () => assert.equal(chosen(environment, url), expected));
+    it(what, () => assert.equal(proxyFor(environment, url), expected));
   }
 
   for (const [entry, url, isExcepted] of [
@@ -53,7 +53,7 @@ describe('the proxy of the environment', () => {
     ['10.0.0.1', 'https://10.0.0.1', true],
   ] as const) {
     it(`${isExcepted ? 'is not' : 'is'} used for ${url} if NO_PROXY is ${entry}`, () => {
-      const found = chosen({ HTTPS_PROXY: proxy, NO_PROXY: entry }, url);
+      const found = proxyFor({ HTTPS_PROXY: proxy, NO_PROXY: entry }, url);
       assert.equal(found, isExcepted ? undefined : proxy);
     });
   }

@@ -33,12 +33,12 @@ describe('request rates', () => {
     const all = rates();
     const one = all.for({ region, profile: 'auditor' });
     const other = all.for({ region, profile: 'admin' });
-    const foundOut = one.of('GetLogEvents');
-    assert.notEqual(foundOut, other.of('GetLogEvents'));
+    const learnedRate = one.of('GetLogEvents');
+    assert.notEqual(learnedRate, other.of('GetLogEvents'));
     one.learnAccount(account);
     other.learnAccount(account);
-    assert.equal(one.of('GetLogEvents'), foundOut, 'what was found out is kept');
-    assert.equal(other.of('GetLogEvents'), foundOut);
+    assert.equal(one.of('GetLogEvents'), learnedRate, 'what was found out is kept');
+    assert.equal(other.of('GetLogEvents'), learnedRate);
     assert.equal(one.of('FilterLogEvents'), other.of('FilterLogEvents'));
   });
 
@@ -63,17 +63,20 @@ describe('request rates', () => {
   });
 
   it('start at a fraction of the region’s quota, or at a default if that is unknown', () => {
-    const started = (operation: string, of: string) =>
+    const initialRate = (operation: string, of: string) =>
       rates().for({ region: of }).of(operation).perSecond;
 
     assert.deepEqual(
-      ['us-east-1', 'eu-central-1', 'ap-south-1'].map((of) => started('GetLogEvents', of)),
+      ['us-east-1', 'eu-central-1', 'ap-south-1'].map((of) => initialRate('GetLogEvents', of)),
       [20, 8, 20],
     );
     assert.deepEqual(
-      ['us-east-1', 'eu-central-1', 'ap-south-1'].map((of) => started('FilterLogEvents', of)),
+      ['us-east-1', 'eu-central-1', 'ap-south-1'].map((of) => initialRate('FilterLogEvents', of)),
       [20, 4, 8],
     );
-    assert.equal(started('DescribeLogGroups', 'us-east-1'), started('DescribeLogGroups', region));
+    assert.equal(
+      initialRate('DescribeLogGroups', 'us-east-1'),
+      initialRate('DescribeLogGroups', region),
+    );
   });
 });

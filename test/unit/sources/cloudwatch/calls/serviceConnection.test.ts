@@ -57,19 +57,19 @@ describe('the endpoint of a service', () => {
   });
   afterEach(() => files.remove());
 
-  const found = async (
+  const endpointFor = async (
     service: AwsServicePrefix,
     environment = {},
     of: { readonly endpoint?: string } = {},
   ) => {
-    const asked = { ...connection, ...of };
-    const { endpoint, endpointSetBy } = await resolveEndpoint(asked, service, environment);
+    const fullConnection = { ...connection, ...of };
+    const { endpoint, endpointSetBy } = await resolveEndpoint(fullConnection, service, environment);
     return [endpoint, endpointSetBy];
   };
 
   it("is AWS's default if nothing sets one", async () => {
     for (const { service } of services)
-      assert.deepEqual(await found(service), [undefined, undefined]);
+      assert.deepEqual(await endpointFor(service), [undefined, undefined]);
   });
 
   it('applies only to CloudWatch Logs if the connection’s endpoint is a Logs address', async () => {
@@ -79,7 +79,7 @@ describe('the endpoint of a service', () => {
     ]) {
       for (const { service } of services) {
         const own = service === 'logs' ? endpoint : undefined;
-        assert.deepEqual(await found(service, {}, { endpoint }), [own, undefined], service);
+        assert.deepEqual(await endpointFor(service, {}, { endpoint }), [own, undefined], service);
       }
     }
   });
@@ -94,20 +94,20 @@ describe('the endpoint of a service', () => {
         AWS_ENDPOINT_URL: 'http://127.0.0.1:2',
       };
       const own = { ...connection, endpoint: 'http://127.0.0.1:5' };
-      assert.deepEqual(await found(service, variables, own), [own.endpoint, undefined]);
-      assert.deepEqual(await found(service, variables), ['http://127.0.0.1:1', variable]);
-      assert.deepEqual(await found(service, { ...variables, [variable]: '' }), [
+      assert.deepEqual(await endpointFor(service, variables, own), [own.endpoint, undefined]);
+      assert.deepEqual(await endpointFor(service, variables), ['http://127.0.0.1:1', variable]);
+      assert.deepEqual(await endpointFor(service, { ...variables, [variable]: '' }), [
         'http://127.0.0.1:2',
         'AWS_ENDPOINT_URL',
       ]);
-      assert.deepEqual(await found(service), [
+      assert.deepEqual(await endpointFor(service), [
         'http://127.0.0.1:3',
         'endpoint_url of services section "local"',
       ]);
       await files.writeConfig(
         '[profile auditor]\nservices = local\nendpoint_url = http://127.0.0.1:4\n[services local]\nsts =\n  endpoint_url = http://127.0.0.1:9\n',
       );
-      assert.deepEqual(await found(service), [
+      assert.deepEqual(await endpointFor(service), [
         'http://127.0.0.1:4',
         'endpoint_url of profile "auditor"',
       ]);
@@ -119,12 +119,12 @@ describe('the endpoint of a service', () => {
         files.setEnvironment({ [variable]: own.url, AWS_ENDPOINT_URL: others.url });
         const source = new CloudWatchSource(connection);
         for (const { call } of services) await call(source);
-        const asked = ({ requests }: Endpoint): readonly string[] => [
+        const servicesCalled = ({ requests }: Endpoint): readonly string[] => [
           ...new Set(requests.map(({ service: { actionPrefix } }) => actionPrefix)),
         ];
-        assert.deepEqual(asked(own), [service]);
-        assert.equal(asked(others).length, services.length - 1);
-        assert.ok(!asked(others).includes(service));
+        assert.deepEqual(servicesCalled(own), [service]);
+        assert.equal(servicesCalled(others).length, services.length - 1);
+        assert.ok(!servicesCalled(others).includes(service));
       } finally {
         await Promise.all([own.stop(), others.stop()]);
       }
@@ -149,17 +149,17 @@ describe('the endpoint of a service', () => {
   it("is AWS's default if configured endpoints are ignored, unless the connection sets one", async () => {
     const endpoint = 'http://127.0.0.1:4566';
     const variables = { AWS_ENDPOINT_URL: endpoint, AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'true' };
-    assert.deepEqual(await found('logs', variables), [undefined, undefined]);
-    assert.deepEqual(await found('logs', variables, { endpoint }), [endpoint, undefined]);
+    assert.deepEqual(await endpointFor('logs', variables), [undefined, undefined]);
+    assert.deepEqual(await endpointFor('logs', variables, { endpoint }), [endpoint, undefined]);
     await files.writeConfig(
       `[profile auditor]\nignore_configured_endpoint_urls = true\nendpoint_url = ${endpoint}\n`,
     );
-    assert.deepEqual(await found('logs'), [undefined, undefined]);
+    assert.deepEqual(await endpointFor('logs'), [undefined, undefined]);
     const anyway = { AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'false' };
-    assert.equal((await found('logs', anyway))[0], endpoint);
+    assert.equal((await endpointFor('logs', anyway))[0], endpoint);
   });
 
-  for (const [what, config, environment, says] of [
+  for (const [what, config, environment, message] of [
     [
       'is not a URL',
       '',
@@ -184,7 +184,7 @@ describe('the endpoint of a service', () => {
       files.setEnvironment(environment);
       await assert.rejects(listedItems(new CloudWatchSource(connection).clusters()), (error) => {
         assert.ok(error instanceof HumanError, String(error));
-        assert.match(error.message, says);
+        assert.match(error.message, message);
         assert.equal(error.remedy, 'retry');
         return true;
       });

@@ -11,12 +11,15 @@ import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 import { mfaDevice, mfaProfile } from '../mfaProfile';
 
 /** Fakes STS AssumeRole and records the requests. */
-async function startSts(asked: URLSearchParams[], isGood: () => boolean): Promise<Server> {
+async function startSts(
+  stsRequests: URLSearchParams[],
+  acceptsCode: () => boolean,
+): Promise<Server> {
   const server = createServer((request, response) => {
     void text(request).then((body) => {
-      asked.push(new URLSearchParams(body));
+      stsRequests.push(new URLSearchParams(body));
       response.setHeader('content-type', 'text/xml');
-      if (!isGood()) {
+      if (!acceptsCode()) {
         response.statusCode = 403;
         response.end(
           '<ErrorResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/"><Error><Type>Sender</Type><Code>AccessDenied</Code><Message>MultiFactorAuthentication failed with invalid MFA one time pass code. </Message></Error></ErrorResponse>',
@@ -24,7 +27,7 @@ async function startSts(asked: URLSearchParams[], isGood: () => boolean): Promis
         return;
       }
       response.end(
-        `<AssumeRoleResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/"><AssumeRoleResult><Credentials><AccessKeyId>ASIAEXAMPLE${asked.length}</AccessKeyId><SecretAccessKey>not-shown</SecretAccessKey><SessionToken>session</SessionToken><Expiration>${new Date(Date.now() + 3_600_000).toISOString()}</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>`,
+        `<AssumeRoleResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/"><AssumeRoleResult><Credentials><AccessKeyId>ASIAEXAMPLE${stsRequests.length}</AccessKeyId><SecretAccessKey>not-shown</SecretAccessKey><SessionToken>session</SessionToken><Expiration>${new Date(Date.now() + 3_600_000).toISOString()}</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>`,
       );
     });
   });
@@ -37,25 +40,25 @@ describe('a profile that asks for MFA', () => {
   let endpoint: Endpoint;
   let sts: Server;
   let before: string | undefined;
-  let isGood = true;
-  const asked: URLSearchParams[] = [];
-  const codes: string[] = [];
+  let acceptsCode = true;
+  const stsRequests: URLSearchParams[] = [];
+  const prompts: string[] = [];
 
   beforeEach(async () => {
     aws = await makeAwsFiles();
     await aws.writeCredentials(mfaProfile);
     endpoint = await startEndpoint();
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', []);
-    sts = await startSts(asked, () => isGood);
+    sts = await startSts(stsRequests, () => acceptsCode);
     before = process.env.AWS_ENDPOINT_URL_STS;
     process.env.AWS_ENDPOINT_URL_STS = `http://127.0.0.1:${(sts.address() as AddressInfo).port}`;
   });
   afterEach(async () => {
     if (before === undefined) delete process.env.AWS_ENDPOINT_URL_STS;
     else process.env.AWS_ENDPOINT_URL_STS = before;
-    isGood = true;
-    asked.length = 0;
-    codes.length = 0;
+    acceptsCode = true;
+    stsRequests.length = 0;
+    prompts.length = 0;
     sts.closeAllConnections();
     await new Promise((resolve) => sts.close(resolve));
     await endpoint.stop();
@@ -64,7 +67,7 @@ describe('a profile that asks for MFA', () => {
 
   const sessions = (code: string | undefined): MfaSessions =>
     new MfaSessions((profile, serial) => {
-      codes.push(`${profile} ${serial}`);
+      prompts.push(`${profile} ${serial}`);
       return Promise.resolve(code);
     });
   const source = (region: string, mfa: MfaSessions): CloudWatchSource =>
@@ -81,9 +84,9 @@ describe('a profile that asks for MFA', () => {
     await listedItems(first.streams(clusters[0]!));
     await listedItems((await first.health()).allFacts());
     await listedItems(source('eu-central-1', mfa).clusters());
-    assert.deepEqual(codes, [`auditor ${mfaDevice}`]);
+    assert.deepEqual(prompts, [`auditor ${mfaDevice}`]);
     assert.deepEqual(
-      asked.map((request) => [request.get('TokenCode'), request.get('SerialNumber')]),
+      stsRequests.map((request) => [request.get('TokenCode'), request.get('SerialNumber')]),
       [['123456', mfaDevice]],
     );
   });
@@ -104,7 +107,7 @@ describe('a profile that asks for MFA', () => {
       await listedItems(renewed.clusters());
     }
     assert.deepEqual(
-      asked.map((request) => request.get('RoleArn')?.split('/')[1]),
+      stsRequests.map((request) => request.get('RoleArn')?.split('/')[1]),
       ['Auditor', 'Reader'],
     );
   });
@@ -123,18 +126,18 @@ describe('a profile that asks for MFA', () => {
         assert.equal(error.remedy, 'retry');
         return true;
       });
-      assert.equal(codes.length, count);
+      assert.equal(prompts.length, count);
     }
-    assert.deepEqual(asked, []);
+    assert.deepEqual(stsRequests, []);
   });
 
   it('reports a rejected code, and works with the next one', async () => {
-    isGood = false;
+    acceptsCode = false;
     const clusters = source('us-east-1', sessions('000000'));
     await assert.rejects(listedItems(clusters.clusters()), /rejected the MFA code/);
-    isGood = true;
+    acceptsCode = true;
     assert.equal((await listedItems(clusters.clusters())).length, 1);
-    assert.equal(codes.length, 2);
+    assert.equal(prompts.length, 2);
   });
 
   it('prompts only once more when the session expires, however many sources share it', async () => {
@@ -148,12 +151,12 @@ describe('a profile that asks for MFA', () => {
     await listedItems(first.clusters()).catch(() => listedItems(first.clusters()));
     await listedItems(other.clusters());
     await listedItems(source('eu-west-1', mfa).clusters());
-    assert.equal(codes.length, 2);
+    assert.equal(prompts.length, 2);
   });
 
   it('does not affect a profile without MFA', async () => {
     const plain = { name: 'x', region: 'us-east-1', profile: 'default', endpoint: endpoint.url };
     await listedItems(new CloudWatchSource(plain, { mfa: sessions('123456') }).clusters());
-    assert.deepEqual([codes, asked], [[], []]);
+    assert.deepEqual([prompts, stsRequests], [[], []]);
   });
 });

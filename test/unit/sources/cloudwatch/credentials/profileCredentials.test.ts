@@ -93,9 +93,9 @@ describe('a profile', () => {
     return endpoint.requests.at(-1)?.accessKeyId;
   }
 
-  function run(input: string, ...words: readonly string[]) {
-    const where = ['--region', 'us-east-1', '--endpoint', endpoint.url];
-    const running = promisify(execFile)(process.execPath, [program, ...words, ...where]);
+  function run(input: string, ...args: readonly string[]) {
+    const connectionArgs = ['--region', 'us-east-1', '--endpoint', endpoint.url];
+    const running = promisify(execFile)(process.execPath, [program, ...args, ...connectionArgs]);
     running.child.stdin?.end(input);
     return running;
   }
@@ -105,9 +105,9 @@ describe('a profile', () => {
       await write(form.config, form.credentials);
       const warnings: string[] = [];
       const mfa = new MfaSessions(undefined, { warn: (message) => warnings.push(message) });
-      assert.equal(await keyOf(form.profile, { mfa }), form.gives);
-      assert.equal(warnings.length, form.warns ? 1 : 0, warnings.join());
-      if (form.warns) assert.match(warnings.join(), form.warns);
+      assert.equal(await keyOf(form.profile, { mfa }), form.expected);
+      assert.equal(warnings.length, form.warning ? 1 : 0, warnings.join());
+      if (form.warning) assert.match(warnings.join(), form.warning);
     });
   }
 
@@ -116,11 +116,11 @@ describe('a profile', () => {
       await write(form.config, form.credentials);
       await assert.rejects(keyOf(form.profile), (error) => {
         assert.ok(error instanceof HumanError);
-        assert.match(error.message, new RegExp(form.gives));
+        assert.match(error.message, new RegExp(form.expected));
         assert.doesNotMatch(error.message, /not-shown/);
         return true;
       });
-      assert.deepEqual([endpoint.requests, services.asked], [[], []]);
+      assert.deepEqual([endpoint.requests, services.requests], [[], []]);
     });
   }
 
@@ -138,8 +138,8 @@ describe('a profile', () => {
 
   describe('in AWS_PROFILE, with temporary keys in the environment', () => {
     const withMfa = `[profile p]\n${role}mfa_serial = device\nsource_profile = p\n${keys('A')}`;
-    const clusters = (...words: readonly string[]) =>
-      runCommand(['clusters', '--region', 'us-east-1', '--endpoint', endpoint.url, ...words], {});
+    const clusters = (...args: readonly string[]) =>
+      runCommand(['clusters', '--region', 'us-east-1', '--endpoint', endpoint.url, ...args], {});
     beforeEach(() => files.setEnvironment({ AWS_PROFILE: 'p', AWS_SESSION_TOKEN: 'session' }));
 
     for (const [need, config] of [
@@ -188,9 +188,11 @@ describe('a profile', () => {
 
   it('assumes its role at the STS endpoint of its services section', async () => {
     files.setEnvironment({ AWS_ENDPOINT_URL: '' });
-    const own = `services = a b\n[services 'a b']\nsts =\n  endpoint_url = ${services.url}\n`;
-    const usual = `[default]\nendpoint_url = ${endpoint.url}\n${keys('A')}`;
-    await write(`${usual}[profile p]\n${role}source_profile = default\n${own}`);
+    const servicesSection = `services = a b\n[services 'a b']\nsts =\n  endpoint_url = ${services.url}\n`;
+    const defaultProfile = `[default]\nendpoint_url = ${endpoint.url}\n${keys('A')}`;
+    await write(
+      `${defaultProfile}[profile p]\n${role}source_profile = default\n${servicesSection}`,
+    );
     assert.equal(await keyOf(), 'ISSUED');
   });
 

@@ -7,7 +7,7 @@ import {
 const environment = { HOME: '/home/ann' };
 
 describe('a credential process on Linux and macOS', () => {
-  for (const [line, ...words] of [
+  for (const [line, ...args] of [
     ['tool CORP$svc a&b Audit(EU) *', 'tool', 'CORP$svc', 'a&b', 'Audit(EU)', '*'],
     [`tool '$HOME' \\$HOME "~" '|' ""`, 'tool', '$HOME', '$HOME', '~', '|', ''],
     ['sh -c "X=$($HOME/tool | jq .); echo $X"', 'sh', '-c', 'X=$($HOME/tool | jq .); echo $X'],
@@ -15,7 +15,7 @@ describe('a credential process on Linux and macOS', () => {
   ] as const) {
     it(`splits ${JSON.stringify(line)} into arguments without a shell`, () => {
       const command = parsePosixCommand(line, environment);
-      assert.deepEqual([command.words, command.needsShell], [words, false]);
+      assert.deepEqual([command.words, command.needsShell], [args, false]);
     });
   }
 
@@ -45,14 +45,14 @@ describe('a credential process on Linux and macOS', () => {
 });
 
 describe('a credential process on Windows', () => {
-  for (const [line, ...words] of [
+  for (const [line, ...args] of [
     ['"C:\\My Tools\\a.exe" CORP\\ann \\\\host', 'C:\\My Tools\\a.exe', 'CORP\\ann', '\\\\host'],
     [`a 'b c' ~ $HOME %20a%20 ""`, 'a', "'b", "c'", '~', '$HOME', '%20a%20', ''],
     ['a "b\\\\" "c \\" | d"', 'a', 'b\\', 'c " | d'],
   ] as const) {
     it(`splits ${line} into arguments without a shell`, () => {
       const command = parseWindowsCommand(line, environment);
-      assert.deepEqual([command.words, command.needsShell], [words, false]);
+      assert.deepEqual([command.words, command.needsShell], [args, false]);
     });
   }
 

@@ -69,15 +69,15 @@ describe('a sign-in', () => {
     return `${scheme}://127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
-  const answering =
+  const serverAnswering =
     (status: number, body: string, headers = {}) =>
     () =>
       listen(http.createServer((_, response) => response.writeHead(status, headers).end(body)));
 
   function listenUntrusted(context: Context): Promise<string> {
-    const words =
+    const args =
       'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=proxy -keyout -';
-    const { stdout: pem, status } = spawnSync('openssl', words.split(' '));
+    const { stdout: pem, status } = spawnSync('openssl', args.split(' '));
     if (status !== 0) skip(context, 'openssl is not installed');
     return listen(https.createServer({ key: pem, cert: pem }), 'https');
   }
@@ -94,15 +94,15 @@ describe('a sign-in', () => {
     Record<string, readonly [(context: Context) => Promise<string>, string, RegExp]>
   > = {
     'an untrusted certificate': [listenUntrusted, 'TLS certificate not trusted', /is not trusted/],
-    'a block page': [answering(403, page), 'The answer is not from AWS', /HTTP status 403/],
+    'a block page': [serverAnswering(403, page), 'The answer is not from AWS', /HTTP status 403/],
     'a network’s sign-in page': [
-      answering(200, page),
+      serverAnswering(200, page),
       'The answer is not from AWS',
       /HTTP status 200/,
     ],
-    'an empty answer': [answering(200, ''), 'The answer is not from AWS', /HTTP status 200/],
-    'HTTP 407': [answering(407, ''), 'Proxy needs a password', /asks for a user name/],
-    'a failing gateway': [answering(502, page), 'Proxy cannot reach AWS', /HTTP status 502/],
+    'an empty answer': [serverAnswering(200, ''), 'The answer is not from AWS', /HTTP status 200/],
+    'HTTP 407': [serverAnswering(407, ''), 'Proxy needs a password', /asks for a user name/],
+    'a failing gateway': [serverAnswering(502, page), 'Proxy cannot reach AWS', /HTTP status 502/],
     'a dropped connection': [
       () => listen(http.createServer(({ socket }) => socket.destroy())),
       'Network not responding',
@@ -157,7 +157,7 @@ describe('a sign-in', () => {
     return path.join(home.path, name);
   }
 
-  const assumedFrom = (source: string) => `${role}source_profile = s\n[profile s]\n${source}`;
+  const roleProfileFrom = (source: string) => `${role}source_profile = s\n[profile s]\n${source}`;
   const printKeys = `console.log('{"Version":1,"AccessKeyId":"A","SecretAccessKey":"not-shown"}')`;
   /** The settings of each kind of profile, and the service that it asks first. */
   const kinds: Readonly<Record<string, readonly [() => Promise<string> | string, string?]>> = {
@@ -166,7 +166,7 @@ describe('a sign-in', () => {
       async () =>
         `credential_process = "${process.execPath}" "${await writeHomeFile('keys.js', printKeys)}"\n`,
     ],
-    'a role': [() => assumedFrom(keys), 'AWS STS'],
+    'a role': [() => roleProfileFrom(keys), 'AWS STS'],
     'a container’s role': [
       () => {
         files.setEnvironment({ AWS_CONTAINER_CREDENTIALS_FULL_URI: `${services.url}/container` });
@@ -192,7 +192,7 @@ describe('a sign-in', () => {
     ],
     'an SSO token that is due for renewal': [() => writeSso(-1000), 'IAM Identity Center'],
     'a role from IAM Identity Center': [
-      async () => assumedFrom(await writeSso(-1000)),
+      async () => roleProfileFrom(await writeSso(-1000)),
       'IAM Identity Center',
     ],
     'aws login': [writeLogin, 'AWS Sign-In'],
@@ -209,7 +209,7 @@ describe('a sign-in', () => {
   }
 
   for (const [kind, [settings, service]] of Object.entries(kinds)) {
-    for (const [fault, [start, cause, words]] of Object.entries(faults)) {
+    for (const [fault, [start, cause, stderrPattern]] of Object.entries(faults)) {
       it(`with ${kind} names ${fault} as the cause, in the tree and in the terminal @slow`, async function () {
         files.setEnvironment({ AWS_ENDPOINT_URL: await start(this) });
         await files.writeConfig(`[profile p]\n${await settings()}`);
@@ -229,7 +229,7 @@ describe('a sign-in', () => {
           {},
         );
         assert.equal(code, 1);
-        assert.match(stderr, words);
+        assert.match(stderr, stderrPattern);
       });
     }
 
@@ -244,12 +244,18 @@ describe('a sign-in', () => {
     });
   }
 
-  const named = (name: string) => ({ 'x-amzn-errortype': name });
+  const errorTypeHeader = (name: string) => ({ 'x-amzn-errortype': name });
   for (const [kind, refusal] of [
-    ['IAM Identity Center', answering(401, '{}', named('UnauthorizedException'))],
-    ['an SSO token that is due for renewal', answering(400, '{}', named('InvalidGrantException'))],
-    ['an SSO token that is due for renewal', answering(400, '{"error":"invalid_grant"}')],
-    ['aws login', answering(403, '{"error":"TOKEN_EXPIRED"}', named('AccessDeniedException'))],
+    ['IAM Identity Center', serverAnswering(401, '{}', errorTypeHeader('UnauthorizedException'))],
+    [
+      'an SSO token that is due for renewal',
+      serverAnswering(400, '{}', errorTypeHeader('InvalidGrantException')),
+    ],
+    ['an SSO token that is due for renewal', serverAnswering(400, '{"error":"invalid_grant"}')],
+    [
+      'aws login',
+      serverAnswering(403, '{"error":"TOKEN_EXPIRED"}', errorTypeHeader('AccessDeniedException')),
+    ],
   ] as const) {
     it(`with ${kind} is reported as expired if AWS rejects its token`, async () => {
       files.setEnvironment({ AWS_ENDPOINT_URL: await refusal() });
@@ -262,8 +268,8 @@ describe('a sign-in', () => {
 
   it('blames STS, not CloudWatch Logs, for an internal error of STS', async () => {
     const body = '<ErrorResponse><Error><Code>InternalFailure</Code></Error></ErrorResponse>';
-    files.setEnvironment({ AWS_ENDPOINT_URL: await answering(500, body)() });
-    await files.writeConfig(`[profile p]\n${assumedFrom(keys)}`);
+    files.setEnvironment({ AWS_ENDPOINT_URL: await serverAnswering(500, body)() });
+    await files.writeConfig(`[profile p]\n${roleProfileFrom(keys)}`);
     const { message } = await failureOf(sourceIn('eu-west-1').clusters());
     assert.match(message, /^AWS STS at 127\.0\.0\.1:\d+ reported an internal error/);
   });

@@ -30,7 +30,7 @@ export function profile(signIn?: SignInMethod, signInProfile?: string): ProfileI
 }
 
 /** The implicit default profile. */
-export function unnamed(signIn?: SignInMethod): ProfileInUse {
+export function defaultProfile(signIn?: SignInMethod): ProfileInUse {
   return { name: 'default', named: false, found: undefined, signIn };
 }
 
@@ -52,7 +52,7 @@ export const noProviders = credentials('Could not load credentials from any prov
 export const ssoExpired = credentials(
   'The SSO session associated with this profile has expired. To refresh this SSO session run aws sso login with the corresponding profile.',
 );
-export const denied =
+export const deniedMessage =
   'User: arn:aws:sts::111122223333:assumed-role/Reader/me is not authorized to perform: logs:DescribeLogGroups on resource: arn:aws:logs:eu-central-1:111122223333:log-group::log-stream:* because no identity-based policy allows the logs:DescribeLogGroups action';
 
 export interface Case {
@@ -62,26 +62,26 @@ export interface Case {
   readonly connection?: AwsConnection;
   readonly profile?: ProfileInUse;
   readonly call?: Partial<AwsCall>;
-  readonly says: RegExp;
+  readonly message: RegExp;
   readonly remedy: Remedy;
 }
 
-export const reading = {
+export const readCall = {
   operation: 'GetLogEvents',
   logGroup: '/aws/cloudhsm/cluster-a',
   logStream: 'hsm-b',
 } as const;
 
 /** Defines one test per case for its message and remedy. */
-export function saysWhatToDo(cases: readonly Case[]): void {
+export function testErrorMessages(cases: readonly Case[]): void {
   for (const {
     when,
     thrown,
     kind,
     connection = plain,
-    profile: used,
+    profile: profileInUse,
     call,
-    says,
+    message,
     remedy,
   } of cases) {
     it(`say what to do when ${when}`, () => {
@@ -89,10 +89,10 @@ export function saysWhatToDo(cases: readonly Case[]): void {
       const human = explainAwsError(
         thrown,
         { operation: 'DescribeLogGroups', ...call, connection },
-        used,
+        profileInUse,
       );
       assert.ok(human instanceof HumanError);
-      assert.match(human.message, says);
+      assert.match(human.message, message);
       assert.equal(human.remedy, remedy);
       assert.equal(human.cause, thrown);
       assert.ok(!human.message.includes(secret));

@@ -7,26 +7,26 @@ import {
   secret,
   service,
   network,
-  denied,
+  deniedMessage,
   type Case,
-  reading,
-  saysWhatToDo,
+  readCall,
+  testErrorMessages,
 } from './awsErrorCases';
 
 const cases: readonly Case[] = [
   {
     when: 'a permission is missing and the service names it',
-    thrown: service('AccessDeniedException', denied),
+    thrown: service('AccessDeniedException', deniedMessage),
     kind: 'accessDenied',
-    says: /do not allow logs:DescribeLogGroups on the log groups of region eu-central-1\./,
+    message: /do not allow logs:DescribeLogGroups on the log groups of region eu-central-1\./,
     remedy: 'editConnection',
   },
   {
     when: 'a permission is missing and the service does not name it',
     thrown: service('AccessDeniedException', 'Denied.'),
-    call: reading,
+    call: readCall,
     kind: 'accessDenied',
-    says: /do not allow logs:GetLogEvents on \/aws\/cloudhsm\/cluster-a\./,
+    message: /do not allow logs:GetLogEvents on \/aws\/cloudhsm\/cluster-a\./,
     remedy: 'editConnection',
   },
   {
@@ -37,7 +37,7 @@ const cases: readonly Case[] = [
       403,
     ),
     kind: 'accessDenied',
-    says: /do not allow sts:AssumeRole/,
+    message: /do not allow sts:AssumeRole/,
     remedy: 'editConnection',
   },
   {
@@ -46,9 +46,9 @@ const cases: readonly Case[] = [
       'AccessDeniedException',
       'not authorized to perform: logs:GetLogEvents on resource: y with an explicit deny in a service control policy',
     ),
-    call: reading,
+    call: readCall,
     kind: 'accessDenied',
-    says: /^A policy denies logs:GetLogEvents on/,
+    message: /^A policy denies logs:GetLogEvents on/,
     remedy: 'editConnection',
   },
   {
@@ -56,7 +56,8 @@ const cases: readonly Case[] = [
     thrown: network('ENOTFOUND'),
     connection: { ...plain, region: 'eu-cental-1' },
     kind: 'noSuchRegion',
-    says: /^There is no AWS region "eu-cental-1"\. Correct the region of connection "production"/,
+    message:
+      /^There is no AWS region "eu-cental-1"\. Correct the region of connection "production"/,
     remedy: 'changeRegion',
   },
   {
@@ -64,14 +65,14 @@ const cases: readonly Case[] = [
     thrown: new Error('Region not accepted: region="x/y" is not a valid hostname component.'),
     connection: { ...plain, region: 'x/y' },
     kind: 'noSuchRegion',
-    says: /^There is no AWS region "x\/y"/,
+    message: /^There is no AWS region "x\/y"/,
     remedy: 'changeRegion',
   },
   ...['ENOTFOUND', 'EAI_AGAIN', 'ENETUNREACH', 'EHOSTUNREACH'].map((code): Case => ({
     when: `the network fails with ${code}`,
     thrown: network(code),
     kind: 'noNetwork',
-    says: /^CloudWatch Logs in eu-central-1 cannot be reached\. Check the network/,
+    message: /^CloudWatch Logs in eu-central-1 cannot be reached\. Check the network/,
     remedy: 'retry',
   })),
   {
@@ -79,7 +80,7 @@ const cases: readonly Case[] = [
     thrown: network('ENOTFOUND'),
     connection: { ...plain, endpoint: 'https://logs.example.test' },
     kind: 'noSuchHost',
-    says: /^The host of endpoint logs\.example\.test was not found/,
+    message: /^The host of endpoint logs\.example\.test was not found/,
     remedy: 'editConnection',
   },
   {
@@ -87,21 +88,21 @@ const cases: readonly Case[] = [
     thrown: network('ECONNREFUSED', { address: '127.0.0.1', port: 4566 }),
     connection: local,
     kind: 'refused',
-    says: /^Nothing answers at 127\.0\.0\.1:4566\. .*endpoint of connection "production"/,
+    message: /^Nothing answers at 127\.0\.0\.1:4566\. .*endpoint of connection "production"/,
     remedy: 'editConnection',
   },
   {
     when: 'a firewall refuses the connection to AWS',
     thrown: network('ECONNREFUSED', { address: '::1', port: 443 }),
     kind: 'refused',
-    says: /^Cannot reach CloudWatch Logs in eu-central-1: \[::1\]:443 refuses/,
+    message: /^Cannot reach CloudWatch Logs in eu-central-1: \[::1\]:443 refuses/,
     remedy: 'retry',
   },
   ...['ETIMEDOUT', 'ECONNRESET', 'EPIPE'].map((code): Case => ({
     when: `the connection ends with ${code}`,
     thrown: network(code, { name: 'TimeoutError' }),
     kind: 'noAnswer',
-    says: /did not answer in time/,
+    message: /did not answer in time/,
     remedy: 'retry',
   })),
   {
@@ -110,7 +111,7 @@ const cases: readonly Case[] = [
       name: 'TimeoutError',
     }),
     kind: 'noAnswer',
-    says: /did not answer in time/,
+    message: /did not answer in time/,
     remedy: 'retry',
   },
   ...[
@@ -124,7 +125,7 @@ const cases: readonly Case[] = [
     when: `TLS fails with ${code}`,
     thrown: network(code),
     kind: 'untrustedCertificate',
-    says: new RegExp(`is not trusted \\(${code}\\)\\. .*NODE_EXTRA_CA_CERTS`),
+    message: new RegExp(`is not trusted \\(${code}\\)\\. .*NODE_EXTRA_CA_CERTS`),
     remedy: 'showLog',
   })),
   {
@@ -132,7 +133,7 @@ const cases: readonly Case[] = [
     thrown: network('EPROTO'),
     connection: { ...plain, endpoint: 'https://127.0.0.1:4566' },
     kind: 'noTls',
-    says: /^127\.0\.0\.1:4566 does not speak TLS\. .*http:\/\//,
+    message: /^127\.0\.0\.1:4566 does not speak TLS\. .*http:\/\//,
     remedy: 'editConnection',
   },
   ...[
@@ -144,31 +145,31 @@ const cases: readonly Case[] = [
     when: `the service answers ${name}`,
     thrown: service(name),
     kind: 'throttled',
-    says: /too many in region eu-central-1\. Wait a minute/,
+    message: /too many in region eu-central-1\. Wait a minute/,
     remedy: 'retry',
   })),
   {
     when: 'a log group is gone',
     thrown: service('ResourceNotFoundException', 'The specified log group does not exist.'),
-    call: reading,
+    call: readCall,
     kind: 'logGroupGone',
-    says: /^Log group \/aws\/cloudhsm\/cluster-a does not exist in region eu-central-1/,
+    message: /^Log group \/aws\/cloudhsm\/cluster-a does not exist in region eu-central-1/,
     remedy: 'retry',
   },
   {
     when: 'a log stream is gone',
     thrown: service('ResourceNotFoundException', 'The specified log stream does not exist.'),
-    call: reading,
+    call: readCall,
     kind: 'logStreamGone',
-    says: /^Log stream hsm-b does not exist in \/aws\/cloudhsm\/cluster-a/,
+    message: /^Log stream hsm-b does not exist in \/aws\/cloudhsm\/cluster-a/,
     remedy: 'retry',
   },
   {
     when: 'a page token has expired',
     thrown: service('InvalidParameterException', 'The specified nextToken is invalid.'),
-    call: reading,
+    call: readCall,
     kind: 'pageTokenExpired',
-    says: /24 hours.*Open the log again/,
+    message: /24 hours.*Open the log again/,
     remedy: 'retry',
   },
   ...[service('ServiceUnavailableException', 'x', 503), service('InternalFailure', 'x', 500)].map(
@@ -176,7 +177,7 @@ const cases: readonly Case[] = [
       when: `the service fails with ${thrown.name}`,
       thrown,
       kind: 'serviceFailure',
-      says: /^CloudWatch Logs in eu-central-1 reported an internal error/,
+      message: /^CloudWatch Logs in eu-central-1 reported an internal error/,
       remedy: 'retry',
     }),
   ),
@@ -185,7 +186,7 @@ const cases: readonly Case[] = [
     thrown: service('Unknown', 'UnknownError', 500),
     call: { operation: 'DescribeAlarms' },
     kind: 'serviceFailure',
-    says: /^CloudWatch in eu-central-1 reported an internal error\. .* to get alarms\./,
+    message: /^CloudWatch in eu-central-1 reported an internal error\. .* to get alarms\./,
     remedy: 'retry',
   },
   ...[
@@ -198,7 +199,7 @@ const cases: readonly Case[] = [
     connection: local,
     call: { operation: 'GetMetricData' },
     kind: 'unknownCall',
-    says: /^127\.0\.0\.1:4566 does not support GetMetricData, which is needed for metrics\./,
+    message: /^127\.0\.0\.1:4566 does not support GetMetricData, which is needed for metrics\./,
     remedy: 'editConnection',
   })),
   ...[
@@ -208,7 +209,7 @@ const cases: readonly Case[] = [
     when: `something other than AWS answers (${thrown.name})`,
     thrown,
     kind: 'notCloudWatch',
-    says: /is not CloudWatch Logs \(HTTP status (200|403)\)/,
+    message: /is not CloudWatch Logs \(HTTP status (200|403)\)/,
     remedy: 'editConnection',
   })),
   ...[
@@ -218,21 +219,23 @@ const cases: readonly Case[] = [
     when: `a proxy cannot reach AWS (${thrown.name})`,
     thrown,
     kind: 'gatewayFailure',
-    says: /^A proxy or gateway could not reach CloudWatch Logs in eu-central-1 \(HTTP status 50\d\)\. Try again .* check the proxy/,
+    message:
+      /^A proxy or gateway could not reach CloudWatch Logs in eu-central-1 \(HTTP status 50\d\)\. Try again .* check the proxy/,
     remedy: 'retry',
   })),
   {
     when: 'a proxy requires authentication',
     thrown: service('Unknown', 'UnknownError', 407),
     kind: 'proxyLogin',
-    says: /asks for a user name and a password .* in the setting http\.proxy or in HTTPS_PROXY: http:/,
+    message:
+      /asks for a user name and a password .* in the setting http\.proxy or in HTTPS_PROXY: http:/,
     remedy: 'retry',
   },
   {
     when: 'a parameter is not accepted',
     thrown: service('InvalidParameterException', `${secret} is bad`),
     kind: 'other',
-    says: /failed \(InvalidParameterException\)\. The log has the details\.$/,
+    message: /failed \(InvalidParameterException\)\. The log has the details\.$/,
     remedy: 'showLog',
   },
   ...[new TypeError('x is not a function'), undefined, null, 'a string', 42, {}].map(
@@ -240,7 +243,7 @@ const cases: readonly Case[] = [
       when: `something else is thrown (${typeof thrown})`,
       thrown,
       kind: 'other',
-      says: /failed \((TypeError|unknown error)\)\./,
+      message: /failed \((TypeError|unknown error)\)\./,
       remedy: 'showLog',
     }),
   ),
@@ -249,20 +252,21 @@ const cases: readonly Case[] = [
     thrown: service('InvalidParameterException', `${secret} is bad`),
     connection: { ...plain, byOptions: true },
     kind: 'other',
-    says: /failed \(InvalidParameterException\)\. Try the same call with the AWS CLI for details\.$/,
+    message:
+      /failed \(InvalidParameterException\)\. Try the same call with the AWS CLI for details\.$/,
     remedy: 'showLog',
   },
   {
     when: 'the name of an error contains a command link',
     thrown: service('[Run](command:x)\n'),
     kind: 'other',
-    says: /failed \(unknown error\)/,
+    message: /failed \(unknown error\)/,
     remedy: 'showLog',
   },
 ];
 
 describe('AWS errors', () => {
-  saysWhatToDo(cases);
+  testErrorMessages(cases);
 
   it('leave an abort as it is', () => {
     const abort = new DOMException('This operation was aborted', 'AbortError');

@@ -3,22 +3,22 @@ import {
   withProfile,
   secret,
   profile,
-  unnamed,
+  defaultProfile,
   service,
   credentials,
   noProviders,
   ssoExpired,
   type Case,
-  saysWhatToDo,
+  testErrorMessages,
 } from './awsErrorCases';
 
 const cases: readonly Case[] = [
   {
     when: 'there are no credentials at all',
     thrown: noProviders,
-    profile: unnamed(),
+    profile: defaultProfile(),
     kind: 'noCredentials',
-    says: /^There are no AWS credentials for connection "production"\. Name a profile/,
+    message: /^There are no AWS credentials for connection "production"\. Name a profile/,
     remedy: 'signIn',
   },
   {
@@ -27,7 +27,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: { name: 'auditor', named: true, found: undefined, signIn: undefined },
     kind: 'noCredentials',
-    says: /have no profile "auditor"\. Correct the profile of connection "production"/,
+    message: /have no profile "auditor"\. Correct the profile of connection "production"/,
     remedy: 'editConnection',
   },
   {
@@ -36,7 +36,7 @@ const cases: readonly Case[] = [
     connection: { name: 'auditor@us-east-1', profile: 'auditor', region: 'eu-central-1' },
     profile: { name: 'auditor', named: true, found: undefined, signIn: undefined },
     kind: 'noCredentials',
-    says: /of connection "auditor@eu-central-1"/,
+    message: /of connection "auditor@eu-central-1"/,
     remedy: 'editConnection',
   },
   {
@@ -45,7 +45,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile(),
     kind: 'noCredentials',
-    says: /Profile "auditor" provides no credentials\. .*aws configure --profile auditor$/,
+    message: /Profile "auditor" provides no credentials\. .*aws configure --profile auditor$/,
     remedy: 'editConnection',
   },
   {
@@ -54,15 +54,15 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso'),
     kind: 'signedOut',
-    says: /sign-in of profile "auditor" has expired\. Run: aws sso login --profile auditor$/,
+    message: /sign-in of profile "auditor" has expired\. Run: aws sso login --profile auditor$/,
     remedy: 'signIn',
   },
   {
     when: 'the SSO session of the default profile has expired',
     thrown: ssoExpired,
-    profile: unnamed(),
+    profile: defaultProfile(),
     kind: 'signedOut',
-    says: /^The AWS sign-in has expired\. Run: aws sso login$/,
+    message: /^The AWS sign-in has expired\. Run: aws sso login$/,
     remedy: 'signIn',
   },
   {
@@ -73,7 +73,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso', 'corp'),
     kind: 'signedOut',
-    says: /of profile "corp" has expired\. Run: aws sso login --profile corp$/,
+    message: /of profile "corp" has expired\. Run: aws sso login --profile corp$/,
     remedy: 'signIn',
   },
   {
@@ -82,7 +82,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso'),
     kind: 'signedOut',
-    says: /aws sso login --profile auditor$/,
+    message: /aws sso login --profile auditor$/,
     remedy: 'signIn',
   },
   {
@@ -90,7 +90,7 @@ const cases: readonly Case[] = [
     thrown: ssoExpired,
     connection: { ...plain, profile: 'two words' },
     kind: 'signedOut',
-    says: /Run: aws sso login --profile "two words"$/,
+    message: /Run: aws sso login --profile "two words"$/,
     remedy: 'signIn',
   },
   {
@@ -98,7 +98,7 @@ const cases: readonly Case[] = [
     thrown: ssoExpired,
     connection: { ...plain, profile: 'two\nwords\u001b' },
     kind: 'signedOut',
-    says: /Run: aws sso login --profile "twowords"$/,
+    message: /Run: aws sso login --profile "twowords"$/,
     remedy: 'signIn',
   },
   {
@@ -109,7 +109,8 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('webIdentity'),
     kind: 'noCredentials',
-    says: /^The web identity provides no credentials\. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE/,
+    message:
+      /^The web identity provides no credentials\. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE/,
     remedy: 'retry',
   },
   {
@@ -120,7 +121,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('login'),
     kind: 'signedOut',
-    says: /Run: aws login --profile auditor$/,
+    message: /Run: aws login --profile auditor$/,
     remedy: 'signIn',
   },
   {
@@ -129,7 +130,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('login'),
     kind: 'signedOut',
-    says: /sign-in of profile "auditor" has expired\. Run: aws login --profile auditor$/,
+    message: /sign-in of profile "auditor" has expired\. Run: aws login --profile auditor$/,
     remedy: 'signIn',
   },
   {
@@ -140,7 +141,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('login'),
     kind: 'signedOut',
-    says: /Run: aws login --profile auditor$/,
+    message: /Run: aws login --profile auditor$/,
     remedy: 'signIn',
   },
   {
@@ -151,7 +152,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('login'),
     kind: 'signedOut',
-    says: /permission signin:CreateOAuth2Token\. Until then, run: aws login --profile auditor$/,
+    message: /permission signin:CreateOAuth2Token\. Until then, run: aws login --profile auditor$/,
     remedy: 'signIn',
   },
   {
@@ -160,7 +161,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('login'),
     kind: 'noCredentials',
-    says: /Run: aws login --profile auditor$/,
+    message: /Run: aws login --profile auditor$/,
     remedy: 'signIn',
   },
   {
@@ -169,15 +170,15 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso'),
     kind: 'noCredentials',
-    says: /Complete it with: aws configure sso --profile auditor$/,
+    message: /Complete it with: aws configure sso --profile auditor$/,
     remedy: 'editConnection',
   },
   {
     when: 'a container has no role',
     thrown: noProviders,
-    profile: unnamed('container'),
+    profile: defaultProfile('container'),
     kind: 'noCredentials',
-    says: /^The container provides no credentials\. Check that its task or pod has a role/,
+    message: /^The container provides no credentials\. Check that its task or pod has a role/,
     remedy: 'retry',
   },
   {
@@ -186,23 +187,23 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('instance'),
     kind: 'noCredentials',
-    says: /^The instance provides no credentials\. Check that it has a role/,
+    message: /^The instance provides no credentials\. Check that it has a role/,
     remedy: 'retry',
   },
   {
     when: 'a web identity provides no credentials',
     thrown: noProviders,
-    profile: unnamed('webIdentity'),
+    profile: defaultProfile('webIdentity'),
     kind: 'noCredentials',
-    says: /^The web identity provides no credentials\. Check the file/,
+    message: /^The web identity provides no credentials\. Check the file/,
     remedy: 'retry',
   },
   {
     when: 'STS rejects the token of a web identity',
     thrown: service('InvalidIdentityTokenException', `The token ${secret} is not valid`),
-    profile: unnamed('webIdentity'),
+    profile: defaultProfile('webIdentity'),
     kind: 'expiredCredentials',
-    says: /^The web identity has expired\. Renew the file/,
+    message: /^The web identity has expired\. Renew the file/,
     remedy: 'retry',
   },
   {
@@ -211,7 +212,8 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('process'),
     kind: 'expiredCredentials',
-    says: /^The credentials of profile "auditor" have expired\. Renew what its credential process/,
+    message:
+      /^The credentials of profile "auditor" have expired\. Renew what its credential process/,
     remedy: 'retry',
   },
   {
@@ -223,7 +225,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('keys'),
     kind: 'expiredCredentials',
-    says: /^The credentials of profile "auditor" have expired\. Renew them/,
+    message: /^The credentials of profile "auditor" have expired\. Renew them/,
     remedy: 'retry',
   },
   {
@@ -232,15 +234,16 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso'),
     kind: 'expiredCredentials',
-    says: /aws sso login --profile auditor$/,
+    message: /aws sso login --profile auditor$/,
     remedy: 'signIn',
   },
   {
     when: 'a session token from the environment is too old',
     thrown: service('ExpiredToken'),
-    profile: unnamed('environment'),
+    profile: defaultProfile('environment'),
     kind: 'expiredCredentials',
-    says: /^The AWS credentials of the environment have expired\. Put new ones into AWS_ACCESS_KEY_ID/,
+    message:
+      /^The AWS credentials of the environment have expired\. Put new ones into AWS_ACCESS_KEY_ID/,
     remedy: 'retry',
   },
   {
@@ -250,7 +253,7 @@ const cases: readonly Case[] = [
     ),
     connection: withProfile,
     kind: 'mfaNeeded',
-    says: /^Profile "auditor" asks for an MFA code/,
+    message: /^Profile "auditor" asks for an MFA code/,
     remedy: 'editConnection',
   },
   {
@@ -262,7 +265,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('keys'),
     kind: 'mfaRefused',
-    says: /^AWS rejected the MFA code of profile "auditor".* wait for the next one/,
+    message: /^AWS rejected the MFA code of profile "auditor".* wait for the next one/,
     remedy: 'retry',
   },
   {
@@ -271,37 +274,38 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso'),
     kind: 'roleRefused',
-    says: /no access to the role of profile "auditor"/,
+    message: /no access to the role of profile "auditor"/,
     remedy: 'editConnection',
   },
   {
     when: 'the access key is unknown',
     thrown: service('UnrecognizedClientException', `The security token ${secret} is invalid.`),
     kind: 'unknownKey',
-    says: /does not accept the access key of connection "production".*region eu-central-1 is not/,
+    message:
+      /does not accept the access key of connection "production".*region eu-central-1 is not/,
     remedy: 'changeRegion',
   },
   {
     when: 'the secret key is wrong',
     thrown: service('InvalidSignatureException', `The request signature ${secret} does not match`),
     kind: 'wrongSignature',
-    says: /the secret key does not belong to the access key, or the clock/,
+    message: /the secret key does not belong to the access key, or the clock/,
     remedy: 'retry',
   },
   {
     when: 'a signature has expired',
     thrown: service('SignatureDoesNotMatch', 'Signature expired: 20260312T031207Z is now earlier'),
     kind: 'clockSkew',
-    says: /^The clock of this computer differs/,
+    message: /^The clock of this computer differs/,
     remedy: 'retry',
   },
   {
     when: 'the clock is off',
     thrown: service('RequestTimeTooSkewed', 'x', 403),
     kind: 'clockSkew',
-    says: /Set the clock/,
+    message: /Set the clock/,
     remedy: 'retry',
   },
 ];
 
-describe('AWS errors of a sign-in or of credentials', () => saysWhatToDo(cases));
+describe('AWS errors of a sign-in or of credentials', () => testErrorMessages(cases));

@@ -61,7 +61,7 @@ describe('an alarm on an expression', () => {
 });
 
 describe('what an alarm compares with its threshold', () => {
-  const compared = (
+  const comparisonOf = (
     expression: string | undefined,
     ...metrics: readonly { readonly Id: string }[]
   ) =>
@@ -86,21 +86,21 @@ describe('what an alarm compares with its threshold', () => {
   };
 
   it('is the metric’s value for MAX, MIN, AVG and FILL', () => {
-    assert.deepEqual(compared(undefined, one), ['value']);
+    assert.deepEqual(comparisonOf(undefined, one), ['value']);
     for (const expression of ['MAX(METRICS())', 'MIN([a, b])', 'AVG([a,b])', 'FILL(a, 0)']) {
-      assert.deepEqual(compared(expression, one, other), ['value'], expression);
+      assert.deepEqual(comparisonOf(expression, one, other), ['value'], expression);
     }
   });
 
   it('is the metric’s rate for RATE', () => {
-    assert.deepEqual(compared('RATE(a)', one), ['rate']);
+    assert.deepEqual(comparisonOf('RATE(a)', one), ['rate']);
   });
 
   it('is something else for a sum, another expression or a mix of metrics', () => {
-    assert.deepEqual(compared(undefined, sum), ['other']);
-    assert.deepEqual(compared('SUM(METRICS())', one, other), ['other']);
-    assert.deepEqual(compared('ANOMALY_DETECTION_BAND(a, 2)', one), ['other']);
-    assert.deepEqual(compared('MAX(METRICS())', one, foreign), ['other']);
+    assert.deepEqual(comparisonOf(undefined, sum), ['other']);
+    assert.deepEqual(comparisonOf('SUM(METRICS())', one, other), ['other']);
+    assert.deepEqual(comparisonOf('ANOMALY_DETECTION_BAND(a, 2)', one), ['other']);
+    assert.deepEqual(comparisonOf('MAX(METRICS())', one, foreign), ['other']);
     assert.deepEqual(
       convertMetricAlarm(
         {
@@ -126,36 +126,34 @@ describe('an alarm outside the cluster’s own metrics', () => {
       StateValue: 'ALARM' as const,
     };
     assert.deepEqual(
-      convertMetricAlarm(answer, 'cluster-a').map(({ metric: own, metricName, state }) => [
-        own,
-        metricName,
-        state,
-      ]),
+      convertMetricAlarm(answer, 'cluster-a').map(
+        ({ metric: watchedMetric, metricName, state }) => [watchedMetric, metricName, state],
+      ),
       [[undefined, 'LoginFailed', 'ALARM']],
     );
     assert.deepEqual(convertMetricAlarm(answer, 'cluster-b'), []);
   });
 
   it('is recognised if it queries Metrics Insights for all clusters or for this one', () => {
-    const asked = (Expression: string, cluster = 'cluster-a'): unknown =>
+    const convertQuery = (Expression: string, cluster = 'cluster-a'): unknown =>
       convertMetricAlarm(
         { AlarmName: 'x', Metrics: [{ Id: 'q', Expression, ReturnData: true }] },
         cluster,
-      ).map(({ metric: own, hsm, compares }) => [own, hsm, compares]);
+      ).map(({ metric: watchedMetric, hsm, compares }) => [watchedMetric, hsm, compares]);
     const all = 'SELECT MAX(HsmUnhealthy) FROM SCHEMA("AWS/CloudHSM", ClusterId, HsmId)';
-    assert.deepEqual(asked(all), [['HsmUnhealthy', undefined, 'other']]);
+    assert.deepEqual(convertQuery(all), [['HsmUnhealthy', undefined, 'other']]);
     const one = `${all} WHERE ClusterId = 'cluster-a'`;
-    assert.deepEqual(asked(one), [['HsmUnhealthy', undefined, 'other']]);
-    assert.deepEqual(asked(one, 'cluster-b'), []);
-    assert.deepEqual(asked(`${one} GROUP BY HsmId`), [['HsmUnhealthy', undefined, 'other']]);
+    assert.deepEqual(convertQuery(one), [['HsmUnhealthy', undefined, 'other']]);
+    assert.deepEqual(convertQuery(one, 'cluster-b'), []);
+    assert.deepEqual(convertQuery(`${one} GROUP BY HsmId`), [['HsmUnhealthy', undefined, 'other']]);
     for (const where of [
       "ClusterId != 'cluster-b'",
       "HsmId = 'hsm-b'",
       "ClusterId = 'cluster-a' AND HsmId = 'hsm-b'",
       "HsmId != 'hsm-a' AND ClusterId = 'cluster-a'",
     ]) {
-      assert.deepEqual(asked(`${all} WHERE ${where}`), [], where);
+      assert.deepEqual(convertQuery(`${all} WHERE ${where}`), [], where);
     }
-    assert.deepEqual(asked('SELECT MAX(HsmUnhealthy) FROM "AWS/Other"'), []);
+    assert.deepEqual(convertQuery('SELECT MAX(HsmUnhealthy) FROM "AWS/Other"'), []);
   });
 });

@@ -5,7 +5,7 @@ import type { ClusterMetrics, MetricSeries } from '../../../../../src/sources/mo
 import type { CloudWatchHealth } from '../../../../../src/sources/cloudwatch/cloudWatchHealth';
 import { sampleNow } from '../../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../../endpoint/server';
-import { cluster, day, hour, ServedHealth } from '../servedHealth';
+import { cluster, lastDay, hourMs, ServedHealth } from '../servedHealth';
 
 describe('the metrics of a cluster, read from CloudWatch', () => {
   const served = new ServedHealth();
@@ -19,10 +19,10 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
   }
 
   it('fetches all metrics of all HSMs with one GetMetricData request', async () => {
-    const found = await served.source().metrics(cluster, day);
+    const found = await served.source().metrics(cluster, lastDay);
 
     assert.deepEqual(served.operations, ['ListMetrics', 'GetMetricData']);
-    const expected = await served.told.metrics(cluster, day);
+    const expected = await served.expected.metrics(cluster, lastDay);
     assert.equal(found.periodMs, expected.periodMs);
     assert.equal(
       found.series.filter(({ hsm }) => hsm !== undefined).length,
@@ -35,7 +35,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
   });
 
   it('requests counters per HSM, without a cluster-wide maximum', async () => {
-    const { series } = await served.source().metrics(cluster, day);
+    const { series } = await served.source().metrics(cluster, lastDay);
 
     const whole = series.filter(({ hsm }) => hsm === undefined);
     assert.deepEqual(
@@ -43,8 +43,8 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
       metricNames.filter((name) => !name.startsWith('InterfaceEth2Octets')).sort(),
     );
     const sessions = series.filter(({ metric }) => metric === 'HsmSessionCount');
-    const newest = (own: readonly MetricSeries[]): number[] =>
-      own.map(({ values }) => values.at(-1) ?? NaN);
+    const newest = (someSeries: readonly MetricSeries[]): number[] =>
+      someSeries.map(({ values }) => values.at(-1) ?? NaN);
     assert.deepEqual(newest(sessions.filter(({ hsm }) => hsm === undefined)), [
       Math.max(...newest(sessions.filter(({ hsm }) => hsm !== undefined))),
     ]);
@@ -69,7 +69,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
   });
 
   it('reads every page of a response with many points @slow', async () => {
-    const whole = await served.source().metrics(cluster, day);
+    const whole = await served.source().metrics(cluster, lastDay);
     const paged = served.source({
       apis: {
         metrics: async (connection) => {
@@ -85,17 +85,19 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
       },
     });
 
-    assert.deepEqual(await paged.metrics(cluster, day), whole);
+    assert.deepEqual(await paged.metrics(cluster, lastDay), whole);
     assert.ok(served.operations.filter((name) => name === 'GetMetricData').length > 3);
   });
 
   /** Overrides the endpoint's responses, using each once. */
-  function answering(...answers: readonly ((asked: readonly string[]) => GetMetricDataOutput)[]): {
+  function healthWithResponses(
+    ...answers: readonly ((ids: readonly string[]) => GetMetricDataOutput)[]
+  ): {
     readonly health: CloudWatchHealth;
-    readonly asked: readonly (readonly string[])[];
+    readonly requestedIds: readonly (readonly string[])[];
   } {
-    const asked: (readonly string[])[] = [];
-    const own = served.source({
+    const requestedIds: (readonly string[])[] = [];
+    const health = served.source({
       hsms: () => Promise.resolve([]),
       apis: {
         metrics: async (connection) => {
@@ -105,31 +107,31 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
             ...(await openMetricsApi(connection)),
             GetMetricData: ({ MetricDataQueries = [] }) => {
               const ids = MetricDataQueries.map(({ Id = '' }) => Id);
-              asked.push(ids);
-              return Promise.resolve(answers[asked.length - 1]?.(ids) ?? {});
+              requestedIds.push(ids);
+              return Promise.resolve(answers[requestedIds.length - 1]?.(ids) ?? {});
             },
           };
         },
       },
     });
-    return { health: own, asked };
+    return { health, requestedIds };
   }
 
   const pointsOf = (
     Id: string,
     StatusCode: NonNullable<MetricDataResult['StatusCode']>,
     values: readonly number[],
-    said?: string,
+    message?: string,
   ): MetricDataResult => ({
     Id,
     StatusCode,
-    Timestamps: values.map((value) => new Date(day.from + value * 60_000)),
+    Timestamps: values.map((value) => new Date(lastDay.from + value * 60_000)),
     Values: [...values],
-    ...(said !== undefined && { Messages: [{ Code: 'ArithmeticError', Value: said }] }),
+    ...(message !== undefined && { Messages: [{ Code: 'ArithmeticError', Value: message }] }),
   });
 
   it('retries only the metrics that came back partial or failed', async () => {
-    const { health: own, asked } = answering(
+    const { health, requestedIds } = healthWithResponses(
       (ids) => ({
         MetricDataResults: ids.map((Id, index) =>
           index === 0
@@ -142,9 +144,9 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
       (ids) => ({ MetricDataResults: ids.map((Id) => pointsOf(Id, 'Complete', [2, 3])) }),
     );
 
-    const { series, unread, notes } = await own.metrics(cluster, day);
+    const { series, unread, notes } = await health.metrics(cluster, lastDay);
 
-    assert.deepEqual(asked, [asked[0], ['m0', 'm1']]);
+    assert.deepEqual(requestedIds, [requestedIds[0], ['m0', 'm1']]);
     assert.equal(series.length, 28);
     assert.deepEqual(series[0]?.values, [1, 2, 3], 'each point once, in the order of time');
     assert.deepEqual(series[1]?.values, [2, 3]);
@@ -152,7 +154,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
   });
 
   it('reports the metrics that CloudWatch did not return, with its own messages', async () => {
-    const { health: own, asked } = answering(
+    const { health, requestedIds } = healthWithResponses(
       (ids) => ({
         Messages: [{ Code: 'Limit', Value: 'Maximum number of allowed metrics exceeded' }],
         MetricDataResults: ids.map((Id, index) =>
@@ -164,9 +166,9 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
       (ids) => ({ MetricDataResults: ids.map((Id) => pointsOf(Id, 'InternalError', [])) }),
     );
 
-    const { series, unread, notes } = await own.metrics(cluster, day);
+    const { series, unread, notes } = await health.metrics(cluster, lastDay);
 
-    assert.deepEqual(asked[1], ['m4'], 'what is forbidden stays so');
+    assert.deepEqual(requestedIds[1], ['m4'], 'what is forbidden stays so');
     assert.equal(series.length, 24);
     assert.equal(unread.length, 5);
     assert.match(
@@ -186,8 +188,10 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
   it('leaves out points that are missing, and metrics that the type of HSM does not publish', async () => {
     const other = await startEndpoint({ clock: served.clock });
     const dimensions = { ClusterId: 'cluster-sampledemo2', HsmId: 'hsm-a' };
-    const minute = 60_000;
-    const points = [0, 1, 2, 7, 8].map((step) => [sampleNow - hour + step * minute, step] as const);
+    const minuteMs = 60_000;
+    const points = [0, 1, 2, 7, 8].map(
+      (step) => [sampleNow - hourMs + step * minuteMs, step] as const,
+    );
     other.surroundings.metrics.push(
       { namespace: 'AWS/CloudHSM', name: 'HsmSessionCount', dimensions, points },
       { namespace: 'AWS/CloudHSM', name: 'SomethingNew', dimensions, points },
@@ -195,11 +199,11 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     );
 
     const { series, periodMs } = await served.source({}, other.url).metrics(cluster, {
-      from: sampleNow - hour,
+      from: sampleNow - hourMs,
       to: sampleNow,
     });
 
-    assert.equal(periodMs, minute);
+    assert.equal(periodMs, minuteMs);
     assert.deepEqual(
       series.map(({ metric, values }) => [metric, values]),
       [['HsmSessionCount', [0, 1, 2, 7, 8]]],
@@ -209,12 +213,12 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
 
   it('finds a deleted HSM’s points by its log stream when CloudWatch no longer lists it', async () => {
     const other = await startEndpoint({ clock: served.clock });
-    const points = [[sampleNow - 20 * 24 * hour, 7]] as const;
-    const own = (hsm: string) => ({ ClusterId: 'cluster-sampledemo2', HsmId: hsm });
+    const points = [[sampleNow - 20 * 24 * hourMs, 7]] as const;
+    const dimensionsOf = (hsm: string) => ({ ClusterId: 'cluster-sampledemo2', HsmId: hsm });
     const base = { namespace: 'AWS/CloudHSM', name: 'HsmSessionCount' };
     other.surroundings.metrics.push(
-      { ...base, dimensions: own('hsm-a4tzqk7wnme'), points: [[sampleNow - hour, 4]] },
-      { ...base, dimensions: own('hsm-b6jx3rfdhyu'), points },
+      { ...base, dimensions: dimensionsOf('hsm-a4tzqk7wnme'), points: [[sampleNow - hourMs, 4]] },
+      { ...base, dimensions: dimensionsOf('hsm-b6jx3rfdhyu'), points },
     );
     const listing = served.source(
       {
@@ -237,7 +241,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     );
 
     const { series } = await listing.metrics(cluster, {
-      from: sampleNow - 28 * 24 * hour,
+      from: sampleNow - 28 * 24 * hourMs,
       to: sampleNow,
     });
 
@@ -247,7 +251,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
 
   it('fetches a full cluster in one call, and splits a request that exceeds the limit', async () => {
     const all = await startEndpoint({ clock: served.clock });
-    const points = [[sampleNow - hour, 7]] as const;
+    const points = [[sampleNow - hourMs, 7]] as const;
     const names = Array.from({ length: 28 }, (_, index) => `hsm-${index}`);
     for (const HsmId of names) {
       for (const name of metricNames) {
@@ -255,7 +259,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
         all.surroundings.metrics.push({ namespace: 'AWS/CloudHSM', name, dimensions, points });
       }
     }
-    const range = { from: sampleNow - 3 * hour, to: sampleNow };
+    const range = { from: sampleNow - 3 * hourMs, to: sampleNow };
     const full = served.source({ hsms: () => Promise.resolve(names) }, all.url);
     assert.equal((await full.metrics(cluster, range)).series.length, 280);
     const calls = (): number =>

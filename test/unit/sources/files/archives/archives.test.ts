@@ -9,7 +9,7 @@ import { createNodeDisk } from '../../../../../src/answers/input/disk';
 import { FileReading } from '../../../../../src/answers/loaders/fileReading';
 import { assertWithinLimits } from '../../../../../src/sources/files/archives/archiveLimits';
 import { RawFile } from '../../../../../src/sources/files/indexedFile';
-import { archiveForms, packed, zipOf } from '../../../../fixtures/archives';
+import { archiveForms, packArchive, zipOf } from '../../../../fixtures/archives';
 import { finderFile, noiseOf } from '../../../../fixtures/binaryFiles';
 import { clientLogLines } from '../../../../fixtures/clientLines';
 import { logFiles, smallCluster } from '../../../../fixtures/cluster/clusterStory';
@@ -23,7 +23,7 @@ type Files = Readonly<Record<string, string | Uint8Array>>;
 
 const root = path.join(__dirname, '../../../../../..');
 /** Each has Prüfung/a.log, and is named after the program that wrote it. */
-const ofTool = (name: string): string => path.join(root, 'test/fixtures/toolArchives', name);
+const toolArchive = (name: string): string => path.join(root, 'test/fixtures/toolArchives', name);
 
 describe('An archive', () => {
   const logs = logFiles(smallCluster(1, false).hsms);
@@ -50,7 +50,7 @@ describe('An archive', () => {
     }
     return folder;
   }
-  const saved = (bytes: Uint8Array, name = 'logs.zip'): string =>
+  const writeArchive = (bytes: Uint8Array, name = 'logs.zip'): string =>
     path.join(folderOf({ [name]: bytes }), name);
 
   async function contents(archive: string, disk = createNodeDisk()): Promise<Files> {
@@ -60,7 +60,7 @@ describe('An archive', () => {
     return found;
   }
 
-  async function explored(operand: string): Promise<FileReading> {
+  async function readInExplorer(operand: string): Promise<FileReading> {
     const reading = new FileReading(new AbortController().signal);
     await reading.read([operand]);
     return reading;
@@ -73,27 +73,30 @@ describe('An archive', () => {
 
   for (const form of archiveForms) {
     it(`gives the same results as its folder if it is a ${form}, whatever its file name @slow`, async () => {
-      const [folder, archive] = [folderOf(all), saved(await packed(form, all), 'download')];
+      const [folder, archive] = [
+        folderOf(all),
+        writeArchive(await packArchive(form, all), 'download'),
+      ];
       for (const command of ['audit', 'check', 'state', 'count --by who', 'decode --format csv']) {
-        const answer = async (operand: string) => {
+        const runOn = async (operand: string) => {
           const { code, stdout, stderr } = await runOnDisk([...command.split(' '), operand]);
           return [code, (stdout + stderr).replaceAll(operand, '').replace(/ +/g, ' ')];
         };
-        assert.deepEqual(await answer(archive), await answer(folder), command);
+        assert.deepEqual(await runOn(archive), await runOn(folder), command);
       }
       assert.equal((await runOnDisk(['verify', folder, '--against', archive])).code, 0);
     });
 
     it(`counts logs, client logs, key lists and CloudTrail once if a ${form} duplicates them`, async () => {
-      const expected = countsOf(await explored(folderOf(all)));
-      const archive = { [`logs.${form}`]: await packed(form, all) };
+      const expected = countsOf(await readInExplorer(folderOf(all)));
+      const archive = { [`logs.${form}`]: await packArchive(form, all) };
       const both = { ...all, ...archive };
       for (const files of [archive, both, { 'again.zip': zipOf(both) }])
-        assert.deepEqual(countsOf(await explored(folderOf(files))), expected);
+        assert.deepEqual(countsOf(await readInExplorer(folderOf(files))), expected);
     });
 
     it(`causes exit code 2 wherever the ${form} is truncated`, async () => {
-      const whole = await packed(form, { 'a.txt': 'a', 'ü.txt': noiseOf(600) });
+      const whole = await packArchive(form, { 'a.txt': 'a', 'ü.txt': noiseOf(600) });
       const [step, end] = form === 'tar' ? [256, whole.length - 512] : [97, whole.length];
       for (let length = 0; length < end; length += step) {
         const folder = folderOf({ ...logs, [`more.${form}`]: whole.subarray(0, length) });
@@ -105,8 +108,8 @@ describe('An archive', () => {
 
     it(`keeps the members of a ${form} distinct and inside the archive, whatever their names`, async () => {
       const names = ['../../up', '/etc/x', 'logs\\win', 'same', './same', 'same/below', 'etc'];
-      const archive = saved(
-        await packed(
+      const archive = writeArchive(
+        await packArchive(
           form,
           names.map((name) => [name, name] as const),
         ),
@@ -136,30 +139,35 @@ describe('An archive', () => {
     'gnutar-pax-links.tgz',
   ]) {
     it(`is read from the fixture ${name}`, async () => {
-      assert.deepEqual(await contents(ofTool(name)), { 'Prüfung/a.log': 'line\n'.repeat(20_000) });
+      assert.deepEqual(await contents(toolArchive(name)), {
+        'Prüfung/a.log': 'line\n'.repeat(20_000),
+      });
     });
   }
 
   it('is read as a zip that was made from a pipe', async () => {
-    assert.deepEqual(await contents(ofTool('infozip-pipe.zip')), { '-': 'line\n'.repeat(20_000) });
+    assert.deepEqual(await contents(toolArchive('infozip-pipe.zip')), {
+      '-': 'line\n'.repeat(20_000),
+    });
   });
 
   for (const name of ['gnutar-gnu-sparse.tgz', 'gnutar-pax-sparse.tgz']) {
     it(`rejects only the sparse log in ${name}, and continues after a sparse lastlog`, async () => {
-      const { stderr } = await runOnDisk(['summary', ofTool(name)]);
+      const { stderr } = await runOnDisk(['summary', toolArchive(name)]);
       assert.match(stderr, /cannot read \S+holes\.log: it is a sparse file/);
       const after = createNodeDisk();
-      await after.filesOf(ofTool(name));
-      const member = after.read(path.join(ofTool(name), 'Prüfung/a.log'));
+      await after.filesOf(toolArchive(name));
+      const member = after.read(path.join(toolArchive(name), 'Prüfung/a.log'));
       assert.equal(await text(member), 'line\n'.repeat(20_000));
     });
   }
 
   for (const form of ['tar', 'tgz'] as const) {
     it(`ignores bytes after the end of a ${form}, unless they hold events`, async () => {
-      const whole = await packed(form, logs);
+      const whole = await packArchive(form, logs);
       const exitCode = async (rest: string | Uint8Array) =>
-        (await runOnDisk(['summary', saved(Buffer.concat([whole, Buffer.from(rest)]))])).code;
+        (await runOnDisk(['summary', writeArchive(Buffer.concat([whole, Buffer.from(rest)]))]))
+          .code;
       for (const rest of ['\n', 'signed', noiseOf(3000), whole])
         assert.equal(await exitCode(rest), 0);
       assert.equal(await exitCode(firstLog), 2);
@@ -167,15 +175,15 @@ describe('An archive', () => {
   }
 
   it('is reported as damaged if a tar header was overwritten with zeros', async () => {
-    const tar = await packed('tar', { a: 'a', b: noiseOf(3000) });
-    const { stderr } = await runOnDisk(['summary', saved(tar.fill(0, 1024, 2048))]);
+    const tar = await packArchive('tar', { a: 'a', b: noiseOf(3000) });
+    const { stderr } = await runOnDisk(['summary', writeArchive(tar.fill(0, 1024, 2048))]);
     assert.match(stderr, /damaged or incomplete/);
   });
 
   for (const form of ['zip', 'tgz'] as const) {
     it(`applies the compression ratio limit to a ${form}, except to a member of zeros @slow`, async () => {
       const summaryWith = async (lastlog: Buffer) =>
-        runOnDisk(['summary', saved(await packed(form, { lastlog, ...logs }))]);
+        runOnDisk(['summary', writeArchive(await packArchive(form, { lastlog, ...logs }))]);
       const { code, stdout } = await summaryWith(Buffer.alloc(20e6));
       assert.equal(code, 0);
       assert.match(stdout, /^Events +32/);
@@ -186,13 +194,13 @@ describe('An archive', () => {
   it('reports each part of a split zip as such', async () => {
     const last = zipOf(logs);
     last.writeUInt16LE(1, last.length - 18);
-    for (const part of [saved(last), saved(Buffer.from(firstLog), 'logs.z01')])
+    for (const part of [writeArchive(last), writeArchive(Buffer.from(firstLog), 'logs.z01')])
       assert.match((await runOnDisk(['summary', part])).stderr, /part of a split zip/);
   });
 
   it('ignores the files that Finder adds, also when given together with its unpacked copy', async () => {
     const header = '\0\x05\x16\x07\0\x02\0\0Mac OS X        \0\x01\0\0\0\x09\0\0\0\x26\0\0\0\x20';
-    const archive = saved(
+    const archive = writeArchive(
       zipOf({
         ...logs,
         '.DS_Store': finderFile(Object.keys(logs)),
@@ -217,9 +225,9 @@ describe('An archive', () => {
     ['both files if only their ends differ', client, { 'a.log': changed }, [changed, client]],
   ] as const) {
     it(`reads ${what}`, async () => {
-      const expected = await explored(folderOf(Object.fromEntries(read.entries())));
+      const expected = await readInExplorer(folderOf(Object.fromEntries(read.entries())));
       const folder = folderOf({ ...copy, 'logs.zip': zipOf({ 'a.log': member }) });
-      assert.deepEqual(countsOf(await explored(folder)), countsOf(expected));
+      assert.deepEqual(countsOf(await readInExplorer(folder)), countsOf(expected));
     });
   }
 
@@ -299,22 +307,22 @@ describe('An archive', () => {
     });
   });
 
-  const nested = (levels: number): Buffer =>
-    zipOf(levels === 1 ? { a: 'a' } : { 'in.zip': nested(levels - 1) });
-  const flipped = (bytes: Buffer, at: number): Buffer => bytes.fill(bytes[at]! ^ 1, at, at + 1);
+  const nestedZip = (levels: number): Buffer =>
+    zipOf(levels === 1 ? { a: 'a' } : { 'in.zip': nestedZip(levels - 1) });
+  const flipBit = (bytes: Buffer, at: number): Buffer => bytes.fill(bytes[at]! ^ 1, at, at + 1);
   const faults: Record<string, readonly [() => Buffer, RegExp]> = {
     'a password': [() => zipOf({ a: 'a', b: 'b' }, { flags: 1 }), /zip.a and 1 more: .*encrypted/],
-    AES: [() => readFileSync(ofTool('7zip-aes.zip')), /is encrypted/],
-    bzip2: [() => readFileSync(ofTool('7zip-bzip2.zip')), /unsupported compression/],
+    AES: [() => readFileSync(toolArchive('7zip-aes.zip')), /is encrypted/],
+    bzip2: [() => readFileSync(toolArchive('7zip-bzip2.zip')), /unsupported compression/],
     'a link to a file outside it': [
-      () => readFileSync(ofTool('gnutar-dangling.tgz')),
+      () => readFileSync(toolArchive('gnutar-dangling.tgz')),
       /only a link/,
     ],
-    'a flipped bit': [() => flipped(zipOf({ a: noiseOf(200) }), 99), /read more\.zip.a: .*damaged/],
+    'a flipped bit': [() => flipBit(zipOf({ a: noiseOf(200) }), 99), /read more\.zip.a: .*damaged/],
     'a wrong member size': [() => zipOf({ a: 'abc' }, { size: 1 }), /damaged/],
-    'unlisted members': [() => Buffer.concat([nested(1), nested(2)]), /damaged/],
+    'unlisted members': [() => Buffer.concat([nestedZip(1), nestedZip(2)]), /damaged/],
     'a damaged archive in it': [() => zipOf({ 'in.zip': 'PK' }), /zip.in\.zip: .*damaged/],
-    'four levels of nesting': [() => nested(4), /more than 3 levels/],
+    'four levels of nesting': [() => nestedZip(4), /more than 3 levels/],
     'the compression ratio of a zip bomb': [
       () => zipOf({ a: 'a' }, { size: 1e9 }),
       /more than 500 times/,
@@ -331,30 +339,33 @@ describe('An archive', () => {
   }
 
   it('is read up to the limits that the manual states', async () => {
-    assert.deepEqual(await contents(saved(nested(3))), { 'in.zip/in.zip/a': 'a' });
+    assert.deepEqual(await contents(writeArchive(nestedZip(3))), { 'in.zip/in.zip/a': 'a' });
     assertWithinLimits({ members: 250_000, bytes: 32e9 }, 1e9);
     assert.throws(() => assertWithinLimits({ members: 250_001 }, 1e9), /250,000 members/);
     assert.throws(() => assertWithinLimits({ bytes: 32e9 + 1 }, 1e9), /32 GB/);
   });
 
   it('returns the intact members if one is damaged', async () => {
-    const archive = saved(flipped(zipOf({ a: noiseOf(200), b: 'b' }), 99));
+    const archive = writeArchive(flipBit(zipOf({ a: noiseOf(200), b: 'b' }), 99));
     assert.equal((await contents(archive)).b, 'b');
   });
 
   it('is named with its member in the explorer’s notes', async () => {
     const cut = gzipSync(firstLog).subarray(0, -4);
-    const { pageNotes } = await explored(saved(zipOf({ ...logs, 'cut.gz': cut })));
+    const { pageNotes } = await readInExplorer(writeArchive(zipOf({ ...logs, 'cut.gz': cut })));
     assert.match(JSON.stringify(pageNotes), /"logs\.zip[\\/]+cut\.gz: /);
   });
 
   it('is not unpacked if it is an Office document', async () => {
-    const file = saved(zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'a.xlsx');
+    const file = writeArchive(
+      zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }),
+      'a.xlsx',
+    );
     assert.deepEqual(await createNodeDisk().filesOf(file), [file]);
   });
 
   it('returns a single member by its path, and reports a missing one', async () => {
-    const archive = saved(zipOf(logs));
+    const archive = writeArchive(zipOf(logs));
     assert.equal(await text(createNodeDisk().read(path.join(archive, firstName))), firstLog);
     const { stderr } = await runOnDisk(['summary', path.join(archive, 'none')]);
     assert.match(stderr, /there is no such file/);
@@ -363,15 +374,15 @@ describe('An archive', () => {
   it('has large members indexed in threads @slow', async () => {
     const long = firstLog.repeat(Math.ceil(3e6 / firstLog.length));
     const disk = createNodeDisk();
-    const [, file] = await disk.filesOf(saved(zipOf({ a: 'before', b: long })));
+    const [, file] = await disk.filesOf(writeArchive(zipOf({ a: 'before', b: long })));
     const log = await new RawFile(disk.stored(file!), { workers: 1, partSize: 20_000 }).whole();
     assert.equal(log.length, long.split('usecs:').length - 1);
     for (let row = 0; row < log.length; row += 50) assert.match(log.eventText(row), /^Time:/);
   });
 
   it('is unpacked again after a change, and events read earlier fail the unchanged check', async () => {
-    const [archive, disk] = [saved(zipOf(logs)), createNodeDisk()];
-    const [before] = (await explored(archive)).logs;
+    const [archive, disk] = [writeArchive(zipOf(logs)), createNodeDisk()];
+    const [before] = (await readInExplorer(archive)).logs;
     await contents(archive, disk);
     writeFileSync(archive, zipOf({ a: 'a' }));
     assert.deepEqual(await contents(archive, disk), { a: 'a' });
@@ -383,7 +394,7 @@ describe('An archive', () => {
     const before = process.env[variable];
     try {
       process.env[variable] = temporary;
-      return await runOnDisk(['summary', saved(zipOf(logs))]);
+      return await runOnDisk(['summary', writeArchive(zipOf(logs))]);
     } finally {
       if (before === undefined) Reflect.deleteProperty(process.env, variable);
       else process.env[variable] = before;

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { detectArchiveForm } from '../../../../../src/sources/files/archives/archiveForm';
 import { readTarEntries } from '../../../../../src/sources/files/archives/tarEntries';
-import { packed } from '../../../../fixtures/archives';
+import { packArchive } from '../../../../fixtures/archives';
 
 describe('a tar file of many members @slow', () => {
   async function list(members: number, names: string[]): Promise<void> {
-    const header = (await packed('tar', { 'a.log': '' })).subarray(0, 512);
+    const header = (await packArchive('tar', { 'a.log': '' })).subarray(0, 512);
     const tar = Buffer.alloc(512 * (members + 2)).fill(header, 0, 512 * members);
     const fill = (target: Uint8Array, offset: number) => tar.copy(target, 0, offset);
     for await (const { name } of readTarEntries({ size: tar.length, fill })) names.push(name);
@@ -40,12 +40,12 @@ describe('bytes after the end of a small tar file', () => {
 
   it('may follow its compressed data', async () => {
     const text = Array.from({ length: 100 }, (_, at) => at * at).join();
-    const tgz = gzipSync(await packed('tar', { 'a.log': text }));
+    const tgz = gzipSync(await packArchive('tar', { 'a.log': text }));
     assert.deepEqual(await list(tgz, Buffer.from('done\n')), ['a.log']);
   });
 
   it('cause an error if they contain encoded events', async () => {
-    const [tar, text] = [await packed('tar', { 'a.log': '' }), 'Opcode : CN_LOGIN (0xd)'];
+    const [tar, text] = [await packArchive('tar', { 'a.log': '' }), 'Opcode : CN_LOGIN (0xd)'];
     await assert.rejects(list(tar, Buffer.from(gzipSync(text).toString('base64'))), /incomplete/);
     await assert.rejects(list(tar, Buffer.from(text, 'utf16le')), /incomplete/);
   });

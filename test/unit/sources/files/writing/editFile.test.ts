@@ -42,9 +42,9 @@ describe('editing a file', () => {
   });
 
   it('waits for another edit, and takes over the lock of one that was killed', async () => {
-    for (const age of [4.9, 3600, -3600]) {
+    for (const ageSeconds of [4.9, 3600, -3600]) {
       fs.writeFileSync(`${file}.cloudhsm-lock`, 'half');
-      const seconds = Date.now() / 1000 - age;
+      const seconds = Date.now() / 1000 - ageSeconds;
       fs.utimesSync(`${file}.cloudhsm-lock`, seconds, seconds);
       await editFile(file, (text) => `${text}!`);
     }
@@ -105,9 +105,9 @@ describe('editing a file', () => {
 
   it('keeps its owner and group, even if chown is denied', async function () {
     skipOnWindows(this, 'permissions');
-    const own = fs.statSync(file);
-    const otherGroup = process.getgroups?.().find((one) => one !== own.gid) ?? own.gid;
-    const [uid, gid] = own.uid === 0 ? [61001, 61000] : [own.uid, otherGroup];
+    const original = fs.statSync(file);
+    const otherGroup = process.getgroups?.().find((one) => one !== original.gid) ?? original.gid;
+    const [uid, gid] = original.uid === 0 ? [61001, 61000] : [original.uid, otherGroup];
     fs.chownSync(file, uid, gid);
     await editFile(file, (text) => `${text}!`);
     mock.method(fs, 'chownSync', () => assert.fail('EPERM'));

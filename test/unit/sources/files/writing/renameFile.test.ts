@@ -18,7 +18,7 @@ describe('renaming a file that a virus scanner has locked', () => {
     return folder.remove();
   });
 
-  const atOnce = () => Promise.resolve();
+  const noDelay = () => Promise.resolve();
   const refuse = (code: string, times: number) =>
     mock.method(disk, 'rename', () => Promise.reject(Object.assign(new Error(code), { code })), {
       times,
@@ -35,12 +35,12 @@ describe('renaming a file that a virus scanner has locked', () => {
 
   it('reports a lock that lasts', async () => {
     refuse('EPERM', 100);
-    await assert.rejects(renameFile(file, `${file}2`, atOnce), { code: 'EPERM' });
+    await assert.rejects(renameFile(file, `${file}2`, noDelay), { code: 'EPERM' });
   });
 
   it('reports any other error at once', async () => {
     const refusals = refuse('ENOSPC', 100);
-    await assert.rejects(renameFile(file, `${file}2`, atOnce), { code: 'ENOSPC' });
+    await assert.rejects(renameFile(file, `${file}2`, noDelay), { code: 'ENOSPC' });
     assert.equal(refusals.callCount(), 1);
   });
 });

@@ -7,17 +7,17 @@ import { auditLogText } from '../../../../bench/fixtures/auditLog';
 import { clusterStory } from '../../../../fixtures/cluster/clusterStory';
 
 /** A minimal document that can be edited and closed. */
-class Edited {
+class FakeDocument {
   version = 1;
   isClosed = false;
   /** A large one is tested in VS Code itself. */
   readonly lineCount = 1;
-  asked = 0;
+  getTextCalls = 0;
 
   constructor(private text: string) {}
 
   getText(): string {
-    this.asked++;
+    this.getTextCalls++;
     return this.text;
   }
 
@@ -32,13 +32,13 @@ class Edited {
 }
 
 /** Documents whose reads pause after every step; each pause calls `onPause` with its number. */
-function documentsOf(meanwhile: (pause: number) => void = () => undefined): AuditDocuments {
+function documentsOf(onPause: (pause: number) => void = () => undefined): AuditDocuments {
   let pauses = 0;
   const slicing = {
     now: () => 0,
     sliceMs: 0,
     pause: () => {
-      meanwhile(++pauses);
+      onPause(++pauses);
       return Promise.resolve();
     },
   };
@@ -51,71 +51,68 @@ const text = auditLogText(8000, 5);
 describe('an audit document that is read in slices', () => {
   it('is read only once for several callers', async () => {
     let pauses = 0;
-    const edited = new Edited(text);
+    const fake = new FakeDocument(text);
     const documents = documentsOf((pause) => (pauses = pause));
-    const logs = await Promise.all([
-      documents.read(edited.document),
-      documents.read(edited.document),
-    ]);
+    const logs = await Promise.all([documents.read(fake.document), documents.read(fake.document)]);
     assert.ok(pauses >= 3);
     assert.equal(logs[0]?.length, 8000);
     assert.equal(logs[1], logs[0]);
-    assert.equal(edited.asked, 1);
-    assert.equal(documents.readSync(edited.document), logs[0]);
-    assert.equal(await documents.read(edited.document), logs[0]);
+    assert.equal(fake.getTextCalls, 1);
+    assert.equal(documents.readSync(fake.document), logs[0]);
+    assert.equal(await documents.read(fake.document), logs[0]);
   });
 
   it('can be read synchronously during a sliced read, with the same result', async () => {
-    const edited = new Edited(text);
-    const now: AuditLog[] = [];
+    const fake = new FakeDocument(text);
+    const syncLogs: AuditLog[] = [];
     const documents = documentsOf((pause) => {
-      if (pause === 3) now.push(documents.readSync(edited.document));
+      if (pause === 3) syncLogs.push(documents.readSync(fake.document));
     });
-    const log = await documents.read(edited.document);
-    assert.equal(now[0]?.length, 8000);
-    assert.equal(log, now[0]);
+    const log = await documents.read(fake.document);
+    assert.equal(syncLogs[0]?.length, 8000);
+    assert.equal(log, syncLogs[0]);
   });
 
   it('reflects an edit made while it is being read', async () => {
-    const edited = new Edited(text);
+    const fake = new FakeDocument(text);
     const documents = documentsOf((pause) => {
-      if (pause === 3) edited.edit((old) => old.slice(0, old.indexOf('\n\nTime:', 1000) + 2));
+      if (pause === 3) fake.edit((old) => old.slice(0, old.indexOf('\n\nTime:', 1000) + 2));
     });
-    const log = await documents.read(edited.document);
-    assert.equal(log?.text, edited.getText());
+    const log = await documents.read(fake.document);
+    assert.equal(log?.text, fake.getText());
     assert.ok(log.length > 0 && log.length < 20);
   });
 
   it('follows edits that come faster than it is read', async () => {
-    const edited = new Edited(text);
-    const documents = documentsOf(() => edited.edit((old) => `${old}\n`));
-    const log = await documents.read(edited.document);
-    assert.equal(log?.text, edited.getText());
+    const fake = new FakeDocument(text);
+    const documents = documentsOf(() => fake.edit((old) => `${old}\n`));
+    const log = await documents.read(fake.document);
+    assert.equal(log?.text, fake.getText());
     assert.equal(log.length, 8000);
   });
 
   it('stops being read when it is closed', async () => {
     let pauses = 0;
-    const edited = new Edited(text);
+    const fake = new FakeDocument(text);
     const documents = documentsOf((pause) => {
       pauses = pause;
-      edited.isClosed = true;
+      fake.isClosed = true;
     });
-    assert.equal(await documents.read(edited.document), undefined);
+    assert.equal(await documents.read(fake.document), undefined);
     assert.equal(pauses, 1);
   });
 
   it('is read again after getting its text failed', async () => {
-    const edited = new Edited(text);
-    const failing = edited as { getText(): string };
+    const fake = new FakeDocument(text);
+    const failing = fake as { getText(): string };
     failing.getText = () => {
       throw new Error('no text');
     };
     const documents = documentsOf();
-    await assert.rejects(documents.read(edited.document), /no text/);
-    assert.throws(() => documents.readSync(edited.document), /no text/);
+    await assert.rejects(documents.read(fake.document), /no text/);
+    assert.throws(() => documents.readSync(fake.document), /no text/);
     failing.getText = () => text;
-    assert.equal(documents.readSync(edited.document).length, 8000);
+    assert.equal(documents.readSync(fake.document).length, 8000);
   });
 
   it('has a cluster record that reflects its text after an edit', async () => {
@@ -124,12 +121,12 @@ describe('an audit document that is read in slices', () => {
         at < 60 ? [`${one}${event.text}\n\n`, other] : [one, `${other}${event.text}\n\n`],
       ['', ''],
     ) ?? ['', ''];
-    const edited = new Edited(first);
+    const fake = new FakeDocument(first);
     const documents = documentsOf();
-    await documents.readRecord(edited.document);
-    edited.edit((old) => old.replace('CN_LOGIN', 'CN_LOGOUT') + second);
-    const log = await documents.readRecord(edited.document);
-    assert.equal(log?.text, edited.getText());
+    await documents.readRecord(fake.document);
+    fake.edit((old) => old.replace('CN_LOGIN', 'CN_LOGOUT') + second);
+    const log = await documents.readRecord(fake.document);
+    assert.equal(log?.text, fake.getText());
     assert.deepEqual(
       getSingleLogRecord(log).senderAt(0, 70),
       getSingleLogRecord(AuditLog.of(log.text)).senderAt(0, 70),

@@ -8,23 +8,23 @@ import {
 import { readLoginRows } from '../../../../../../src/cluster/findings/activity/tables/loginTable';
 import type { EarlierEvents, Where } from '../../../../../../src/cluster/findings/rules/values';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { command, judge } from '../../scenarios/scenario';
-import { second, secondOf, type Scope } from '../../detect/contexts';
+import { writeCommand, auditScenario } from '../../scenarios/scenario';
+import { atSecond, secondOf, type Scope } from '../../detect/contexts';
 import {
-  alive,
+  heartbeat,
   gap,
   hsmA,
   hsmB,
   lateStart,
   rowsOf,
-  scripted,
+  contextOfLines,
   secondsOf,
 } from '../../scriptedAudit';
 
 const login = '10 a 1.1 LOGIN bob';
 
 function commandIn(lines: readonly string[], opcode = 'CN_WRAP_KEY', scope?: Scope): ActionRow {
-  return actionsIn(rowsOf(readActionRows(scripted(lines, scope).facts, { opcode }))).at(-1)!;
+  return actionsIn(rowsOf(readActionRows(contextOfLines(lines, scope).facts, { opcode }))).at(-1)!;
 }
 
 describe('the row of a command', () => {
@@ -36,7 +36,7 @@ describe('the row of a command', () => {
     '100 a 1.1 WRAP_KEY 7',
     '100.01 a 1.1 NIST_AES_WRAP 6',
     '200 a 1.1 TOMBSTONE_OBJECT 7',
-    ...alive(0, 'b'),
+    ...heartbeat(0, 'b'),
   ];
 
   it('has a value for each column', () => {
@@ -64,16 +64,16 @@ describe('the row of a command', () => {
   });
 
   it('lists its sender, key, wrapping key, HSM and login as involved', () => {
-    const { users, keys, hsms, login: own } = commandIn(theft).involved;
+    const { users, keys, hsms, login: involvedLogin } = commandIn(theft).involved;
     assert.deepEqual(
-      [users, keys, hsms, own?.user, own?.time],
-      [['bob', undefined], ['7', '6'], [hsmA], 'bob', second(10)],
+      [users, keys, hsms, involvedLogin?.user, involvedLogin?.time],
+      [['bob', undefined], ['7', '6'], [hsmA], 'bob', atSecond(10)],
     );
   });
 
   it('cites the wrong passwords, the login, the command and its wrapping step', () => {
     assert.deepEqual(
-      secondsOf(scripted(theft).facts, commandIn(theft).events),
+      secondsOf(contextOfLines(theft).facts, commandIn(theft).events),
       [5, 10, 100, 100.01],
     );
   });
@@ -89,7 +89,7 @@ describe('the row of a command', () => {
   it('has the time of the login as the first HSM recorded it', () => {
     assert.equal(
       commandIn([login, '10.03 b 1.1 LOGIN bob', '20 b 1.1 WRAP_KEY 7']).login?.time,
-      second(10),
+      atSecond(10),
     );
   });
 
@@ -120,7 +120,7 @@ describe('the row of a command', () => {
       const event = commandIn(['15 a 1.1 GENERATE_KEY 7', ...lines], '*INSERT*').keyDeletion;
       return (
         event &&
-        secondOf(scripted(['15 a 1.1 GENERATE_KEY 7', ...lines]).facts.record.timeOf(event))
+        secondOf(contextOfLines(['15 a 1.1 GENERATE_KEY 7', ...lines]).facts.record.timeOf(event))
       );
     };
     assert.deepEqual(['TOMBSTONE_OBJECT', 'DESTROY_OBJECT', 'WRAP_KEY'].map(deletion), [
@@ -159,9 +159,9 @@ describe('the approvals of a command', () => {
   });
 
   it('are unknown after a gap on any HSM if the login had requested a token', () => {
-    const asked = [login, request];
+    const withRequest = [login, request];
     assert.deepEqual(
-      [approvals(asked), approvals([...asked, ...gap(30, 40, 'b')])],
+      [approvals(withRequest), approvals([...withRequest, ...gap(30, 40, 'b')])],
       [0, undefined],
     );
   });
@@ -180,7 +180,7 @@ describe('the approvals of a command', () => {
   });
 
   it('are unknown in a part of the logs without the logout, even if it has two HSMs', () => {
-    assert.equal(approvals([login, ...alive(0, 'b')], { isPart: true }), undefined);
+    assert.equal(approvals([login, ...heartbeat(0, 'b')], { isPart: true }), undefined);
   });
 });
 
@@ -191,7 +191,7 @@ describe('the row of a login', () => {
     '40 a 3.1 LOGIN bob !163',
     '70 a 4.1 LOGIN bob',
   ];
-  const { facts } = scripted(lines);
+  const { facts } = contextOfLines(lines);
   const rows = (where: Where = {}) => rowsOf(readLoginRows(facts, where));
 
   it('is created only for the users that a rule names', () => {
@@ -202,7 +202,7 @@ describe('the row of a login', () => {
   });
 
   it('is not created for a login at or after the end of the period, or for a logout alone', () => {
-    const early = scripted([lateStart, ...lines, '5 a 9.1 LOGOUT eve'], { to: second(70) });
+    const early = contextOfLines([lateStart, ...lines, '5 a 9.1 LOGOUT eve'], { to: atSecond(70) });
     assert.deepEqual(
       rowsOf(readLoginRows(early.facts, {})).map((row) => row.value('user')),
       ['admin'],
@@ -245,7 +245,7 @@ describe('the row of a login', () => {
 });
 
 describe('the values in a rule’s condition', () => {
-  const { facts } = scripted([login, '20 a 1.1 ODD', ...alive(0, 'b')]);
+  const { facts } = contextOfLines([login, '20 a 1.1 ODD', ...heartbeat(0, 'b')]);
   const cases: readonly (readonly [
     what: string,
     table: string,
@@ -296,9 +296,9 @@ describe('the values in a rule’s condition', () => {
       { approvals: { not: [1], lessThan: 3 } },
     ],
   ];
-  for (const [what, table, written, where] of cases)
+  for (const [what, table, input, where] of cases)
     it(`may be ${what}`, () => {
-      assert.deepEqual(resolveWhere(written, table, facts), { where, mistakes: [] });
+      assert.deepEqual(resolveWhere(input, table, facts), { where, mistakes: [] });
     });
 
   it('are reported with the closest known value if they cannot occur', () => {
@@ -320,12 +320,15 @@ describe('the values in a rule’s condition', () => {
   });
 
   it('may be the number of an opcode, whether or not the log has it', () => {
-    const { facts: logged } = judge((cluster) =>
-      command(cluster, { name: 'CN_ODD', code: 0x7abc }, 7),
+    const { facts: factsWithOpcode } = auditScenario((cluster) =>
+      writeCommand(cluster, { name: 'CN_ODD', code: 0x7abc }, 7),
     );
     assert.deepEqual(
-      resolveWhere({ opcode: ['0x7abc', String(opcodes.shareObject.code)] }, 'actions', logged)
-        .where,
+      resolveWhere(
+        { opcode: ['0x7abc', String(opcodes.shareObject.code)] },
+        'actions',
+        factsWithOpcode,
+      ).where,
       { opcode: ['CN_ODD', 'CN_SHARE_OBJECT'] },
     );
   });

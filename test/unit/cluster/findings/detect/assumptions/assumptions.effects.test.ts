@@ -9,24 +9,24 @@ import {
 import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
 import { atOnce } from '../../../../../../src/log/collections/slices';
 import { finding, row } from '../../madeUpFindings';
-import { aDay, times } from '../../scenarios/scenario';
-import { outcomes } from '../departures/departures';
-import { contextFor, onEach, type Script, measured } from '../scripts';
+import { daySeconds, times } from '../../scenarios/scenario';
+import { tableTest } from '../departures/departures';
+import { contextOfScript, onEach, type Script, measureAssumption } from '../scripts';
 
 const login = onEach('ab', 0, '1.1 LOGIN bob');
 
 describe('a failed assumption', () => {
-  const explained = (id: AssumptionId, rule: string, script: Script): boolean => {
-    const context = contextFor(script);
+  const isExplained = (id: AssumptionId, rule: string, script: Script): boolean => {
+    const context = contextOfScript(script);
     const one =
       atOnce(runDetectors(context)).find((found) => found.rule.id === rule) ?? assert.fail(rule);
-    return measured(id, script).explains(one, context);
+    return measureAssumption(id, script).explains(one, context);
   };
 
-  outcomes(
+  tableTest(
     'explains an unknown command only if more than three users send it',
     (senders: number) =>
-      explained(
+      isExplained(
         'known-opcodes',
         'unknown-command',
         times(senders, (at) => [
@@ -40,13 +40,13 @@ describe('a failed assumption', () => {
     ],
   );
 
-  outcomes(
+  tableTest(
     'about unreadable handles explains work on keys only if that is routine for its sender',
     ([opcode, days]: readonly [string, number[]]) =>
-      explained('readable-key-handles', 'key-exported', [
+      isExplained('readable-key-handles', 'key-exported', [
         login,
         '50 a 1.1 WRAP_KEY 7',
-        days.map((day) => `${day * aDay} a 1.1 ${opcode} 7`),
+        days.map((day) => `${day * daySeconds} a 1.1 ${opcode} 7`),
       ]),
     [
       [['WRAP_KEY', [1, 4, 8]], true],
@@ -64,13 +64,13 @@ describe('a failed assumption', () => {
     ];
     for (const id of ['readable-key-handles', 'equal-key-handles'] as const)
       assert.deepEqual(
-        all.map((one) => measured(id, [login]).explains(one, contextFor([login]))),
+        all.map((one) => measureAssumption(id, [login]).explains(one, contextOfScript([login]))),
         [true, true, false],
       );
   });
 
   it('is marked as mild only if it is about unknown commands or the first byte of a session handle', () => {
-    const all = atOnce(checkAssumptions(contextFor([login])));
+    const all = atOnce(checkAssumptions(contextOfScript([login])));
     assert.deepEqual(
       all.flatMap(({ id, isMild }) => (isMild ? id : [])),
       ['known-opcodes', 'one-partition'],
@@ -82,7 +82,7 @@ describe('a failed assumption', () => {
       'masked-copy-out key-not-copied key-inserted',
       'key-not-logged deleted-key-listed key-gone',
     ];
-    const all = atOnce(checkAssumptions(contextFor([login])));
+    const all = atOnce(checkAssumptions(contextOfScript([login])));
     assert.deepEqual(Object.fromEntries(all.map(({ id, rules }) => [id, rules.join(' ')])), {
       'known-opcodes': 'unknown-command',
       'commands-follow-logins': 'long-login user-without-quorum',
@@ -99,12 +99,12 @@ describe('a failed assumption', () => {
 });
 
 describe('the summary of the assumptions', () => {
-  outcomes(
+  tableTest(
     'counts them by result, and names those that fail',
     (results: readonly Assumption['result'][]) =>
       formatAssumptions(
         results.map((result, at) => ({
-          ...measured('rare-gaps', [login]),
+          ...measureAssumption('rare-gaps', [login]),
           result,
           claim: `claim ${at} is true`,
         })),

@@ -10,12 +10,19 @@ import {
 import { isNear } from '../../../../../../src/cluster/findings/detect/assumptions/measures';
 import { atOnce } from '../../../../../../src/log/collections/slices';
 import { finding, quietContext, row } from '../../madeUpFindings';
-import { anHour, daily, makeKeys, times, visit, type Scenario } from '../../scenarios/scenario';
-import { contextOf, every, lose, user, type Options } from '../detected';
+import {
+  hourSeconds,
+  daily,
+  makeKeys,
+  times,
+  asUser,
+  type Scenario,
+} from '../../scenarios/scenario';
+import { contextOfScenario, every, loseEvents, user, type Options } from '../detections';
 
-function measured(id: AssumptionId, happens: Scenario, options?: Options) {
+function measureAssumption(id: AssumptionId, scenario: Scenario, options?: Options) {
   return (
-    atOnce(checkAssumptions(contextOf(happens, options))).find((one) => one.id === id) ??
+    atOnce(checkAssumptions(contextOfScenario(scenario, options))).find((one) => one.id === id) ??
     assert.fail(id)
   );
 }
@@ -27,31 +34,31 @@ describe('the check of an assumption', () => {
       daily(cluster, days, () => {
         const write = (): void => cluster.backUp(cluster.hsms[0]!);
         write();
-        lose(cluster, () => times(size, () => cluster.tryPassword(user, cluster.hsms[0]!)));
+        loseEvents(cluster, () => times(size, () => cluster.tryPassword(user, cluster.hsms[0]!)));
         write();
       });
 
   it('treats a gap of up to five events as small', () => {
     assert.deepEqual(
-      [5, 6].map((size) => measured('rare-gaps', gaps(1, size)).missedDays),
+      [5, 6].map((size) => measureAssumption('rare-gaps', gaps(1, size)).missedDays),
       [1, 0],
     );
   });
 
   it('fails the assumption rare-gaps at ten small gaps, but not at nine', () => {
     assert.deepEqual(
-      [9, 10].map((days) => measured('rare-gaps', gaps(days, 1)).result === 'fails'),
+      [9, 10].map((days) => measureAssumption('rare-gaps', gaps(days, 1)).result === 'fails'),
       [false, true],
     );
   });
 
   it('counts no gaps if only a part of the log is loaded', () => {
-    assert.equal(measured('rare-gaps', gaps(10, 1), { isPart: true }).occasions, 0);
+    assert.equal(measureAssumption('rare-gaps', gaps(10, 1), { isPart: true }).occasions, 0);
   });
 
   it('counts each change to another user once, and only after a quorum was set', () => {
-    const { occasions, held } = measured('approval-tokens', (cluster) =>
-      visit(cluster, 'security_officer', (client) => {
+    const { occasions, held } = measureAssumption('approval-tokens', (cluster) =>
+      asUser(cluster, 'security_officer', (client) => {
         client.setQuorum();
         client.changePassword('security_officer');
         client.createUser('first');
@@ -63,21 +70,21 @@ describe('the check of an assumption', () => {
   });
 
   it('expects a copy only of a key that was just created', () => {
-    const { occasions, held } = measured('logged-copies', (cluster) => {
+    const { occasions, held } = measureAssumption('logged-copies', (cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
       cluster.pass(60);
-      visit(cluster, user, (client) => client.takeCopy(key));
+      asUser(cluster, user, (client) => client.takeCopy(key));
     });
     assert.deepEqual({ occasions, held }, { occasions: 3, held: 3 });
   });
 
   it('expects the partition in a session handle to change only when the HSM restarts', () => {
     const misses = (restarts: boolean): number => {
-      const { occasions, held } = measured('one-partition', (cluster) => {
+      const { occasions, held } = measureAssumption('one-partition', (cluster) => {
         const hsm = cluster.hsms[0]!;
         if (restarts) cluster.restart(hsm);
         Object.assign(hsm, { partition: 0x09 });
-        visit(cluster, user);
+        asUser(cluster, user);
       });
       return occasions - held;
     };
@@ -85,19 +92,21 @@ describe('the check of an assumption', () => {
   });
 
   it('counts an HSM that ends without a marker only if the whole log is loaded', () => {
-    const happens: Scenario = (cluster) => {
+    const scenario: Scenario = (cluster) => {
       cluster.hsms[2]!.isEnded = true;
-      every(cluster, anHour, 3, () => visit(cluster, user));
+      every(cluster, hourSeconds, 3, () => asUser(cluster, user));
     };
     assert.deepEqual(
-      [false, true].map((isPart) => measured('end-markers', happens, { isPart }).occasions),
+      [false, true].map(
+        (isPart) => measureAssumption('end-markers', scenario, { isPart }).occasions,
+      ),
       [1, 0],
     );
   });
 
   it('pairs events that are up to ten seconds apart', () => {
-    const near = (time: number): boolean => isNear(Float64Array.of(20e6), time);
-    assert.deepEqual([10e6 - 1, 10e6, 30e6, 30e6 + 1].map(near), [false, true, true, false]);
+    const isNearEvent = (time: number): boolean => isNear(Float64Array.of(20e6), time);
+    assert.deepEqual([10e6 - 1, 10e6, 30e6, 30e6 + 1].map(isNearEvent), [false, true, true, false]);
   });
 });
 

@@ -2,31 +2,38 @@ import assert from 'node:assert/strict';
 import { formatHeldCount } from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
 import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
 import { atOnce } from '../../../../../../src/log/collections/slices';
-import { aDay, times } from '../../scenarios/scenario';
+import { daySeconds, times } from '../../scenarios/scenario';
 import { gap } from '../../scriptedAudit';
-import { second } from '../contexts';
-import { outcomes } from '../departures/departures';
-import { contextFor, newKey, onEach, type Script, type ScriptScope, measured } from '../scripts';
+import { atSecond } from '../contexts';
+import { tableTest } from '../departures/departures';
+import {
+  contextOfScript,
+  newKey,
+  onEach,
+  type Script,
+  type ScriptScope,
+  measureAssumption,
+} from '../scripts';
 
 const login = onEach('ab', 0, '1.1 LOGIN bob');
 
 /** How often it held, of how many occasions: `1/3`. */
-function counts(...given: Parameters<typeof measured>): string {
-  const { held, occasions } = measured(...given);
+function counts(...args: Parameters<typeof measureAssumption>): string {
+  const { held, occasions } = measureAssumption(...args);
   return `${held}/${occasions}`;
 }
 
 describe('the assumption', () => {
   describe('that every command is known', () => {
     it('counts each successful event, and fails on the third day with an unknown one', () => {
-      const after = (days: number) =>
-        measured('known-opcodes', [
+      const resultAfterDays = (days: number) =>
+        measureAssumption('known-opcodes', [
           login,
           times(500, (at) => `${at} a 1.1 GENERATE_KEY2 7`),
-          times(days, (day) => `${day * aDay} a 1.1 MADE_UP`),
+          times(days, (day) => `${day * daySeconds} a 1.1 MADE_UP`),
         ]);
       assert.deepEqual(
-        [after(2).result, after(3).result, formatHeldCount(after(3))],
+        [resultAfterDays(2).result, resultAfterDays(3).result, formatHeldCount(resultAfterDays(3))],
         ['not-seen', 'fails', '502 of 505 successful events'],
       );
     });
@@ -47,10 +54,10 @@ describe('the assumption', () => {
       assert.equal(counts('one-partition', [login, onEach('ab', 50, '2.1 LOGIN bob')]), '2/2');
     });
 
-    outcomes(
+    tableTest(
       'holds if at least nine in ten logins agree',
       (same: number) =>
-        `${counts('one-partition', logins(same))} ${measured('one-partition', logins(same)).result}`,
+        `${counts('one-partition', logins(same))} ${measureAssumption('one-partition', logins(same)).result}`,
       [
         [8, '8/9 not-seen'],
         [9, '9/10 holds'],
@@ -80,7 +87,7 @@ describe('the assumption', () => {
   });
 
   describe('that key handles can be read', () => {
-    const created = (readable: number): Script => [
+    const keyCreations = (readable: number): Script => [
       times(readable, (at) => `${at} a 1.1 GENERATE_KEY ${at + 1}`),
       '9000 a 1.1 GENERATE_KEY',
     ];
@@ -99,9 +106,10 @@ describe('the assumption', () => {
       );
     });
 
-    outcomes(
+    tableTest(
       'holds if at least nine in ten events have a readable handle',
-      (readable: number) => measured('readable-key-handles', created(readable)).result,
+      (readable: number) =>
+        measureAssumption('readable-key-handles', keyCreations(readable)).result,
       [
         [8, 'not-seen'],
         [9, 'holds'],
@@ -133,10 +141,10 @@ describe('the assumption', () => {
       );
     });
 
-    outcomes(
+    tableTest(
       'holds if at least half of the copies keep their handle',
       (others: number) =>
-        measured('equal-key-handles', [
+        measureAssumption('equal-key-handles', [
           login,
           newKey(50, 7),
           newKey(70, 8),
@@ -151,12 +159,12 @@ describe('the assumption', () => {
 
   describe('that both the extraction and the insertion of a key copy are logged', () => {
     const [creation = '', extraction = '', insertion = ''] = newKey(100, 7);
-    const counted = (script: Script, scope?: ScriptScope) =>
+    const copyCounts = (script: Script, scope?: ScriptScope) =>
       counts('logged-copies', [login, creation, ...script, onEach('ab', 5000)], scope);
 
-    outcomes(
+    tableTest(
       'expects an insertion for each extraction, and an extraction for each insertion',
-      (lines: readonly string[]) => counted([lines]),
+      (lines: readonly string[]) => copyCounts([lines]),
       [
         [[extraction, insertion], '2/2'],
         [[extraction], '0/1'],
@@ -164,9 +172,9 @@ describe('the assumption', () => {
       ],
     );
 
-    outcomes(
+    tableTest(
       'counts a copy only within ten seconds of the creation',
-      (at: number) => counted([`${at} a 1.1 EXTRACT_MASKED_OBJECT_USER 7`]),
+      (at: number) => copyCounts([`${at} a 1.1 EXTRACT_MASKED_OBJECT_USER 7`]),
       [
         [109, '0/1'],
         [110, '0/0'],
@@ -174,11 +182,11 @@ describe('the assumption', () => {
     );
 
     it('skips a copy whose insertion may be in a gap', () => {
-      assert.equal(counted([extraction, onEach('b', 105), '106 b 0.0 -']), '0/0');
+      assert.equal(copyCounts([extraction, onEach('b', 105), '106 b 0.0 -']), '0/0');
     });
 
     it('counts no copy if the names of the HSMs are guessed', () => {
-      assert.equal(counted([extraction, insertion], { isGuessed: true }), '0/0');
+      assert.equal(copyCounts([extraction, insertion], { isGuessed: true }), '0/0');
     });
 
     it('counts no copy while the cluster has one HSM', () => {
@@ -194,10 +202,10 @@ describe('the assumption', () => {
       );
     });
 
-    outcomes(
+    tableTest(
       'holds if at least half of the extractions and insertions have their counterpart',
       (halves: number) =>
-        measured('logged-copies', [
+        measureAssumption('logged-copies', [
           login,
           newKey(50, 7),
           ...times(halves, (at) => newKey(100 * (at + 1), at + 20).slice(0, 2)),
@@ -212,11 +220,12 @@ describe('the assumption', () => {
 
   describe('that the log of a deleted HSM ends with a marker', () => {
     const logins = [1000, 3000, 5000].map((at, index) => `${at} a ${index + 2}.1 LOGIN bob`);
-    const ended = '100 c 0.0 END_MARKER_OPCODE';
+    const endMarker = '100 c 0.0 END_MARKER_OPCODE';
 
-    outcomes(
+    tableTest(
       'holds if at least half of the logs that end have a marker',
-      (hsms: string) => measured('end-markers', [onEach(hsms, 0), ended, logins]).result,
+      (hsms: string) =>
+        measureAssumption('end-markers', [onEach(hsms, 0), endMarker, logins]).result,
       [
         ['abc', 'holds'],
         ['abcd', 'not-seen'],
@@ -225,7 +234,10 @@ describe('the assumption', () => {
 
     it('counts neither a silence that is over nor a marker after the audited period', () => {
       assert.equal(counts('end-markers', [onEach('ab', 0), logins, onEach('ab', 6000)]), '0/0');
-      assert.equal(counts('end-markers', [onEach('ac', 0), ended], { to: second(100) }), '0/0');
+      assert.equal(
+        counts('end-markers', [onEach('ac', 0), endMarker], { to: atSecond(100) }),
+        '0/0',
+      );
     });
 
     it('counts no silence if the names of the HSMs are guessed', () => {
@@ -238,10 +250,10 @@ describe('the assumption', () => {
 
     it('explains only the silences that last until the end', () => {
       const script = [onEach('abc', 0), logins, onEach('b', 6000), onEach('a', 7000)];
-      const context = contextFor(script);
+      const context = contextOfScript(script);
       const silences = atOnce(runDetectors(context)).filter(({ rule }) => rule.id === 'hsm-silent');
       assert.deepEqual(
-        silences.map((one) => measured('end-markers', script).explains(one, context)),
+        silences.map((one) => measureAssumption('end-markers', script).explains(one, context)),
         [false, true],
       );
     });
@@ -250,26 +262,26 @@ describe('the assumption', () => {
   describe('that every event reaches the log', () => {
     const script = [
       onEach('ab', 0),
-      ...gap(aDay),
-      ...gap(aDay + 100),
-      ...gap(3 * aDay),
-      onEach('ab', 4 * aDay),
+      ...gap(daySeconds),
+      ...gap(daySeconds + 100),
+      ...gap(3 * daySeconds),
+      onEach('ab', 4 * daySeconds),
     ];
 
     it('counts each day of each HSM once', () => {
       assert.deepEqual(
-        [counts('rare-gaps', script), measured('rare-gaps', script).result],
+        [counts('rare-gaps', script), measureAssumption('rare-gaps', script).result],
         ['8/10', 'holds'],
       );
     });
 
     it('counts neither days nor gaps after the audited period', () => {
-      assert.equal(counts('rare-gaps', script, { to: second(2 * aDay) }), '5/6');
+      assert.equal(counts('rare-gaps', script, { to: atSecond(2 * daySeconds) }), '5/6');
     });
 
     it('counts neither expired events at the start nor the days after an HSM’s log ends', () => {
       assert.equal(
-        counts('rare-gaps', ['-1 a 0.0 -', onEach('ab', 0), onEach('a', 2 * aDay)]),
+        counts('rare-gaps', ['-1 a 0.0 -', onEach('ab', 0), onEach('a', 2 * daySeconds)]),
         '4/4',
       );
     });

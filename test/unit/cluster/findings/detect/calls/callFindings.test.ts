@@ -9,19 +9,19 @@ import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import { scriptedLogs } from '../../../../../fixtures/cluster/scriptedLog';
 import { namedListings } from '../../../../../fixtures/listings';
 import { finding, row } from '../../madeUpFindings';
-import { aDay, judgeListed, play, times } from '../../scenarios/scenario';
-import { contextOn, second, type Scope } from '../contexts';
+import { daySeconds, auditWithListings, play, times } from '../../scenarios/scenario';
+import { contextOfLogs, atSecond, type Scope } from '../contexts';
 
 const clusterId = 'cluster-detectors22';
-const cluster = once(() => play((one) => one.pass(18 * aDay)));
+const cluster = once(() => play((one) => one.pass(18 * daySeconds)));
 
 /** @param day counted from the first event of the log, which covers 20 days */
 function call(day: number, eventName: string, request: object = {}, more: object = {}): object {
-  const start = Number(cluster().events[0]![0]!.usecs / 1000n);
+  const startMs = Number(cluster().events[0]![0]!.usecs / 1000n);
   return {
     eventVersion: '1.11',
     eventSource: 'cloudhsm.amazonaws.com',
-    eventTime: new Date(start + day * aDay * 1000).toISOString(),
+    eventTime: new Date(startMs + day * daySeconds * 1000).toISOString(),
     eventID: `${eventName} ${day} ${JSON.stringify(request)}`,
     eventName,
     userIdentity: { userName: 'operator' },
@@ -32,7 +32,12 @@ function call(day: number, eventName: string, request: object = {}, more: object
 
 function audit(calls: readonly object[], [from, to] = [0, 21], isPart = false): Verdict {
   const Records = [call(from, 'DescribeClusters'), ...calls, call(to, 'DescribeClusters')];
-  return judgeListed(cluster(), { 'trail.json': JSON.stringify({ Records }) }, {}, { isPart });
+  return auditWithListings(
+    cluster(),
+    { 'trail.json': JSON.stringify({ Records }) },
+    {},
+    { isPart },
+  );
 }
 
 function levels(id: string, calls: readonly object[]): string {
@@ -84,10 +89,10 @@ describe('a call in CloudTrail', () => {
   });
 
   it('that is refused is an incident if it tried to clone the cluster from a backup', () => {
-    const refused = (parameters: object): string =>
+    const refusalLevels = (parameters: object): string =>
       levels('call-refused', [call(5, 'CreateCluster', parameters, { errorCode: 'AccessDenied' })]);
     assert.deepEqual(
-      [refused({ sourceBackupId: 'backup-aaaaaaaaaaa' }), refused({})],
+      [refusalLevels({ sourceBackupId: 'backup-aaaaaaaaaaa' }), refusalLevels({})],
       ['medium', 'low'],
     );
   });
@@ -102,12 +107,12 @@ describe('a call in CloudTrail', () => {
   });
 
   it('that begins a routine is not reported if it comes within two intervals of the log’s start', () => {
-    const from = (day: number): string =>
+    const levelsFromDay = (day: number): string =>
       levels(
         'backup-copied',
         times(3, (index) => copy(day + 4 * index)),
       );
-    assert.deepEqual([7.9, 8.1].map(from), ['', 'high']);
+    assert.deepEqual([7.9, 8.1].map(levelsFromDay), ['', 'high']);
   });
 
   it('of a routine is reported if there are over three times as many as usual', () => {
@@ -166,31 +171,34 @@ describe('saved CloudTrail events', () => {
 });
 
 /** Two HSMs that log from day 0 to day 20. */
-const lines = [0, 20 * aDay].flatMap((at) => [`${at} a 1.1 LOGIN bob`, `${at} b 1.1 LOGIN bob`]);
-const onDay = (day: number): number => second(day * aDay);
+const lines = [0, 20 * daySeconds].flatMap((at) => [
+  `${at} a 1.1 LOGIN bob`,
+  `${at} b 1.1 LOGIN bob`,
+]);
+const atDay = (day: number): number => atSecond(day * daySeconds);
 
 /** A file of calls that covers some days. */
-function saved(calls: readonly object[], [from, to] = [0, 21], awsRegion = 'us-east-1') {
+function savedTrail(calls: readonly object[], [from, to] = [0, 21], awsRegion = 'us-east-1') {
   const ends = [from, to].map((day) => call(day, 'DescribeClusters', {}, { awsRegion }));
   return namedListings({ trail: JSON.stringify({ Records: [...ends, ...calls] }) })[0]!;
 }
 
 function observe(
   listings: readonly NamedListing[],
-  { logs = scriptedLogs(...lines), found = [], ...scope }: Observing = {},
+  { logs = scriptedLogs(...lines), found = [], ...scope }: ObserveOptions = {},
 ) {
-  const context = contextOn(logs, { ...scope, listings });
+  const context = contextOfLogs(logs, { ...scope, listings });
   const [observed = assert.fail()] = observeCalls(context.facts);
   const groups = observed.groups?.(found, context) ?? [];
   return {
     groups,
-    said: groups.map((group) => group.describe(group.members)),
+    wordings: groups.map((group) => group.describe(group.members)),
     routine: observed.routine?.(context) ?? [],
     reason: (id: string) => observed.notTested?.find(({ rule }) => rule === id)?.reason ?? '',
   };
 }
 
-interface Observing extends Scope {
+interface ObserveOptions extends Scope {
   readonly logs?: readonly RecordLog[];
   readonly found?: readonly Finding[];
 }
@@ -211,45 +219,50 @@ const share = (day: number, name = 'CreateResourceShare'): object =>
   );
 
 describe('the time that CloudTrail covers', () => {
-  const unread = (listings: readonly NamedListing[], scope?: Scope): string =>
+  const untestedReason = (listings: readonly NamedListing[], scope?: Scope): string =>
     observe(listings, scope).reason('backup-deleted');
-  const files = (...spans: readonly [number, number][]) => spans.map((span) => saved([], span));
-  const lookedUp = (from: number): NamedListing => {
-    const { calls, ...rest } = saved([], [from, 21]);
+  const files = (...spans: readonly [number, number][]) =>
+    spans.map((span) => savedTrail([], span));
+  const eventHistory = (from: number): NamedListing => {
+    const { calls, ...rest } = savedTrail([], [from, 21]);
     return { ...rest, calls: { ...calls!, isLookUp: true } };
   };
 
   it('only needs to include the audited period', () => {
-    assert.equal(unread(files([10, 21]), { from: onDay(10) }), '');
-    assert.match(unread(files([10, 21]), { from: onDay(5) }), /from 2026-03-07 to 2026-03-12/);
+    assert.equal(untestedReason(files([10, 21]), { from: atDay(10) }), '');
+    assert.match(
+      untestedReason(files([10, 21]), { from: atDay(5) }),
+      /from 2026-03-07 to 2026-03-12/,
+    );
   });
 
   it('may come from files that overlap, or that are later than the log', () => {
-    assert.equal(unread(files([0, 21], [30, 31])), '');
-    assert.equal(unread(files([0, 19.5], [2, 3])), '');
+    assert.equal(untestedReason(files([0, 21], [30, 31])), '');
+    assert.equal(untestedReason(files([0, 19.5], [2, 3])), '');
   });
 
   it('is reported as incomplete only for days up to the end of the log', () => {
-    assert.match(unread(files([0, 5], [30, 31])), /from 2026-03-07 to 2026-03-22,/);
+    assert.match(untestedReason(files([0, 5], [30, 31])), /from 2026-03-07 to 2026-03-22,/);
   });
 
   it('is not extended by a file without calls, however short the log', () => {
     const empty = namedListings({ empty: '{"Records":[]}' });
-    const scope = { to: onDay(0.5) };
-    assert.match(unread(empty, scope), /no call of CloudHSM after 2026-03-02/);
-    assert.equal(unread([...empty, ...files([0, 0.1])], scope), '');
+    const scope = { to: atDay(0.5) };
+    assert.match(untestedReason(empty, scope), /no call of CloudHSM after 2026-03-02/);
+    assert.equal(untestedReason([...empty, ...files([0, 0.1])], scope), '');
   });
 
   it('gets no day of tolerance at its start if it comes from the event history', () => {
-    assert.equal(unread([lookedUp(-1)]), '');
-    assert.match(unread([lookedUp(0.5)]), /only the last 90 days/);
+    assert.equal(untestedReason([eventHistory(-1)]), '');
+    assert.match(untestedReason([eventHistory(0.5)]), /only the last 90 days/);
   });
 
   it('must cover the region that got a backup’s copy, from that day to the last day of the log', () => {
     const isRead = (...spans: readonly [number, number][]): boolean =>
-      observe([saved([copy(5)]), ...spans.map((span) => saved([], span, 'eu-west-1'))]).reason(
-        'cluster-cloned',
-      ) === '';
+      observe([
+        savedTrail([copy(5)]),
+        ...spans.map((span) => savedTrail([], span, 'eu-west-1')),
+      ]).reason('cluster-cloned') === '';
     assert.deepEqual(
       [isRead([5.9, 19.1]), isRead([6.1, 21]), isRead([0, 18.9]), isRead([0, 10], [10, 21])],
       [true, false, false, true],
@@ -257,36 +270,36 @@ describe('the time that CloudTrail covers', () => {
   });
 
   it('need not include the destination of a copy made after the period, and that copy is not reported', () => {
-    const { groups, reason } = observe([saved([copy(15)])], { to: onDay(10) });
+    const { groups, reason } = observe([savedTrail([copy(15)])], { to: atDay(10) });
     assert.deepEqual([groups, reason('cluster-cloned')], [[], '']);
   });
 });
 
 describe('the deletion of an HSM in CloudTrail', () => {
   const both = [deleteHsm(5, hsmNames.first), deleteHsm(6, hsmNames.second)];
-  const rules = (calls: readonly object[], how?: Observing): readonly string[] =>
-    observe([saved(calls)], how).groups.map(({ rule }) => rule);
+  const rules = (calls: readonly object[], options?: ObserveOptions): readonly string[] =>
+    observe([savedTrail(calls)], options).groups.map(({ rule }) => rule);
   const [changed, last] = ['hsm-changed', 'last-hsm-deleted'];
 
   it('has a headline that says whether it was the last HSM', () => {
     assert.deepEqual(
-      observe([saved(both)]).said.map(({ headline }) => headline),
+      observe([savedTrail(both)]).wordings.map(({ headline }) => headline),
       [`operator deleted ${hsmNames.first}`, `operator deleted the last HSM, ${hsmNames.second}`],
     );
   });
 
   it('counts as deleting the last HSM if the other HSM’s log has already ended', () => {
-    const ending = (day: number) =>
+    const rulesIfEndedOn = (day: number) =>
       rules([deleteHsm(6, hsmNames.second)], {
-        logs: scriptedLogs(...lines.toSpliced(2, 1, `${day * aDay} a 0.0 END_MARKER_OPCODE`)),
+        logs: scriptedLogs(...lines.toSpliced(2, 1, `${day * daySeconds} a 0.0 END_MARKER_OPCODE`)),
       });
-    assert.deepEqual([5, 7].map(ending), [[last], [changed]]);
+    assert.deepEqual([5, 7].map(rulesIfEndedOn), [[last], [changed]]);
   });
 
   it('does not count as deleting the last HSM if another, whose first events have expired, may exist', () => {
-    const later = `${9 * aDay} c 1.1 LOGIN bob`;
-    const withThird = (...own: readonly string[]) =>
-      rules(both, { logs: scriptedLogs(...lines, ...own) }).at(-1);
+    const later = `${9 * daySeconds} c 1.1 LOGIN bob`;
+    const withThird = (...thirdLines: readonly string[]) =>
+      rules(both, { logs: scriptedLogs(...lines, ...thirdLines) }).at(-1);
     assert.deepEqual([withThird(later), withThird('0 c 1.1 -', later)], [last, changed]);
   });
 
@@ -296,7 +309,7 @@ describe('the deletion of an HSM in CloudTrail', () => {
   });
 
   it('is still reported in a part of the log, but without a test for the last HSM', () => {
-    const { groups, reason } = observe([saved(both)], { isPart: true });
+    const { groups, reason } = observe([savedTrail(both)], { isPart: true });
     assert.deepEqual(
       groups.map(({ rule }) => rule),
       [changed, changed],
@@ -307,35 +320,39 @@ describe('the deletion of an HSM in CloudTrail', () => {
 
   it('is not checked for being the last HSM unless every log is named after its HSM', () => {
     const logs = scriptedLogs(...lines).map((log, at) => (at ? { ...log, name: 'b.log' } : log));
-    assert.match(observe([saved([copy(1), ...both])], { logs }).reason(last), /named after/);
+    assert.match(observe([savedTrail([copy(1), ...both])], { logs }).reason(last), /named after/);
   });
 
   it('needs the other HSMs’ logs for the last-HSM check only if keys were copied', () => {
-    const alone = (opcode: string): string =>
-      observe([saved(both)], {
-        logs: scriptedLogs(lines[0]!, `${20 * aDay} a 1.1 ${opcode} 7`),
+    const reasonForOneHsm = (opcode: string): string =>
+      observe([savedTrail(both)], {
+        logs: scriptedLogs(lines[0]!, `${20 * daySeconds} a 1.1 ${opcode} 7`),
       }).reason(last);
-    assert.deepEqual(['GENERATE_KEY', 'INSERT_MASKED_OBJECT_USER'].map(alone), [
+    assert.deepEqual(['GENERATE_KEY', 'INSERT_MASKED_OBJECT_USER'].map(reasonForOneHsm), [
       '',
       'The logs of the other HSMs are missing.',
     ]);
   });
 
   it('is rated low for the last HSM if few-hsms reports the empty cluster within an hour', () => {
-    const empty = (hours: number, more: Partial<Finding> = {}): Finding =>
-      finding('few-hsms', [{ ...row(0), time: onDay(6 + hours / 24) }], {
+    const emptyClusterFinding = (hours: number, more: Partial<Finding> = {}): Finding =>
+      finding('few-hsms', [{ ...row(0), time: atDay(6 + hours / 24) }], {
         measure: { unit: 'HSMs', measured: 0 },
         ...more,
       });
     const levelsWith = (...found: readonly Finding[]) =>
-      observe([saved([...both, deleteBackup(6)])], { found }).groups.map(({ level }) => level);
-    assert.deepEqual(levelsWith(empty(5), empty(0.9)), [undefined, 'low', undefined]);
+      observe([savedTrail([...both, deleteBackup(6)])], { found }).groups.map(({ level }) => level);
+    assert.deepEqual(levelsWith(emptyClusterFinding(5), emptyClusterFinding(0.9)), [
+      undefined,
+      'low',
+      undefined,
+    ]);
     const others = [
-      empty(1.1),
-      empty(0, { level: 'low' }),
-      empty(0, { measure: { unit: 'HSMs', measured: 1 } }),
-      empty(0, { rule: finding('hsm-silent', []).rule }),
-      empty(0, { exception: {} as Finding['exception'] }),
+      emptyClusterFinding(1.1),
+      emptyClusterFinding(0, { level: 'low' }),
+      emptyClusterFinding(0, { measure: { unit: 'HSMs', measured: 1 } }),
+      emptyClusterFinding(0, { rule: finding('hsm-silent', []).rule }),
+      emptyClusterFinding(0, { exception: {} as Finding['exception'] }),
     ];
     assert.deepEqual(levelsWith(...others), [undefined, undefined, undefined]);
   });
@@ -345,7 +362,9 @@ describe('regular calls in CloudTrail', () => {
   const days = [1, 5, 9];
 
   it('that share a backup are reported each time, and are rated low after the first', () => {
-    const { groups } = observe([saved([share(1), share(5, 'AssociateResourceShare'), share(9)])]);
+    const { groups } = observe([
+      savedTrail([share(1), share(5, 'AssociateResourceShare'), share(9)]),
+    ]);
     assert.deepEqual(
       groups.map(({ level, why }) => level && `${level}: ${why}`),
       [undefined, ...times(2, () => 'low: This identity does that regularly.')],
@@ -354,7 +373,7 @@ describe('regular calls in CloudTrail', () => {
 
   it('get an undated finding only for backup shares that may have begun before the saved events', () => {
     const isDated = (from: number, calls: readonly object[]): boolean =>
-      observe([saved(calls, [from, 21])]).groups[0]?.members[0]?.time !== undefined;
+      observe([savedTrail(calls, [from, 21])]).groups[0]?.members[0]?.time !== undefined;
     const shares = days.map((day) => share(day));
     const additions = days.map((day) => call(day, 'CreateHsm', { clusterId }));
     assert.deepEqual(
@@ -364,29 +383,29 @@ describe('regular calls in CloudTrail', () => {
   });
 
   it('are not reported if they begin soon after the log or the earliest file, whichever starts later', () => {
-    const reported = (from: number, first: number): number =>
+    const reportedCount = (from: number, first: number): number =>
       observe([
-        saved(
+        savedTrail(
           days.map((day) => deleteBackup(first + day)),
           [from, 21],
         ),
-        saved([], [10, 21]),
+        savedTrail([], [10, 21]),
       ]).groups.length;
-    assert.deepEqual([reported(-30, 0), reported(9, 9), reported(0, 9)], [0, 0, 1]);
+    assert.deepEqual([reportedCount(-30, 0), reportedCount(9, 9), reportedCount(0, 9)], [0, 0, 1]);
   });
 
   it('are listed as routine up to the end of the log, and only if they continue into the period', () => {
     const calls = [...days, 25].flatMap((day) => [copy(day), deleteBackup(day)]);
     assert.deepEqual(
-      observe([saved(calls)]).routine.map(({ what, count }) => `${what} ${count}`),
+      observe([savedTrail(calls)]).routine.map(({ what, count }) => `${what} ${count}`),
       ['copies backups to eu-west-1 3', 'deletes backups 3'],
     );
-    assert.deepEqual(observe([saved(calls)], { from: onDay(10) }).routine, []);
+    assert.deepEqual(observe([savedTrail(calls)], { from: atDay(10) }).routine, []);
   });
 
   it('do not hide a call whose time cannot be read', () => {
     const undated = { ...deleteBackup(3), eventTime: 'unknown' };
-    const { groups, routine } = observe([saved([...days.map(deleteBackup), undated])]);
+    const { groups, routine } = observe([savedTrail([...days.map(deleteBackup), undated])]);
     assert.deepEqual(
       [groups.map(({ members }) => members.map(({ time }) => time)), routine[0]?.count],
       [[[undefined]], 3],
@@ -396,16 +415,17 @@ describe('regular calls in CloudTrail', () => {
 
 describe('the text for a call', () => {
   it('says what a refused call asked for', () => {
-    const tried = (name: string, request: object) =>
-      observe([saved([call(5, name, request, { errorCode: 'AccessDenied' })])]).said[0]?.headline;
+    const refusalHeadline = (name: string, request: object) =>
+      observe([savedTrail([call(5, name, request, { errorCode: 'AccessDenied' })])]).wordings[0]
+        ?.headline;
     const policy = { backupRetentionPolicy: { type: 'DAYS', value: '7' } };
     assert.deepEqual(
       [
-        tried('CreateCluster', { sourceBackupId: 'backup-aaaaaaaaaaa' }),
-        tried('CreateCluster', {}),
-        tried('ModifyCluster', policy),
-        tried('ModifyCluster', { clusterId }),
-        tried('DeleteCluster', {}),
+        refusalHeadline('CreateCluster', { sourceBackupId: 'backup-aaaaaaaaaaa' }),
+        refusalHeadline('CreateCluster', {}),
+        refusalHeadline('ModifyCluster', policy),
+        refusalHeadline('ModifyCluster', { clusterId }),
+        refusalHeadline('DeleteCluster', {}),
       ],
       [
         'operator tried to create a cluster from backup-aaaaaaaaaaa',
@@ -419,7 +439,7 @@ describe('the text for a call', () => {
 
   it('gives the earlier retention, if it is known', () => {
     assert.deepEqual(
-      observe([saved([retention(5, 60), retention(9, 30)])]).groups.map(({ why }) => why),
+      observe([savedTrail([retention(5, 60), retention(9, 30)])]).groups.map(({ why }) => why),
       [
         'CloudTrail does not show the earlier period. The default is 90 days.',
         'It was 60 days before.',
@@ -428,12 +448,14 @@ describe('the text for a call', () => {
   });
 
   it('says that the cluster is uncertain only if none of the grouped calls names it', () => {
-    const loose = deleteHsm(5, hsmNames.third, {});
-    const isDoubted = (calls: readonly object[]) =>
-      observe([saved(calls)]).said.map(({ sentence }) => sentence.includes('cannot be tied'));
-    assert.deepEqual([[loose], [loose, deleteHsm(5.01, hsmNames.first)]].map(isDoubted), [
-      [true],
-      [false],
-    ]);
+    const withoutCluster = deleteHsm(5, hsmNames.third, {});
+    const isClusterUncertain = (calls: readonly object[]) =>
+      observe([savedTrail(calls)]).wordings.map(({ sentence }) =>
+        sentence.includes('cannot be tied'),
+      );
+    assert.deepEqual(
+      [[withoutCluster], [withoutCluster, deleteHsm(5.01, hsmNames.first)]].map(isClusterUncertain),
+      [[true], [false]],
+    );
   });
 });

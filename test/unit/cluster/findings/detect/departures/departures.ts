@@ -16,12 +16,12 @@ import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/collections/slices';
 import { hourUsecs } from '../../../../../../src/log/time/units';
 import { recordLogs } from '../../../../../fixtures/cluster/clusterStory';
-import { at, quietContext } from '../../madeUpFindings';
+import { atHour, quietContext } from '../../madeUpFindings';
 import { play, times, type Scenario } from '../../scenarios/scenario';
-import { contextOf } from '../detected';
+import { contextOfScenario } from '../detections';
 
 /** Declares a test that compares the outcome for each value of a table. */
-export function outcomes<const Value>(
+export function tableTest<const Value>(
   title: string,
   outcomeOf: (value: Value) => unknown,
   table: readonly (readonly [value: NoInfer<Value>, expected: unknown])[],
@@ -35,11 +35,11 @@ export function outcomes<const Value>(
 }
 
 /** Runs one detector, and returns its findings with their text. */
-export function worded<Row extends FactRow>(
+export function detectorFindings<Row extends FactRow>(
   detector: Detector<Row>,
-  given: Scenario | AuditContext,
+  source: Scenario | AuditContext,
 ) {
-  const context = given instanceof AuditContext ? given : contextOf(given);
+  const context = source instanceof AuditContext ? source : contextOfScenario(source);
   return [...detector.find(context)]
     .filter((one) => one !== undefined)
     .map((one) => {
@@ -50,17 +50,20 @@ export function worded<Row extends FactRow>(
 }
 
 /** Like `detectorFindings`, for a scenario with exactly one detection. */
-export function only<Row extends FactRow>(detector: Detector<Row>, given: Scenario | AuditContext) {
-  const all = worded(detector, given);
+export function onlyFinding<Row extends FactRow>(
+  detector: Detector<Row>,
+  source: Scenario | AuditContext,
+) {
+  const all = detectorFindings(detector, source);
   assert.equal(all.length, 1, `Found ${all.length}: ${all.map((one) => one.headline).join('; ')}`);
   return all[0]!;
 }
 
 /** Audits only the time before `scenario` ends, in a log that also has what happens `later`. */
-export function contextBefore(happens: Scenario, later: Scenario): AuditContext {
+export function contextBefore(scenario: Scenario, later: Scenario): AuditContext {
   let end = Infinity;
   const { events } = play((cluster) => {
-    happens(cluster);
+    scenario(cluster);
     end = Number(cluster.now);
     cluster.pass(60);
     later(cluster);
@@ -71,11 +74,11 @@ export function contextBefore(happens: Scenario, later: Scenario): AuditContext 
 
 /** The time `hours` after the start of a Monday that is long after the quiet cluster's log. Unix µs. */
 export function onHour(hours: number): number {
-  return at(6 * 24) + Math.round(hours * hourUsecs);
+  return atHour(6 * 24) + Math.round(hours * hourUsecs);
 }
 
 /** The hours in [from, to), at intervals of `minutes`. */
-export function steadily(from: number, to: number, minutes = 60): number[] {
+export function hoursBetween(from: number, to: number, minutes = 60): number[] {
   return times(Math.ceil(((to - from) * 60) / minutes), (index) => from + (index * minutes) / 60);
 }
 
@@ -91,8 +94,8 @@ export function workAt(
 }
 
 /** A quiet cluster with only this work, whose log is known up to an hour. */
-export function contextWith(work: readonly Activity[], end = 0): AuditContext {
-  const { facts, history, thresholds } = contextOf(() => undefined);
+export function contextWithWork(work: readonly Activity[], end = 0): AuditContext {
+  const { facts, history, thresholds } = contextOfScenario(() => undefined);
   const readAt = onHour(end) + thresholds.deliveryDelay;
   const input = { facts, history, rules: readRules('{}'), families: new Map(), readAt };
   return new AuditContext(input, work, work);

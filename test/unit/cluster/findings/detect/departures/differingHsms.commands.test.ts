@@ -3,22 +3,24 @@ import { differingHsms } from '../../../../../../src/cluster/findings/detect/dep
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { anHour, command, makeKeys, times, visit } from '../../scenarios/scenario';
-import { only, outcomes, worded } from './departures';
-import { casesOf, every, user } from '../detected';
-import { expire, sendAs } from '../pasts';
-import { addHsm, asAdmin, reset, without } from '../partialWork';
+import { hourSeconds, writeCommand, makeKeys, times, asUser } from '../../scenarios/scenario';
+import { onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, every, user } from '../detections';
+import { expireEvents, sendAs } from '../pasts';
+import { addHsm, asAdmin, resetPassword, withoutHsms } from '../partialWork';
 
 const cases = casesOf(differingHsms);
 const differ = 'hsms-differ';
 
 function resetWithout(cluster: SimulatedCluster, ...indexes: readonly number[]): void {
-  without(cluster, indexes, () => reset(cluster));
+  withoutHsms(cluster, indexes, () => resetPassword(cluster));
 }
 
 describe('a command that some HSMs lack', () => {
   it('is reported with those HSMs in the headline, and also involves the HSM that logged it', () => {
-    const { headline, why, rows } = only(differingHsms, (cluster) => resetWithout(cluster, 1, 2));
+    const { headline, why, rows } = onlyFinding(differingHsms, (cluster) =>
+      resetWithout(cluster, 1, 2),
+    );
     assert.match(
       headline,
       /^security_officer reset the password of payments_app, but not on hsm-b+\b.* hsm-c+$/,
@@ -28,8 +30,10 @@ describe('a command that some HSMs lack', () => {
   });
 
   it('gives one finding for each occasion, with its activity as the repeat key', () => {
-    const found = worded(differingHsms, (cluster) =>
-      every(cluster, 2 * anHour, 2, (index) => times(index + 1, () => resetWithout(cluster, 2))),
+    const found = detectorFindings(differingHsms, (cluster) =>
+      every(cluster, 2 * hourSeconds, 2, (index) =>
+        times(index + 1, () => resetWithout(cluster, 2)),
+      ),
     );
     assert.deepEqual(
       found.map(({ question, measure }) => [question, measure]),
@@ -42,8 +46,8 @@ describe('a command that some HSMs lack', () => {
     'is reported for deleted keys unless most deletions miss that HSM',
     (cluster, missed) => {
       for (const [index, key] of makeKeys(cluster, 4).entries())
-        without(cluster, index < missed ? [2] : [], () =>
-          visit(cluster, user, (client) => client.deleteKey(key)),
+        withoutHsms(cluster, index < missed ? [2] : [], () =>
+          asUser(cluster, user, (client) => client.deleteKey(key)),
         );
     },
     [
@@ -56,11 +60,11 @@ describe('a command that some HSMs lack', () => {
     'is not reported for a deletion that is meant for only one HSM',
     (cluster, opcode: keyof typeof opcodes) => {
       const [first, ...rest] = makeKeys(cluster, 3);
-      visit(cluster, user, (client) => {
+      asUser(cluster, user, (client) => {
         for (const key of rest) client.deleteKey(key);
       });
       sendAs(cluster, user);
-      command(cluster, opcodes[opcode], first!);
+      writeCommand(cluster, opcodes[opcode], first!);
     },
     [
       ['destroyObject', ''],
@@ -96,7 +100,7 @@ describe('a command that some HSMs lack', () => {
     'is not reported if that HSM logs nothing afterwards',
     (cluster, logsMore) => {
       cluster.hsms[2]!.isEnded = true;
-      reset(cluster);
+      resetPassword(cluster);
       cluster.hsms[2]!.isEnded = !logsMore;
     },
     [
@@ -122,7 +126,7 @@ describe('a command that some HSMs lack', () => {
   cases(
     'is reported in the first minutes of the log, when no HSM is new',
     (cluster, minutes) => {
-      expire(cluster);
+      expireEvents(cluster);
       cluster.pass(minutes * 60);
       resetWithout(cluster, 2);
     },
@@ -137,7 +141,7 @@ describe('a command that some HSMs lack', () => {
       const usecs = cluster.now + BigInt(seconds * 1e6);
       third.write({ usecs, opcode: opcodes.backupBegin, sessionHandle: 1 });
       client.changePassword(user);
-      cluster.pass(anHour);
+      cluster.pass(hourSeconds);
       cluster.restart(third);
     },
     [
@@ -159,7 +163,7 @@ describe('a command that some HSMs lack', () => {
   );
 
   it('does not name an HSM that has only just joined', () => {
-    const { rows } = only(differingHsms, (cluster) => {
+    const { rows } = onlyFinding(differingHsms, (cluster) => {
       addHsm(cluster);
       resetWithout(cluster, 2, 3);
     });
@@ -167,23 +171,23 @@ describe('a command that some HSMs lack', () => {
   });
 
   it('is reported for the older HSMs even if a new HSM logged it', () => {
-    const { rows } = only(differingHsms, (cluster) => {
+    const { rows } = onlyFinding(differingHsms, (cluster) => {
       addHsm(cluster);
       resetWithout(cluster, 1, 2);
     });
     assert.deepEqual(rows[0]?.missing, [hsmNames.second, hsmNames.third]);
   });
 
-  outcomes(
+  tableTest(
     'is not reported again when it is repeated on the HSM that lacked it',
     (verb: 'createUser' | 'deleteUser') => {
       const name = verb === 'createUser' ? 'new_app' : user;
-      return worded(differingHsms, (cluster) => {
+      return detectorFindings(differingHsms, (cluster) => {
         const known = cluster.users.get(name);
-        without(cluster, [2], () => asAdmin(cluster, (client) => client[verb](name)));
+        withoutHsms(cluster, [2], () => asAdmin(cluster, (client) => client[verb](name)));
         if (known) cluster.users.set(name, known);
-        cluster.pass(2 * anHour);
-        without(cluster, [0, 1], () => {
+        cluster.pass(2 * hourSeconds);
+        withoutHsms(cluster, [0, 1], () => {
           const client = cluster.connect(cluster.hsms[2]).logIn('security_officer');
           client[verb](name);
           client.leave();

@@ -2,22 +2,22 @@ import assert from 'node:assert/strict';
 import { differingHsms } from '../../../../../../src/cluster/findings/detect/departures/differingHsms';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { aDay, anHour, times, visit } from '../../scenarios/scenario';
-import { only, outcomes, worded } from './departures';
-import { casesOf, contextOf, every, user } from '../detected';
-import { reset, without } from '../partialWork';
+import { daySeconds, hourSeconds, times, asUser } from '../../scenarios/scenario';
+import { onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, contextOfScenario, every, user } from '../detections';
+import { resetPassword, withoutHsms } from '../partialWork';
 
 const cases = casesOf(differingHsms);
 const differ = 'hsms-differ';
 
 function logIn(cluster: SimulatedCluster, count: number): void {
-  times(count, () => visit(cluster, user));
+  times(count, () => asUser(cluster, user));
 }
 
 /** The third HSM refuses a login that the others accept. */
 function refuse(cluster: SimulatedCluster): void {
   cluster.hsms[2]!.users.delete(user);
-  visit(cluster, user);
+  asUser(cluster, user);
   cluster.hsms[2]!.users.add(user);
 }
 
@@ -26,10 +26,10 @@ describe('logins that one HSM did not log', () => {
     'are not reported as a difference between HSMs, unlike a login that it refused',
     (cluster, isRefused) => {
       logIn(cluster, 10);
-      without(cluster, [2], () => logIn(cluster, 6));
-      cluster.pass(aDay);
+      withoutHsms(cluster, [2], () => logIn(cluster, 6));
+      cluster.pass(daySeconds);
       if (isRefused) refuse(cluster);
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
     },
     [
       [false, ''],
@@ -39,12 +39,12 @@ describe('logins that one HSM did not log', () => {
 });
 
 describe('logins that one HSM refuses and another accepts', () => {
-  const refusals = (count: number) =>
-    only(differingHsms, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
+  const findingForRefusals = (count: number) =>
+    onlyFinding(differingHsms, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
 
-  outcomes(
+  tableTest(
     'are reported with their count, and with their time span if there were several',
-    (count: number) => refusals(count).sentence,
+    (count: number) => findingForRefusals(count).sentence,
     [
       [1, `payments_app was refused once by ${hsmNames.third} and let in by another HSM.`],
       [
@@ -55,7 +55,7 @@ describe('logins that one HSM refuses and another accepts', () => {
   );
 
   it('are explained by a difference in the user or its password', () => {
-    const { why, actionAfterChange, measure, repeatKey, rows } = refusals(3);
+    const { why, actionAfterChange, measure, repeatKey, rows } = findingForRefusals(3);
     assert.equal(why, 'The HSMs disagree on this user or its password.');
     assert.equal(actionAfterChange, `was refused 3 times by ${hsmNames.third}`);
     assert.deepEqual(measure, { unit: 'logins', measured: 3, usual: 0 });
@@ -63,12 +63,14 @@ describe('logins that one HSM refuses and another accepts', () => {
   });
 
   it('are reported only for the HSM that refused, not for one that the client did not reach', () => {
-    const { rows } = only(differingHsms, (cluster) => without(cluster, [1], () => refuse(cluster)));
+    const { rows } = onlyFinding(differingHsms, (cluster) =>
+      withoutHsms(cluster, [1], () => refuse(cluster)),
+    );
     assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
   });
 
   it('are reported even if the refusal is the last event of that HSM', () => {
-    const { rows } = only(differingHsms, (cluster) => {
+    const { rows } = onlyFinding(differingHsms, (cluster) => {
       refuse(cluster);
       cluster.hsms[2]!.isEnded = true;
     });
@@ -76,18 +78,18 @@ describe('logins that one HSM refuses and another accepts', () => {
   });
 
   it('are reported even if another HSM has just restarted', () => {
-    const { rows } = only(differingHsms, (cluster) => {
+    const { rows } = onlyFinding(differingHsms, (cluster) => {
       cluster.restart(cluster.hsms[0]!);
-      without(cluster, [1], () => refuse(cluster));
+      withoutHsms(cluster, [1], () => refuse(cluster));
     });
     assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
   });
 
-  outcomes(
+  tableTest(
     'are one finding, even across pauses, until a login succeeds on all HSMs',
     ([hours, works]: readonly [number, boolean]) =>
-      worded(differingHsms, (cluster) =>
-        every(cluster, hours * anHour, 2, () => {
+      detectorFindings(differingHsms, (cluster) =>
+        every(cluster, hours * hourSeconds, 2, () => {
           refuse(cluster);
           if (works) logIn(cluster, 1);
         }),
@@ -114,18 +116,18 @@ describe('logins that one HSM refuses and another accepts', () => {
       [[5, true], differ],
     ],
   );
-  outcomes(
+  tableTest(
     'are attributed to the last change to the user, unless a login has succeeded since',
     (steps: readonly ('reset' | 'login')[]) => {
-      const context = contextOf((cluster) => {
+      const context = contextOfScenario((cluster) => {
         for (const step of steps)
-          if (step === 'reset') reset(cluster);
+          if (step === 'reset') resetPassword(cluster);
           else logIn(cluster, 1);
         refuse(cluster);
-        cluster.pass(aDay);
-        reset(cluster);
+        cluster.pass(daySeconds);
+        resetPassword(cluster);
       });
-      const { causedBy, rows } = only(differingHsms, context);
+      const { causedBy, rows } = onlyFinding(differingHsms, context);
       const { created, passwords } = context.facts.userAt(user, rows[0]!.time)!;
       return [created, ...passwords].findIndex((change) => change?.event === causedBy);
     },

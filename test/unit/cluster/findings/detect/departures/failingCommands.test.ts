@@ -4,9 +4,9 @@ import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import type { Coded } from '../../../../../fixtures/sample/eventText';
-import { aDay, anHour, command, times } from '../../scenarios/scenario';
-import { only, outcomes, worded } from './departures';
-import { casesOf, contextOf, every, user } from '../detected';
+import { daySeconds, hourSeconds, writeCommand, times } from '../../scenarios/scenario';
+import { onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, contextOfScenario, every, user } from '../detections';
 import { sendAs } from '../pasts';
 
 const cases = casesOf(failingCommands);
@@ -24,45 +24,45 @@ function fail(
   cluster: SimulatedCluster,
   { count = 3, opcode = opcodes.wrapKey, key = 7, code = noSuchKey }: Failures = {},
 ): void {
-  every(cluster, 60, count, () => command(cluster, opcode, key, code));
+  every(cluster, 60, count, () => writeCommand(cluster, opcode, key, code));
 }
 
-function series(failures: Failures = {}) {
-  return only(failingCommands, (cluster) => {
+function seriesFinding(failures: Failures = {}) {
+  return onlyFinding(failingCommands, (cluster) => {
     sendAs(cluster, user);
     fail(cluster, failures);
-    cluster.pass(2 * anHour);
+    cluster.pass(2 * hourSeconds);
   });
 }
 
 describe('a series of failures', () => {
   const onDays = (cluster: SimulatedCluster, apart: number, counts: readonly number[]): void => {
-    every(cluster, apart * aDay, counts.length, (index) =>
+    every(cluster, apart * daySeconds, counts.length, (index) =>
       fail(cluster, { count: counts[index]! }),
     );
   };
-  const overOnDays = (apart: number) => (cluster: SimulatedCluster, counts: readonly number[]) => {
+  const endedSeries = (apart: number) => (cluster: SimulatedCluster, counts: readonly number[]) => {
     onDays(cluster, apart, counts);
-    cluster.pass(2 * anHour);
+    cluster.pass(2 * hourSeconds);
   };
   cases(
     'keeps its level if half of its commands are exports, whichever command failed first',
     (cluster, exports) => {
       fail(cluster, { count: 1, opcode: opcodes.generateKey });
-      cluster.pass(2 * aDay);
+      cluster.pass(2 * daySeconds);
       fail(cluster, { opcode: opcodes.generateKey });
       fail(cluster, { count: exports });
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
     },
     [
       [2, `${failed} few`],
       [3, failed],
     ],
   );
-  cases('is reported at full level on each day until the failures are routine', overOnDays(1), [
+  cases('is reported at full level on each day until the failures are routine', endedSeries(1), [
     [[3, 3], `${failed}, ${failed}`],
   ]);
-  cases('is compared with the largest earlier series, not with the last', overOnDays(4), [
+  cases('is compared with the largest earlier series, not with the last', endedSeries(4), [
     [[4, 1, 11], `${repeat}, ${repeat}`],
     [[4, 1, 12], `${repeat}, ${failed}`],
   ]);
@@ -78,7 +78,7 @@ describe('a series of failures', () => {
     'ends after a pause of an hour, but allows an hourly job to start a minute late',
     (cluster, minutes) => {
       every(cluster, minutes * 60, 3, () => fail(cluster, { count: 1 }));
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
     },
     [
       [60.9, failed],
@@ -87,7 +87,7 @@ describe('a series of failures', () => {
   );
 
   it('is measured by its count, the earlier peak and the limit', () => {
-    const found = worded(failingCommands, (cluster) => onDays(cluster, 4, [4, 1, 12]));
+    const found = detectorFindings(failingCommands, (cluster) => onDays(cluster, 4, [4, 1, 12]));
     assert.deepEqual(
       found.map(({ question, rows, measure }) => [question, rows.length, measure]),
       [
@@ -97,10 +97,10 @@ describe('a series of failures', () => {
     );
   });
 
-  outcomes(
+  tableTest(
     'can be linked to other findings by its cause, unless it is short or a refused attempt',
     (failures: Failures) => {
-      const { cause, activity, rows } = series(failures);
+      const { cause, activity, rows } = seriesFinding(failures);
       return cause && [cause.key === activity!.kind, cause.until === rows.at(-1)?.time];
     },
     [
@@ -111,7 +111,7 @@ describe('a series of failures', () => {
   );
 
   it('merges with the same failure of another account, but is a repeat only within its own account', () => {
-    const found = worded(failingCommands, (cluster) => {
+    const found = detectorFindings(failingCommands, (cluster) => {
       for (const name of [user, 'signing_app']) {
         sendAs(cluster, name);
         fail(cluster);
@@ -122,10 +122,10 @@ describe('a series of failures', () => {
     assert.equal(new Set(found.map(({ repeatKey }) => repeatKey)).size, 4);
   });
 
-  outcomes(
+  tableTest(
     'says on how many days the failure occurred',
     (counts: readonly number[]) =>
-      only(failingCommands, (cluster) => onDays(cluster, 1, counts)).why,
+      onlyFinding(failingCommands, (cluster) => onDays(cluster, 1, counts)).why,
     [
       [[3], 'In 2 days, this failure occurred on no other day.'],
       [[3, 1], 'In 3 days, this failure occurred on 2 days.'],
@@ -134,17 +134,17 @@ describe('a series of failures', () => {
 });
 
 describe('the headline of failed commands', () => {
-  const named = (name: string): Coded => ({ name, code: 0x7e7e });
-  outcomes(
+  const opcodeNamed = (name: string): Coded => ({ name, code: 0x7e7e });
+  tableTest(
     'says what kind of command failed, and whether it was an attempt',
-    (opcode: Coded) => series({ opcode, code: unknownCode }).headline,
+    (opcode: Coded) => seriesFinding({ opcode, code: unknownCode }).headline,
     [
       [opcodes.generateKey, 'payments_app had 3 failed key creations'],
       [opcodes.unwrapKey, 'payments_app was refused 3 key imports'],
       [opcodes.wrapKey, 'payments_app was refused 3 key exports'],
       [opcodes.tombstoneObject, 'payments_app was refused 3 key deletions'],
       [opcodes.shareObject, 'payments_app was refused 3 changes to keys'],
-      [named('CN_MODIFY_OBJECT'), 'payments_app was refused 3 changes to keys'],
+      [opcodeNamed('CN_MODIFY_OBJECT'), 'payments_app was refused 3 changes to keys'],
       [opcodes.createUser, 'payments_app was refused 3 changes to users'],
       [opcodes.deleteUser, 'payments_app was refused 3 changes to users'],
       [opcodes.changePassword, 'payments_app was refused 3 changes to users'],
@@ -152,49 +152,56 @@ describe('the headline of failed commands', () => {
       [opcodes.getToken, 'payments_app had 3 failed commands'],
     ],
   );
-  outcomes('adds a known response in a few words', (code: number) => series({ code }).headline, [
-    [noSuchKey, 'payments_app was refused 3 key exports (no such key)'],
-    [tooBusy, 'payments_app had 3 failed key exports (HSM too busy)'],
-  ]);
+  tableTest(
+    'adds a known response in a few words',
+    (code: number) => seriesFinding({ code }).headline,
+    [
+      [noSuchKey, 'payments_app was refused 3 key exports (no such key)'],
+      [tooBusy, 'payments_app had 3 failed key exports (HSM too busy)'],
+    ],
+  );
 
   it('says “failed logins” if a busy HSM rejects logins', () => {
-    assert.match(series({ opcode: opcodes.login, code: tooBusy }).headline, /3 failed logins/);
+    assert.match(
+      seriesFinding({ opcode: opcodes.login, code: tooBusy }).headline,
+      /3 failed logins/,
+    );
   });
 
   /** Describes the series of two accounts as one. */
-  const together = (second: Failures, name: string) => {
-    const context = contextOf((cluster) => {
+  const describeTogether = (second: Failures, name: string) => {
+    const context = contextOfScenario((cluster) => {
       sendAs(cluster, user);
       fail(cluster);
       sendAs(cluster, name);
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
       fail(cluster, second);
     });
-    const found = worded(failingCommands, context);
+    const found = detectorFindings(failingCommands, context);
     const rows = found.flatMap((one) => one.rows);
     return (count: number) => found[0]!.describe(rows.slice(0, count));
   };
 
   it('says “commands” if they are of several kinds', () => {
-    const { headline } = together({ opcode: opcodes.unwrapKey }, user)(6);
+    const { headline } = describeTogether({ opcode: opcodes.unwrapKey }, user)(6);
     assert.equal(headline, 'payments_app was refused 6 commands (no such key)');
   });
 
   it('says “failed” rather than “was refused” if several accounts are involved', () => {
-    assert.match(together({}, 'signing_app')(6).headline, / had 6 failed key exports/);
+    assert.match(describeTogether({}, 'signing_app')(6).headline, / had 6 failed key exports/);
   });
 
   it('uses the singular for one command, and the sentence then has no duration', () => {
-    const { headline, sentence } = together({}, user)(1);
+    const { headline, sentence } = describeTogether({}, user)(1);
     assert.equal(headline, 'payments_app was refused 1 command (no such key)');
     assert.match(sentence, /^CN_WRAP_KEY from payments_app failed once, for /);
   });
 });
 
 describe('the sentence about failed commands', () => {
-  outcomes(
+  tableTest(
     'names the command, the sender, the keys, the HSM and the response',
-    (failures: Failures) => series(failures).sentence,
+    (failures: Failures) => seriesFinding(failures).sentence,
     [
       [
         {},
@@ -208,13 +215,16 @@ describe('the sentence about failed commands', () => {
   );
 
   it('leaves out a sender that the log does not show', () => {
-    assert.match(only(failingCommands, fail).sentence, /^CN_WRAP_KEY failed 3 times in 2 minutes/);
+    assert.match(
+      onlyFinding(failingCommands, fail).sentence,
+      /^CN_WRAP_KEY failed 3 times in 2 minutes/,
+    );
   });
 
-  outcomes(
+  tableTest(
     'explains a response that it recognises by its text, and truncates a long unknown one',
     (text: string) =>
-      only(failingCommands, (cluster) =>
+      onlyFinding(failingCommands, (cluster) =>
         times(3, () => {
           const [hsm, opcode] = [cluster.hsms[0]!, opcodes.wrapKey];
           const response = { code: unknownCode, verdict: 'error', text } as const;
@@ -232,19 +242,25 @@ describe('the sentence about failed commands', () => {
 
 describe('the advice on failed commands', () => {
   it('gives the cause and the remedy of the response, and treats a busy HSM as an outage', () => {
-    const { advice, isOutage, innocent } = series({ code: tooBusy });
+    const { advice, isOutage, innocent } = seriesFinding({ code: tooBusy });
     assert.match(advice ?? '', /^The load is higher than .* can serve\. Retry with backoff/);
     assert.deepEqual([isOutage, innocent], [true, undefined]);
   });
 
   it('falls back to the rule’s advice if the response is unknown', () => {
-    assert.equal(series({ opcode: opcodes.generateKey, code: unknownCode }).advice, undefined);
+    assert.equal(
+      seriesFinding({ opcode: opcodes.generateKey, code: unknownCode }).advice,
+      undefined,
+    );
   });
 
   it('is to ask the owner of the account after a refused attempt', () => {
-    const { advice, isOutage, innocent } = series();
+    const { advice, isOutage, innocent } = seriesFinding();
     assert.match(advice ?? '', /^The key was deleted, .* is wrong\. Ask the owner of the account/);
-    assert.match(series({ code: unknownCode }).advice ?? '', /^Ask the owner of the account/);
+    assert.match(
+      seriesFinding({ code: unknownCode }).advice ?? '',
+      /^Ask the owner of the account/,
+    );
     assert.deepEqual(
       [isOutage, innocent],
       [undefined, 'A mistake, or a test of the account’s rights.'],

@@ -9,15 +9,15 @@ import {
 } from '../../../../../../src/cluster/findings/detect/departures/highVolume';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { command, daily, exportKeys, times, visit } from '../../scenarios/scenario';
-import { contextWith, only, outcomes, worded } from './departures';
-import { contextOf, user } from '../detected';
+import { writeCommand, daily, exportKeys, times, asUser } from '../../scenarios/scenario';
+import { contextWithWork, onlyFinding, tableTest, detectorFindings } from './departures';
+import { contextOfScenario, user } from '../detections';
 import { batches, eachDay, sendAs } from '../pasts';
 
 type Batches = readonly (readonly [days: number, count: number])[];
 
 const onKeys = (verb: Act['verb']): Act => ({ verb, object: 'persistent keys' });
-const minute = 1 / 1440;
+const minuteInDays = 1 / 1440;
 
 function exportMany(cluster: SimulatedCluster, count: number): void {
   exportKeys(
@@ -28,7 +28,7 @@ function exportMany(cluster: SimulatedCluster, count: number): void {
 }
 
 function burstsOf(all: Batches, act = onKeys('export')) {
-  return worded(bursts, contextWith([batches(user, act, ...all)]));
+  return detectorFindings(bursts, contextWithWork([batches(user, act, ...all)]));
 }
 
 /** The number of acts in each burst of exports. */
@@ -38,7 +38,7 @@ function lengthsOf(all: Batches): readonly number[] {
 
 describe('the finding for a burst', () => {
   it('gives its size, the earlier peak, the limit and the days of earlier work', () => {
-    const { question, measure, size, headline } = only(bursts, (cluster) =>
+    const { question, measure, size, headline } = onlyFinding(bursts, (cluster) =>
       daily(cluster, 3, (day) => exportMany(cluster, [4, 1, 13][day]!)),
     );
     assert.deepEqual(measure, { unit: 'keys', measured: 13, usual: 4, limit: 12, days: 3 });
@@ -47,16 +47,17 @@ describe('the finding for a burst', () => {
   });
 
   it('gives a usual peak of 0 if steady work has only just begun', () => {
-    const steady = times(12, (index) => [7 * index * minute, 1] as const);
-    const [first] = burstsOf([...steady, [80 * minute, 1]]);
+    const steady = times(12, (index) => [7 * index * minuteInDays, 1] as const);
+    const [first] = burstsOf([...steady, [80 * minuteInDays, 1]]);
     assert.deepEqual([first?.measure?.measured, first?.measure?.usual], [10, 0]);
   });
 
-  outcomes(
+  tableTest(
     'is compared with the usual peak, or says how rare such work is',
     (counts: readonly number[]) =>
-      only(bursts, (cluster) => daily(cluster, 8, (day) => exportMany(cluster, counts[day] ?? 0)))
-        .why,
+      onlyFinding(bursts, (cluster) =>
+        daily(cluster, 8, (day) => exportMany(cluster, counts[day] ?? 0)),
+      ).why,
     [
       [[2, 10], 'That is 10 keys within 1 hour. Its usual peak is 2.'],
       [
@@ -67,7 +68,7 @@ describe('the finding for a burst', () => {
   );
 
   it('does not call the work rare if it continues as a routine', () => {
-    const { why } = only(bursts, (cluster) =>
+    const { why } = onlyFinding(bursts, (cluster) =>
       daily(cluster, 8, (day) => exportMany(cluster, day === 0 ? 10 : 1)),
     );
     assert.equal(why, 'That is 10 keys within 1 hour.');
@@ -89,16 +90,16 @@ describe('the finding for a burst', () => {
     const [found] = burstsOf([
       [10, 1],
       [20, 10],
-      [20 + 40 * minute, 15],
-      [20 + 80 * minute, 5],
+      [20 + 40 * minuteInDays, 15],
+      [20 + 80 * minuteInDays, 5],
     ]);
     assert.match(found!.why, /^It peaked at 25 \w+ within 1 hour\./);
     assert.equal(found!.rows.length, 30);
   });
 
   it('counts users instead of keys for password resets', () => {
-    const { why, measure } = only(bursts, (cluster) =>
-      visit(cluster, 'security_officer', (client) => {
+    const { why, measure } = onlyFinding(bursts, (cluster) =>
+      asUser(cluster, 'security_officer', (client) => {
         for (const name of [user, 'signing_app', 'archive_app']) client.changePassword(name);
       }),
     );
@@ -107,9 +108,9 @@ describe('the finding for a burst', () => {
   });
 
   it('counts commands instead of keys if one of them names no key', () => {
-    const { why } = only(bursts, (cluster) => {
+    const { why } = onlyFinding(bursts, (cluster) => {
       sendAs(cluster, user);
-      times(10, (index) => command(cluster, opcodes.shareObject, index));
+      times(10, (index) => writeCommand(cluster, opcodes.shareObject, index));
     });
     assert.match(why, /^That is 10 commands within/);
   });
@@ -127,16 +128,19 @@ describe('the finding for a burst', () => {
         }
       });
     };
-    const context = contextOf((cluster) => daily(cluster, 2, (day) => createPairs(cluster, day)), {
-      rules: { thresholds: { creationFactor: 1 } },
-    });
-    assert.match(only(bursts, context).why, /^That is 10 key pairs within/);
+    const context = contextOfScenario(
+      (cluster) => daily(cluster, 2, (day) => createPairs(cluster, day)),
+      {
+        rules: { thresholds: { creationFactor: 1 } },
+      },
+    );
+    assert.match(onlyFinding(bursts, context).why, /^That is 10 key pairs within/);
   });
 });
 
 describe('a burst after earlier work', () => {
   const regular: Batches = [20, 24, 28].map((days) => [days, 10]);
-  outcomes(
+  tableTest(
     'that becomes routine is reported only if it is harmful and followed smaller work',
     ([verb, before]: readonly [Act['verb'], number]) =>
       burstsOf([[1.5, before], ...regular], onKeys(verb)).length,
@@ -146,7 +150,7 @@ describe('a burst after earlier work', () => {
       [['import', 1], 0],
     ],
   );
-  outcomes(
+  tableTest(
     'is a repeat on the next day, unless it exports or deletes keys or changes users',
     (act: Act) =>
       burstsOf(
@@ -164,7 +168,7 @@ describe('a burst after earlier work', () => {
       [{ verb: 'export', object: 'session keys' }, []],
     ],
   );
-  outcomes(
+  tableTest(
     'is compared with the ordinary work since an earlier burst, not with that burst',
     lengthsOf,
     [
@@ -186,19 +190,19 @@ describe('a burst after earlier work', () => {
       ],
     ],
   );
-  outcomes(
+  tableTest(
     'continues if another batch as large follows within an hour',
     (minutes: number) =>
       lengthsOf([
         [20, 10],
-        [20 + minutes * minute, 10],
+        [20 + minutes * minuteInDays, 10],
       ]),
     [
       [59, [20]],
       [61, [10, 10]],
     ],
   );
-  outcomes(
+  tableTest(
     'ends after a week, and a new burst needs ten more commands',
     (further: number) => {
       const nextAct = (index: number) => [20 + (index * 351) / 86_400, 1] as const;
@@ -209,12 +213,12 @@ describe('a burst after earlier work', () => {
       [10, [1733, 10]],
     ],
   );
-  outcomes(
+  tableTest(
     'includes a smaller batch before it, unless that is negligible',
     ([first, second]: readonly [number, number]) =>
       lengthsOf([
         [20, first],
-        [20 + 50 * minute, second],
+        [20 + 50 * minuteInDays, second],
       ]),
     [
       [[2, 10], [10]],
@@ -222,13 +226,13 @@ describe('a burst after earlier work', () => {
       [[1, 9], [10]],
     ],
   );
-  outcomes(
+  tableTest(
     'leaves out a last batch of up to twice the usual peak',
     (count: number) =>
       lengthsOf([
         [10, 3],
         [20, 20],
-        [20 + 50 * minute, count],
+        [20 + 50 * minuteInDays, count],
       ]),
     [
       [6, [20]],
@@ -241,7 +245,7 @@ describe('a spree', () => {
   /** Ten occasions of two acts, two hours apart. */
   const spreeOn = (days: number): Batches => times(10, (index) => [days + index / 12, 2]);
   const spreesOf = (all: Batches, act = onKeys('export'), subject: ActivitySubject = user) =>
-    worded(sprees, contextWith([batches(subject, act, ...all)]));
+    detectorFindings(sprees, contextWithWork([batches(subject, act, ...all)]));
 
   it('includes every command, but is measured in occasions', () => {
     const [found] = spreesOf(spreeOn(20));
@@ -259,7 +263,7 @@ describe('a spree', () => {
     );
   });
 
-  outcomes(
+  tableTest(
     'is reported only for harmful work and for changes to persistent keys',
     (act: Act) => spreesOf(spreeOn(20), act).length,
     [
@@ -269,7 +273,7 @@ describe('a spree', () => {
       [{ verb: 'modify', object: 'session keys' }, 0],
     ],
   );
-  outcomes(
+  tableTest(
     'is rated high only if it consists of exports and those are rare',
     ([verb, before]: readonly [Act['verb'], Batches]) =>
       spreesOf([...before, ...spreeOn(20)], onKeys(verb)).map(({ level }) => level),
@@ -279,22 +283,22 @@ describe('a spree', () => {
       [['delete', []], [undefined]],
     ],
   );
-  const pasts = [
+  const histories = [
     [[20, 0], 0],
     [[13, 1], 0],
     [[15, 1], 1],
   ] as const;
-  outcomes(
+  tableTest(
     'that becomes routine is reported only after smaller work and after the first two weeks',
     ([days, before]: readonly [number, number]) =>
       spreesOf([[2, before], ...[0, 5, 10].flatMap((later) => spreeOn(days + later))]).length,
-    pasts,
+    histories,
   );
-  outcomes(
+  tableTest(
     'by a family of accounts is reported only after smaller work and after the first two weeks',
     ([days, before]: readonly [number, number]) =>
       spreesOf([[2, before], ...spreeOn(days)], undefined, { label: 'job_*', isShortLived: true })
         .length,
-    pasts,
+    histories,
   );
 });

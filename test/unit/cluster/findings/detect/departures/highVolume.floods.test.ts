@@ -6,9 +6,9 @@ import type {
 } from '../../../../../../src/cluster/findings/activity/activity';
 import { floods } from '../../../../../../src/cluster/findings/detect/departures/highVolume';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { aDay, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
-import { contextWith, outcomes, worded } from './departures';
-import { detected, every, user } from '../detected';
+import { daySeconds, exportKeys, makeKeys, times, asUser } from '../../scenarios/scenario';
+import { contextWithWork, tableTest, detectorFindings } from './departures';
+import { detectionSummary, every, user } from '../detections';
 import { batches, eachDay } from '../pasts';
 
 type Batches = readonly (readonly [days: number, count: number])[];
@@ -17,27 +17,27 @@ const login: Act = { verb: 'login', object: 'cluster' };
 const onSessionKeys = (verb: Act['verb']): Act => ({ verb, object: 'session keys' });
 const creation = onSessionKeys('create');
 
-function found(...work: readonly Activity[]) {
-  return worded(floods, contextWith(work));
+function floodFindings(...work: readonly Activity[]) {
+  return detectorFindings(floods, contextWithWork(work));
 }
 
 function rulesOf(all: Batches, act = creation): string {
-  return found(batches(user, act, ...all))
+  return floodFindings(batches(user, act, ...all))
     .map(({ rule }) => rule)
     .join(' ');
 }
 
 /** A batch after ten days of little work. */
-function after(count: number, usual = 1): Batches {
+function afterQuietDays(count: number, usual = 1): Batches {
   return [...eachDay(20, 30, usual), [32, count]];
 }
 
 const [surge, flood] = ['surge surge', 'flood surge surge'];
 
 describe('a flood', () => {
-  outcomes(
+  tableTest(
     'is reported only for logins and for imports of session keys',
-    (act: Act) => rulesOf(after(100), act),
+    (act: Act) => rulesOf(afterQuietDays(100), act),
     [
       [login, flood],
       [onSessionKeys('import'), flood],
@@ -45,15 +45,15 @@ describe('a flood', () => {
       [{ verb: 'import', object: 'persistent keys' }, surge],
     ],
   );
-  outcomes(
+  tableTest(
     'needs ten times the earlier peak',
-    (count: number) => rulesOf(after(count, 11), login),
+    (count: number) => rulesOf(afterQuietDays(count, 11), login),
     [
       [109, surge],
       [110, flood],
     ],
   );
-  outcomes(
+  tableTest(
     'needs an account that is five days old, and a surge needs five days of work',
     (days: readonly number[]) =>
       rulesOf([...days.map((one) => [one, 1] as const), [30, 100]], login),
@@ -66,17 +66,18 @@ describe('a flood', () => {
   );
 
   it('is not reported for failures', () => {
-    const failures = batches(user, { verb: 'fail', object: 'cluster' }, ...after(100));
-    assert.deepEqual(found(batches(user, login, ...after(1)), failures), []);
+    const failures = batches(user, { verb: 'fail', object: 'cluster' }, ...afterQuietDays(100));
+    assert.deepEqual(floodFindings(batches(user, login, ...afterQuietDays(1)), failures), []);
   });
 
   it('is not reported for commands whose sender is unknown', () => {
-    assert.deepEqual(found(batches(undefined, login, ...after(100))), []);
+    assert.deepEqual(floodFindings(batches(undefined, login, ...afterQuietDays(100))), []);
   });
 
-  outcomes(
+  tableTest(
     'of logins has exceptions that also cover a surge of the same logins',
-    (act: Act) => found(batches(user, act, ...after(100))).map((one) => one.alsoExcusedBy),
+    (act: Act) =>
+      floodFindings(batches(user, act, ...afterQuietDays(100))).map((one) => one.alsoExcusedBy),
     [
       [login, [undefined, 'flood', 'flood']],
       [creation, [undefined, undefined]],
@@ -85,9 +86,9 @@ describe('a flood', () => {
 });
 
 describe('the finding for a surge', () => {
-  outcomes(
+  tableTest(
     'counts logins or commands, within an hour and within a day',
-    (act: Act) => found(batches(user, act, ...after(20))).map(({ why }) => why),
+    (act: Act) => floodFindings(batches(user, act, ...afterQuietDays(20))).map(({ why }) => why),
     [
       [
         login,
@@ -107,7 +108,7 @@ describe('the finding for a surge', () => {
   );
 
   it('gives no usual peak if the account has never done such work', () => {
-    const [first] = found(
+    const [first] = floodFindings(
       batches(user, login, ...eachDay(20, 30)),
       batches(user, creation, [32, 20]),
     );
@@ -118,17 +119,17 @@ describe('the finding for a surge', () => {
   });
 
   it('counts as a repeat of earlier surges of the same work', () => {
-    const work = batches(user, creation, ...after(20));
-    assert.equal(found(work)[0]?.repeatKey, work);
+    const work = batches(user, creation, ...afterQuietDays(20));
+    assert.equal(floodFindings(work)[0]?.repeatKey, work);
   });
 
-  outcomes(
+  tableTest(
     'merges with that of another account only if both export persistent keys',
     (act: Act) => {
       const work = [user, 'signing_app'].map((name: ActivitySubject) =>
-        batches(name, act, ...after(20)),
+        batches(name, act, ...afterQuietDays(20)),
       );
-      return new Set(found(...work).map(({ mergeKey }) => mergeKey)).size;
+      return new Set(floodFindings(...work).map(({ mergeKey }) => mergeKey)).size;
     },
     [
       [{ verb: 'export', object: 'persistent keys' }, 1],
@@ -139,31 +140,35 @@ describe('the finding for a surge', () => {
 });
 
 describe('a surge in the first days of an account', () => {
-  const first = (born: number, days: number): Batches => [
-    [born, 20],
-    ...eachDay(born + 8 - days, born + 7),
+  const firstDays = (firstDay: number, days: number): Batches => [
+    [firstDay, 20],
+    ...eachDay(firstDay + 8 - days, firstDay + 7),
   ];
-  outcomes(
+  tableTest(
     'is reported only if the account may be older than the log',
-    (born: number) => rulesOf(first(born, 8)),
+    (firstDay: number) => rulesOf(firstDays(firstDay, 8)),
     [
       [13, surge],
       [15, ''],
     ],
   );
-  outcomes(
+  tableTest(
     'is reported only if the account works on more than five days',
-    (days: number) => rulesOf(first(2, days)),
+    (days: number) => rulesOf(firstDays(2, days)),
     [
       [5, ''],
       [6, surge],
     ],
   );
-  outcomes('is not reported during the set-up', (born: number) => rulesOf(first(born, 7)), [
-    [0.9, ''],
-    [1.1, surge],
-  ]);
-  outcomes(
+  tableTest(
+    'is not reported during the set-up',
+    (firstDay: number) => rulesOf(firstDays(firstDay, 7)),
+    [
+      [0.9, ''],
+      [1.1, surge],
+    ],
+  );
+  tableTest(
     'is compared with the busiest time after its fifth day',
     (count: number) => rulesOf([[2, 20], ...eachDay(3, 8), [10, count], [12, 1]]),
     [
@@ -172,11 +177,13 @@ describe('a surge in the first days of an account', () => {
     ],
   );
 
-  outcomes(
+  tableTest(
     'that is never repeated is reported only if the account did such work before',
     (before: number) =>
-      found(batches(user, login, ...eachDay(2, 12)), batches(user, creation, [2, before], [4, 20]))
-        .length,
+      floodFindings(
+        batches(user, login, ...eachDay(2, 12)),
+        batches(user, creation, [2, before], [4, 20]),
+      ).length,
     [
       [0, 0],
       [1, 2],
@@ -187,7 +194,7 @@ describe('a surge in the first days of an account', () => {
     assert.equal(rulesOf([[2, 20], ...eachDay(3, 6), [6.99, 10], [7.01, 1], [10, 1]]), surge);
   });
 
-  outcomes(
+  tableTest(
     'is not reported in the account’s first two weeks if it becomes routine',
     (days: number) =>
       rulesOf([...eachDay(20, 26), ...[0, 4, 8].map((later) => [20 + days + later, 20] as const)]),
@@ -199,8 +206,8 @@ describe('a surge in the first days of an account', () => {
 });
 
 describe('a surge under a rules file', () => {
-  const works = {
-    logins: (cluster: SimulatedCluster, count: number) => times(count, () => visit(cluster, user)),
+  const workloads = {
+    logins: (cluster: SimulatedCluster, count: number) => times(count, () => asUser(cluster, user)),
     'persistent keys': (cluster: SimulatedCluster, count: number) =>
       exportKeys(
         cluster,
@@ -209,18 +216,19 @@ describe('a surge under a rules file', () => {
       ),
     'new keys': makeKeys,
     'session keys': (cluster: SimulatedCluster, count: number) =>
-      visit(cluster, user, (client) =>
+      asUser(cluster, user, (client) =>
         times(count, () => client.deleteKey(client.makeSessionKey())),
       ),
   };
-  const isFound = ([work, rules]: readonly [keyof typeof works, object]): boolean =>
-    detected(
+  const isFound = ([work, rules]: readonly [keyof typeof workloads, object]): boolean =>
+    detectionSummary(
       floods,
-      (cluster) => every(cluster, 2 * aDay, 6, (index) => works[work](cluster, index < 5 ? 1 : 20)),
+      (cluster) =>
+        every(cluster, 2 * daySeconds, 6, (index) => workloads[work](cluster, index < 5 ? 1 : 20)),
       { rules },
     ) !== '';
 
-  outcomes(
+  tableTest(
     'is not reported if the file sets a threshold of the matching rule for bursts or floods',
     isFound,
     [
@@ -235,7 +243,7 @@ describe('a surge under a rules file', () => {
       [['logins', { thresholds: { burstKeys: 50 } }], true],
     ],
   );
-  outcomes(
+  tableTest(
     'is not reported if the file turns off the matching rule for bursts or floods',
     isFound,
     [

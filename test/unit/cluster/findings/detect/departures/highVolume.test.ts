@@ -6,8 +6,16 @@ import {
 } from '../../../../../../src/cluster/findings/detect/departures/highVolume';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { aDay, anHour, daily, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
-import { casesOf, detections, every, logInDaily, user } from '../detected';
+import {
+  daySeconds,
+  hourSeconds,
+  daily,
+  exportKeys,
+  makeKeys,
+  times,
+  asUser,
+} from '../../scenarios/scenario';
+import { casesOf, detections, every, logInDaily, user } from '../detections';
 
 function exportMany(cluster: SimulatedCluster, count: number): void {
   exportKeys(
@@ -18,7 +26,7 @@ function exportMany(cluster: SimulatedCluster, count: number): void {
 }
 
 function importMany(cluster: SimulatedCluster, count: number): void {
-  visit(cluster, user, (client) => times(count, () => client.makeTokenKey(opcodes.unwrapKey)));
+  asUser(cluster, user, (client) => times(count, () => client.makeTokenKey(opcodes.unwrapKey)));
 }
 
 describe('a burst', () => {
@@ -52,7 +60,7 @@ describe('a burst', () => {
   cases(
     'of password resets needs three different users',
     (cluster, last) =>
-      visit(cluster, 'security_officer', (client) => {
+      asUser(cluster, 'security_officer', (client) => {
         for (const name of [user, 'signing_app', last]) client.changePassword(name);
       }),
     [
@@ -89,7 +97,7 @@ describe('a burst', () => {
     'of imports is a repeat within a week of the last one',
     (cluster, days) => {
       daily(cluster, 1, () => importMany(cluster, 1));
-      every(cluster, days * aDay, 2, () => importMany(cluster, 10));
+      every(cluster, days * daySeconds, 2, () => importMany(cluster, 10));
     },
     [
       [6.9, 'burst harmless, burst repeat harmless'],
@@ -98,14 +106,14 @@ describe('a burst', () => {
   );
   cases(
     'of exports is never a repeat',
-    (cluster, days) => every(cluster, days * aDay, 2, () => exportMany(cluster, 10)),
+    (cluster, days) => every(cluster, days * daySeconds, 2, () => exportMany(cluster, 10)),
     [[1, 'burst, burst']],
   );
   cases(
     'during the set-up is reported only for exports',
     (cluster, verb) => {
       const keys = makeKeys(cluster, 10);
-      visit(cluster, user, (client) => {
+      asUser(cluster, user, (client) => {
         for (const key of keys)
           if (verb === 'export') client.exportKey(key, 77);
           else client.deleteKey(key);
@@ -120,7 +128,7 @@ describe('a burst', () => {
   cases(
     'is not reported if batches of at least half its size follow regularly',
     (cluster, later) =>
-      every(cluster, 4 * aDay, 3, (index) => exportMany(cluster, index === 0 ? 12 : later)),
+      every(cluster, 4 * daySeconds, 3, (index) => exportMany(cluster, index === 0 ? 12 : later)),
     [
       [5, 'burst'],
       [6, ''],
@@ -130,8 +138,8 @@ describe('a burst', () => {
     'that becomes routine is reported only if it begins after the first two weeks',
     (cluster, days) => {
       exportMany(cluster, 1);
-      cluster.pass(days * aDay);
-      every(cluster, 4 * aDay, 3, () => exportMany(cluster, 10));
+      cluster.pass(days * daySeconds);
+      every(cluster, 4 * daySeconds, 3, () => exportMany(cluster, 10));
     },
     [
       [11, ''],
@@ -155,7 +163,7 @@ describe('a burst', () => {
 describe('a spree', () => {
   const cases = casesOf(sprees);
   const occasions = (cluster: SimulatedCluster, count: number, hours = 2): void =>
-    every(cluster, hours * anHour, count, () => exportMany(cluster, 1));
+    every(cluster, hours * hourSeconds, count, () => exportMany(cluster, 1));
   cases('is reported at ten occasions, but not at nine', occasions, [
     [9, ''],
     [10, 'spree'],
@@ -180,7 +188,7 @@ describe('a spree', () => {
     'needs twice the earlier peak',
     (cluster, count) => {
       occasions(cluster, 6);
-      cluster.pass(4 * aDay);
+      cluster.pass(4 * daySeconds);
       occasions(cluster, count);
     },
     [
@@ -191,8 +199,8 @@ describe('a spree', () => {
   cases(
     'of password resets is reported for crypto users, but not for admins',
     (cluster, name) =>
-      every(cluster, 2 * anHour, 10, () =>
-        visit(cluster, 'security_officer', (client) => client.changePassword(name)),
+      every(cluster, 2 * hourSeconds, 10, () =>
+        asUser(cluster, 'security_officer', (client) => client.changePassword(name)),
       ),
     [
       [user, 'spree'],
@@ -205,40 +213,48 @@ describe('a surge', () => {
   const cases = casesOf(floods);
   const both = 'surge, surge';
   const sessionKeys = (cluster: SimulatedCluster, count: number): unknown =>
-    visit(cluster, user, (client) => times(count, () => client.makeSessionKey()));
-  const after = (
+    asUser(cluster, user, (client) => times(count, () => client.makeSessionKey()));
+  const workAfterRoutine = (
     cluster: SimulatedCluster,
     days: number,
     usual: number,
     count: number,
     apart = 2,
   ): void =>
-    every(cluster, apart * aDay, days + 1, (day) =>
+    every(cluster, apart * daySeconds, days + 1, (day) =>
       sessionKeys(cluster, day < days ? usual : count),
     );
   cases(
     'needs 20 commands, and is reported both for the hour and for the day',
-    (cluster, count) => after(cluster, 5, 1, count),
+    (cluster, count) => workAfterRoutine(cluster, 5, 1, count),
     [
       [19, ''],
       [20, both],
     ],
   );
-  cases('needs three times the earlier peak', (cluster, count) => after(cluster, 5, 8, count), [
-    [23, ''],
-    [24, both],
-  ]);
-  cases('needs several earlier days of work', (cluster, days) => after(cluster, days, 1, 20), [
-    [3, ''],
-    [5, both],
-  ]);
+  cases(
+    'needs three times the earlier peak',
+    (cluster, count) => workAfterRoutine(cluster, 5, 8, count),
+    [
+      [23, ''],
+      [24, both],
+    ],
+  );
+  cases(
+    'needs several earlier days of work',
+    (cluster, days) => workAfterRoutine(cluster, days, 1, 20),
+    [
+      [3, ''],
+      [5, both],
+    ],
+  );
   cases(
     'is reported if it is spread over a day',
     (cluster, hours) => {
-      after(cluster, 5, 1, 1);
-      cluster.pass(2 * aDay);
-      visit(cluster, user, (client) =>
-        every(cluster, hours * anHour, 20, () => client.makeSessionKey()),
+      workAfterRoutine(cluster, 5, 1, 1);
+      cluster.pass(2 * daySeconds);
+      asUser(cluster, user, (client) =>
+        every(cluster, hours * hourSeconds, 20, () => client.makeSessionKey()),
       );
     },
     [
@@ -248,8 +264,8 @@ describe('a surge', () => {
   );
   const logins = (cluster: SimulatedCluster, count: number): void => {
     logInDaily(cluster, 5);
-    cluster.pass(2 * aDay);
-    times(count, () => visit(cluster, user));
+    cluster.pass(2 * daySeconds);
+    times(count, () => asUser(cluster, user));
   };
   cases('of logins is also a flood at 100 or more an hour', logins, [
     [99, both],
@@ -259,8 +275,8 @@ describe('a surge', () => {
     'of logins is reported again only if it is three times as large as the last',
     (cluster, count) => {
       logins(cluster, 20);
-      cluster.pass(10 * aDay);
-      times(count, () => visit(cluster, user));
+      cluster.pass(10 * daySeconds);
+      times(count, () => asUser(cluster, user));
     },
     [
       [59, both],

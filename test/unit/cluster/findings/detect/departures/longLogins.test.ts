@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { longLogins } from '../../../../../../src/cluster/findings/detect/departures/longLogins';
 import { hourUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { anHour, daily, times, visit } from '../../scenarios/scenario';
-import { contextBefore, only, outcomes, worded } from './departures';
-import { casesOf, lose, user } from '../detected';
-import { expire, loseEverywhere, sendAs } from '../pasts';
+import { hourSeconds, daily, times, asUser } from '../../scenarios/scenario';
+import { contextBefore, onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, loseEvents, user } from '../detections';
+import { expireEvents, loseEventsOnAllHsms, sendAs } from '../pasts';
 
 const cases = casesOf(longLogins);
 const long = 'long-login';
@@ -14,31 +14,31 @@ function logIn(cluster: SimulatedCluster) {
   return cluster.connect(cluster.hsms[0]).logIn(user);
 }
 
-function stay(cluster: SimulatedCluster, hours: number): void {
-  visit(cluster, user, () => cluster.pass(hours * anHour));
+function stayLoggedIn(cluster: SimulatedCluster, hours: number): void {
+  asUser(cluster, user, () => cluster.pass(hours * hourSeconds));
 }
 
 /** Twenty brief logins on five days. */
-function usualPast(cluster: SimulatedCluster): void {
-  daily(cluster, 5, () => times(4, () => visit(cluster, user)));
+function logInAsUsual(cluster: SimulatedCluster): void {
+  daily(cluster, 5, () => times(4, () => asUser(cluster, user)));
 }
 
 describe('the finding for a long login', () => {
-  const found = () =>
-    only(longLogins, (cluster) => {
-      stay(cluster, 0.5);
-      usualPast(cluster);
-      stay(cluster, 3);
+  const longLoginFinding = () =>
+    onlyFinding(longLogins, (cluster) => {
+      stayLoggedIn(cluster, 0.5);
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, 3);
     });
 
   it('says how long it lasted, and how long the others did', () => {
-    const { headline, why } = found();
+    const { headline, why } = longLoginFinding();
     assert.equal(headline, 'payments_app stayed logged in for 3 hours');
     assert.equal(why, 'None of its 21 usual logins before lasted longer than 30 minutes.');
   });
 
   it('cites the login, and gives its length, the usual length and the limit', () => {
-    const { question, rows, activity, measure, size } = found();
+    const { question, rows, activity, measure, size } = longLoginFinding();
     const hours = [size, measure!.measured, measure!.usual, measure!.limit].map((one) =>
       (one! / hourUsecs).toFixed(1),
     );
@@ -50,27 +50,27 @@ describe('the finding for a long login', () => {
   });
 
   it('counts as a repeat of earlier long logins of the same account', () => {
-    const { repeatKey, activity } = found();
+    const { repeatKey, activity } = longLoginFinding();
     assert.equal(activity?.user, user);
     assert.equal(repeatKey, activity);
   });
 
-  outcomes(
+  tableTest(
     'is in the present tense if the login outlasts the audited period',
     (logsOutLater: boolean) => {
       let client: ReturnType<typeof logIn>;
       const context = contextBefore(
         (cluster) => {
-          usualPast(cluster);
+          logInAsUsual(cluster);
           client = logIn(cluster);
-          cluster.pass(3 * anHour);
+          cluster.pass(3 * hourSeconds);
         },
         (cluster) => {
-          cluster.pass(5 * anHour);
+          cluster.pass(5 * hourSeconds);
           if (logsOutLater) client.leave();
         },
       );
-      return only(longLogins, context).headline;
+      return onlyFinding(longLogins, context).headline;
     },
     [
       [true, 'payments_app has been logged in for 3 hours'],
@@ -81,11 +81,11 @@ describe('the finding for a long login', () => {
 
 describe('a login without a logout', () => {
   it('is reported only the first time, since the client may never log out', () => {
-    const found = worded(longLogins, (cluster) => {
-      usualPast(cluster);
+    const found = detectorFindings(longLogins, (cluster) => {
+      logInAsUsual(cluster);
       times(2, () => {
         logIn(cluster);
-        cluster.pass(2 * anHour);
+        cluster.pass(2 * hourSeconds);
       });
     });
     assert.deepEqual(
@@ -97,9 +97,9 @@ describe('a login without a logout', () => {
   cases(
     'is not reported if a restart has ended it',
     (cluster, restarts) => {
-      usualPast(cluster);
+      logInAsUsual(cluster);
       logIn(cluster);
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
       if (restarts) for (const hsm of cluster.hsms) cluster.restart(hsm);
     },
     [
@@ -110,9 +110,9 @@ describe('a login without a logout', () => {
   cases(
     'is not reported if another login has taken over its connection',
     (cluster, isTakenOver) => {
-      usualPast(cluster);
+      logInAsUsual(cluster);
       sendAs(cluster, user);
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
       if (isTakenOver) sendAs(cluster, 'signing_app');
     },
     [
@@ -123,12 +123,12 @@ describe('a login without a logout', () => {
   cases(
     'is not reported unless every HSM has logged something an hour later',
     (cluster, minutes) => {
-      usualPast(cluster);
+      logInAsUsual(cluster);
       logIn(cluster);
       cluster.pass(minutes * 60);
       cluster.backUp(cluster.hsms[2]!);
       cluster.hsms[2]!.isEnded = true;
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
     },
     [
       [55, ''],
@@ -139,10 +139,10 @@ describe('a login without a logout', () => {
     'counts towards the usual length until the restart that ended it',
     (cluster, hours) => {
       logIn(cluster);
-      cluster.pass(anHour);
+      cluster.pass(hourSeconds);
       for (const hsm of cluster.hsms) cluster.restart(hsm);
-      usualPast(cluster);
-      stay(cluster, hours);
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, hours);
     },
     [
       [4.9, ''],
@@ -152,11 +152,11 @@ describe('a login without a logout', () => {
   cases(
     'does not lower the usual length',
     (cluster, hours) => {
-      stay(cluster, 1);
+      stayLoggedIn(cluster, 1);
       logIn(cluster);
       for (const hsm of cluster.hsms) cluster.restart(hsm);
-      usualPast(cluster);
-      stay(cluster, hours);
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, hours);
     },
     [
       [4.9, ''],
@@ -167,8 +167,8 @@ describe('a login without a logout', () => {
     'does not raise the usual length while it is open',
     (cluster, count) => {
       times(count, () => logIn(cluster));
-      usualPast(cluster);
-      stay(cluster, 2);
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, 2);
     },
     [
       [1, long],
@@ -182,46 +182,46 @@ describe('the usual length of a login', () => {
     'includes the longest session whose login event is not in the log',
     (cluster, hours) => {
       const older = times(2, () => logIn(cluster));
-      expire(cluster);
+      expireEvents(cluster);
       for (const client of older) {
-        cluster.pass(anHour);
+        cluster.pass(hourSeconds);
         client.leave();
       }
-      loseEverywhere(cluster, () => logIn(cluster)).leave();
-      usualPast(cluster);
-      stay(cluster, hours);
+      loseEventsOnAllHsms(cluster, () => logIn(cluster)).leave();
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, hours);
     },
     [
       [9, ''],
       [11, long],
     ],
   );
-  outcomes(
+  tableTest(
     'leaves out an older login that ends after the audited period',
     (hours: number) => {
       let older: ReturnType<typeof logIn>;
       const context = contextBefore(
         (cluster) => {
           older = logIn(cluster);
-          expire(cluster);
-          usualPast(cluster);
-          stay(cluster, hours);
+          expireEvents(cluster);
+          logInAsUsual(cluster);
+          stayLoggedIn(cluster, hours);
         },
         () => older.leave(),
       );
-      return worded(longLogins, context).length;
+      return detectorFindings(longLogins, context).length;
     },
     [[2, 1]],
   );
   cases(
     'includes a login that spans a gap only if that login was not too long',
     (cluster, minutes) => {
-      visit(cluster, user, () => {
-        lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
+      asUser(cluster, user, () => {
+        loseEvents(cluster, () => cluster.backUp(cluster.hsms[0]!));
         cluster.pass(minutes * 60);
       });
-      usualPast(cluster);
-      stay(cluster, 2);
+      logInAsUsual(cluster);
+      stayLoggedIn(cluster, 2);
     },
     [
       [50, ''],

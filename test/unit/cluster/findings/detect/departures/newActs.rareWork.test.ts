@@ -8,33 +8,36 @@ import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedC
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import {
-  aDay,
-  anHour,
+  daySeconds,
+  hourSeconds,
   daily,
   exportKeys,
   makeKeys,
-  visit,
+  asUser,
   type Scenario,
 } from '../../scenarios/scenario';
-import { contextWith, outcomes, worded } from './departures';
-import { casesOf, contextOf, every, user, type Options } from '../detected';
-import { batches, dailyJobs, eachDay, expire } from '../pasts';
+import { contextWithWork, tableTest, detectorFindings } from './departures';
+import { casesOf, contextOfScenario, every, user, type Options } from '../detections';
+import { batches, dailyJobs, eachDay, expireEvents } from '../pasts';
 
 type Batches = readonly (readonly [days: number, count: number])[];
 
 const onKeys = (verb: Act['verb']): Act => ({ verb, object: 'persistent keys' });
 
 function exportKey(cluster: SimulatedCluster, name = user): void {
-  visit(cluster, name, (client) => client.exportKey(7, 77));
+  asUser(cluster, name, (client) => client.exportKey(7, 77));
 }
 
-function firstExport(happens: Scenario, options?: Options) {
-  const all = worded(firstOccasions, contextOf(happens, options));
+function firstExport(scenario: Scenario, options?: Options) {
+  const all = detectorFindings(firstOccasions, contextOfScenario(scenario, options));
   return all.find(({ rule }) => rule === 'key-exported')!;
 }
 
 function firstOf(all: Batches, verb: Act['verb'] = 'export') {
-  return worded(firstOccasions, contextWith([batches(user, onKeys(verb), ...all)]))[0]!;
+  return detectorFindings(
+    firstOccasions,
+    contextWithWork([batches(user, onKeys(verb), ...all)]),
+  )[0]!;
 }
 
 describe('the first occasion of work on keys', () => {
@@ -43,15 +46,15 @@ describe('the first occasion of work on keys', () => {
 
   it('counts its commands and the earlier days of other work', () => {
     const { question, measure, laterRows, occasions } = firstExport((cluster) => {
-      daily(cluster, 2, () => visit(cluster, user));
-      cluster.pass(anHour);
+      daily(cluster, 2, () => asUser(cluster, user));
+      cluster.pass(hourSeconds);
       exportKeys(cluster, [7, 8, 9], 77);
     });
     assert.deepEqual(measure, { unit: 'commands', measured: 3, usual: 0, days: 3 });
     assert.deepEqual([question, laterRows, occasions], ['new', undefined, undefined]);
   });
 
-  outcomes(
+  tableTest(
     'ends after a day only if the work becomes routine',
     (days: number) => firstOf(halfHourly(20, days)).rows.length,
     [
@@ -64,7 +67,7 @@ describe('the first occasion of work on keys', () => {
     assert.equal(firstOf(halfHourly(20, 8)).occasions?.(), 8);
   });
 
-  outcomes(
+  tableTest(
     'also covers the later occasions of a new routine, unless the routine creates keys',
     ([verb, days]: readonly [Act['verb'], number]) =>
       firstOf(eachDay(days, days + 8, 2), verb).laterRows?.().length,
@@ -78,25 +81,25 @@ describe('the first occasion of work on keys', () => {
 
 describe('the description of a routine that begins', () => {
   const routine = (cluster: SimulatedCluster, name = user): void =>
-    every(cluster, 4 * aDay, 3, () => exportKey(cluster, name));
+    every(cluster, 4 * daySeconds, 3, () => exportKey(cluster, name));
   const beginnings = {
     'a whole log': routine,
     'an early start': (cluster: SimulatedCluster) => {
-      expire(cluster);
+      expireEvents(cluster);
       routine(cluster);
     },
     'a late start': (cluster: SimulatedCluster) => {
-      expire(cluster);
-      cluster.pass(15 * aDay);
+      expireEvents(cluster);
+      cluster.pass(15 * daySeconds);
       routine(cluster);
     },
     'a new account': (cluster: SimulatedCluster) => {
-      expire(cluster);
-      visit(cluster, 'security_officer', (client) => client.createUser('new_app'));
+      expireEvents(cluster);
+      asUser(cluster, 'security_officer', (client) => client.createUser('new_app'));
       routine(cluster, 'new_app');
     },
     'a family': (cluster: SimulatedCluster) => {
-      expire(cluster);
+      expireEvents(cluster);
       dailyJobs(cluster, 4, (client, day) => client.exportKey(7 + day, 77));
     },
     'a family in a whole log': (cluster: SimulatedCluster) =>
@@ -105,7 +108,7 @@ describe('the description of a routine that begins', () => {
   const begins = 'A routine began';
   const mayBeOlder = 'This routine may be older than the log';
 
-  outcomes(
+  tableTest(
     'says whether it may be older than the log',
     (beginning: keyof typeof beginnings) =>
       firstExport(beginnings[beginning]).why.split(/:| on /)[0],
@@ -120,10 +123,12 @@ describe('the description of a routine that begins', () => {
   );
 
   it('includes later occasions in its count even if they are incidents', () => {
-    const context = contextOf(routine);
+    const context = contextOfScenario(routine);
     const activity = context.routines.find(({ verb }) => verb === 'export')!;
     context.markIncidentActs([{ activity, rows: activity.rows().slice(-1) }]);
-    const found = worded(firstOccasions, context).find((one) => one.activity?.verb === 'export');
+    const found = detectorFindings(firstOccasions, context).find(
+      (one) => one.activity?.verb === 'export',
+    );
     assert.match(found?.sentence ?? '', /has happened twice since\.$/);
   });
 
@@ -140,8 +145,10 @@ describe('the description of a routine that begins', () => {
   });
 
   it('mentions no routine for rare work, or if only later commands are described', () => {
-    const context = contextOf(routine);
-    const found = worded(firstOccasions, context).find(({ rule }) => rule === 'key-exported')!;
+    const context = contextOfScenario(routine);
+    const found = detectorFindings(firstOccasions, context).find(
+      ({ rule }) => rule === 'key-exported',
+    )!;
     const later = found.describe(found.activity!.rows().slice(1));
     assert.doesNotMatch(later.sentence, /routine/);
     assert.doesNotMatch(firstExport(exportKey).sentence, /routine/);
@@ -150,9 +157,9 @@ describe('the description of a routine that begins', () => {
 
 describe('the further occasions of rare work', () => {
   const laterOf = (all: Batches) =>
-    worded(laterOccasions, contextWith([batches(user, onKeys('export'), ...all)]));
+    detectorFindings(laterOccasions, contextWithWork([batches(user, onKeys('export'), ...all)]));
 
-  outcomes(
+  tableTest(
     'are merged into one finding from the sixth on, and are not reported once they are routine',
     (days: number) => laterOf(eachDay(20, 20 + days)).map(({ rows }) => rows.length),
     [
@@ -165,8 +172,8 @@ describe('the further occasions of rare work', () => {
     'are a repeat for deletions only if the account has just created those keys',
     (cluster, areNew) => {
       const keys = areNew ? [] : makeKeys(cluster, 2);
-      every(cluster, 2 * aDay, 2, (index) =>
-        visit(cluster, user, (client) => client.deleteKey(keys[index] ?? client.makeTokenKey())),
+      every(cluster, 2 * daySeconds, 2, (index) =>
+        asUser(cluster, user, (client) => client.deleteKey(keys[index] ?? client.makeTokenKey())),
       );
     },
     [
@@ -176,8 +183,8 @@ describe('the further occasions of rare work', () => {
   );
 
   it('are reported with what was done and on how few days', () => {
-    const [later] = worded(laterOccasions, (cluster) => {
-      every(cluster, 8 * aDay, 2, () => exportKey(cluster));
+    const [later] = detectorFindings(laterOccasions, (cluster) => {
+      every(cluster, 8 * daySeconds, 2, () => exportKey(cluster));
     });
     assert.match(later!.headline, /^payments_app exported /);
     assert.match(later!.why, / on only 2 days\.$/);
@@ -191,18 +198,18 @@ describe('the reason why work is rare', () => {
       daily(cluster, 1, () => {
         const start = cluster.now;
         for (const one of hours) {
-          cluster.now = start + BigInt(one * anHour * 1e6);
+          cluster.now = start + BigInt(one * hourSeconds * 1e6);
           exportKey(cluster);
         }
       });
   const afterAWeek =
-    (happens: Scenario): Scenario =>
+    (scenario: Scenario): Scenario =>
     (cluster) => {
-      cluster.pass(7 * aDay);
-      happens(cluster);
+      cluster.pass(7 * daySeconds);
+      scenario(cluster);
     };
 
-  outcomes(
+  tableTest(
     'is that it happened once, on one day or on few days',
     (hours: readonly number[]) => firstExport(afterAWeek(exportOn(...hours))).why,
     [
@@ -232,11 +239,11 @@ describe('the reason why work is rare', () => {
     rare = (client: SimulatedClient): void => client.deleteKey(7),
     options?: Options,
   ): string | undefined => {
-    const context = contextOf((cluster) => {
-      daily(cluster, 8, (day) => visit(cluster, user, (client) => usual(client, day)));
-      visit(cluster, user, rare);
+    const context = contextOfScenario((cluster) => {
+      daily(cluster, 8, (day) => asUser(cluster, user, (client) => usual(client, day)));
+      asUser(cluster, user, rare);
     }, options);
-    const all = worded(firstOccasions, context);
+    const all = detectorFindings(firstOccasions, context);
     return /It normally (.*)\.$/.exec(
       all.findLast(({ activity }) => activity!.user === user)!.why,
     )?.[1];

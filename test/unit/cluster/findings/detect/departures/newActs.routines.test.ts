@@ -6,16 +6,24 @@ import {
 import { outOfPattern } from '../../../../../../src/cluster/findings/detect/departures/outOfPattern';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { aDay, anHour, daily, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
-import { casesOf, every, logInDaily, user } from '../detected';
+import {
+  daySeconds,
+  hourSeconds,
+  daily,
+  exportKeys,
+  makeKeys,
+  times,
+  asUser,
+} from '../../scenarios/scenario';
+import { casesOf, every, logInDaily, user } from '../detections';
 
 const exported = 'key-exported';
 
 describe('the first occasion of a routine', () => {
   const cases = casesOf(firstOccasions);
   const routineAfter = (cluster: SimulatedCluster, days: number): void => {
-    cluster.pass((days - 2) * aDay);
-    every(cluster, 4 * aDay, 3, () => exportKeys(cluster, [7], 77));
+    cluster.pass((days - 2) * daySeconds);
+    every(cluster, 4 * daySeconds, 3, () => exportKeys(cluster, [7], 77));
   };
   // Leaves out the users of the set-up.
   const rules = { levels: { 'user-changed': 'low' } };
@@ -33,7 +41,7 @@ describe('the first occasion of a routine', () => {
 describe('a later occasion of rare work', () => {
   const cases = casesOf(laterOccasions);
   const importKey = (cluster: SimulatedCluster): unknown =>
-    visit(cluster, user, (client) => client.makeTokenKey(opcodes.unwrapKey));
+    asUser(cluster, user, (client) => client.makeTokenKey(opcodes.unwrapKey));
   cases(
     'is a separate finding after a pause of over an hour',
     (cluster, minutes) => every(cluster, minutes * 60, 2, () => exportKeys(cluster, [7], 77)),
@@ -44,7 +52,7 @@ describe('a later occasion of rare work', () => {
   );
   cases(
     'is a repeat for an import within a week of the last one',
-    (cluster, days) => every(cluster, days * aDay, 2, () => importKey(cluster)),
+    (cluster, days) => every(cluster, days * daySeconds, 2, () => importKey(cluster)),
     [
       [6.9, 'key-imported repeat'],
       [7.1, 'key-imported'],
@@ -52,7 +60,7 @@ describe('a later occasion of rare work', () => {
   );
   cases(
     'is not a repeat of an import during the set-up',
-    (cluster, days) => every(cluster, days * aDay, 2, () => importKey(cluster)),
+    (cluster, days) => every(cluster, days * daySeconds, 2, () => importKey(cluster)),
     [[2, 'key-imported']],
     { rules: { thresholds: { setUpPeriod: '3d' } } },
   );
@@ -81,7 +89,7 @@ describe('a later occasion of rare work', () => {
 describe('a command that an account has never sent', () => {
   const cases = casesOf(newCommands);
   const exportSessionKey = (cluster: SimulatedCluster): void =>
-    visit(cluster, user, (client) => {
+    asUser(cluster, user, (client) => {
       const key = client.makeSessionKey();
       client.exportKey(key, 77);
       client.deleteKey(key);
@@ -90,7 +98,7 @@ describe('a command that an account has never sent', () => {
     'is reported after five days of other work',
     (cluster, days) => {
       logInDaily(cluster, days);
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
       exportSessionKey(cluster);
     },
     [
@@ -102,8 +110,8 @@ describe('a command that an account has never sent', () => {
     'is not reported if it becomes routine and began in the first 14 days',
     (cluster, days) => {
       logInDaily(cluster, days);
-      cluster.pass(aDay);
-      every(cluster, 4 * aDay, 3, () => exportSessionKey(cluster));
+      cluster.pass(daySeconds);
+      every(cluster, 4 * daySeconds, 3, () => exportSessionKey(cluster));
     },
     [
       [11, ''],
@@ -111,7 +119,7 @@ describe('a command that an account has never sent', () => {
     ],
   );
   const keepKeys = (cluster: SimulatedCluster, [days, keys]: readonly [number, number]): void => {
-    daily(cluster, days, () => visit(cluster, user, (client) => client.makeSessionKey()));
+    daily(cluster, days, () => asUser(cluster, user, (client) => client.makeSessionKey()));
     makeKeys(cluster, keys);
   };
   cases('is reported if it creates ten persistent keys after five days of session keys', keepKeys, [
@@ -130,7 +138,7 @@ describe('a routine that always uses the same keys', () => {
     'is not reported for a second wrapping key in its first 12 hours',
     (cluster, hours) => {
       exportKeys(cluster, [7], 77);
-      cluster.pass(hours * anHour);
+      cluster.pass(hours * hourSeconds);
       wrapWith(cluster, [78, ...usual(8)]);
     },
     [
@@ -190,19 +198,19 @@ describe('a routine that always uses the same keys', () => {
       [15, exported],
     ],
   );
-  const deleteAfter = (cluster: SimulatedCluster, young: number, hours: number): void => {
-    every(cluster, aDay, young, () =>
-      visit(cluster, user, (client) => client.deleteKey(client.makeTokenKey())),
+  const deleteAfter = (cluster: SimulatedCluster, newKeyCount: number, hours: number): void => {
+    every(cluster, daySeconds, newKeyCount, () =>
+      asUser(cluster, user, (client) => client.deleteKey(client.makeTokenKey())),
     );
-    visit(cluster, user, (client) => {
+    asUser(cluster, user, (client) => {
       const key = client.makeTokenKey();
-      cluster.pass(hours * anHour);
+      cluster.pass(hours * hourSeconds);
       client.deleteKey(key);
     });
   };
   cases(
     'is reported if it deletes an old key after ten new ones',
-    (cluster, young) => deleteAfter(cluster, young, 48),
+    (cluster, newKeyCount) => deleteAfter(cluster, newKeyCount, 48),
     [
       [9, ''],
       [10, 'key-deleted'],

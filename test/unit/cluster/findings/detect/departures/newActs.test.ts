@@ -9,10 +9,18 @@ import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedC
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import { newerForm } from '../../../../../fixtures/sample/eventText';
-import { aDay, anHour, command, daily, makeKeys, times, visit } from '../../scenarios/scenario';
-import { contextWith, only, outcomes, worded } from './departures';
-import { casesOf, every, logInDaily, user } from '../detected';
-import { batches, dailyJobs, eachDay, expire, sendAs } from '../pasts';
+import {
+  daySeconds,
+  hourSeconds,
+  writeCommand,
+  daily,
+  makeKeys,
+  times,
+  asUser,
+} from '../../scenarios/scenario';
+import { contextWithWork, onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, every, logInDaily, user } from '../detections';
+import { batches, dailyJobs, eachDay, expireEvents, sendAs } from '../pasts';
 
 const cases = casesOf(newCommands);
 const unusual = 'unusual-command';
@@ -20,12 +28,15 @@ const unusual = 'unusual-command';
 describe('a new kind of command', () => {
   const login: Act = { verb: 'login', object: 'cluster' };
   const exports: Act = { verb: 'export', object: 'session keys' };
-  const found = (...work: readonly Activity[]) =>
-    worded(newCommands, contextWith([batches(user, login, ...eachDay(20, 25)), ...work]));
+  const findingsFor = (...work: readonly Activity[]) =>
+    detectorFindings(
+      newCommands,
+      contextWithWork([batches(user, login, ...eachDay(20, 25)), ...work]),
+    );
 
-  outcomes(
+  tableTest(
     'is reported if it exports or imports session keys, or is a known command that no rule covers',
-    (act: Act) => found(batches(user, act, [30, 1])).length,
+    (act: Act) => findingsFor(batches(user, act, [30, 1])).length,
     [
       [exports, 1],
       [{ verb: 'import', object: 'session keys' }, 1],
@@ -35,10 +46,10 @@ describe('a new kind of command', () => {
       [{ verb: 'run', object: 'cluster', detail: 'CN_MADE_UP' }, 0],
     ],
   );
-  outcomes(
+  tableTest(
     'is not new if an unknown sender, which may be that account, sent it earlier',
     (days: number) =>
-      found(batches(user, exports, [30, 1]), batches(undefined, exports, [days, 1])).length,
+      findingsFor(batches(user, exports, [30, 1]), batches(undefined, exports, [days, 1])).length,
     [
       [29, 0],
       [31, 1],
@@ -50,22 +61,22 @@ describe('a new kind of command', () => {
       batches(undefined, login, ...eachDay(20, 25)),
       batches(undefined, exports, [30, 1]),
     ];
-    assert.deepEqual(found(...work), []);
+    assert.deepEqual(findingsFor(...work), []);
   });
 
-  outcomes(
+  tableTest(
     'counts the fifth day of earlier work only if that work began over an hour before',
-    (minutes: number) => found(batches(user, exports, [24 + minutes / 1440, 1])).length,
+    (minutes: number) => findingsFor(batches(user, exports, [24 + minutes / 1440, 1])).length,
     [
       [59, 0],
       [61, 1],
     ],
   );
-  outcomes(
+  tableTest(
     'is reported with the commands of its first occasion, for a day at most',
     (minutes: number) => {
       const all = times(60, (index) => [30 + (index * minutes) / 1440, 1] as const);
-      return found(batches(user, exports, ...all))[0]?.rows.length;
+      return findingsFor(batches(user, exports, ...all))[0]?.rows.length;
     },
     [
       [30, 48],
@@ -74,15 +85,18 @@ describe('a new kind of command', () => {
   );
 
   it('is reported with the days of work without it, and a session-keys exception covers it', () => {
-    const { headline, why, question, measure, alsoExcusedBy } = only(newCommands, (cluster) => {
-      logInDaily(cluster, 6);
-      cluster.pass(600);
-      visit(cluster, user, (client) => {
-        const key = client.makeSessionKey();
-        client.exportKey(key, 77);
-        client.deleteKey(key);
-      });
-    });
+    const { headline, why, question, measure, alsoExcusedBy } = onlyFinding(
+      newCommands,
+      (cluster) => {
+        logInDaily(cluster, 6);
+        cluster.pass(600);
+        asUser(cluster, user, (client) => {
+          const key = client.makeSessionKey();
+          client.exportKey(key, 77);
+          client.deleteKey(key);
+        });
+      },
+    );
     assert.match(headline, /^payments_app exported /);
     assert.equal(why, 'On 6 earlier days of work, payments_app never exported session keys.');
     assert.deepEqual(measure, { unit: 'commands', measured: 1, usual: 0, days: 6 });
@@ -92,10 +106,10 @@ describe('a new kind of command', () => {
 
 describe('an account that switches from session keys to persistent keys', () => {
   const useSessionKeys = (cluster: SimulatedCluster, days = 5): void =>
-    daily(cluster, days, () => visit(cluster, user, (client) => client.makeSessionKey()));
+    daily(cluster, days, () => asUser(cluster, user, (client) => client.makeSessionKey()));
 
   it('is described with the days on which its keys stayed on one HSM', () => {
-    const { why, question, measure, activity } = only(newCommands, (cluster) => {
+    const { why, question, measure, activity } = onlyFinding(newCommands, (cluster) => {
       useSessionKeys(cluster, 6);
       makeKeys(cluster, 11);
     });
@@ -108,7 +122,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     'is still reported if it also created a persistent key on its first day',
     (cluster, hours) => {
       useSessionKeys(cluster, 1);
-      cluster.pass((hours - 24) * anHour);
+      cluster.pass((hours - 24) * hourSeconds);
       makeKeys(cluster, 1);
       useSessionKeys(cluster);
       makeKeys(cluster, 10);
@@ -123,10 +137,10 @@ describe('an account that switches from session keys to persistent keys', () => 
     (cluster, count) => {
       sendAs(cluster, user);
       daily(cluster, 5, (day) => {
-        command(cluster, opcodes.unwrapKey, 100 + day);
-        command(cluster, opcodes.destroyObject, 100 + day);
+        writeCommand(cluster, opcodes.unwrapKey, 100 + day);
+        writeCommand(cluster, opcodes.destroyObject, 100 + day);
       });
-      visit(cluster, user, (client) => times(count, () => client.makeTokenKey(opcodes.unwrapKey)));
+      asUser(cluster, user, (client) => times(count, () => client.makeTokenKey(opcodes.unwrapKey)));
     },
     [[10, unusual]],
   );
@@ -134,7 +148,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     'is reported only if it creates ten within a week, without a pause of three days',
     (cluster, [batchCount, days]: readonly [number, number]) => {
       useSessionKeys(cluster);
-      every(cluster, days * aDay, batchCount, () => makeKeys(cluster, 10 / batchCount));
+      every(cluster, days * daySeconds, batchCount, () => makeKeys(cluster, 10 / batchCount));
     },
     [
       [[2, 2.9], unusual],
@@ -147,7 +161,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     'is not reported if that becomes routine and began in the first 14 days',
     (cluster, days) => {
       useSessionKeys(cluster, days);
-      every(cluster, 4 * aDay, 3, () => makeKeys(cluster, 10));
+      every(cluster, 4 * daySeconds, 3, () => makeKeys(cluster, 10));
     },
     [
       [11, ''],
@@ -170,7 +184,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     'is not reported if it only copies older keys',
     (cluster, count) => {
       useSessionKeys(cluster);
-      visit(cluster, user, (client) => times(count, (index) => client.takeCopy(100 + index)));
+      asUser(cluster, user, (client) => times(count, (index) => client.takeCopy(100 + index)));
     },
     [[10, '']],
   );
@@ -195,9 +209,9 @@ describe('the first work with session keys', () => {
   const work = (client: SimulatedClient): void => client.deleteKey(client.makeSessionKey());
 
   it('is one finding for each account, with its first command', () => {
-    const found = worded(firstSessionKeys, (cluster) => {
-      visit(cluster, 'archive_app', (client) => client.makeTokenKey());
-      for (const name of [user, 'signing_app', user]) visit(cluster, name, work);
+    const found = detectorFindings(firstSessionKeys, (cluster) => {
+      asUser(cluster, 'archive_app', (client) => client.makeTokenKey());
+      for (const name of [user, 'signing_app', user]) asUser(cluster, name, work);
     });
     assert.deepEqual(
       found.map(({ rule, question, rows }) => [rule, question, rows.map(({ by }) => by)]),
@@ -207,24 +221,27 @@ describe('the first work with session keys', () => {
   });
 
   it('is one finding for a whole family', () => {
-    assert.equal(worded(firstSessionKeys, (cluster) => dailyJobs(cluster, 5, work)).length, 1);
+    assert.equal(
+      detectorFindings(firstSessionKeys, (cluster) => dailyJobs(cluster, 5, work)).length,
+      1,
+    );
   });
 
   it('is one finding for all connections whose login is not in the log', () => {
-    const found = worded(firstSessionKeys, (cluster) => {
+    const found = detectorFindings(firstSessionKeys, (cluster) => {
       const clients = times(2, () => cluster.connect(cluster.hsms[0]).logIn(user));
-      expire(cluster);
+      expireEvents(cluster);
       for (const client of clients) work(client);
     });
     assert.equal(found.length, 1);
   });
 
-  outcomes(
+  tableTest(
     'is described as beginning, unless it may be older than the log',
     (hasExpired: boolean) =>
-      only(firstSessionKeys, (cluster) => {
-        if (hasExpired) expire(cluster);
-        visit(cluster, user, work);
+      onlyFinding(firstSessionKeys, (cluster) => {
+        if (hasExpired) expireEvents(cluster);
+        asUser(cluster, user, work);
       }).headline,
     [
       [true, 'payments_app worked with session keys'],

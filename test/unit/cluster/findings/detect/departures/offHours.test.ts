@@ -2,28 +2,28 @@ import assert from 'node:assert/strict';
 import { unusualHours } from '../../../../../../src/cluster/findings/detect/departures/offHours';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { userTypes } from '../../../../../fixtures/sample/codes';
-import { aDay, anHour, daily, onDays, times, visit } from '../../scenarios/scenario';
-import { only, outcomes, worded } from './departures';
-import { casesOf, contextOf, every, logInDaily, user } from '../detected';
+import { daySeconds, hourSeconds, daily, onDays, times, asUser } from '../../scenarios/scenario';
+import { onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, contextOfScenario, every, logInDaily, user } from '../detections';
 
 const cases = casesOf(unusualHours);
 const unusual = 'unusual-login';
 
 /** Ten days of logins at 09:00 UTC, and then the evening of the next day. */
 function untilEvening(cluster: SimulatedCluster, name = user): void {
-  onDays(cluster, 10, () => visit(cluster, name));
-  cluster.pass(12 * anHour);
+  onDays(cluster, 10, () => asUser(cluster, name));
+  cluster.pass(12 * hourSeconds);
 }
 
 describe('the finding for an unusual hour', () => {
-  const evening = (...names: readonly string[]) =>
-    only(unusualHours, (cluster) => {
+  const eveningFinding = (...names: readonly string[]) =>
+    onlyFinding(unusualHours, (cluster) => {
       untilEvening(cluster, names[0]);
-      for (const name of names) visit(cluster, name);
+      for (const name of names) asUser(cluster, name);
     });
 
   it('gives the account, the number of earlier days and the time', () => {
-    const { headline, why, steps } = evening(user, user);
+    const { headline, why, steps } = eveningFinding(user, user);
     assert.equal(headline, 'payments_app logged in at an unusual hour');
     assert.equal(
       why,
@@ -33,7 +33,7 @@ describe('the finding for an unusual hour', () => {
   });
 
   it('says that earlier unusual logins are not counted, if there were any', () => {
-    const found = worded(unusualHours, (cluster) => {
+    const found = detectorFindings(unusualHours, (cluster) => {
       untilEvening(cluster);
       logInDaily(cluster, 2);
     });
@@ -44,7 +44,7 @@ describe('the finding for an unusual hour', () => {
   });
 
   it('counts the logins, and uses the account’s activity as its repeat key', () => {
-    const { question, measure, rows, activity, repeatKey } = evening(user, user);
+    const { question, measure, rows, activity, repeatKey } = eveningFinding(user, user);
     assert.deepEqual(measure, { unit: 'logins', measured: 2, usual: 0, days: 10 });
     assert.deepEqual(
       rows.map(({ time }) => time),
@@ -55,7 +55,7 @@ describe('the finding for an unusual hour', () => {
   });
 
   it('has a step for the first login of each admin', () => {
-    const { headline, why, steps, rows } = evening('admin', 'admin', 'backup_officer');
+    const { headline, why, steps, rows } = eveningFinding('admin', 'admin', 'backup_officer');
     assert.equal(headline, 'admin and backup_officer logged in at an unusual hour');
     assert.match(why, /days, the admins never logged in/);
     assert.deepEqual(
@@ -68,23 +68,29 @@ describe('the finding for an unusual hour', () => {
 
   it('rounds the distance from the usual hours up to whole hours', () => {
     const rules = { thresholds: { unusualHours: '90m' } };
-    const after = (hours: number) => (cluster: SimulatedCluster) => {
-      onDays(cluster, 10, () => visit(cluster, user));
-      cluster.pass(hours * anHour);
-      visit(cluster, user);
+    const loginAfterHours = (hours: number) => (cluster: SimulatedCluster) => {
+      onDays(cluster, 10, () => asUser(cluster, user));
+      cluster.pass(hours * hourSeconds);
+      asUser(cluster, user);
     };
-    assert.deepEqual(worded(unusualHours, contextOf(after(2), { rules })), []);
-    assert.match(only(unusualHours, contextOf(after(3), { rules })).why, /within 2 hours of 12:00/);
+    assert.deepEqual(
+      detectorFindings(unusualHours, contextOfScenario(loginAfterHours(2), { rules })),
+      [],
+    );
+    assert.match(
+      onlyFinding(unusualHours, contextOfScenario(loginAfterHours(3), { rules })).why,
+      /within 2 hours of 12:00/,
+    );
   });
 });
 
 describe('an occasion at an unusual hour', () => {
-  outcomes(
+  tableTest(
     'ends after a pause of an hour',
     (minutes: number) =>
-      worded(unusualHours, (cluster) => {
+      detectorFindings(unusualHours, (cluster) => {
         untilEvening(cluster);
-        every(cluster, minutes * 60, 2, () => visit(cluster, user));
+        every(cluster, minutes * 60, 2, () => asUser(cluster, user));
       }).map(({ rows }) => rows.length),
     [
       [59, [2]],
@@ -93,20 +99,20 @@ describe('an occasion at an unusual hour', () => {
   );
 
   it('does not include a login at a usual hour', () => {
-    const { rows } = only(unusualHours, (cluster) => {
+    const { rows } = onlyFinding(unusualHours, (cluster) => {
       untilEvening(cluster);
-      cluster.pass(7.5 * anHour);
-      every(cluster, 0.75 * anHour, 2, () => visit(cluster, user));
+      cluster.pass(7.5 * hourSeconds);
+      every(cluster, 0.75 * hourSeconds, 2, () => asUser(cluster, user));
     });
     assert.equal(rows.length, 1);
   });
 
   it('is split into two findings by a client’s reconnection after a restart', () => {
-    const found = worded(unusualHours, (cluster) => {
+    const found = detectorFindings(unusualHours, (cluster) => {
       untilEvening(cluster);
       cluster.connect(cluster.hsms[0]).logIn(user);
       cluster.restart(cluster.hsms[1]!);
-      every(cluster, 20 * 60, 2, () => visit(cluster, user));
+      every(cluster, 20 * 60, 2, () => asUser(cluster, user));
     });
     assert.deepEqual(
       found.map(({ rows }) => rows.length),
@@ -119,9 +125,9 @@ describe('the usual hours of an account', () => {
   cases(
     'count a day once, however many logins it has',
     (cluster, days) => {
-      daily(cluster, days, () => times(2, () => visit(cluster, user)));
-      cluster.pass(12 * anHour);
-      visit(cluster, user);
+      daily(cluster, days, () => times(2, () => asUser(cluster, user)));
+      cluster.pass(12 * hourSeconds);
+      asUser(cluster, user);
     },
     [[9, '']],
   );
@@ -130,11 +136,11 @@ describe('the usual hours of an account', () => {
     (cluster, days) => {
       logInDaily(cluster, days - 1);
       cluster.connect(cluster.hsms[0]).logIn(user);
-      cluster.pass(aDay);
+      cluster.pass(daySeconds);
       cluster.restart(cluster.hsms[1]!);
-      visit(cluster, user);
-      cluster.pass(12 * anHour);
-      visit(cluster, user);
+      asUser(cluster, user);
+      cluster.pass(12 * hourSeconds);
+      asUser(cluster, user);
     },
     [
       [9, ''],
@@ -144,10 +150,10 @@ describe('the usual hours of an account', () => {
   cases(
     'leave out the set-up of the cluster',
     (cluster, isAfterSetUp) => {
-      cluster.pass((isAfterSetUp ? 1.5 : 0.5) * aDay);
-      visit(cluster, user);
+      cluster.pass((isAfterSetUp ? 1.5 : 0.5) * daySeconds);
+      asUser(cluster, user);
       untilEvening(cluster);
-      visit(cluster, user);
+      asUser(cluster, user);
     },
     [
       [true, ''],
@@ -159,11 +165,11 @@ describe('the usual hours of an account', () => {
     'are learned after 100 logins, even if the work is irregular',
     (cluster, count) => {
       onDays(cluster, 10, (day) => {
-        cluster.pass((day % 4) * anHour);
-        times(day === 0 ? count - 9 : 1, () => visit(cluster, user));
+        cluster.pass((day % 4) * hourSeconds);
+        times(day === 0 ? count - 9 : 1, () => asUser(cluster, user));
       });
-      cluster.pass(14 * anHour);
-      visit(cluster, user);
+      cluster.pass(14 * hourSeconds);
+      asUser(cluster, user);
     },
     [
       [99, ''],
@@ -174,11 +180,11 @@ describe('the usual hours of an account', () => {
     'count as office hours unless it works between Saturday 08:00 and Sunday 16:00 UTC',
     (cluster, hoursIntoSaturday) => {
       onDays(cluster, 12, (day, isWeekend) => {
-        cluster.pass((day === 5 ? hoursIntoSaturday - 9 : day % 4) * anHour);
-        if (day === 5 || !isWeekend) visit(cluster, user);
+        cluster.pass((day === 5 ? hoursIntoSaturday - 9 : day % 4) * hourSeconds);
+        if (day === 5 || !isWeekend) asUser(cluster, user);
       });
-      cluster.pass(14 * anHour);
-      visit(cluster, user);
+      cluster.pass(14 * hourSeconds);
+      asUser(cluster, user);
     },
     [
       [7.9, unusual],
@@ -191,7 +197,7 @@ describe('the usual hours of an account', () => {
     'are not tracked for the appliance user',
     (cluster, name) => {
       untilEvening(cluster, name);
-      visit(cluster, name);
+      asUser(cluster, name);
     },
     [
       ['app_user', ''],
@@ -203,12 +209,12 @@ describe('the usual hours of an account', () => {
     (cluster, roles: readonly (keyof typeof userTypes)[]) => {
       logInDaily(cluster, 10, 'admin');
       for (const [index, role] of roles.entries()) {
-        visit(cluster, 'admin', (client) => {
+        asUser(cluster, 'admin', (client) => {
           if (index > 0) client.deleteUser('alice');
           client.createUser('alice', userTypes[role]);
         });
-        cluster.pass(index * 12 * anHour);
-        visit(cluster, 'alice');
+        cluster.pass(index * 12 * hourSeconds);
+        asUser(cluster, 'alice');
       }
     },
     [

@@ -3,10 +3,18 @@ import { outOfPattern } from '../../../../../../src/cluster/findings/detect/depa
 import { dayUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { aDay, command, daily, exportKeys, makeKeys, times, visit } from '../../scenarios/scenario';
-import { only } from './departures';
-import { casesOf, every, user } from '../detected';
-import { expire, sendAs } from '../pasts';
+import {
+  daySeconds,
+  writeCommand,
+  daily,
+  exportKeys,
+  makeKeys,
+  times,
+  asUser,
+} from '../../scenarios/scenario';
+import { onlyFinding } from './departures';
+import { casesOf, every, user } from '../detections';
+import { expireEvents, sendAs } from '../pasts';
 
 const cases = casesOf(outOfPattern);
 
@@ -17,7 +25,7 @@ describe('a key other than the one that a routine always uses', () => {
     keys: number[],
   ): void => {
     sendAs(cluster, user);
-    daily(cluster, keys.length, (index) => command(cluster, opcodes[opcode], keys[index]!));
+    daily(cluster, keys.length, (index) => writeCommand(cluster, opcodes[opcode], keys[index]!));
   };
   const usual = (days: number, key = 7): number[] => times(days, () => key);
 
@@ -35,7 +43,9 @@ describe('a key other than the one that a routine always uses', () => {
     (cluster, opcode: keyof typeof opcodes) => {
       const keys = makeKeys(cluster, 1);
       sendAs(cluster, user);
-      daily(cluster, 9, (index) => command(cluster, opcodes[opcode], index < 8 ? 0 : keys[0]!));
+      daily(cluster, 9, (index) =>
+        writeCommand(cluster, opcodes[opcode], index < 8 ? 0 : keys[0]!),
+      );
     },
     [
       ['generateKey', ''],
@@ -58,7 +68,7 @@ describe('a key other than the one that a routine always uses', () => {
   );
 
   it('is described with the keys of the earlier commands', () => {
-    const { why } = only(outOfPattern, (cluster) =>
+    const { why } = onlyFinding(outOfPattern, (cluster) =>
       daily(cluster, 9, (index) => exportKeys(cluster, index < 8 ? [7, 8] : [9], 77)),
     );
     assert.equal(
@@ -71,20 +81,20 @@ describe('a key other than the one that a routine always uses', () => {
 describe('a key that is older than those of a routine', () => {
   const deleted = 'key-deleted';
   const remove = (cluster: SimulatedCluster, ...keys: readonly number[]): void =>
-    visit(cluster, user, (client) => keys.forEach((key) => client.deleteKey(key)));
+    asUser(cluster, user, (client) => keys.forEach((key) => client.deleteKey(key)));
   const removeNew = (cluster: SimulatedCluster, count = 1): void =>
     remove(cluster, ...makeKeys(cluster, count));
   /** Deletes keys that are two days old, and ends with new ones. */
   const removeTwoDaysOld = (cluster: SimulatedCluster, count: number): void => {
     const keys = makeKeys(cluster, count - 2);
-    cluster.pass(2 * aDay);
+    cluster.pass(2 * daySeconds);
     remove(cluster, ...keys);
-    cluster.pass(4 * aDay);
-    every(cluster, 4 * aDay, 2, () => removeNew(cluster));
+    cluster.pass(4 * daySeconds);
+    every(cluster, 4 * daySeconds, 2, () => removeNew(cluster));
   };
   const removeAfter = (cluster: SimulatedCluster, days: number): void => {
     const keys = makeKeys(cluster, 1);
-    cluster.pass(days * aDay);
+    cluster.pass(days * daySeconds);
     remove(cluster, ...keys);
   };
 
@@ -123,17 +133,17 @@ describe('a key that is older than those of a routine', () => {
   );
 
   it('is called “the first key” in the reason if others were deleted with it', () => {
-    const { why } = only(outOfPattern, (cluster) => {
+    const { why } = onlyFinding(outOfPattern, (cluster) => {
       removeTwoDaysOld(cluster, 30);
       const keys = makeKeys(cluster, 2);
-      cluster.pass(7 * aDay);
+      cluster.pass(7 * daySeconds);
       remove(cluster, ...keys);
     });
     assert.match(why, /^The first key was at least 7 days old\./);
   });
 
   it('is described with its age and that of the oldest before', () => {
-    const { why, question, measure } = only(outOfPattern, (cluster) => {
+    const { why, question, measure } = onlyFinding(outOfPattern, (cluster) => {
       removeTwoDaysOld(cluster, 30);
       removeAfter(cluster, 7);
     });
@@ -150,7 +160,7 @@ describe('a key that is older than those of a routine', () => {
   const removeOld = (cluster: SimulatedCluster, [after, count]: readonly [number, number]) => {
     const old = makeKeys(cluster, count);
     daily(cluster, after, () => removeNew(cluster, 2));
-    every(cluster, 4 * aDay, count, (index) => remove(cluster, old[index]!));
+    every(cluster, 4 * daySeconds, count, (index) => remove(cluster, old[index]!));
   };
   cases('is reported each time until that is routine, and then only the first time', removeOld, [
     [[8, 2], `${deleted}, ${deleted}`],
@@ -196,7 +206,7 @@ describe('a key that is older than those of a routine', () => {
   cases(
     'is reported only after ten keys whose creation is in the log',
     (cluster, days) => {
-      expire(cluster);
+      expireEvents(cluster);
       const other = makeKeys(cluster, 1);
       exportKeys(cluster, [7], 77);
       exportNew(cluster, days);

@@ -4,9 +4,17 @@ import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedC
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import type { Coded } from '../../../../../fixtures/sample/eventText';
-import { aDay, anHour, command, daily, exportKeys, times, visit } from '../../scenarios/scenario';
-import { only, outcomes, worded } from './departures';
-import { casesOf, every, lose, user } from '../detected';
+import {
+  daySeconds,
+  hourSeconds,
+  writeCommand,
+  daily,
+  exportKeys,
+  times,
+  asUser,
+} from '../../scenarios/scenario';
+import { onlyFinding, tableTest, detectorFindings } from './departures';
+import { casesOf, every, loseEvents, user } from '../detections';
 import { dailyJobs, sendAs } from '../pasts';
 
 const cases = casesOf(outOfPattern);
@@ -19,9 +27,9 @@ function wrap(cluster: SimulatedCluster, wrapping: Wrapping): void {
   if (typeof wrapping === 'number') exportKeys(cluster, [7], wrapping);
   else {
     sendAs(cluster, user);
-    command(cluster, opcodes.wrapKey, 7);
+    writeCommand(cluster, opcodes.wrapKey, 7);
   }
-  if (wrapping === 'lost') lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
+  if (wrapping === 'lost') loseEvents(cluster, () => cluster.backUp(cluster.hsms[0]!));
 }
 
 function wrapDaily(cluster: SimulatedCluster, keys: readonly Wrapping[]): void {
@@ -40,14 +48,14 @@ function usual(days: number, key: Wrapping = 77): Wrapping[] {
   return times(days, () => key);
 }
 
-function oddOne(keys: readonly Wrapping[]) {
-  return only(outOfPattern, (cluster) => wrapDaily(cluster, keys));
+function findingFor(keys: readonly Wrapping[]) {
+  return onlyFinding(outOfPattern, (cluster) => wrapDaily(cluster, keys));
 }
 
 describe('the finding for another wrapping key', () => {
-  outcomes(
+  tableTest(
     'says what the earlier exports were wrapped with',
-    (keys: readonly Wrapping[]) => oddOne(keys).why,
+    (keys: readonly Wrapping[]) => findingFor(keys).why,
     [
       [[...usual(8), 78], 'All 8 earlier exports were wrapped with key 77.'],
       [
@@ -71,13 +79,13 @@ describe('the finding for another wrapping key', () => {
 
   it('says that the log does not show the wrapping key if no event names it', () => {
     assert.match(
-      oddOne([...usual(8), 'unnamed']).why,
+      findingFor([...usual(8), 'unnamed']).why,
       /^The log does not show its wrapping key, .* used\. All 8 earlier exports were/,
     );
   });
 
   it('counts the exports and the earlier days', () => {
-    const { question, measure, headline } = only(outOfPattern, (cluster) => {
+    const { question, measure, headline } = onlyFinding(outOfPattern, (cluster) => {
       daily(cluster, 8, () => exportKeys(cluster, [7, 7], 77));
       exportKeys(cluster, [7, 7, 7], 78);
     });
@@ -87,14 +95,14 @@ describe('the finding for another wrapping key', () => {
   });
 
   it('says how long a returning key had been unused', () => {
-    const { question, why } = oddOne([77, ...usual(15, 78), 77]);
+    const { question, why } = findingFor([77, ...usual(15, 78), 77]);
     assert.deepEqual([question, why], ['back', 'This wrapping key had not been used for 16 days.']);
   });
 
-  outcomes(
+  tableTest(
     'covers the first occasion with that key, for a day at most',
     (minutes: number) =>
-      only(outOfPattern, (cluster) => {
+      onlyFinding(outOfPattern, (cluster) => {
         wrapDaily(cluster, usual(15));
         every(cluster, minutes * 60, 30, () => wrap(cluster, 78));
       }).rows.length,
@@ -105,7 +113,7 @@ describe('the finding for another wrapping key', () => {
   );
 
   it('covers all new keys of one occasion, in time order', () => {
-    const { rows } = only(outOfPattern, (cluster) => {
+    const { rows } = onlyFinding(outOfPattern, (cluster) => {
       wrapDaily(cluster, usual(8));
       for (const key of [78, 79, 78]) wrap(cluster, key);
     });
@@ -131,9 +139,9 @@ describe('another wrapping key', () => {
       wrapDaily(cluster, usual(8));
       sendAs(cluster, user);
       const { now } = cluster;
-      command(cluster, opcodes.wrapKey, 7);
+      writeCommand(cluster, opcodes.wrapKey, 7);
       cluster.now = now + BigInt(seconds * 1e6);
-      cluster.internal(cluster.hsms[0]!, opcodes.backupBegin);
+      cluster.runServiceCommand(cluster.hsms[0]!, opcodes.backupBegin);
       cluster.hsms[0]!.isEnded = true;
     },
     [
@@ -147,10 +155,10 @@ describe('another wrapping key', () => {
       wrapDaily(cluster, usual(8));
       sendAs(cluster, user);
       const { now } = cluster;
-      command(cluster, opcodes.wrapKey, 7);
+      writeCommand(cluster, opcodes.wrapKey, 7);
       cluster.now = now + BigInt(seconds * 1e6);
-      cluster.internal(cluster.hsms[0]!, opcodes.backupBegin);
-      lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
+      cluster.runServiceCommand(cluster.hsms[0]!, opcodes.backupBegin);
+      loseEvents(cluster, () => cluster.backUp(cluster.hsms[0]!));
     },
     [
       [1.9, ''],
@@ -181,9 +189,9 @@ describe('another wrapping key', () => {
     'counts as returning only if the routine ran for four days without it',
     (cluster, days) => {
       wrapDaily(cluster, [77]);
-      cluster.pass(-4 * anHour);
+      cluster.pass(-4 * hourSeconds);
       wrapDaily(cluster, usual(days + 1, 78));
-      cluster.pass(15 * aDay);
+      cluster.pass(15 * daySeconds);
       wrap(cluster, 77);
     },
     [
@@ -203,7 +211,7 @@ describe('another wrapping key', () => {
   );
   cases(
     'is reported for persistent keys even if every run uses a new one',
-    (cluster, count) => every(cluster, 4 * aDay, count, (index) => wrap(cluster, 77 + index)),
+    (cluster, count) => every(cluster, 4 * daySeconds, count, (index) => wrap(cluster, 77 + index)),
     [[3, `${exported}, ${exported}`]],
   );
   cases(
@@ -222,7 +230,7 @@ describe('another wrapping key', () => {
   ]);
 
   it('is a rotation if one of the new keys of an occasion stays in use', () => {
-    const found = worded(outOfPattern, (cluster) => {
+    const found = detectorFindings(outOfPattern, (cluster) => {
       wrapDaily(cluster, [...usual(15), ...usual(3, 78)]);
       wrap(cluster, 79);
       wrapDaily(cluster, usual(3, 80));
@@ -246,11 +254,11 @@ describe('another wrapping key for session keys', () => {
     client.deleteKey(key);
   };
   const exportWith = (cluster: SimulatedCluster, keys: readonly number[]): void =>
-    visit(cluster, user, (client) => keys.forEach((key) => exportNew(client, key)));
+    asUser(cluster, user, (client) => keys.forEach((key) => exportNew(client, key)));
   const routine = (cluster: SimulatedCluster): void =>
     daily(cluster, 8, () => exportWith(cluster, [77]));
   const makeKey = (cluster: SimulatedCluster, opcode = opcodes.generateKey): number =>
-    visit(cluster, 'signing_app', (client) => client.makeTokenKey(opcode));
+    asUser(cluster, 'signing_app', (client) => client.makeTokenKey(opcode));
 
   cases(
     'is rated low for fewer than ten exports',
@@ -282,7 +290,7 @@ describe('another wrapping key for session keys', () => {
     (cluster, [opcode, days]: readonly [keyof typeof opcodes, number]) => {
       routine(cluster);
       const key = makeKey(cluster, opcodes[opcode]);
-      cluster.pass(days * aDay);
+      cluster.pass(days * daySeconds);
       exportWith(cluster, [key]);
     },
     [
@@ -298,7 +306,7 @@ describe('another wrapping key for session keys', () => {
       routine(cluster);
       sendAs(cluster, user);
       for (const opcode of [opcodes.generateKey, opcodes.wrapKey, opcodes.destroyObject])
-        command(cluster, opcode, key);
+        writeCommand(cluster, opcode, key);
     },
     [[500, rotation]],
   );
@@ -322,7 +330,7 @@ describe('another wrapping key for session keys', () => {
   cases(
     'is reported only if at least one day brought no new wrapping key',
     (cluster, keys: readonly number[]) =>
-      every(cluster, 4 * aDay, keys.length, (index) => exportWith(cluster, [keys[index]!])),
+      every(cluster, 4 * daySeconds, keys.length, (index) => exportWith(cluster, [keys[index]!])),
     [
       [[77, 78, 79], ''],
       [[77, 77, 78], few],
@@ -330,7 +338,7 @@ describe('another wrapping key for session keys', () => {
   );
 
   it('is reported for a family of accounts that always generate their own wrapping key', () => {
-    const { why } = only(outOfPattern, (cluster) =>
+    const { why } = onlyFinding(outOfPattern, (cluster) =>
       dailyJobs(cluster, 9, (client, day) =>
         exportNew(client, day < 8 ? client.makeTokenKey() : 77),
       ),

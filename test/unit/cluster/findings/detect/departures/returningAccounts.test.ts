@@ -3,27 +3,34 @@ import { returningAccounts } from '../../../../../../src/cluster/findings/detect
 import { dayUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
-import { aDay, anHour, command, daily, times, visit } from '../../scenarios/scenario';
-import { only, outcomes } from './departures';
-import { casesOf, every, logInDaily, user } from '../detected';
-import { expire, loseEverywhere, sendAs } from '../pasts';
+import {
+  daySeconds,
+  hourSeconds,
+  writeCommand,
+  daily,
+  times,
+  asUser,
+} from '../../scenarios/scenario';
+import { onlyFinding, tableTest } from './departures';
+import { casesOf, every, logInDaily, user } from '../detections';
+import { expireEvents, loseEventsOnAllHsms, sendAs } from '../pasts';
 
 const cases = casesOf(returningAccounts);
-const [unusual, thin] = ['unusual-login', 'unusual-login thin-past'];
+const [unusual, thinPast] = ['unusual-login', 'unusual-login thin-past'];
 
 function comeBack(cluster: SimulatedCluster, days: number, name = user): void {
-  cluster.pass(days * aDay);
-  visit(cluster, name);
+  cluster.pass(days * daySeconds);
+  asUser(cluster, name);
 }
 
 describe('the finding for an account that returns', () => {
   const afterDaysOfWork = (days: number) =>
-    only(returningAccounts, (cluster) => {
-      daily(cluster, days, () => times(2, () => visit(cluster, user)));
+    onlyFinding(returningAccounts, (cluster) => {
+      daily(cluster, days, () => times(2, () => asUser(cluster, user)));
       comeBack(cluster, 39);
     });
 
-  outcomes(
+  tableTest(
     'says how long it was silent, or gives a minimum if it had never logged in',
     (days: number) => {
       const { headline, asCause } = afterDaysOfWork(days);
@@ -40,7 +47,7 @@ describe('the finding for an account that returns', () => {
       [1, ['payments_app logged in after 40 days of silence', '40 days without a login']],
     ],
   );
-  outcomes(
+  tableTest(
     'says on how many days it had logged in before',
     (days: number) => afterDaysOfWork(days).why,
     [
@@ -51,9 +58,9 @@ describe('the finding for an account that returns', () => {
   );
 
   it('cites the login, and compares the silence with the longest earlier pause', () => {
-    const { question, activity, rows, measure } = only(returningAccounts, (cluster) => {
-      visit(cluster, user);
-      cluster.pass(2 * aDay);
+    const { question, activity, rows, measure } = onlyFinding(returningAccounts, (cluster) => {
+      asUser(cluster, user);
+      cluster.pass(2 * daySeconds);
       logInDaily(cluster, 6);
       comeBack(cluster, 20);
     });
@@ -73,8 +80,8 @@ describe('the silence of an account', () => {
     'is not ended by commands that fail',
     (cluster, fails) => {
       sendAs(cluster, user);
-      cluster.pass(20 * aDay);
-      command(cluster, opcodes.generateKey, 7, fails ? 168 : undefined);
+      cluster.pass(20 * daySeconds);
+      writeCommand(cluster, opcodes.generateKey, 7, fails ? 168 : undefined);
       comeBack(cluster, 5);
     },
     [
@@ -86,8 +93,8 @@ describe('the silence of an account', () => {
     'is not shortened by the work that follows the login',
     (cluster, days) => {
       logInDaily(cluster, 7);
-      cluster.pass(days * aDay);
-      visit(cluster, user, (client) => client.makeSessionKey());
+      cluster.pass(days * daySeconds);
+      asUser(cluster, user, (client) => client.makeSessionKey());
     },
     [[15, unusual]],
   );
@@ -95,8 +102,8 @@ describe('the silence of an account', () => {
     'begins again after a gap in the logs of all HSMs',
     (cluster, days) => {
       logInDaily(cluster, 7);
-      cluster.pass(10 * aDay);
-      loseEverywhere(cluster, () => visit(cluster, 'signing_app'));
+      cluster.pass(10 * daySeconds);
+      loseEventsOnAllHsms(cluster, () => asUser(cluster, 'signing_app'));
       comeBack(cluster, days);
     },
     [
@@ -109,13 +116,13 @@ describe('the silence of an account', () => {
     (cluster, days: readonly [older: number, lost: number]) => {
       const logIn = () => cluster.connect(cluster.hsms[0]).logIn(user);
       const older = logIn();
-      expire(cluster);
-      const lost = loseEverywhere(cluster, logIn);
+      expireEvents(cluster);
+      const lost = loseEventsOnAllHsms(cluster, logIn);
       daily(cluster, 41, (today) => {
         if (today === days[0]) older.leave();
         if (today === days[1]) lost.leave();
       });
-      visit(cluster, user);
+      asUser(cluster, user);
     },
     [
       [[1, 10], unusual],
@@ -127,7 +134,7 @@ describe('the silence of an account', () => {
     'is not reported at its first login if an older login was still open',
     (cluster, isLoggedIn) => {
       const older = isLoggedIn ? cluster.connect(cluster.hsms[0]).logIn(user) : undefined;
-      expire(cluster);
+      expireEvents(cluster);
       comeBack(cluster, 40);
       older?.leave();
     },
@@ -140,9 +147,9 @@ describe('the silence of an account', () => {
     'is shortened by an older login only if that ended between the two logins',
     (cluster, endsBetween) => {
       const older = cluster.connect(cluster.hsms[0]).logIn(user);
-      expire(cluster);
+      expireEvents(cluster);
       logInDaily(cluster, 7);
-      cluster.pass(10 * aDay);
+      cluster.pass(10 * daySeconds);
       if (endsBetween) older.leave();
       comeBack(cluster, 10);
       if (!endsBetween) older.leave();
@@ -167,10 +174,10 @@ describe('the silence of an account', () => {
 
 describe('a login after an HSM restarts', () => {
   const logInAfterRestart = (cluster: SimulatedCluster, minutes = 1): void => {
-    cluster.pass(40 * aDay);
+    cluster.pass(40 * daySeconds);
     cluster.restart(cluster.hsms[1]!);
     cluster.pass((minutes - 1) * 60);
-    visit(cluster, user);
+    asUser(cluster, user);
   };
   cases(
     'does not count as a return for ten minutes if the account was still logged in',
@@ -188,7 +195,7 @@ describe('a login after an HSM restarts', () => {
   cases(
     'does not count as a return if an earlier login may have expired',
     (cluster, hasExpired) => {
-      if (hasExpired) expire(cluster);
+      if (hasExpired) expireEvents(cluster);
       logInAfterRestart(cluster);
     },
     [
@@ -201,16 +208,16 @@ describe('a login after an HSM restarts', () => {
 describe('an account that may rarely be needed', () => {
   const admin = 'security_officer';
   const afterLogins = (cluster: SimulatedCluster, count: number, apart: number, name = user) =>
-    every(cluster, apart * aDay, count, () => visit(cluster, name));
+    every(cluster, apart * daySeconds, count, () => asUser(cluster, name));
   cases(
     'is not reported for up to 30 days of silence, and is rated low after that',
     (cluster, days) => {
-      visit(cluster, admin);
+      asUser(cluster, admin);
       comeBack(cluster, days, admin);
     },
     [
       [29.9, ''],
-      [30.1, thin],
+      [30.1, thinPast],
     ],
   );
   cases(
@@ -231,7 +238,7 @@ describe('an account that may rarely be needed', () => {
       comeBack(cluster, 35, admin);
     },
     [
-      [6, thin],
+      [6, thinPast],
       [7, unusual],
     ],
   );
@@ -243,14 +250,14 @@ describe('an account that may rarely be needed', () => {
       comeBack(cluster, 30.5, admin);
     },
     [
-      [4, thin],
+      [4, thinPast],
       [5, unusual],
     ],
   );
   cases(
     'is reported if it returns outside both its own hours and those of the admins',
     (cluster, hours) => {
-      cluster.pass(6 * anHour);
+      cluster.pass(6 * hourSeconds);
       afterLogins(cluster, 7, 6);
       comeBack(cluster, 20 + hours / 24);
     },
@@ -264,18 +271,18 @@ describe('an account that may rarely be needed', () => {
     'is rated low once it has logged in on three days with long pauses between them',
     (cluster, count) => {
       logInDaily(cluster, 3);
-      cluster.pass(35 * aDay);
+      cluster.pass(35 * daySeconds);
       afterLogins(cluster, count, 12);
     },
     [
       [2, unusual],
-      [3, thin],
+      [3, thinPast],
     ],
   );
   cases(
     'is not reported after a single earlier day of logins if older logins may have expired',
     (cluster, [hasExpired, days]: readonly [boolean, number]) => {
-      if (hasExpired) expire(cluster);
+      if (hasExpired) expireEvents(cluster);
       logInDaily(cluster, days);
       comeBack(cluster, 25);
     },

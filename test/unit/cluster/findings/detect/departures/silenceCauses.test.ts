@@ -10,21 +10,28 @@ import {
 import { hourUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { quietContext } from '../../madeUpFindings';
-import { aDay, times, visit } from '../../scenarios/scenario';
-import { contextBefore, contextWith, onHour, outcomes, steadily, workAt } from './departures';
-import { contextOf, user } from '../detected';
+import { daySeconds, times, asUser } from '../../scenarios/scenario';
+import {
+  contextBefore,
+  contextWithWork,
+  onHour,
+  tableTest,
+  hoursBetween,
+  workAt,
+} from './departures';
+import { contextOfScenario, user } from '../detections';
 
-const stretch = (from: number, to: number) => ({ from: onHour(from), to: onHour(to) });
+const timeRange = (from: number, to: number) => ({ from: onHour(from), to: onHour(to) });
 
 describe('a silence', () => {
   const job = (): Activity => workAt(user, [0, 100]);
-  outcomes(
+  tableTest(
     'is explained by a gap in the log only if the gap covers most of it',
-    (unseen: readonly (readonly [number, number])[]) =>
+    (gaps: readonly (readonly [number, number])[]) =>
       isExplained(
         job(),
-        stretch(100, 110),
-        unseen.map(([from, to]) => stretch(from, to)),
+        timeRange(100, 110),
+        gaps.map(([from, to]) => timeRange(from, to)),
         quietContext(),
       ),
     [
@@ -42,13 +49,13 @@ describe('a silence', () => {
   );
 
   const remove = (cluster: SimulatedCluster): void => {
-    cluster.pass(3 * aDay);
-    visit(cluster, 'security_officer', (client) => client.deleteUser(user));
+    cluster.pass(3 * daySeconds);
+    asUser(cluster, 'security_officer', (client) => client.deleteUser(user));
   };
-  outcomes(
+  tableTest(
     'is explained if the account is deleted between a day after it begins and an hour after it ends',
     ([from, to]: readonly [number, number]) => {
-      const context = contextOf(remove);
+      const context = contextOfScenario(remove);
       const { end } = context.facts;
       return isExplained(
         job(),
@@ -66,17 +73,19 @@ describe('a silence', () => {
   );
 
   it('is not explained by a deletion after the audited period', () => {
-    const isDeleted = [contextOf(remove), contextBefore(() => undefined, remove)].map(
+    const isDeleted = [contextOfScenario(remove), contextBefore(() => undefined, remove)].map(
       (context) => deletionTime(job(), context.facts.first + 24 * hourUsecs, context) < Infinity,
     );
     assert.deepEqual(isDeleted, [true, false]);
   });
 
-  outcomes(
+  tableTest(
     'of backups is explained if the cluster has no HSMs',
     (count: number) => {
-      const context = contextOf((cluster) => times(count, (at) => cluster.fail(cluster.hsms[at]!)));
-      return isExplained(workAt(undefined, [0], 'backup'), stretch(0, 100), [], context);
+      const context = contextOfScenario((cluster) =>
+        times(count, (at) => cluster.fail(cluster.hsms[at]!)),
+      );
+      return isExplained(workAt(undefined, [0], 'backup'), timeRange(0, 100), [], context);
     },
     [
       [2, false],
@@ -85,20 +94,20 @@ describe('a silence', () => {
   );
 
   /** A log with a command of each of two accounts, whose responses cannot be read. */
-  const unreadable = () =>
-    contextOf((cluster) => {
+  const unreadableContext = () =>
+    contextOfScenario((cluster) => {
       const { events } = cluster.hsms[0]!;
       for (const name of ['signing_app', user])
-        visit(cluster, name, (client) => {
+        asUser(cluster, name, (client) => {
           client.makeSessionKey();
           const last = events.pop()!;
           events.push({ ...last, text: last.text.replace(/^Response.*\n/m, '') });
         });
     });
-  outcomes(
+  tableTest(
     'is explained by an unreadable command from the same account during it',
     ([name, from, to]: readonly [string, number, number]) => {
-      const context = unreadable();
+      const context = unreadableContext();
       const { end } = context.facts;
       const silence = { from: end + from * hourUsecs, to: end + to * hourUsecs };
       return isExplained(workAt(name, [0]), silence, [], context);
@@ -117,11 +126,15 @@ describe('a silence', () => {
       ? workAt(name, hours)
       : Object.defineProperty(workAt(Symbol(name), hours), 'knownBy', { value: sender });
   /** Whether another sender's work explains a silence from hour 100 to hour 110. */
-  const isContinued = ([own, other, ...hours]: readonly [Sender, Sender, ...number[]]): boolean => {
-    const work = [workOf(own, [10, 100], user), workOf(other, hours, 'signing_app')] as const;
-    return isExplained(work[0], stretch(100, 110), [], contextWith(work));
+  const isContinued = ([sender, other, ...hours]: readonly [
+    Sender,
+    Sender,
+    ...number[],
+  ]): boolean => {
+    const work = [workOf(sender, [10, 100], user), workOf(other, hours, 'signing_app')] as const;
+    return isExplained(work[0], timeRange(100, 110), [], contextWithWork(work));
   };
-  outcomes(
+  tableTest(
     'of an account is explained if an unknown connection does the same work meanwhile',
     isContinued,
     [
@@ -131,7 +144,7 @@ describe('a silence', () => {
       [['name', 'name', 105], false],
     ],
   );
-  outcomes(
+  tableTest(
     'of a connection is explained if a sender that began later does the same work',
     isContinued,
     [
@@ -139,7 +152,7 @@ describe('a silence', () => {
       [['connection', 'name', 9, 105], false],
     ],
   );
-  outcomes(
+  tableTest(
     'of a user id is explained if a named user began the same work at most a day earlier',
     isContinued,
     [
@@ -152,14 +165,14 @@ describe('a silence', () => {
 
 describe('a handover to another account', () => {
   const last = 20 * 24;
-  const hourly = steadily(0, last + 1);
+  const hourly = hoursBetween(0, last + 1);
   const isTakenOver = (hours: number, ...others: readonly Activity[]): boolean => {
     const old = workAt(user, hourly);
-    return isHandover(old, stretch(last, last + hours), contextWith([old, ...others]));
+    return isHandover(old, timeRange(last, last + hours), contextWithWork([old, ...others]));
   };
   const successor = (delay: number, hours: number, verb?: 'export'): Activity =>
-    workAt('signing_app', steadily(last + delay, last + hours), verb);
-  outcomes(
+    workAt('signing_app', hoursBetween(last + delay, last + hours), verb);
+  tableTest(
     'is recognised only if the new account begins within an hour of the last work',
     (delay: number) => isTakenOver(48, successor(delay, 48)),
     [
@@ -167,7 +180,7 @@ describe('a handover to another account', () => {
       [1.1, false],
     ],
   );
-  outcomes(
+  tableTest(
     'is recognised only after it has lasted for over a day',
     (hours: number) => isTakenOver(hours, successor(0, hours)),
     [
@@ -175,7 +188,7 @@ describe('a handover to another account', () => {
       [25, true],
     ],
   );
-  outcomes(
+  tableTest(
     'is recognised if the new account works for the first week, but not for just three days',
     (days: number) => isTakenOver(30 * 24, successor(0, days * 24)),
     [
@@ -183,7 +196,7 @@ describe('a handover to another account', () => {
       [7, true],
     ],
   );
-  outcomes(
+  tableTest(
     'is recognised only if the new account takes over every kind of work that stopped',
     (exportsToo: boolean) =>
       isTakenOver(
@@ -199,15 +212,15 @@ describe('a handover to another account', () => {
   );
   const withExports = (hours: readonly number[]): boolean =>
     isTakenOver(48, workAt(user, hours, 'export'), successor(0, 48));
-  outcomes(
+  tableTest(
     'need not cover work that was done only twice',
-    (count: number) => withExports(steadily(last - count, last)),
+    (count: number) => withExports(hoursBetween(last - count, last)),
     [
       [2, true],
       [3, false],
     ],
   );
-  outcomes(
+  tableTest(
     'need not cover work that the old account continues',
     (hours: number) => withExports([...hourly, last + hours]),
     [
@@ -222,22 +235,26 @@ describe('a holiday', () => {
   const holiday = 16 * 24;
   const weeks = (ofDay: readonly number[], workDays = 5): number[] =>
     times(28, (day) => (day % 7 < workDays ? ofDay.map((one) => 24 * day + one) : [])).flat();
-  const withBreaks = [...steadily(9, 9.5, 10), ...steadily(10, 13, 10), ...steadily(14, 17, 10)];
+  const withBreaks = [
+    ...hoursBetween(9, 9.5, 10),
+    ...hoursBetween(10, 13, 10),
+    ...hoursBetween(14, 17, 10),
+  ];
   const office = weeks(withBreaks);
-  const scheduled = weeks(steadily(9, 17, 10));
+  const scheduled = weeks(hoursBetween(9, 17, 10));
   const without = (hours: readonly number[], from = 0, to = 24): number[] =>
     hours.filter((one) => one < holiday + from || one >= holiday + to);
   /** Judges the pause that includes 11:30 on that day. */
   function isHoliday(hours: readonly number[], ...others: readonly Activity[]): boolean {
-    const own = workAt(user, hours);
-    const next = own.indexAt(onHour(holiday + 11.5));
-    const pause = { from: own.timeAt(next - 1), to: own.timeAt(next) };
-    return mayBeHoliday(own, pause, contextWith([own, ...others]));
+    const work = workAt(user, hours);
+    const next = work.indexAt(onHour(holiday + 11.5));
+    const pause = { from: work.timeAt(next - 1), to: work.timeAt(next) };
+    return mayBeHoliday(work, pause, contextWithWork([work, ...others]));
   }
   const colleague = (hours: readonly number[], name = 'signing_app'): Activity =>
     workAt(name, hours);
 
-  outcomes(
+  tableTest(
     'is assumed only for work that pauses on some day of the week',
     (workDays: number) => isHoliday(without(weeks(withBreaks, workDays))),
     [
@@ -245,11 +262,11 @@ describe('a holiday', () => {
       [7, false],
     ],
   );
-  outcomes(
+  tableTest(
     'is assumed only for a pause of at least four hours',
     (hours: number) =>
       isHoliday(
-        without(weeks(steadily(9, 17, 30)), 10, 9.5 + hours),
+        without(weeks(hoursBetween(9, 17, 30)), 10, 9.5 + hours),
         colleague(without(office, 9, 15)),
       ),
     [
@@ -257,21 +274,21 @@ describe('a holiday', () => {
       [4.5, true],
     ],
   );
-  outcomes(
+  tableTest(
     'is not assumed if the pause begins in the middle of steady work',
     (morning: readonly number[]) =>
       isHoliday([...without(office), ...morning.map((one) => holiday + one)]),
     [
-      [steadily(9, 11, 10), false],
+      [hoursBetween(9, 11, 10), false],
       [[11], true],
     ],
   );
-  outcomes(
+  tableTest(
     'is not assumed if the pause ends in the middle of steady work',
     (afternoon: readonly number[]) =>
       isHoliday([...without(office), ...afternoon.map((one) => holiday + one)]),
     [
-      [steadily(14, 17, 10), false],
+      [hoursBetween(14, 17, 10), false],
       [[14], true],
     ],
   );
@@ -295,13 +312,13 @@ describe('a holiday', () => {
     assert.equal(isHoliday(without(scheduled), colleague(without(recent))), true);
   });
 
-  const harmless = {
+  const irrelevantWork = {
     'a scheduled job': () => colleague(scheduled),
     'an account that works every day': () => colleague(weeks(withBreaks, 7)),
     'an account that does little': () => colleague(weeks([10, 14])),
     'other work of the same account': () => workAt(user, office, 'export'),
   };
-  for (const [what, other] of Object.entries(harmless))
+  for (const [what, other] of Object.entries(irrelevantWork))
     it(`is not ruled out by ${what}`, () => {
       assert.equal(isHoliday(without(office), other()), true);
     });
@@ -309,7 +326,7 @@ describe('a holiday', () => {
 
 describe('the first pause of a daily job', () => {
   /** Whether a pause is a rest, for a daily job that does not run on some days. */
-  const isRest = ([from, to, ...idle]: readonly [number, number, ...number[]]): boolean => {
+  const isWeekend = ([from, to, ...idle]: readonly [number, number, ...number[]]): boolean => {
     const days = times(35, (day) => day).filter(
       (day) => !idle.includes(day) && (day <= from || day >= to),
     );
@@ -317,17 +334,17 @@ describe('the first pause of a daily job', () => {
       user,
       days.map((day) => 24 * day),
     );
-    return isFirstRest(job, stretch(24 * from, 24 * to), hourUsecs);
+    return isFirstRest(job, timeRange(24 * from, 24 * to), hourUsecs);
   };
-  outcomes('counts as a weekend only if it recurs a week later', isRest, [
+  tableTest('counts as a weekend only if it recurs a week later', isWeekend, [
     [[4, 7, 12, 13], true],
     [[4, 7, 12], false],
   ]);
-  outcomes('counts as a weekend only if it is in the first week', isRest, [
+  tableTest('counts as a weekend only if it is in the first week', isWeekend, [
     [[6, 9, 14, 15], true],
     [[8, 11, 16, 17], false],
   ]);
-  outcomes('counts as a weekend only if it is shorter than a week', isRest, [
+  tableTest('counts as a weekend only if it is shorter than a week', isWeekend, [
     [[4, 10, 12, 13, 14, 15, 16], true],
     [[4, 11, 12, 13, 14, 15, 16, 17], false],
   ]);

@@ -3,9 +3,17 @@ import type { Activity } from '../../../../../../src/cluster/findings/activity/a
 import { stoppedWork } from '../../../../../../src/cluster/findings/detect/departures/stoppedWork';
 import { hourUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { aDay, anHour, guess, times, visit } from '../../scenarios/scenario';
-import { contextWith, onHour, only, outcomes, steadily, workAt, worded } from './departures';
-import { casesOf, every, logInDaily, lose, user } from '../detected';
+import { daySeconds, hourSeconds, guessPassword, times, asUser } from '../../scenarios/scenario';
+import {
+  contextWithWork,
+  onHour,
+  onlyFinding,
+  tableTest,
+  hoursBetween,
+  workAt,
+  detectorFindings,
+} from './departures';
+import { casesOf, every, logInDaily, loseEvents, user } from '../detections';
 
 const cases = casesOf(stoppedWork);
 const [over, ongoing] = ['routine-stopped', 'routine-stopped ongoing'];
@@ -13,7 +21,7 @@ const [over, ongoing] = ['routine-stopped', 'routine-stopped ongoing'];
 describe('a daily job that stops', () => {
   const stop = (cluster: SimulatedCluster, days: number): void => {
     logInDaily(cluster, 21);
-    cluster.pass(days * aDay);
+    cluster.pass(days * daySeconds);
   };
   cases('is reported once it has missed two runs', stop, [
     [1.9, ''],
@@ -27,7 +35,7 @@ describe('a daily job that stops', () => {
     'is reported as no longer ongoing once it runs again',
     (cluster, days) => {
       stop(cluster, days);
-      visit(cluster, user);
+      asUser(cluster, user);
     },
     [
       [2, ''],
@@ -38,8 +46,8 @@ describe('a daily job that stops', () => {
     'is not reported if its account is deleted',
     (cluster, isDeleted) => {
       stop(cluster, 0.5);
-      if (isDeleted) visit(cluster, 'security_officer', (client) => client.deleteUser(user));
-      cluster.pass(4 * aDay);
+      if (isDeleted) asUser(cluster, 'security_officer', (client) => client.deleteUser(user));
+      cluster.pass(4 * daySeconds);
     },
     [
       [true, ''],
@@ -50,8 +58,8 @@ describe('a daily job that stops', () => {
     'is not reported while events are missing',
     (cluster, hasGap) => {
       stop(cluster, 1);
-      if (hasGap) lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
-      cluster.pass(3 * aDay);
+      if (hasGap) loseEvents(cluster, () => cluster.backUp(cluster.hsms[0]!));
+      cluster.pass(3 * daySeconds);
     },
     [
       [true, ''],
@@ -62,7 +70,7 @@ describe('a daily job that stops', () => {
     'is rated low and not ongoing if another account does the work at a similar rate',
     (cluster, runs) => {
       stop(cluster, 0);
-      every(cluster, (6 * aDay) / (runs - 1), runs, () => visit(cluster, 'signing_app'));
+      every(cluster, (6 * daySeconds) / (runs - 1), runs, () => asUser(cluster, 'signing_app'));
     },
     [
       [2, ongoing],
@@ -74,7 +82,7 @@ describe('a daily job that stops', () => {
 
 describe('an account that is always logged in', () => {
   const leave = (cluster: SimulatedCluster, days: number, minutes: number): void => {
-    visit(cluster, user, () => cluster.pass(days * aDay));
+    asUser(cluster, user, () => cluster.pass(days * daySeconds));
     cluster.pass(minutes * 60);
   };
   cases(
@@ -119,8 +127,8 @@ describe('an account that is always logged in', () => {
     'is not reported if it is deleted',
     (cluster, isDeleted) => {
       leave(cluster, 6, 5);
-      if (isDeleted) visit(cluster, 'security_officer', (client) => client.deleteUser(user));
-      cluster.pass(2 * anHour);
+      if (isDeleted) asUser(cluster, 'security_officer', (client) => client.deleteUser(user));
+      cluster.pass(2 * hourSeconds);
     },
     [
       [true, ''],
@@ -131,14 +139,14 @@ describe('an account that is always logged in', () => {
 
 describe('steady work that stops', () => {
   const last = 10 * 24;
-  const hourly = steadily(0, last + 1);
+  const hourly = hoursBetween(0, last + 1);
   const silences = (end: number, ...work: readonly Activity[]) =>
-    worded(stoppedWork, contextWith(work, end));
+    detectorFindings(stoppedWork, contextWithWork(work, end));
   const silence = (end: number, ...work: readonly Activity[]) =>
-    only(stoppedWork, contextWith(work, end));
+    onlyFinding(stoppedWork, contextWithWork(work, end));
   const hoursAfter = (time = NaN): number => Math.round((time - onHour(last)) / hourUsecs);
 
-  outcomes(
+  tableTest(
     'is not reported for failures or for copies of keys',
     (verb: Activity['verb']) => silences(last + 5, workAt(user, hourly, verb)).length,
     [
@@ -147,7 +155,7 @@ describe('steady work that stops', () => {
       ['copy', 0],
     ],
   );
-  outcomes(
+  tableTest(
     'lasts until now, but links other findings for 12 hours at most',
     (hours: number) => {
       const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
@@ -171,7 +179,7 @@ describe('steady work that stops', () => {
     assert.equal(repeatKey, work);
   });
 
-  outcomes(
+  tableTest(
     'is attributed to failures of the same account during the silence',
     ([verb, hours]: readonly ['fail' | 'export', number]) =>
       silence(last + 5, workAt(user, hourly), workAt(user, [last + hours], verb)).cause?.key.trim(),
@@ -183,14 +191,14 @@ describe('steady work that stops', () => {
   );
 
   it('is reported again if it stops at the same time on the next days', () => {
-    const hours = steadily(0, last + 72).filter((one) => one < last || one % 24 > 5);
+    const hours = hoursBetween(0, last + 72).filter((one) => one < last || one % 24 > 5);
     assert.equal(silences(last + 72, workAt(user, hours)).length, 3);
   });
 
-  outcomes(
+  tableTest(
     'is reported only after 20 minutes of silence, however busy it was',
     (minutes: number) => {
-      const hours = times(8, (day) => steadily(24 * day, 24 * day + 1, 0.25)).flat();
+      const hours = times(8, (day) => hoursBetween(24 * day, 24 * day + 1, 0.25)).flat();
       const before = hours.filter((one) => one <= 7 * 24 + 0.25);
       return silences(7 * 24 + 0.25 + minutes / 60, workAt(user, before)).length;
     },
@@ -199,19 +207,23 @@ describe('steady work that stops', () => {
       [21, 1],
     ],
   );
-  outcomes(
+  tableTest(
     'is reported after two and a half weeks if it is a weekly job',
     (days: number) =>
-      silences((70 + days) * 24, workAt(user, steadily(0, 71 * 24, 7 * 1440))).length,
+      silences((70 + days) * 24, workAt(user, hoursBetween(0, 71 * 24, 7 * 1440))).length,
     [
       [17, 0],
       [18, 1],
     ],
   );
-  outcomes(
+  tableTest(
     'is treated as a holiday only once it has resumed',
     (isBack: boolean) => {
-      const ofDay = [...steadily(9, 9.5, 10), ...steadily(10, 13, 10), ...steadily(14, 17, 10)];
+      const ofDay = [
+        ...hoursBetween(9, 9.5, 10),
+        ...hoursBetween(10, 13, 10),
+        ...hoursBetween(14, 17, 10),
+      ];
       const days = times(isBack ? 19 : 16, (day) => day).filter((day) => day % 7 < 5 && day !== 16);
       const hours = days.flatMap((day) => ofDay.map((one) => 24 * day + one));
       return silence(isBack ? hours.at(-1)! : 17 * 24 + 8, workAt(user, hours)).lowered;
@@ -228,33 +240,33 @@ describe('backups that stop', () => {
   const isOverdue = ([pauses, since]: readonly [readonly number[], number]): boolean => {
     let hours = 0;
     const all = [0, ...pauses].map((pause) => (hours += pause));
-    const found = worded(
+    const found = detectorFindings(
       stoppedWork,
-      contextWith([workAt(undefined, all, 'backup')], hours + since),
+      contextWithWork([workAt(undefined, all, 'backup')], hours + since),
     );
     return found.some(({ isOngoing }) => isOngoing);
   };
-  const week = [22, 5, 23, 21, 4, 23, 22, 3, 23];
-  outcomes('are overdue after three days, and stay overdue', isOverdue, [
-    [[week, 71], false],
-    [[week, 73], true],
-    [[week, 500], true],
+  const weekOfPauses = [22, 5, 23, 21, 4, 23, 22, 3, 23];
+  tableTest('are overdue after three days, and stay overdue', isOverdue, [
+    [[weekOfPauses, 71], false],
+    [[weekOfPauses, 73], true],
+    [[weekOfPauses, 500], true],
   ]);
-  outcomes('are overdue only after three times their longest pause', isOverdue, [
-    [[[40, ...week], 119], false],
-    [[[40, ...week], 121], true],
+  tableTest('are overdue only after three times their longest pause', isOverdue, [
+    [[[40, ...weekOfPauses], 119], false],
+    [[[40, ...weekOfPauses], 121], true],
   ]);
-  outcomes('are overdue only if they had been made on seven days', isOverdue, [
-    [[week.slice(0, -1), 73], false],
-    [[week, 73], true],
+  tableTest('are overdue only if they had been made on seven days', isOverdue, [
+    [[weekOfPauses.slice(0, -1), 73], false],
+    [[weekOfPauses, 73], true],
   ]);
 });
 
 describe('the description of a job that stops', () => {
   it('dates the silence of frequent work at its last run', () => {
-    const [found] = worded(stoppedWork, (cluster) => {
-      every(cluster, 20 * 60, 8 * 72, () => visit(cluster, user));
-      cluster.pass(2 * aDay);
+    const [found] = detectorFindings(stoppedWork, (cluster) => {
+      every(cluster, 20 * 60, 8 * 72, () => asUser(cluster, user));
+      cluster.pass(2 * daySeconds);
     });
     assert.equal(found!.began, found!.rows[0]!.time);
     assert.match(found!.sentence, /This was the last time before the pause/);
@@ -262,10 +274,10 @@ describe('the description of a job that stops', () => {
 
   it('says whether it is still silent, and links to the next run if it is not', () => {
     const [open, ended] = [false, true].map((isBack) =>
-      only(stoppedWork, (cluster) => {
+      onlyFinding(stoppedWork, (cluster) => {
         logInDaily(cluster, 12);
-        cluster.pass(3 * aDay);
-        if (isBack) visit(cluster, user);
+        cluster.pass(3 * daySeconds);
+        if (isBack) asUser(cluster, user);
       }),
     );
     assert.match(open!.sentence, /24 hours after the last\. The pause has lasted 3 days\.$/);
@@ -274,22 +286,22 @@ describe('the description of a job that stops', () => {
   });
 
   it('counts only the refusals during the silence', () => {
-    const { sentence } = only(stoppedWork, (cluster) => {
-      guess(cluster, user, 1);
+    const { sentence } = onlyFinding(stoppedWork, (cluster) => {
+      guessPassword(cluster, user, 1);
       logInDaily(cluster, 12);
-      cluster.pass(aDay);
-      guess(cluster, user, 2);
-      cluster.pass(2 * aDay);
-      visit(cluster, user);
-      guess(cluster, user, 1);
+      cluster.pass(daySeconds);
+      guessPassword(cluster, user, 2);
+      cluster.pass(2 * daySeconds);
+      asUser(cluster, user);
+      guessPassword(cluster, user, 1);
     });
     assert.match(sentence, /Its login was refused twice in that time\.$/);
   });
 });
 
 describe('clients that lose their connections', () => {
-  const one = 'payments_app has not been logged in for 2 hours';
-  const all = 'All clients have lost their connections';
+  const oneClientHeadline = 'payments_app has not been logged in for 2 hours';
+  const allClientsHeadline = 'All clients have lost their connections';
   interface Outage {
     readonly others?: readonly string[];
     readonly stays?: string;
@@ -297,12 +309,12 @@ describe('clients that lose their connections', () => {
     readonly isBack?: boolean;
   }
   const outage = ({ others = ['signing_app'], stays, minutesApart = 0, isBack }: Outage = {}) =>
-    worded(stoppedWork, (cluster) => {
+    detectorFindings(stoppedWork, (cluster) => {
       const logIn = (name: string) => cluster.connect(cluster.hsms[0]).logIn(name);
       const [first, rest] = [logIn(user), others.map(logIn)];
       if (stays !== undefined) logIn(stays);
       first.makeSessionKey();
-      cluster.pass(6 * aDay);
+      cluster.pass(6 * daySeconds);
       first.leave();
       cluster.pass(minutesApart * 60);
       for (const client of rest) {
@@ -314,16 +326,16 @@ describe('clients that lose their connections', () => {
     }).find(({ activity }) => activity!.user === user)!;
   const headlineOf = (what: Outage): string => outage(what).headline;
 
-  outcomes('are described as “all clients” if several disconnect within ten minutes', headlineOf, [
-    [{ others: [] }, one],
-    [{ minutesApart: 9 }, all],
-    [{ minutesApart: 11 }, one],
+  tableTest('are described as “all clients” if several disconnect within ten minutes', headlineOf, [
+    [{ others: [] }, oneClientHeadline],
+    [{ minutesApart: 9 }, allClientsHeadline],
+    [{ minutesApart: 11 }, oneClientHeadline],
   ]);
-  outcomes('are not described as “all clients” if a crypto user stays logged in', headlineOf, [
-    [{ stays: 'archive_app' }, one],
-    [{ stays: 'security_officer' }, all],
+  tableTest('are not described as “all clients” if a crypto user stays logged in', headlineOf, [
+    [{ stays: 'archive_app' }, oneClientHeadline],
+    [{ stays: 'security_officer' }, allClientsHeadline],
   ]);
-  outcomes('are described in the past tense once they are back', headlineOf, [
+  tableTest('are described in the past tense once they are back', headlineOf, [
     [{ isBack: true }, 'All clients lost their connections for 2 hours'],
     [{ isBack: true, others: [] }, 'payments_app was not logged in for 2 hours'],
   ]);
@@ -341,9 +353,9 @@ describe('clients that lose their connections', () => {
     'are not reported while an older connection of the account is open',
     (cluster, staysOpen) => {
       const older = cluster.connect(cluster.hsms[0]).logIn(user);
-      visit(cluster, user, () => cluster.pass(6 * aDay));
+      asUser(cluster, user, () => cluster.pass(6 * daySeconds));
       if (!staysOpen) older.leave();
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
     },
     [
       [true, ''],
@@ -352,13 +364,13 @@ describe('clients that lose their connections', () => {
   );
 
   it('count as absent from the last logout of any of their connections', () => {
-    const { headline } = only(stoppedWork, (cluster) => {
-      visit(cluster, user, () => {
-        visit(cluster, user);
-        cluster.pass(6 * aDay);
+    const { headline } = onlyFinding(stoppedWork, (cluster) => {
+      asUser(cluster, user, () => {
+        asUser(cluster, user);
+        cluster.pass(6 * daySeconds);
       });
-      cluster.pass(2 * anHour);
+      cluster.pass(2 * hourSeconds);
     });
-    assert.equal(headline, one);
+    assert.equal(headline, oneClientHeadline);
   });
 });

@@ -1,11 +1,11 @@
 import { stoppedWork } from '../../../../../../src/cluster/findings/detect/departures/stoppedWork';
 import { times } from '../../scenarios/scenario';
-import { contextWith, outcomes, workAt, worded } from './departures';
-import { user } from '../detected';
+import { contextWithWork, tableTest, workAt, detectorFindings } from './departures';
+import { user } from '../detections';
 
 function isMissed(hours: readonly number[], end: number): boolean {
-  return worded(stoppedWork, contextWith([workAt(user, hours)], end)).some(({ action }) =>
-    action?.startsWith('has stopped'),
+  return detectorFindings(stoppedWork, contextWithWork([workAt(user, hours)], end)).some(
+    ({ action }) => action?.startsWith('has stopped'),
   );
 }
 
@@ -18,7 +18,7 @@ describe('the schedule of a weekly job', () => {
     return isMissed(hours, last + 18 * 24);
   };
 
-  outcomes(
+  tableTest(
     'is recognised only if at least half of its intervals are regular',
     (count: number) => isOverdue([1, 1, 1, ...times(17 - count, () => 35), ...steady(count)]),
     [
@@ -26,17 +26,17 @@ describe('the schedule of a weekly job', () => {
       [10, true],
     ],
   );
-  outcomes(
+  tableTest(
     'is still recognised with two early runs and one long break, but not with two breaks',
-    (rests: readonly number[]) => isOverdue([1, 1, ...rests, ...steady(9)]),
+    (breaks: readonly number[]) => isOverdue([1, 1, ...breaks, ...steady(9)]),
     [
       [[35], true],
       [[35, 63], false],
     ],
   );
-  outcomes(
+  tableTest(
     'waits longer to report the job after earlier missed runs, but not after long outages',
-    (slips: readonly number[]) => isOverdue([...slips, ...steady(20)]),
+    (missedRuns: readonly number[]) => isOverdue([...missedRuns, ...steady(20)]),
     [
       [[14, 14], false],
       [[28, 49, 70], true],
@@ -54,7 +54,7 @@ describe('a morning without the usual work', () => {
     return isMissed([...hours, ...times(days + 1, (day) => 24 * day + 8.9)], 24 * days + 10.5);
   };
 
-  outcomes(
+  tableTest(
     'is reported only if a typical day has at least 20 commands',
     (count: number) => isMissedAfter(6, () => count),
     [
@@ -62,7 +62,7 @@ describe('a morning without the usual work', () => {
       [20, true],
     ],
   );
-  outcomes(
+  tableTest(
     'is compared with the same day of the week once the log has one',
     ([same, others]: readonly [number, number]) =>
       isMissedAfter(14, (ago) => (ago % 7 === 0 ? same : others)),
@@ -71,7 +71,7 @@ describe('a morning without the usual work', () => {
       [[10, 20], false],
     ],
   );
-  outcomes(
+  tableTest(
     'is not reported if that day of the week was nearly idle once in six weeks',
     (count: number) => isMissedAfter(42, (ago) => (ago === 42 ? count : 20)),
     [
@@ -79,7 +79,7 @@ describe('a morning without the usual work', () => {
       [5, true],
     ],
   );
-  outcomes(
+  tableTest(
     'is reported after five busy weeks on that day of the week, even if other days are quiet',
     (weeks: number) => isMissedAfter(7 * weeks, (ago) => (ago % 7 === 0 || ago % 2 === 0 ? 20 : 1)),
     [

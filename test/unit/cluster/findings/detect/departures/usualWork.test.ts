@@ -11,37 +11,37 @@ import {
 import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/collections/slices';
 import { dayUsecs, hourUsecs } from '../../../../../../src/log/time/units';
-import { activity, at, quietContext } from '../../madeUpFindings';
+import { activity, atHour, quietContext } from '../../madeUpFindings';
 import { times } from '../../scenarios/scenario';
 
 describe('the usual work for a quiet time of day', () => {
   /** The first three hours of day 0, compared with two acts in those hours on each of some other days. */
   function usualOn(daysAgo: readonly number[], comparison: Partial<DayComparison> = {}) {
-    const acts = daysAgo.flatMap((ago) => [1, 2, 5].map((hours) => at(hours - 24 * ago)));
+    const acts = daysAgo.flatMap((ago) => [1, 2, 5].map((hours) => atHour(hours - 24 * ago)));
     return measureUsualWork(
-      Float64Array.from([...acts, at(5)]).sort(),
-      { from: at(0), to: at(3) },
+      Float64Array.from([...acts, atHour(5)]).sort(),
+      { from: atHour(0), to: atHour(3) },
       { grain: hourUsecs, least: 2, needed: 2, isEarly: false, excluded: [], ...comparison },
       quietContext().thresholds,
     );
   }
-  const last = (days: number): number[] => times(days, (index) => index + 1);
+  const lastDays = (days: number): number[] => times(days, (index) => index + 1);
   const without = (days: number, ...quiet: number[]): number[] =>
-    last(days).filter((ago) => !quiet.includes(ago));
+    lastDays(days).filter((ago) => !quiet.includes(ago));
 
   it('gives the number of commands on other days, and when the first was due', () => {
-    assert.deepEqual(usualOn(last(8)), { count: 2, due: at(1), days: 8 });
+    assert.deepEqual(usualOn(lastDays(8)), { count: 2, due: atHour(1), days: 8 });
   });
 
   it('is measured only if there are five other days to compare with', () => {
     assert.deepEqual(
-      [4, 5].map((days) => usualOn(last(days))?.days),
+      [4, 5].map((days) => usualOn(lastDays(days))?.days),
       [undefined, 5],
     );
   });
 
   it('looks back 56 days at most', () => {
-    assert.equal(usualOn(last(70))?.days, 56);
+    assert.equal(usualOn(lastDays(70))?.days, 56);
   });
 
   it('includes later days only early in the log', () => {
@@ -67,14 +67,14 @@ describe('the usual work for a quiet time of day', () => {
   });
 
   it('skips the days on which an earlier silence covered that time', () => {
-    const excluded = [{ from: at(-24 * 14), to: at(-24 * 14 + 3) }];
+    const excluded = [{ from: atHour(-24 * 14), to: atHour(-24 * 14 + 3) }];
     assert.equal(usualOn(without(20, 14), { excluded })?.days, 19);
   });
 
   it('skips up to three regular days off a week', () => {
-    const resting = (count: number) =>
-      usualOn(last(14).filter((ago) => ago % 7 === 0 || ago % 7 > count))?.days;
-    assert.deepEqual([3, 4].map(resting), [8, undefined]);
+    const daysWithDaysOff = (count: number) =>
+      usualOn(lastDays(14).filter((ago) => ago % 7 === 0 || ago % 7 > count))?.days;
+    assert.deepEqual([3, 4].map(daysWithDaysOff), [8, undefined]);
   });
 
   it('needs three weeks for a weekly job', () => {
@@ -89,7 +89,7 @@ describe('the usual work for a quiet time of day', () => {
 
   it('counts commands that are close together as one', () => {
     assert.deepEqual(
-      [hourUsecs, hourUsecs + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
+      [hourUsecs, hourUsecs + 1].map((grain) => usualOn(lastDays(8), { grain, least: 1 })?.count),
       [2, undefined],
     );
   });
@@ -97,42 +97,57 @@ describe('the usual work for a quiet time of day', () => {
 
 describe('a schedule', () => {
   /** After how many hours a job with these pauses is overdue. */
-  function overdue(...pauses: readonly number[]): number {
+  function hoursUntilOverdue(...pauses: readonly number[]): number {
     const job = activity('payments_app', 'login', 'cluster');
     let hours = 0;
     for (const [index, pause] of [0, ...pauses].entries())
-      job.add(toEventRef(0, index), at((hours += pause)));
+      job.add(toEventRef(0, index), atHour((hours += pause)));
     return findOverdueLimit(job, quietContext().thresholds) / hourUsecs;
   }
   const steady = (count: number): number[] => times(count, () => 2);
 
   it('needs eight regular intervals, and is overdue after two and a half intervals', () => {
-    assert.deepEqual([overdue(...steady(7)), overdue(...steady(8))], [Infinity, 5]);
+    assert.deepEqual(
+      [hoursUntilOverdue(...steady(7)), hoursUntilOverdue(...steady(8))],
+      [Infinity, 5],
+    );
   });
 
   it('allows an interval to differ by 45%', () => {
-    assert.deepEqual([overdue(...steady(7), 2.8), overdue(...steady(7), 3)], [5, Infinity]);
+    assert.deepEqual(
+      [hoursUntilOverdue(...steady(7), 2.8), hoursUntilOverdue(...steady(7), 3)],
+      [5, Infinity],
+    );
   });
 
   it('allows one irregular interval, plus one for every ten intervals', () => {
-    assert.deepEqual([overdue(...steady(8), 1, 1), overdue(...steady(8), 1, 1, 1)], [5, Infinity]);
+    assert.deepEqual(
+      [hoursUntilOverdue(...steady(8), 1, 1), hoursUntilOverdue(...steady(8), 1, 1, 1)],
+      [5, Infinity],
+    );
   });
 
   it('allows nightly breaks of about the same length', () => {
     assert.deepEqual(
-      [overdue(...steady(8), 12, 12, 13, 11, 12), overdue(...steady(8), 12, 9, 15, 7, 17)],
+      [
+        hoursUntilOverdue(...steady(8), 12, 12, 13, 11, 12),
+        hoursUntilOverdue(...steady(8), 12, 9, 15, 7, 17),
+      ],
       [5, Infinity],
     );
   });
 
   it('waits twice as long to be overdue if it has missed a run twice before', () => {
-    assert.deepEqual([overdue(...steady(9), 4), overdue(...steady(9), 4, 4)], [5, 10]);
+    assert.deepEqual(
+      [hoursUntilOverdue(...steady(9), 4), hoursUntilOverdue(...steady(9), 4, 4)],
+      [5, 10],
+    );
   });
 });
 
 describe('a surge within a one-hour window', () => {
   const batch = (hours: number, count: number): number[] =>
-    times(count, (index) => at(hours) + index * 1e6);
+    times(count, (index) => atHour(hours) + index * 1e6);
   function surges(acts: readonly number[], limits: Partial<SurgeLimits> = {}) {
     const all = { window: hourUsecs, least: 10, factor: 3, ...limits };
     return atOnce(findSurges(Float64Array.from(acts), undefined, all, quietContext()));
@@ -140,13 +155,15 @@ describe('a surge within a one-hour window', () => {
 
   it('does not count a command that is exactly one window earlier', () => {
     const withLast = (time: number): number => surges([...batch(0, 9), time]).length;
-    assert.deepEqual([at(1) - 1, at(1)].map(withLast), [1, 0]);
+    assert.deepEqual([atHour(1) - 1, atHour(1)].map(withLast), [1, 0]);
   });
 
   it('is compared with later windows if there are no earlier ones', () => {
-    const before = (later: number) =>
-      surges([...batch(0, 12), ...batch(48, later)], { pastFrom: at(24) }).map(({ peak }) => peak);
-    assert.deepEqual([4, 5].map(before), [[4], []]);
+    const peaksWithLaterBatch = (later: number) =>
+      surges([...batch(0, 12), ...batch(48, later)], { pastFrom: atHour(24) }).map(
+        ({ peak }) => peak,
+      );
+    assert.deepEqual([4, 5].map(peaksWithLaterBatch), [[4], []]);
   });
 
   it('raises the usual peak only if it becomes routine', () => {
@@ -156,7 +173,7 @@ describe('a surge within a one-hour window', () => {
   });
 
   it('ends after a week if it never stops', () => {
-    const acts = times(24 * 20, (index) => at(index));
+    const acts = times(24 * 20, (index) => atHour(index));
     const [{ to } = assert.fail()] = surges(acts, { window: dayUsecs });
     assert.equal(to, 10 + 24 * 7);
   });

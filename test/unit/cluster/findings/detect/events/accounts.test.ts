@@ -3,29 +3,29 @@ import {
   shortLivedUsers,
 } from '../../../../../../src/cluster/findings/detect/events/accounts';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { anHour, visit } from '../../scenarios/scenario';
-import { casesOf, user } from '../detected';
+import { hourSeconds, asUser } from '../../scenarios/scenario';
+import { casesOf, user } from '../detections';
 
 const admin = 'security_officer';
 const longSetUp = { rules: { thresholds: { setUpPeriod: '3d' } } };
 
 describe('a short-lived user', () => {
   const cases = casesOf(shortLivedUsers);
-  const live = (cluster: SimulatedCluster, hours: number): void =>
-    visit(cluster, admin, (client) => {
+  const createAndDelete = (cluster: SimulatedCluster, hours: number): void =>
+    asUser(cluster, admin, (client) => {
       client.createUser('temporary');
-      cluster.pass(hours * anHour);
+      cluster.pass(hours * hourSeconds);
       client.deleteUser('temporary');
     });
-  cases('is reported if it is deleted within a day', live, [
+  cases('is reported if it is deleted within a day', createAndDelete, [
     [23.9, 'short-lived-user'],
     [24.1, ''],
   ]);
   cases(
     'is rated low if it is deleted during the set-up',
     (cluster, hours) => {
-      cluster.pass(20 * anHour);
-      live(cluster, hours);
+      cluster.pass(20 * hourSeconds);
+      createAndDelete(cluster, hours);
     },
     [
       [3, 'short-lived-user set-up'],
@@ -39,12 +39,12 @@ describe('a login of a deleted user', () => {
   const cases = casesOf(deletedUserLogins);
   const logInAgain = (cluster: SimulatedCluster, isCreated: boolean): void => {
     const known = cluster.users.get(user)!;
-    visit(cluster, admin, (client) => client.deleteUser(user));
-    cluster.pass(anHour);
-    if (isCreated) visit(cluster, admin, (client) => client.createUser(user));
+    asUser(cluster, admin, (client) => client.deleteUser(user));
+    cluster.pass(hourSeconds);
+    if (isCreated) asUser(cluster, admin, (client) => client.createUser(user));
     cluster.users.set(user, known);
     for (const hsm of cluster.hsms) hsm.users.add(user);
-    visit(cluster, user);
+    asUser(cluster, user);
   };
   cases('is reported unless the user was created again', logInAgain, [
     [true, ''],

@@ -4,14 +4,14 @@ import {
   shortLivedUsers,
 } from '../../../../../../src/cluster/findings/detect/events/accounts';
 import { changesOfControl } from '../../../../../../src/cluster/findings/detect/events/changesOfControl';
-import { aDay, anHour, times } from '../../scenarios/scenario';
-import { second, secondOf } from '../contexts';
-import { outcomes, worded } from '../departures/departures';
+import { daySeconds, hourSeconds, times } from '../../scenarios/scenario';
+import { atSecond, secondOf } from '../contexts';
+import { tableTest, detectorFindings } from '../departures/departures';
 import {
-  cited,
-  contextFor,
+  eventLabels,
+  contextOfScript,
   findingsOf,
-  verdictFor,
+  auditScript,
   withFirstAdmin,
   type Script,
   type ScriptScope,
@@ -24,13 +24,13 @@ const remove = (at: number, name = 'bob', connection = 1): string =>
   `${at} a ${connection}.1 DELETE_USER ${name}`;
 
 describe('a user who existed only briefly', () => {
-  const found = (script: Script, scope?: ScriptScope) =>
-    worded(shortLivedUsers, contextFor([admins, ...script], scope));
+  const findingsFor = (script: Script, scope?: ScriptScope) =>
+    detectorFindings(shortLivedUsers, contextOfScript([admins, ...script], scope));
 
-  outcomes(
+  tableTest(
     'is described with who created and who deleted it',
     ([creator, deleter]: readonly [number, number]) =>
-      found([create(100, 'bob', creator), remove(700, 'bob', deleter)])[0]?.sentence,
+      findingsFor([create(100, 'bob', creator), remove(700, 'bob', deleter)])[0]?.sentence,
     [
       [[1, 1], 'admin created bob and deleted it 10 minutes later.'],
       [[1, 2], 'admin created bob, and admin2 deleted it 10 minutes later.'],
@@ -39,13 +39,13 @@ describe('a user who existed only briefly', () => {
 
   it('is not said to be created and deleted by one sender if neither is known', () => {
     assert.match(
-      found([create(100, 'bob', 8), remove(700, 'bob', 9)])[0]?.sentence ?? '',
+      findingsFor([create(100, 'bob', 8), remove(700, 'bob', 9)])[0]?.sentence ?? '',
       /created bob, and .+ deleted it/,
     );
   });
 
   it('is dated from its creation, and has its creation and its deletion as steps', () => {
-    const verdict = verdictFor([admins, create(100), remove(700, 'bob', 2)]);
+    const verdict = auditScript([admins, create(100), remove(700, 'bob', 2)]);
     const [one = assert.fail()] = findingsOf('short-lived-user', verdict);
     assert.deepEqual(
       [one.headline, one.why, secondOf(one.time), secondOf(one.last)],
@@ -56,37 +56,37 @@ describe('a user who existed only briefly', () => {
         700,
       ],
     );
-    assert.deepEqual(cited(verdict, one.events), ['a 0', 'a 100', 'a 1', 'a 700']);
+    assert.deepEqual(eventLabels(verdict, one.events), ['a 0', 'a 100', 'a 1', 'a 700']);
     assert.deepEqual(
       one.steps.map(({ time, sentence, event, events }) => [
         secondOf(time),
         sentence,
-        cited(verdict, [event, ...events]).join(),
+        eventLabels(verdict, [event, ...events]).join(),
       ]),
       [
         [100, 'admin created bob.', 'a 100,a 0,a 100'],
         [700, 'admin2 deleted bob.', 'a 700,a 1,a 700'],
       ],
     );
-    assert.deepEqual(one.plain.measure, { unit: 'µs', measured: 600e6, limit: aDay * 1e6 });
+    assert.deepEqual(one.plain.measure, { unit: 'µs', measured: 600e6, limit: daySeconds * 1e6 });
     assert.deepEqual(
       one.plain.evidence?.map(({ time }) => secondOf(time)),
       [100],
     );
   });
 
-  outcomes(
+  tableTest(
     'is reported only if it existed for less than a day',
-    (life: number) => found([create(100), remove(100 + life)]).length,
+    (lifetimeSeconds: number) => findingsFor([create(100), remove(100 + lifetimeSeconds)]).length,
     [
-      [aDay - 1, 1],
-      [aDay, 0],
+      [daySeconds - 1, 1],
+      [daySeconds, 0],
     ],
   );
 
-  outcomes(
+  tableTest(
     'is reported only if it was deleted within the audited period',
-    (to: number) => found([create(100), remove(700)], { to: second(to) }).length,
+    (to: number) => findingsFor([create(100), remove(700)], { to: atSecond(to) }).length,
     [
       [700, 0],
       [701, 1],
@@ -95,21 +95,21 @@ describe('a user who existed only briefly', () => {
 
   it('is not reported if it is the first admin, which comes with the cluster', () => {
     assert.deepEqual(
-      found(['-5 a 0.0 INIT_TOKEN', remove(700, 'admin', 2)], { edit: withFirstAdmin }),
+      findingsFor(['-5 a 0.0 INIT_TOKEN', remove(700, 'admin', 2)], { edit: withFirstAdmin }),
       [],
     );
   });
 
   it('has the admin who created it as its repeat key', () => {
-    assert.equal(found([create(100), remove(700, 'bob', 2)])[0]?.repeatKey, 'admin');
+    assert.equal(findingsFor([create(100), remove(700, 'bob', 2)])[0]?.repeatKey, 'admin');
   });
 
   it('has its family of accounts as its repeat key if an admin keeps creating such users', () => {
     const script = times(8, (day) => {
-      const [at, name] = [100 + day * aDay, `job_${day}`];
+      const [at, name] = [100 + day * daySeconds, `job_${day}`];
       return [create(at, name), `${at + 10} a ${day + 3}.1 LOGIN ${name}`, remove(at + 600, name)];
     });
-    const keys = new Set(found(script).map(({ repeatKey }) => repeatKey));
+    const keys = new Set(findingsFor(script).map(({ repeatKey }) => repeatKey));
     assert.deepEqual(
       [...keys].map((key) => typeof key),
       ['object'],
@@ -119,14 +119,17 @@ describe('a user who existed only briefly', () => {
 
 describe('a login after its user was deleted', () => {
   const login = (at: number): string => `${at} a 3.1 LOGIN bob`;
-  const found = (...script: Script) =>
-    worded(deletedUserLogins, contextFor([admins, create(50), remove(100), ...script]));
+  const findingsFor = (...script: Script) =>
+    detectorFindings(
+      deletedUserLogins,
+      contextOfScript([admins, create(50), remove(100), ...script]),
+    );
 
   it('says when the user was deleted, and cites both events', () => {
-    const verdict = verdictFor([admins, remove(100), login(700)]);
+    const verdict = auditScript([admins, remove(100), login(700)]);
     const [one] = findingsOf('deleted-user-login', verdict);
     assert.deepEqual(
-      [one?.sentence, one?.why, cited(verdict, one?.events)],
+      [one?.sentence, one?.why, eventLabels(verdict, one?.events)],
       [
         'bob logged in 10 minutes after it was deleted.',
         'The user was deleted at 2026-03-02 08:01:40 UTC, and no event created it again.',
@@ -135,18 +138,18 @@ describe('a login after its user was deleted', () => {
     );
   });
 
-  outcomes(
+  tableTest(
     'is not reported within ten seconds of the deletion',
-    (at: number) => found(login(at)).length,
+    (at: number) => findingsFor(login(at)).length,
     [
       [109, 0],
       [111, 1],
     ],
   );
 
-  outcomes(
+  tableTest(
     'is not reported within ten seconds before the user is created again',
-    (at: number) => found(login(700), create(at)).length,
+    (at: number) => findingsFor(login(700), create(at)).length,
     [
       [710, 0],
       [711, 1],
@@ -155,16 +158,16 @@ describe('a login after its user was deleted', () => {
 
   it('is measured from the latest deletion', () => {
     assert.match(
-      found(create(200), remove(400), login(700))
+      findingsFor(create(200), remove(400), login(700))
         .map(({ sentence }) => sentence)
         .join(),
       /^bob logged in 5 minutes after it was deleted\.$/,
     );
   });
 
-  outcomes(
+  tableTest(
     'is not reported if a gap after the deletion may hide a creation',
-    (at: number) => found(`${at} a 0.0 -`, login(700)).length,
+    (at: number) => findingsFor(`${at} a 0.0 -`, login(700)).length,
     [
       [70, 1],
       [300, 0],
@@ -175,9 +178,9 @@ describe('a login after its user was deleted', () => {
     const edit = (text: string): string =>
       text.replace(/CN_CRYPTO_USER \(1\)(?=\s*$)/, 'CN_CRYPTO_OFFICER (2)');
     assert.deepEqual(
-      worded(
+      detectorFindings(
         deletedUserLogins,
-        contextFor([admins, create(50), remove(100), login(700)], { edit }),
+        contextOfScript([admins, create(50), remove(100), login(700)], { edit }),
       ),
       [],
     );
@@ -185,28 +188,28 @@ describe('a login after its user was deleted', () => {
 });
 
 describe('a change to admins or to the quorum', () => {
-  const found = (script: Script, rules = {}) =>
-    worded(changesOfControl, contextFor([admins, ...script], { rules }));
+  const findingsFor = (script: Script, rules = {}) =>
+    detectorFindings(changesOfControl, contextOfScript([admins, ...script], { rules }));
 
   it('is reported on every occasion, even as a routine', () => {
-    const resets = [100, 200, 2 * anHour, 4 * aDay, 8 * aDay].map(
+    const resets = [100, 200, 2 * hourSeconds, 4 * daySeconds, 8 * daySeconds].map(
       (at) => `${at} a 1.1 CHANGE_PSWD admin2`,
     );
     assert.deepEqual(
-      found([resets]).map(({ rule, rows }) => `${rule} ${rows.length}`),
+      findingsFor([resets]).map(({ rule, rows }) => `${rule} ${rows.length}`),
       ['admin-changed 2', ...times(3, () => 'admin-changed 1')],
     );
   });
 
   it('is reported as quorum-changed for SET_M_VALUE', () => {
     assert.deepEqual(
-      found(['100 a 1.1 SET_M_VALUE']).map(({ rule }) => rule),
+      findingsFor(['100 a 1.1 SET_M_VALUE']).map(({ rule }) => rule),
       ['quorum-changed'],
     );
   });
 
   it('is reported with what was done and how rare that is', () => {
-    const [one] = found([remove(100, 'admin2'), `${8 * aDay} a 1.1 LOGOUT`]);
+    const [one] = findingsFor([remove(100, 'admin2'), `${8 * daySeconds} a 1.1 LOGOUT`]);
     assert.deepEqual(
       [one?.sentence, one?.why],
       [
@@ -220,7 +223,7 @@ describe('a change to admins or to the quorum', () => {
     const script = [create(100), '200 a 1.1 GENERATE_KEY 7'];
     const levels = { 'user-changed': 'medium', 'key-created': 'medium' };
     assert.deepEqual(
-      [found(script), found(script, { levels }).map(({ rule }) => rule)],
+      [findingsFor(script), findingsFor(script, { levels }).map(({ rule }) => rule)],
       [[], ['user-changed']],
     );
   });

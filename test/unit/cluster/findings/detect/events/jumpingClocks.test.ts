@@ -5,7 +5,15 @@ import { hsmNames, recordLogs } from '../../../../../fixtures/cluster/clusterSto
 import type { KnownEvent } from '../../../../../fixtures/cluster/simulatedHsm';
 import { clockText } from '../../../../../fixtures/sample/eventText';
 import { seededRandom } from '../../../../../fixtures/sample/random';
-import { aDay, alarms, anHour, play, times, verdictOn, visit } from '../../scenarios/scenario';
+import {
+  daySeconds,
+  alarms,
+  hourSeconds,
+  play,
+  times,
+  auditEvents,
+  asUser,
+} from '../../scenarios/scenario';
 
 type Logs = readonly (readonly KnownEvent[])[];
 const { first, second, third } = hsmNames;
@@ -19,7 +27,7 @@ function work() {
       cluster.pass(600 + 2400 * random.next());
       const { now } = cluster;
       cluster.pass(100);
-      visit(cluster, index % 3 === 0 ? 'signing_app' : 'payments_app', (client) => {
+      asUser(cluster, index % 3 === 0 ? 'signing_app' : 'payments_app', (client) => {
         if (index % 5 === 0) client.makeTokenKey();
       });
       return now;
@@ -29,7 +37,7 @@ function work() {
 }
 
 /** The same events, with one HSM's clock ahead from one time until another. */
-function shifted(logs: Logs, hsm: string, seconds: number, from = 0n, to = 2n ** 62n): Logs {
+function shiftClock(logs: Logs, hsm: string, seconds: number, from = 0n, to = 2n ** 62n): Logs {
   const move = (whole: string, digits: string): string => {
     if (BigInt(digits) < from || BigInt(digits) >= to) return whole;
     const usecs = BigInt(digits) + BigInt(seconds * 1e6);
@@ -52,39 +60,39 @@ describe('a clock that jumps', () => {
   const { events, before } = work();
 
   it('is reported if the time goes back in the HSM’s own log', () => {
-    const verdict = verdictOn(shifted(events, second, -5 * anHour, before[20]));
+    const verdict = auditEvents(shiftClock(events, second, -5 * hourSeconds, before[20]));
     assert.match(clockSentences(verdict).join(), /^The clock of hsm-b+ went back by \d hours\.$/);
   });
 
   it('is not reported if it goes back by less than the threshold', () => {
-    const moved = shifted(events, second, -5 * anHour, before[20]);
-    assert.deepEqual(clockSentences(verdictOn(moved, { thresholds: { clockJump: '6h' } })), []);
+    const moved = shiftClock(events, second, -5 * hourSeconds, before[20]);
+    assert.deepEqual(clockSentences(auditEvents(moved, { thresholds: { clockJump: '6h' } })), []);
   });
 
-  for (const seconds of [20, 180, -180, 5 * anHour, 3 * aDay]) {
+  for (const seconds of [20, 180, -180, 5 * hourSeconds, 3 * daySeconds]) {
     it(`is not inferred from a shift of ${seconds} s, and keys and senders are still matched`, () => {
       for (const [hsm, logs] of [
         [first, events],
         [third, events],
         [second, events.slice(0, 2)],
       ] as const) {
-        const moved = shifted(logs, hsm, seconds, before[20]);
-        const verdict = verdictOn(moved);
+        const moved = shiftClock(logs, hsm, seconds, before[20]);
+        const verdict = auditEvents(moved);
         const others = alarms(verdict).filter((alarm) => !/hsms-differ|hsm-silent/.test(alarm));
         assert.deepEqual(others, []);
-        for (const [log, own] of moved.entries())
-          for (const [row, { by }] of own.entries())
+        for (const [log, hsmEvents] of moved.entries())
+          for (const [row, { by }] of hsmEvents.entries())
             assert.equal(verdict.facts.record.senderAt(log, row).name, by);
       }
     });
   }
 
   it('does not cause a finding that the other HSMs lack its logins', () => {
-    assert.deepEqual(alarms(verdictOn(shifted(events, second, 180, before[20]))), []);
+    assert.deepEqual(alarms(auditEvents(shiftClock(events, second, 180, before[20]))), []);
   });
 
   it('is not reported for clocks that have always been a little apart', () => {
-    assert.deepEqual(alarms(verdictOn(shifted(events, second, 120))), []);
+    assert.deepEqual(alarms(auditEvents(shiftClock(events, second, 120))), []);
   });
 
   it('is not reported for an HSM that lacks some logins', () => {
@@ -92,11 +100,11 @@ describe('a clock that jumps', () => {
     const lacking = events.map((log) =>
       log.filter(({ hsm, usecs }) => hsm !== second || usecs < from || usecs > to),
     );
-    assert.deepEqual(clockSentences(verdictOn(lacking)), []);
+    assert.deepEqual(clockSentences(auditEvents(lacking)), []);
   });
 
   it('does not change the time of the HSM’s last event', () => {
-    const logs = recordLogs(shifted(events, second, 180, before[20]));
+    const logs = recordLogs(shiftClock(events, second, 180, before[20]));
     const record = new ClusterRecord(logs);
     assert.equal(record.hsms[1]?.last, logs[1]?.table.time(logs[1].table.length - 1));
   });

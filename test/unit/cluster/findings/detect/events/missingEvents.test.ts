@@ -5,34 +5,34 @@ import {
 } from '../../../../../../src/cluster/findings/detect/events/missingEvents';
 import { decideGate } from '../../../../../../src/cluster/findings/verdict';
 import { times } from '../../scenarios/scenario';
-import { contextOn, second, secondOf } from '../contexts';
-import { outcomes, worded } from '../departures/departures';
+import { contextOfLogs, atSecond, secondOf } from '../contexts';
+import { tableTest, detectorFindings } from '../departures/departures';
 import {
-  cited,
-  contextFor,
+  eventLabels,
+  contextOfScript,
   findingsOf,
   logsOf,
-  nameOf,
+  hsmIdOf,
   onEach,
-  untested,
-  verdictFor,
+  untestedReason,
+  auditScript,
   type Script,
   type ScriptScope,
 } from '../scripts';
 
 /** Some events of an HSM are missing from the minute after a second. */
-const missing = (hsm: string, at: number, count = 1): string[] => [
+const gapLines = (hsm: string, at: number, count = 1): string[] => [
   ...onEach(hsm, at),
   ...times(count, () => `${at + 1} ${hsm} 0.0 -`),
   ...onEach(hsm, at + 60),
 ];
-const found = (script: Script, scope?: ScriptScope) =>
-  worded(gapsInLogs, contextFor(script, scope));
+const gapFindings = (script: Script, scope?: ScriptScope) =>
+  detectorFindings(gapsInLogs, contextOfScript(script, scope));
 
 describe('missing events', () => {
-  outcomes(
+  tableTest(
     'are reported with their sequence numbers',
-    (count: number) => found([missing('a', 100, count)])[0]?.sentence,
+    (count: number) => gapFindings([gapLines('a', 100, count)])[0]?.sentence,
     [
       [1, '1 event is missing from the log of hsm-aaaaaaaaaaa (sequence 0x1), within 60 seconds.'],
       [
@@ -43,32 +43,32 @@ describe('missing events', () => {
   );
 
   it('are added up over the gaps of one occasion', () => {
-    const [one] = found([missing('a', 100, 2), missing('a', 640, 3)]);
+    const [one] = gapFindings([gapLines('a', 100, 2), gapLines('a', 640, 3)]);
     assert.equal(one?.headline, '5 events are missing from the log of hsm-aaaaaaaaaaa');
     assert.match(one.sentence, /\(2 gaps\), within 10 minutes\.$/);
     assert.deepEqual(
       [one.size, one.measure, one.rows.map(({ amounts }) => amounts?.missing)],
       [5, { unit: 'commands', measured: 5 }, [2, 3]],
     );
-    assert.deepEqual(one.cause, { key: 'gap', until: second(700) });
+    assert.deepEqual(one.cause, { key: 'gap', until: atSecond(700) });
   });
 
   it('give one finding for each HSM, with that HSM as its repeat key', () => {
     assert.deepEqual(
-      found([missing('a', 100), missing('b', 110)]).map(({ repeatKey, joins }) => [
+      gapFindings([gapLines('a', 100), gapLines('b', 110)]).map(({ repeatKey, joins }) => [
         repeatKey,
         joins,
       ]),
       [
-        [nameOf('a'), 'hsm'],
-        [nameOf('b'), 'hsm'],
+        [hsmIdOf('a'), 'hsm'],
+        [hsmIdOf('b'), 'hsm'],
       ],
     );
   });
 
   it('in several HSMs at the same time are one incident', () => {
     assert.deepEqual(
-      verdictFor([missing('a', 100), missing('b', 100, 2)]).incidents.map(
+      auditScript([gapLines('a', 100), gapLines('b', 100, 2)]).incidents.map(
         ({ headline }) => headline,
       ),
       ['3 events are missing from the logs of 2 HSMs'],
@@ -76,26 +76,28 @@ describe('missing events', () => {
   });
 
   it('are marked as recorded, and point to the event before the gap', () => {
-    const verdict = verdictFor([missing('a', 100)]);
+    const verdict = auditScript([gapLines('a', 100)]);
     const [one] = findingsOf('events-missing', verdict);
     assert.deepEqual(
-      [one?.sure, cited(verdict, [one?.event]), cited(verdict, one?.events)],
+      [one?.sure, eventLabels(verdict, [one?.event]), eventLabels(verdict, one?.events)],
       ['recorded', ['a 100'], ['a 100', 'a 160']],
     );
   });
 
   it('are dated by the event after the gap if the clock went back during it', () => {
     const edit = (text: string): string =>
-      text.replace(`usecs:${second(160)}`, `usecs:${second(40)}`).replace('08:02:40', '08:00:40');
+      text
+        .replace(`usecs:${atSecond(160)}`, `usecs:${atSecond(40)}`)
+        .replace('08:02:40', '08:00:40');
     assert.deepEqual(
-      found([missing('a', 100)], { edit }).map(({ rows }) => secondOf(rows[0]?.time)),
+      gapFindings([gapLines('a', 100)], { edit }).map(({ rows }) => secondOf(rows[0]?.time)),
       [40],
     );
   });
 
-  outcomes(
+  tableTest(
     'are reported if the gap begins within the audited period, even if it ends later',
-    (to: number) => found([missing('a', 100)], { to: second(to) }).length,
+    (to: number) => gapFindings([gapLines('a', 100)], { to: atSecond(to) }).length,
     [
       [100, 0],
       [101, 1],
@@ -103,7 +105,7 @@ describe('missing events', () => {
   );
 
   it('do not include the beginning of a log, which may have expired', () => {
-    const verdict = verdictFor(['0 a 0.0 -', onEach('ab', 100)]);
+    const verdict = auditScript(['0 a 0.0 -', onEach('ab', 100)]);
     assert.deepEqual(findingsOf('events-missing', verdict), []);
     assert.ok(
       verdict.notes.includes(
@@ -112,15 +114,15 @@ describe('missing events', () => {
     );
   });
 
-  outcomes(
+  tableTest(
     'do not include a gap whose events are known to have expired',
     ([hsm, at]: readonly [string, number]) => {
       const expired = [
-        { hsm: nameOf('c'), from: 0, to: 1, inGap: 0 },
-        { hsm: nameOf(hsm), from: 0, to: Infinity, inGap: second(at) },
+        { hsm: hsmIdOf('c'), from: 0, to: 1, inGap: 0 },
+        { hsm: hsmIdOf(hsm), from: 0, to: Infinity, inGap: atSecond(at) },
       ];
-      const logs = logsOf([missing('a', 100)]).map((log) => ({ ...log, expired }));
-      return worded(gapsInLogs, contextOn(logs)).length;
+      const logs = logsOf([gapLines('a', 100)]).map((log) => ({ ...log, expired }));
+      return detectorFindings(gapsInLogs, contextOfLogs(logs)).length;
     },
     [
       [['a', 99], 1],
@@ -132,20 +134,25 @@ describe('missing events', () => {
   );
 
   it('are not checked in a log that mixes several HSMs', () => {
-    const verdict = verdictFor([missing('a', 100), missing('b', 110)], { isMixed: true });
+    const verdict = auditScript([gapLines('a', 100), gapLines('b', 110)], { isMixed: true });
     assert.equal(
-      untested('events-missing', verdict),
+      untestedReason('events-missing', verdict),
       'The logs do not say which HSM wrote each event.',
     );
   });
 });
 
 describe('gaps in a log whose HSMs are guessed from session handles', () => {
-  const script = [missing('a', 100, 2), missing('b', 100), onEach('ab', 200), missing('a', 90_000)];
-  const guessed = (rules = {}) => verdictFor(script, { isGuessed: true, rules });
+  const script = [
+    gapLines('a', 100, 2),
+    gapLines('b', 100),
+    onEach('ab', 200),
+    gapLines('a', 90_000),
+  ];
+  const auditGuessedHsms = (rules = {}) => auditScript(script, { isGuessed: true, rules });
 
   it('are one low finding that says the log may be an excerpt', () => {
-    const { incidents, changes } = guessed();
+    const { incidents, changes } = auditGuessedHsms();
     assert.deepEqual(incidents, []);
     assert.deepEqual(
       changes.map(({ level, sentence, why }) => [level, sentence, why]),
@@ -161,11 +168,11 @@ describe('gaps in a log whose HSMs are guessed from session handles', () => {
 
   it('fail a gate at the level of their rule, unless an exception covers them', () => {
     assert.deepEqual(
-      [decideGate(guessed(), 'high'), decideGate(guessed(), 'critical')],
+      [decideGate(auditGuessedHsms(), 'high'), decideGate(auditGuessedHsms(), 'critical')],
       ['fail', 'pass'],
     );
     const exceptions = [{ rule: 'events-missing', reason: 'An excerpt', until: '2026-12-31' }];
-    assert.equal(decideGate(guessed({ exceptions }), 'low'), 'pass');
+    assert.equal(decideGate(auditGuessedHsms({ exceptions }), 'low'), 'pass');
   });
 
   it('stay one low finding if the rules file has reviews of other incidents', () => {
@@ -178,19 +185,19 @@ describe('gaps in a log whose HSMs are guessed from session handles', () => {
         reason: 'In another log',
       },
     ];
-    const { incidents, changes } = guessed({ reviews });
+    const { incidents, changes } = auditGuessedHsms({ reviews });
     assert.deepEqual([incidents.length, changes.length], [0, 1]);
   });
 
   it('are excused by an exception that names their HSMs as version 0.3.0 did', () => {
-    const excepted = (...hsm: string[]) =>
-      guessed({
+    const auditWithException = (...hsm: string[]) =>
+      auditGuessedHsms({
         exceptions: [
           { rule: 'events-missing', where: { hsm }, reason: 'Known', until: '2026-12-31' },
         ],
       });
-    assert.equal(decideGate(excepted('all 0xa', 'all 0xb'), 'high'), 'pass');
-    assert.equal(decideGate(excepted('all 0xa', 'other 0xb'), 'high'), 'fail');
+    assert.equal(decideGate(auditWithException('all 0xa', 'all 0xb'), 'high'), 'pass');
+    assert.equal(decideGate(auditWithException('all 0xa', 'other 0xb'), 'high'), 'fail');
   });
 
   it('stay closed by the reviews that version 0.3.0 wrote, but only if each gap has one', () => {
@@ -210,8 +217,8 @@ describe('gaps in a log whose HSMs are guessed from session handles', () => {
         reason: 'Known',
       },
     ];
-    assert.equal(decideGate(guessed({ reviews }), 'high'), 'pass');
-    assert.equal(decideGate(guessed({ reviews: reviews.slice(0, 1) }), 'high'), 'fail');
+    assert.equal(decideGate(auditGuessedHsms({ reviews }), 'high'), 'pass');
+    assert.equal(decideGate(auditGuessedHsms({ reviews: reviews.slice(0, 1) }), 'high'), 'fail');
   });
 });
 

@@ -4,13 +4,20 @@ import { isStillGoing } from '../../../../../../src/cluster/findings/detect/even
 import { refusedLogins } from '../../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../../src/cluster/findings/detect/events/slowRefusals';
 import { scriptedLogs } from '../../../../../fixtures/cluster/scriptedLog';
-import { aDay, anHour, guess, times, visit, type Scenario } from '../../scenarios/scenario';
-import { contextOn, second } from '../contexts';
-import { worded } from '../departures/departures';
-import { contextOf, user } from '../detected';
+import {
+  daySeconds,
+  hourSeconds,
+  guessPassword,
+  times,
+  asUser,
+  type Scenario,
+} from '../../scenarios/scenario';
+import { contextOfLogs, atSecond } from '../contexts';
+import { detectorFindings } from '../departures/departures';
+import { contextOfScenario, user } from '../detections';
 
 /** Refusals for a wrong password, some seconds apart. */
-const refused = (name: string, from: number, count: number, pause = 10): string[] =>
+const refusalLines = (name: string, from: number, count: number, pause = 10): string[] =>
   times(count, (at) => `${from + at * pause} a 2.1 LOGIN ${name} !163`);
 const login = (name: string, at: number): string[] => [
   `${at} a 3.1 LOGIN ${name}`,
@@ -21,18 +28,19 @@ const newPassword = (name: string, at: number): string => `${at} a 1.1 CHANGE_PS
 function contextFor(lines: readonly (string | readonly string[])[], rules: object = {}) {
   const all = ['0 a 1.1 LOGIN admin', ...lines.flat()];
   const sorted = all.toSorted((one, other) => parseFloat(one) - parseFloat(other));
-  return contextOn(scriptedLogs(...sorted), { rules });
+  return contextOfLogs(scriptedLogs(...sorted), { rules });
 }
 
-const found = (...lines: readonly (string | readonly string[])[]) =>
-  worded(refusedLogins, contextFor(lines));
-const played = (happens: Scenario) => worded(refusedLogins, contextOf(happens));
+const findingsFor = (...lines: readonly (string | readonly string[])[]) =>
+  detectorFindings(refusedLogins, contextFor(lines));
+const scenarioFindings = (scenario: Scenario) =>
+  detectorFindings(refusedLogins, contextOfScenario(scenario));
 const rulesOf = (all: readonly { rule: string }[]): string => all.map(({ rule }) => rule).join(' ');
 const off = (id: string) => ({ levels: { [id]: 'off' } });
 
 describe('a refusal', () => {
   it('has the columns “user”, “hsm” and “role” for exceptions to match', () => {
-    const [row]: readonly FactRow[] = found(refused('bob', 100, 5))[0]?.rows ?? [];
+    const [row]: readonly FactRow[] = findingsFor(refusalLines('bob', 100, 5))[0]?.rows ?? [];
     assert.deepEqual(
       ['user', 'hsm', 'role', 'key'].map((column) => row?.value(column)),
       ['bob', 'hsm-aaaaaaaaaaa', 'crypto user', undefined],
@@ -40,25 +48,25 @@ describe('a refusal', () => {
   });
 
   it('of an unknown user does not count within ten seconds of a login that was accepted', () => {
-    const counted = (offset: number) =>
-      found(
+    const sizeWithLoginAt = (offset: number) =>
+      findingsFor(
         '500 a 2.1 LOGIN bob !206',
         `${500 + offset} b 3.1 LOGIN bob`,
-        refused('bob', 600, 5),
+        refusalLines('bob', 600, 5),
       )[0]?.size;
-    assert.deepEqual([-11, -9, 9, 11].map(counted), [6, 5, 5, 6]);
+    assert.deepEqual([-11, -9, 9, 11].map(sizeWithLoginAt), [6, 5, 5, 6]);
   });
 
   it('is ongoing for twice the last or the average pause, whichever is longer', () => {
     const context = contextFor(login('bob', 999));
-    const goesOn = (...before: readonly number[]): boolean =>
+    const isOngoing = (...before: readonly number[]): boolean =>
       isStillGoing(
-        before.map((seconds) => ({ time: second(1000 - seconds) })),
+        before.map((seconds) => ({ time: atSecond(1000 - seconds) })),
         true,
         context,
       );
     assert.deepEqual(
-      [goesOn(162, 161, 160, 100), goesOn(300, 101, 100), goesOn(180, 140, 100)],
+      [isOngoing(162, 161, 160, 100), isOngoing(300, 101, 100), isOngoing(180, 140, 100)],
       [true, true, false],
     );
   });
@@ -68,7 +76,8 @@ describe('the text for refused logins', () => {
   it('blames the password only if it was wrong each time', () => {
     assert.deepEqual(
       ['163', '200'].map(
-        (code) => found(refused('bob', 100, 4), `140 a 2.1 LOGIN bob !${code}`)[0]?.sentence,
+        (code) =>
+          findingsFor(refusalLines('bob', 100, 4), `140 a 2.1 LOGIN bob !${code}`)[0]?.sentence,
       ),
       [
         'bob was refused 5 times in 40 seconds for a wrong password.',
@@ -78,44 +87,55 @@ describe('the text for refused logins', () => {
   });
 
   it('says whether all HSMs refused', () => {
-    const on = (...letters: readonly string[]) =>
-      found(
+    const sentenceEnding = (...letters: readonly string[]) =>
+      findingsFor(
         ['b', ...letters].map((hsm) => `0 ${hsm} 1.1 LOGIN admin`),
-        refused('bob', 100, 5).flatMap((line) =>
+        refusalLines('bob', 100, 5).flatMap((line) =>
           ['a', ...letters].map((hsm) => line.replace(' a ', ` ${hsm} `)),
         ),
       )[0]?.sentence.split(', ')[1];
     assert.deepEqual(
-      [on(), on('b'), on('b', 'c')],
+      [sentenceEnding(), sentenceEnding('b'), sentenceEnding('b', 'c')],
       ['on hsm-aaaaaaaaaaa.', 'on both HSMs.', 'on all 3 HSMs.'],
     );
   });
 
   it('names the user if an exception leaves one refusal of a spray', () => {
-    const context = contextFor(times(5, (at) => refused(`name${'abcde'[at]}`, 100 + at, 1)));
-    const [spray = assert.fail()] = worded(refusedLogins, context);
+    const context = contextFor(times(5, (at) => refusalLines(`name${'abcde'[at]}`, 100 + at, 1)));
+    const [spray = assert.fail()] = detectorFindings(refusedLogins, context);
     assert.equal(spray.describe(spray.rows.slice(0, 1)).headline, 'namea was refused once');
   });
 
   it('says what share of all refusals they are', () => {
-    const own = refused('bob', 100, 5);
-    assert.match(String(found(own)[0]?.why), /^These 5 are the only refused logins in [^.]*\.$/);
-    assert.match(String(found(own, refused('eve', 200, 2))[0]?.why), /^These are 5 of the 7 /);
+    const bobRefusals = refusalLines('bob', 100, 5);
+    assert.match(
+      String(findingsFor(bobRefusals)[0]?.why),
+      /^These 5 are the only refused logins in [^.]*\.$/,
+    );
+    assert.match(
+      String(findingsFor(bobRefusals, refusalLines('eve', 200, 2))[0]?.why),
+      /^These are 5 of the 7 /,
+    );
   });
 
   it('includes in the total of refusals a login that only one HSM refused', () => {
     const partial = ['200 a 4.1 LOGIN eve', '200 b 4.1 LOGIN eve !162'];
-    assert.match(String(found(refused('bob', 100, 5), partial)[0]?.why), /^These are 5 of the 6 /);
+    assert.match(
+      String(findingsFor(refusalLines('bob', 100, 5), partial)[0]?.why),
+      /^These are 5 of the 6 /,
+    );
   });
 
   it('says that a user never existed only for a single name, and only in a complete log', () => {
-    const [stranger] = played((cluster) => guess(cluster, 'mallory', 5));
-    assert.match(String(stranger?.why), /^The cluster has never had a user of this name\./);
-    assert.match(stranger?.advice ?? '', /Do not create the user/);
+    const [unknownUser] = scenarioFindings((cluster) => guessPassword(cluster, 'mallory', 5));
+    assert.match(String(unknownUser?.why), /^The cluster has never had a user of this name\./);
+    assert.match(unknownUser?.advice ?? '', /Do not create the user/);
     const others = [
-      ...played((cluster) => guess(cluster, user, 5)),
-      ...played((cluster) => ['ann', 'bob', 'cy', 'di', 'ed'].map((one) => guess(cluster, one, 1))),
-      ...found(refused('mallory', 100, 5)),
+      ...scenarioFindings((cluster) => guessPassword(cluster, user, 5)),
+      ...scenarioFindings((cluster) =>
+        ['ann', 'bob', 'cy', 'di', 'ed'].map((one) => guessPassword(cluster, one, 1)),
+      ),
+      ...findingsFor(refusalLines('mallory', 100, 5)),
     ];
     assert.deepEqual(
       others.map(({ why, advice }) => [why.includes('never had'), advice]),
@@ -125,26 +145,26 @@ describe('the text for refused logins', () => {
 
   it('mentions logins in between only if the password may have been guessed', () => {
     const whyOf = (...more: readonly string[][]) =>
-      found(refused('bob', 100, 5), ...more).map(({ why }) => why.split('. ').slice(1));
+      findingsFor(refusalLines('bob', 100, 5), ...more).map(({ why }) => why.split('. ').slice(1));
     assert.deepEqual(whyOf(login('bob', 200)), [[]]);
     assert.deepEqual(whyOf(login('bob', 115), login('bob', 200)), [
       ['It also logged in once between them.'],
     ]);
-    const [plain] = found(refused('bob', 100, 5), login('bob', 115), login('bob', 125));
+    const [plain] = findingsFor(refusalLines('bob', 100, 5), login('bob', 115), login('bob', 125));
     assert.doesNotMatch(String(plain?.why), /also logged in/);
   });
 
   it('mentions a password change only if the user has not logged in since', () => {
     const isMentioned = (...more: readonly string[][]): boolean =>
-      String(found(newPassword('bob', 50), refused('bob', aDay, 5), ...more)[0]?.why).includes(
-        'changed the password',
-      );
+      String(
+        findingsFor(newPassword('bob', 50), refusalLines('bob', daySeconds, 5), ...more)[0]?.why,
+      ).includes('changed the password');
     assert.deepEqual([isMentioned(), isMentioned(login('bob', 100))], [true, false]);
   });
 
   it('says whether a login has succeeded since the refusals of an old password', () => {
     const after = (...more: readonly string[][]) =>
-      found(newPassword('bob', 50), refused('bob', 100, 5), ...more)[0];
+      findingsFor(newPassword('bob', 50), refusalLines('bob', 100, 5), ...more)[0];
     const [down, mixed, over] = [
       after(),
       after(login('bob', 145)),
@@ -158,15 +178,15 @@ describe('the text for refused logins', () => {
 });
 
 describe('refusals after a change of the password', () => {
-  const first = [newPassword('bob', 50), ...refused('bob', 100, 3)];
-  const later = refused('bob', 3 * anHour, 3);
+  const first = [newPassword('bob', 50), ...refusalLines('bob', 100, 3)];
+  const later = refusalLines('bob', 3 * hourSeconds, 3);
   const sizes = (...more: readonly (string | string[])[]) =>
-    found(first, later, ...more).map(({ rule, size }) => `${rule} ${size}`);
+    findingsFor(first, later, ...more).map(({ rule, size }) => `${rule} ${size}`);
 
   it('are one outage until the user logs in, or the password changes again', () => {
     assert.deepEqual(sizes(), ['old-password 6']);
     assert.deepEqual(sizes(login('bob', 200)), ['old-password 3']);
-    assert.deepEqual(sizes(newPassword('bob', 3 * anHour - 60)), [
+    assert.deepEqual(sizes(newPassword('bob', 3 * hourSeconds - 60)), [
       'old-password 3',
       'old-password 3',
     ]);
@@ -174,16 +194,16 @@ describe('refusals after a change of the password', () => {
 
   it('are not reported as old-password if the change was the cluster’s activation', () => {
     const soon: Scenario = (cluster) => {
-      cluster.now -= BigInt((2 * aDay - 10) * 1e6);
-      guess(cluster, 'admin', 5);
+      cluster.now -= BigInt((2 * daySeconds - 10) * 1e6);
+      guessPassword(cluster, 'admin', 5);
     };
-    assert.equal(rulesOf(played(soon)), 'refused-logins');
+    assert.equal(rulesOf(scenarioFindings(soon)), 'refused-logins');
   });
 });
 
 describe('refused logins', () => {
   const linksAfter = (name: string) => {
-    const [one] = found(newPassword(name, 50), refused(name, aDay, 5));
+    const [one] = findingsFor(newPassword(name, 50), refusalLines(name, daySeconds, 5));
     return [one?.causedBy !== undefined, one?.mergeKey];
   };
 
@@ -193,9 +213,9 @@ describe('refused logins', () => {
   });
 
   it('of a deleted admin are linked to the deletion, and not merged with those of other admins', () => {
-    const [one] = played((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.deleteUser('backup_officer'));
-      guess(cluster, 'backup_officer', 5);
+    const [one] = scenarioFindings((cluster) => {
+      asUser(cluster, 'security_officer', (client) => client.deleteUser('backup_officer'));
+      guessPassword(cluster, 'backup_officer', 5);
     });
     assert.deepEqual(
       [one?.causedBy !== undefined, one?.mergeKey],
@@ -204,28 +224,31 @@ describe('refused logins', () => {
   });
 
   it('of an application are not merged with those of admins', () => {
-    assert.equal(found(refused('bob', 100, 5))[0]?.mergeKey, 'refusals bob');
+    assert.equal(findingsFor(refusalLines('bob', 100, 5))[0]?.mergeKey, 'refusals bob');
   });
 
   it('in a spray are not linked to the admins just because the first name is an admin’s', () => {
     const names = ['admin', 'bob', 'cy', 'di', 'ed'];
-    const [spray] = found(...names.map((name, at) => refused(name, 100 + at, 1)));
+    const [spray] = findingsFor(...names.map((name, at) => refusalLines(name, 100 + at, 1)));
     assert.deepEqual([spray?.rule, spray?.cause], ['password-spray', undefined]);
   });
 
   it('that end in a login are dated from the first refusal, and not merged with others', () => {
-    const [one] = found(refused('bob', 100, 5), login('bob', 200));
+    const [one] = findingsFor(refusalLines('bob', 100, 5), login('bob', 200));
     assert.deepEqual(
       [one?.began, one?.evidence?.length, one?.mergeKey, one?.repeatKey],
-      [second(100), 5, undefined, 'bob'],
+      [atSecond(100), 5, undefined, 'bob'],
     );
   });
 
   it('of one user are also excused by an exception for login-after-failures', () => {
     const all = [
-      ...found(refused('bob', 100, 5)),
-      ...found(newPassword('bob', 50), refused('bob', 100, 5)),
-      ...worded(slowRefusals, contextFor([refused('bob', 100, 10, 3 * anHour)])),
+      ...findingsFor(refusalLines('bob', 100, 5)),
+      ...findingsFor(newPassword('bob', 50), refusalLines('bob', 100, 5)),
+      ...detectorFindings(
+        slowRefusals,
+        contextFor([refusalLines('bob', 100, 10, 3 * hourSeconds)]),
+      ),
     ];
     assert.deepEqual(
       all.map(({ alsoExcusedBy }) => alsoExcusedBy),
@@ -235,28 +258,33 @@ describe('refused logins', () => {
 });
 
 describe('a spray', () => {
-  const others = ['cy', 'di', 'ed', 'flo'].map((name, at) => refused(name, 200 + at, 1));
-  const spray = [refused('bob', 100, 5), ...others];
+  const others = ['cy', 'di', 'ed', 'flo'].map((name, at) => refusalLines(name, 200 + at, 1));
+  const spray = [refusalLines('bob', 100, 5), ...others];
 
   it('absorbs the repeated refusals of one name, unless password-spray is off', () => {
-    assert.equal(rulesOf(found(...spray)), 'password-spray');
+    assert.equal(rulesOf(findingsFor(...spray)), 'password-spray');
     assert.equal(
-      rulesOf(worded(refusedLogins, contextFor(spray, off('password-spray')))),
+      rulesOf(detectorFindings(refusedLogins, contextFor(spray, off('password-spray')))),
       'refused-logins',
     );
   });
 
   it('counts a name towards its threshold even if that user then logs in', () => {
     assert.equal(
-      rulesOf(found(refused('bob', 100, 1), login('bob', 300), ...others)),
+      rulesOf(findingsFor(refusalLines('bob', 100, 1), login('bob', 300), ...others)),
       'password-spray',
     );
   });
 
   it('that is slow is not reported again for one of its names', () => {
-    const names = times(10, (at) => refused(`${'abcdefghij'[at]}name`, (at + 1) * 3 * anHour, 1));
-    const context = contextFor([...names, refused('bob', 4 * anHour, 10, 2.5 * anHour)]);
-    const all = worded(slowRefusals, context);
+    const names = times(10, (at) =>
+      refusalLines(`${'abcdefghij'[at]}name`, (at + 1) * 3 * hourSeconds, 1),
+    );
+    const context = contextFor([
+      ...names,
+      refusalLines('bob', 4 * hourSeconds, 10, 2.5 * hourSeconds),
+    ]);
+    const all = detectorFindings(slowRefusals, context);
     assert.equal(rulesOf(all), 'password-spray');
     assert.match(String(all[0]?.why), /^That is 11 names within 3 days\./);
   });
@@ -264,16 +292,22 @@ describe('a spray', () => {
 
 describe('slow refusals', () => {
   it('of an admin are not tied to those of other admins by their time', () => {
-    const [one] = worded(slowRefusals, contextFor([refused('admin2', 100, 10, 3 * anHour)]));
+    const [one] = detectorFindings(
+      slowRefusals,
+      contextFor([refusalLines('admin2', 100, 10, 3 * hourSeconds)]),
+    );
     assert.deepEqual([one?.rule, one?.cause], ['refused-logins', undefined]);
   });
 
   it('give a usual peak only if there were earlier refusals', () => {
     const why = (...earlier: readonly string[]) =>
-      worded(slowRefusals, contextFor([earlier, refused('bob', 9 * aDay, 10, 3 * anHour)]))[0]?.why;
+      detectorFindings(
+        slowRefusals,
+        contextFor([earlier, refusalLines('bob', 9 * daySeconds, 10, 3 * hourSeconds)]),
+      )[0]?.why;
     const amount = 'That is 10 refusals within 3 days.';
     assert.deepEqual(
-      [why(), why(...refused('bob', 100, 2))],
+      [why(), why(...refusalLines('bob', 100, 2))],
       [amount, `${amount} The usual peak is 2.`],
     );
   });
@@ -281,12 +315,12 @@ describe('slow refusals', () => {
 
 describe('a login among refusals', () => {
   it('is measured by the longest run of refusals before it', () => {
-    const [one] = found(
-      refused('bob', 100, 1),
+    const [one] = findingsFor(
+      refusalLines('bob', 100, 1),
       login('bob', 150),
-      refused('bob', 200, 3),
+      refusalLines('bob', 200, 3),
       login('bob', 250),
-      refused('bob', 300, 1),
+      refusalLines('bob', 300, 1),
     );
     assert.deepEqual([one?.rule, one?.size], ['login-after-failures', 3]);
   });
@@ -294,47 +328,51 @@ describe('a login among refusals', () => {
   it('gives no finding at all if the rules file requires more refusals before a login', () => {
     const rules = { thresholds: { refusalsBeforeLogin: 8 } };
     const after = (...more: readonly string[][]): string =>
-      rulesOf(worded(refusedLogins, contextFor([refused('bob', 100, 6), ...more], rules)));
+      rulesOf(
+        detectorFindings(refusedLogins, contextFor([refusalLines('bob', 100, 6), ...more], rules)),
+      );
     assert.deepEqual([after(), after(login('bob', 200))], ['refused-logins', '']);
   });
 
   it('counts as a recovery if a server that is usually logged in was locked out for 20 minutes', () => {
-    const after = (count: number, minutes: number, until = 2 * aDay): string =>
+    const after = (count: number, minutes: number, until = 2 * daySeconds): string =>
       rulesOf(
-        found(
+        findingsFor(
           '10 a 4.1 LOGIN bob',
           `${until} a 4.1 LOGOUT bob`,
-          refused('bob', 2 * aDay + 10, count, (minutes * 60) / (count - 1)),
-          login('bob', 2 * aDay + 1800),
+          refusalLines('bob', 2 * daySeconds + 10, count, (minutes * 60) / (count - 1)),
+          login('bob', 2 * daySeconds + 1800),
         ),
       );
     assert.equal(after(5, 21), 'refused-logins');
     assert.deepEqual(
-      [after(5, 19), after(4, 21), after(5, 21, 3 * aDay), after(5, 21, 20)],
+      [after(5, 19), after(4, 21), after(5, 21, 3 * daySeconds), after(5, 21, 20)],
       times(4, () => 'login-after-failures'),
     );
   });
 
   it('counts as a recovery on the first day if the server had been logged in until the refusals', () => {
     const after = (since: number) =>
-      found(
+      findingsFor(
         `${since} a 4.1 LOGIN bob`,
         '7000 a 4.1 LOGOUT bob',
-        refused('bob', 7010, 5, 400),
+        refusalLines('bob', 7010, 5, 400),
         login('bob', 9000),
       );
     assert.deepEqual([10, 6990].map(after).map(rulesOf), [
       'refused-logins',
       'login-after-failures',
     ]);
-    assert.deepEqual(after(10)[0]?.aliases, [{ rule: 'login-after-failures', time: second(9000) }]);
+    assert.deepEqual(after(10)[0]?.aliases, [
+      { rule: 'login-after-failures', time: atSecond(9000) },
+    ]);
   });
 
   it('is not mentioned if it comes over an hour after them', () => {
-    const [one] = played((cluster) => {
-      guess(cluster, user, 5);
-      cluster.pass(2 * anHour);
-      visit(cluster, user);
+    const [one] = scenarioFindings((cluster) => {
+      guessPassword(cluster, user, 5);
+      cluster.pass(2 * hourSeconds);
+      asUser(cluster, user);
     });
     assert.equal(one?.rule, 'refused-logins');
     assert.doesNotMatch(one.sentence, /login succeeded|not logged in/);

@@ -3,20 +3,20 @@ import {
   silentHsms,
   stillSilentHsms,
 } from '../../../../../../src/cluster/findings/detect/events/silentHsms';
-import { aDay } from '../../scenarios/scenario';
-import { contextOn, second, secondOf } from '../contexts';
-import { outcomes, worded } from '../departures/departures';
+import { daySeconds } from '../../scenarios/scenario';
+import { contextOfLogs, atSecond, secondOf } from '../contexts';
+import { tableTest, detectorFindings } from '../departures/departures';
 import {
-  cited,
-  contextFor,
+  eventLabels,
+  contextOfScript,
   contextInOrder,
   findingsOf,
   hsmDeletion,
   logsOf,
-  nameOf,
+  hsmIdOf,
   onEach,
-  untested,
-  verdictFor,
+  untestedReason,
+  auditScript,
   type Script,
   type ScriptScope,
 } from '../scripts';
@@ -25,17 +25,18 @@ import {
 const logins = (...seconds: readonly number[]): string[] =>
   seconds.map((at, index) => `${at} a ${index + 2}.1 LOGIN bob`);
 /** HSM b logs nothing after second 100, and misses three logins. */
-const begins: Script = [onEach('ab', 0), onEach('b', 100), logins(1000, 3000, 5000)];
-const ends: Script = [...begins, onEach('ab', 7300)];
-const past = (script: Script, scope?: ScriptScope) => worded(silentHsms, contextFor(script, scope));
-const open = (script: Script, scope?: ScriptScope) =>
-  worded(stillSilentHsms, contextFor(script, scope));
-const spans = (all: ReturnType<typeof past>) =>
+const silenceStart: Script = [onEach('ab', 0), onEach('b', 100), logins(1000, 3000, 5000)];
+const endedSilence: Script = [...silenceStart, onEach('ab', 7300)];
+const pastSilences = (script: Script, scope?: ScriptScope) =>
+  detectorFindings(silentHsms, contextOfScript(script, scope));
+const ongoingSilences = (script: Script, scope?: ScriptScope) =>
+  detectorFindings(stillSilentHsms, contextOfScript(script, scope));
+const spans = (all: ReturnType<typeof pastSilences>) =>
   all.map(({ rows }) => rows.map(({ time, last }) => `${secondOf(time)}-${secondOf(last)}`).join());
 
 describe('a silence that is over', () => {
   it('says how long it lasted and how many logins the HSM missed', () => {
-    const [one] = past([...ends, logins(6000)]);
+    const [one] = pastSilences([...endedSilence, logins(6000)]);
     assert.deepEqual(
       [one?.headline, one?.sentence, one?.why],
       [
@@ -48,56 +49,60 @@ describe('a silence that is over', () => {
   });
 
   it('is reported as stopped work of one HSM, with its duration as its size', () => {
-    const [{ question, joins, repeatKey, size, isOngoing } = assert.fail()] = past(ends);
+    const [{ question, joins, repeatKey, size, isOngoing } = assert.fail()] =
+      pastSilences(endedSilence);
     assert.deepEqual(
       [question, joins, repeatKey, size, isOngoing],
-      ['stopped', 'hsm', nameOf('b'), 7200e6, false],
+      ['stopped', 'hsm', hsmIdOf('b'), 7200e6, false],
     );
   });
 
   it('is marked as inferred, and cites the events on either side', () => {
-    const verdict = verdictFor([...ends, onEach('b', 7400)]);
+    const verdict = auditScript([...endedSilence, onEach('b', 7400)]);
     const [one] = findingsOf('hsm-silent', verdict);
     assert.deepEqual(
-      [cited(verdict, one?.events), one?.sure, one?.involvement.hsms],
-      [['b 100', 'b 7300'], 'inferred', [nameOf('b')]],
+      [eventLabels(verdict, one?.events), one?.sure, one?.involvement.hsms],
+      [['b 100', 'b 7300'], 'inferred', [hsmIdOf('b')]],
     );
   });
 
   it('is not also reported as ongoing', () => {
-    assert.deepEqual([open(ends), past(begins)], [[], []]);
+    assert.deepEqual([ongoingSilences(endedSilence), pastSilences(silenceStart)], [[], []]);
   });
 
-  outcomes(
+  tableTest(
     'does not count a login within ten seconds of its beginning',
-    (at: number) => past([onEach('ab', 100), logins(at, 3000, 5000), onEach('ab', 7300)]).length,
+    (at: number) =>
+      pastSilences([onEach('ab', 100), logins(at, 3000, 5000), onEach('ab', 7300)]).length,
     [
       [109, 0],
       [110, 1],
     ],
   );
 
-  outcomes(
+  tableTest(
     'does not count a login within ten seconds of its end',
-    (at: number) => past([onEach('ab', 100), logins(1000, 3000, at), onEach('ab', 7300)]).length,
+    (at: number) =>
+      pastSilences([onEach('ab', 100), logins(1000, 3000, at), onEach('ab', 7300)]).length,
     [
       [7289, 1],
       [7290, 0],
     ],
   );
 
-  outcomes(
+  tableTest(
     'needs more than an hour from the first missed login to the last',
-    (at: number) => past([onEach('ab', 100), logins(1000, 3000, at), onEach('ab', 7300)]).length,
+    (at: number) =>
+      pastSilences([onEach('ab', 100), logins(1000, 3000, at), onEach('ab', 7300)]).length,
     [
       [4600, 0],
       [4601, 1],
     ],
   );
 
-  outcomes(
+  tableTest(
     'does not count a login in the ten minutes after another HSM joined',
-    (at: number) => past([...ends, onEach('c', at), onEach('c', 5000)]).length,
+    (at: number) => pastSilences([...endedSilence, onEach('c', at), onEach('c', 5000)]).length,
     [
       [2400, 1],
       [2401, 0],
@@ -105,21 +110,23 @@ describe('a silence that is over', () => {
   );
 
   it('is one finding with the next silence, if the HSM logged only briefly in between', () => {
-    const all = past([...ends, logins(8000, 10_000, 12_000), onEach('ab', 14_500)]);
+    const all = pastSilences([...endedSilence, logins(8000, 10_000, 12_000), onEach('ab', 14_500)]);
     assert.deepEqual([spans(all), all[0]?.measure?.measured], [['100-7300,7300-14500'], 6]);
   });
 
   it('is reported although events are missing just before and just after it', () => {
-    assert.deepEqual(spans(past([...ends, '50 b 0.0 -', '7350 b 0.0 -', onEach('b', 7400)])), [
-      '100-7300',
-    ]);
+    assert.deepEqual(
+      spans(pastSilences([...endedSilence, '50 b 0.0 -', '7350 b 0.0 -', onEach('b', 7400)])),
+      ['100-7300'],
+    );
   });
 
-  outcomes(
+  tableTest(
     'is reported in a part of the log unless the HSM restarted during it',
     (restarts: readonly number[]) =>
-      past([...ends, onEach('b', 7400), restarts.map((at) => `${at} b RESTART`)], { isPart: true })
-        .length,
+      pastSilences([...endedSilence, onEach('b', 7400), restarts.map((at) => `${at} b RESTART`)], {
+        isPart: true,
+      }).length,
     [
       [[50], 1],
       [[7000], 0],
@@ -129,10 +136,10 @@ describe('a silence that is over', () => {
   );
 
   it('is reported in the whole log even if the HSM restarted during it', () => {
-    assert.deepEqual(spans(past([...ends, '7000 b RESTART'])), ['100-7300']);
+    assert.deepEqual(spans(pastSilences([...endedSilence, '7000 b RESTART'])), ['100-7300']);
   });
 
-  outcomes(
+  tableTest(
     'is not reported if the HSM’s clock went back by most of its length within a day',
     (order: readonly number[]) => {
       const lines = [
@@ -140,7 +147,7 @@ describe('a silence that is over', () => {
         ...logins(5000, 7000, 9000),
         ...order.flatMap((at) => onEach('b', at)),
       ];
-      return spans(worded(silentHsms, contextInOrder(lines))).join();
+      return spans(detectorFindings(silentHsms, contextInOrder(lines))).join();
     },
     [
       [[100, 10_100, 10_000], '100-10100'],
@@ -155,10 +162,10 @@ describe('a silence that is over', () => {
 });
 
 describe('an ongoing silence', () => {
-  const lasts: Script = [...begins, onEach('a', 7300)];
+  const ongoingSilence: Script = [...silenceStart, onEach('a', 7300)];
 
   it('lasts until the end of the log, and is happening now', () => {
-    const all = open(lasts);
+    const all = ongoingSilences(ongoingSilence);
     assert.deepEqual(
       [spans(all), all[0]?.headline, all[0]?.isOngoing],
       [['100-7300'], 'hsm-bbbbbbbbbbb has been silent for 2 hours', true],
@@ -166,43 +173,49 @@ describe('an ongoing silence', () => {
   });
 
   it('counts a login that is the last event of the log', () => {
-    assert.deepEqual(spans(open(begins)), ['100-5000']);
+    assert.deepEqual(spans(ongoingSilences(silenceStart)), ['100-5000']);
   });
 
   it('is reported if the HSM logs again only after the audited period', () => {
     assert.deepEqual(
-      open(ends, { to: second(7300) }).map(({ isOngoing }) => isOngoing),
+      ongoingSilences(endedSilence, { to: atSecond(7300) }).map(({ isOngoing }) => isOngoing),
       [true],
     );
   });
 
   it('is reported if the HSM is deleted only after the audited period', () => {
-    const script = [...lasts, '8000 b 0.0 END_MARKER_OPCODE'];
-    assert.deepEqual([open(script, { to: second(8000) }).length, open(script).length], [1, 0]);
+    const script = [...ongoingSilence, '8000 b 0.0 END_MARKER_OPCODE'];
+    assert.deepEqual(
+      [ongoingSilences(script, { to: atSecond(8000) }).length, ongoingSilences(script).length],
+      [1, 0],
+    );
   });
 
   it('names an HSM that may have replaced the silent one', () => {
     assert.equal(
-      open([...lasts, onEach('c', 7290)])[0]?.sentence,
+      ongoingSilences([...ongoingSilence, onEach('c', 7290)])[0]?.sentence,
       'hsm-bbbbbbbbbbb has been silent for 2 hours, while the other HSMs kept logging. hsm-ccccccccccc joined 2 hours after its last event, and may have replaced it.',
     );
   });
 
   it('looks for a replacement from the start of the last of several silences', () => {
     const script = [
-      ...ends,
+      ...endedSilence,
       logins(8000, 10_000, 12_000),
       onEach('c', 6000),
       onEach('c', 12_000),
       onEach('d', 18_100),
       onEach('ac', 18_200),
     ];
-    assert.match(open(script)[0]?.sentence ?? '', /hsm-d+ joined 3 hours after its last event/);
+    assert.match(
+      ongoingSilences(script)[0]?.sentence ?? '',
+      /hsm-d+ joined 3 hours after its last event/,
+    );
   });
 
   it('names no HSM that joined after the audited period, or after the silence was over', () => {
-    const later = open([...lasts, onEach('c', 8000)], { to: second(7500) });
-    const over = past([...ends, onEach('c', 7200)]);
+    const later = ongoingSilences([...ongoingSilence, onEach('c', 8000)], { to: atSecond(7500) });
+    const over = pastSilences([...endedSilence, onEach('c', 7200)]);
     assert.deepEqual(
       [...later, ...over].map(({ sentence }) => sentence.includes('joined')),
       [false, false],
@@ -211,37 +224,40 @@ describe('an ongoing silence', () => {
 
   it('is not tested in the log of a single HSM', () => {
     assert.equal(
-      untested('hsm-silent', verdictFor([logins(0, 100)])),
+      untestedReason('hsm-silent', auditScript([logins(0, 100)])),
       'It needs the logs of at least two HSMs.',
     );
   });
 });
 
 describe('a silence before an HSM was deleted', () => {
-  const script: Script = [...begins, onEach('a', aDay)];
+  const script: Script = [...silenceStart, onEach('a', daySeconds)];
 
-  outcomes(
+  tableTest(
     'lasts until the deletion that CloudTrail shows, or else the end of the log',
-    (at: number) => spans(past(script, { listings: [hsmDeletion('b', at)] })).join(),
+    (at: number) => spans(pastSilences(script, { listings: [hsmDeletion('b', at)] })).join(),
     [
       [200, ''],
       [7300, '100-7300'],
-      [2 * aDay, `100-${aDay}`],
+      [2 * daySeconds, `100-${daySeconds}`],
     ],
   );
 
   it('is not reported in a part of the log', () => {
-    assert.deepEqual(past(script, { listings: [hsmDeletion('b', 7300)], isPart: true }), []);
+    assert.deepEqual(
+      pastSilences(script, { listings: [hsmDeletion('b', 7300)], isPart: true }),
+      [],
+    );
   });
 });
 
 describe('a silence during which events may have expired before they were read', () => {
-  outcomes(
+  tableTest(
     'is reported only if it was long enough before those events began',
     ([hsm, from]: readonly [string, number]) => {
-      const expired = [{ hsm: nameOf(hsm), from: second(from), to: second(from + 10) }];
-      const logs = logsOf(begins).map((log) => ({ ...log, expired }));
-      return worded(stillSilentHsms, contextOn(logs)).length;
+      const expired = [{ hsm: hsmIdOf(hsm), from: atSecond(from), to: atSecond(from + 10) }];
+      const logs = logsOf(silenceStart).map((log) => ({ ...log, expired }));
+      return detectorFindings(stillSilentHsms, contextOfLogs(logs)).length;
     },
     [
       [['b', 50], 1],

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
 import type { NamedListing } from '../../../../../../src/log/listings/listing';
 import { keyList, userList, verboseKey } from '../../../../../fixtures/listings';
-import { aDay, times } from '../../scenarios/scenario';
-import { second, secondOf } from '../contexts';
-import { outcomes } from '../departures/departures';
+import { daySeconds, times } from '../../scenarios/scenario';
+import { atSecond, secondOf } from '../contexts';
+import { tableTest } from '../departures/departures';
 import {
-  cited,
+  eventLabels,
   findingsOf,
   listing,
   newKey,
   onEach,
-  untested,
-  verdictFor,
+  untestedReason,
+  auditScript,
   withFirstAdmin,
   type Script,
   type ScriptScope,
@@ -24,14 +24,14 @@ const cluster: Script = [
   onEach('ab', 10, '9.1 LOGIN admin'),
   onEach('ab', 20, '9.1 CREATE_USER bob'),
   onEach('ab', 30, '9.1 CREATE_USER carol'),
-  onEach('ab', 10 * aDay),
+  onEach('ab', 10 * daySeconds),
 ];
 const audit = (listings: readonly NamedListing[], more: Script = [], scope?: ScriptScope) =>
-  verdictFor([...cluster, ...more], { edit: withFirstAdmin, ...scope, listings });
+  auditScript([...cluster, ...more], { edit: withFirstAdmin, ...scope, listings });
 const users = (names: string, at?: number, more = {}) =>
   listing(userList(...names.split(' ').map((username) => ({ username, ...more }))), at);
-const locked = (names: string, at?: number) => users(names, at, { locked: 'true' });
-const told = (id: string, verdict: Verdict): string =>
+const lockedUsers = (names: string, at?: number) => users(names, at, { locked: 'true' });
+const findingHeadlines = (id: string, verdict: Verdict): string =>
   findingsOf(id, verdict)
     .map(({ level, headline }) => `${level}: ${headline}`)
     .join('; ');
@@ -42,21 +42,21 @@ describe('a locked user', () => {
   const refusals = (at: number, count = 6, name = 'bob'): string[] =>
     times(count, (index) => `${at + index} a 2.1 LOGIN ${name} !163`);
   const levelOf = (more: Script, scope?: ScriptScope) =>
-    findingsOf('user-locked', audit([locked('bob', 5 * aDay)], more, scope))[0]?.level;
+    findingsOf('user-locked', audit([lockedUsers('bob', 5 * daySeconds)], more, scope))[0]?.level;
 
   it('is reported in one finding with the other locked users, marked as recorded', () => {
-    const [one] = findingsOf('user-locked', audit([locked('bob carol')]));
+    const [one] = findingsOf('user-locked', audit([lockedUsers('bob carol')]));
     assert.deepEqual(
       [one?.headline, one?.sure, one?.users],
       ['bob and carol are locked', 'recorded', ['bob', 'carol']],
     );
   });
 
-  outcomes(
+  tableTest(
     'is reported with its last login as evidence, or else its creation',
     (script: Script) => {
-      const verdict = audit([locked('bob')], script);
-      return cited(verdict, findingsOf('user-locked', verdict)[0]?.events).join().slice(2);
+      const verdict = audit([lockedUsers('bob')], script);
+      return eventLabels(verdict, findingsOf('user-locked', verdict)[0]?.events).join().slice(2);
     },
     [
       [[], '20'],
@@ -64,12 +64,12 @@ describe('a locked user', () => {
     ],
   );
 
-  outcomes(
+  tableTest(
     'counts as one lockout, dated from the last login or the last password change before the list',
     (resets: readonly number[]) => {
       const script = [login(500), ...resets.map((at) => onEach('ab', at, '9.1 CHANGE_PSWD bob'))];
       const [row] =
-        findingsOf('user-locked', audit([locked('bob', 5000)], script))[0]?.plain.rows ?? [];
+        findingsOf('user-locked', audit([lockedUsers('bob', 5000)], script))[0]?.plain.rows ?? [];
       return [secondOf(row?.since), row?.amounts?.lockouts];
     },
     [
@@ -84,7 +84,7 @@ describe('a locked user', () => {
   it('is rated low if an incident reports the refused logins, and says so', () => {
     const [one] = findingsOf(
       'user-locked',
-      audit([locked('bob')], [refusals(2 * aDay), refusals(3 * aDay, 6, 'carol')]),
+      audit([lockedUsers('bob')], [refusals(2 * daySeconds), refusals(3 * daySeconds, 6, 'carol')]),
     );
     assert.deepEqual(
       [one?.level, one?.why],
@@ -94,19 +94,22 @@ describe('a locked user', () => {
 
   it('is rated low if an old password or a password spray led to it', () => {
     const old = [
-      login(aDay),
-      onEach('ab', 2 * aDay, '9.1 CHANGE_PSWD bob'),
-      refusals(2 * aDay + 60),
+      login(daySeconds),
+      onEach('ab', 2 * daySeconds, '9.1 CHANGE_PSWD bob'),
+      refusals(2 * daySeconds + 60),
     ];
     const spray = ['bob', 'carol', 'dave', 'erin', 'frank'].map((name, at) =>
-      refusals(2 * aDay + at, 1, name),
+      refusals(2 * daySeconds + at, 1, name),
     );
     assert.deepEqual([levelOf(old), levelOf(spray)], ['low', 'low']);
   });
 
   it('keeps its level if the refusals came after the list, or before the audited period', () => {
     assert.deepEqual(
-      [levelOf([refusals(6 * aDay)]), levelOf([refusals(2 * aDay)], { from: second(3 * aDay) })],
+      [
+        levelOf([refusals(6 * daySeconds)]),
+        levelOf([refusals(2 * daySeconds)], { from: atSecond(3 * daySeconds) }),
+      ],
       ['medium', 'medium'],
     );
   });
@@ -117,20 +120,21 @@ describe('a locked user', () => {
     ];
     assert.deepEqual(
       [{ levels: { 'refused-logins': 'low' } }, { exceptions }].map((rules) =>
-        levelOf([refusals(2 * aDay)], { rules }),
+        levelOf([refusals(2 * daySeconds)], { rules }),
       ),
       ['medium', 'medium'],
     );
   });
 
   it('keeps its level if its only incident is about something else', () => {
-    const reset = onEach('ab', 2 * aDay, '9.1 CHANGE_PSWD bob');
+    const reset = onEach('ab', 2 * daySeconds, '9.1 CHANGE_PSWD bob');
     assert.equal(levelOf([reset], { rules: { levels: { 'user-changed': 'high' } } }), 'medium');
   });
 
-  outcomes(
+  tableTest(
     'is not reported if it was deleted after the list was made',
-    (at: number) => told('user-locked', audit([locked('bob', 5000)], [deletion(at)])),
+    (at: number) =>
+      findingHeadlines('user-locked', audit([lockedUsers('bob', 5000)], [deletion(at)])),
     [
       [4000, 'medium: bob is locked'],
       [6000, ''],
@@ -138,14 +142,21 @@ describe('a locked user', () => {
   );
 
   it('is taken from the newest lists only, in whatever order they are given', () => {
-    const lists = [locked('bob', 9000), locked('admin', 9000), locked('carol', 5000)];
-    assert.equal(told('user-locked', audit(lists)), 'medium: bob and admin are locked');
+    const lists = [
+      lockedUsers('bob', 9000),
+      lockedUsers('admin', 9000),
+      lockedUsers('carol', 5000),
+    ];
+    assert.equal(findingHeadlines('user-locked', audit(lists)), 'medium: bob and admin are locked');
   });
 });
 
 describe('a list of users', () => {
   it('names a single admin without MFA', () => {
-    const [one] = findingsOf('admin-without-mfa', audit([users('admin', aDay, { role: 'admin' })]));
+    const [one] = findingsOf(
+      'admin-without-mfa',
+      audit([users('admin', daySeconds, { role: 'admin' })]),
+    );
     assert.deepEqual(
       [one?.sentence, one?.sure],
       ['admin is an admin without MFA, according to the list of 2026-03-03.', 'recorded'],
@@ -154,7 +165,10 @@ describe('a list of users', () => {
 
   it('does not report an admin as lacking MFA if it has no MFA status', () => {
     assert.equal(
-      told('admin-without-mfa', audit([users('admin', aDay, { role: 'admin', mfa: undefined })])),
+      findingHeadlines(
+        'admin-without-mfa',
+        audit([users('admin', daySeconds, { role: 'admin', mfa: undefined })]),
+      ),
       '',
     );
   });
@@ -162,7 +176,7 @@ describe('a list of users', () => {
   it('names once each attribute on which the HSMs disagree', () => {
     const [one] = findingsOf(
       'user-inconsistent',
-      audit([users('bob carol', aDay, { locked: 'inconsistent' })]),
+      audit([users('bob carol', daySeconds, { locked: 'inconsistent' })]),
     );
     assert.deepEqual(
       [one?.headline, one?.sure],
@@ -171,15 +185,15 @@ describe('a list of users', () => {
   });
 
   it('counts many users in the headline and names them in the sentence', () => {
-    const [one] = findingsOf('user-locked', audit([locked('admin bob carol dave')]));
+    const [one] = findingsOf('user-locked', audit([lockedUsers('admin bob carol dave')]));
     assert.equal(one?.headline, '4 users are locked');
     assert.match(one.sentence, /admin, bob, carol/);
   });
 
-  outcomes(
+  tableTest(
     'reports a deleted user only if the list is dated after the deletion',
     (at: number | undefined) =>
-      told('user-not-logged', audit([users('bob carol', at)], [deletion(5000)])),
+      findingHeadlines('user-not-logged', audit([users('bob carol', at)], [deletion(5000)])),
     [
       [5000, ''],
       [5001, 'high: The cluster still has bob, whom the log deleted'],
@@ -188,44 +202,50 @@ describe('a list of users', () => {
   );
 
   it('cites the deletion if it still lists a deleted user', () => {
-    const verdict = audit([users('bob carol', aDay)], [deletion(5000)]);
+    const verdict = audit([users('bob carol', daySeconds)], [deletion(5000)]);
     const [one] = findingsOf('user-not-logged', verdict);
     assert.deepEqual(
-      [cited(verdict, one?.events).join().slice(2), one?.sure],
+      [eventLabels(verdict, one?.events).join().slice(2), one?.sure],
       ['5000', 'inferred'],
     );
   });
 
   it('does not report a deleted user who was created again', () => {
     const script = [deletion(5000), onEach('ab', 6000, '9.1 CREATE_USER bob')];
-    assert.equal(told('user-not-logged', audit([users('bob carol', aDay)], script)), '');
+    assert.equal(
+      findingHeadlines('user-not-logged', audit([users('bob carol', daySeconds)], script)),
+      '',
+    );
   });
 
   it('reports a user who logged in but was never created', () => {
     assert.equal(
-      told(
+      findingHeadlines(
         'user-not-logged',
-        audit([users('admin app_user bob dave', aDay)], [onEach('ab', 500, '3.1 LOGIN dave')]),
+        audit(
+          [users('admin app_user bob dave', daySeconds)],
+          [onEach('ab', 500, '3.1 LOGIN dave')],
+        ),
       ),
       'high: The cluster has dave, whom the log never created',
     );
   });
 
-  outcomes(
+  tableTest(
     'leaves only user-not-logged untested if the log may lack a creation',
     ([at, scope]: readonly [number, ScriptScope]) => {
       const verdict = audit([users('bob dave', at)], [], scope);
       return [
-        untested('user-not-logged', verdict),
-        told('user-not-logged', verdict),
-        untested('user-locked', verdict),
+        untestedReason('user-not-logged', verdict),
+        findingHeadlines('user-not-logged', verdict),
+        untestedReason('user-locked', verdict),
       ].join('');
     },
     [
-      [[aDay, { isPart: true }], 'It needs the whole log, and only a part is loaded.'],
-      [[aDay, { isMixed: true }], 'The logs do not say which HSM wrote each event.'],
+      [[daySeconds, { isPart: true }], 'It needs the whole log, and only a part is loaded.'],
+      [[daySeconds, { isMixed: true }], 'The logs do not say which HSM wrote each event.'],
       [
-        [12 * aDay, {}],
+        [12 * daySeconds, {}],
         'It needs the log up to the list of 2026-03-14, and the log ends on 2026-03-12.',
       ],
     ],
@@ -236,11 +256,11 @@ describe('a list of users', () => {
       listing(keyList([verboseKey(handle, 'k', 'bob')], total));
     const both = (handle: number, total?: number) => ({
       ...keys(handle, total),
-      users: locked('bob').users,
+      users: lockedUsers('bob').users,
     });
     const outcome = (...listings: readonly NamedListing[]): string => {
       const verdict = audit(listings, [login(100), newKey(200, 1)]);
-      return untested('user-locked', verdict) || told('user-locked', verdict);
+      return untestedReason('user-locked', verdict) || findingHeadlines('user-locked', verdict);
     };
 
     it('is used only if those keys match the log', () => {

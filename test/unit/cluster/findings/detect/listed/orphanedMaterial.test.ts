@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import type { NamedListing } from '../../../../../../src/log/listings/listing';
 import { keyList, kmsArn, kmsCall, plainKey } from '../../../../../fixtures/listings';
-import { aDay } from '../../scenarios/scenario';
-import { second } from '../contexts';
-import { outcomes } from '../departures/departures';
+import { daySeconds } from '../../scenarios/scenario';
+import { atSecond } from '../contexts';
+import { tableTest } from '../departures/departures';
 import {
-  cited,
+  eventLabels,
   findingsOf,
   listing,
   newKey,
   onEach,
-  untested,
-  verdictFor,
+  untestedReason,
+  auditScript,
   type ScriptScope,
 } from '../scripts';
 
@@ -20,7 +20,7 @@ const script = [
   onEach('ab', 0, '1.1 LOGIN kmsuser'),
   newKey(100, 7),
   newKey(200, 8),
-  onEach('ab', 5 * aDay),
+  onEach('ab', 5 * daySeconds),
 ];
 const call = (
   name: 'CreateKey' | 'DeleteKey',
@@ -28,28 +28,28 @@ const call = (
   at: number,
   material = {},
   cluster = 'cluster-detectors22',
-) => kmsCall(name, id, second(at) / 1000, cluster, material);
+) => kmsCall(name, id, atSecond(at) / 1000, cluster, material);
 const failure = (id: number, at: number, more = {}) =>
   call('DeleteKey', id, at, { deletionStatus: 'FAILURE', ...more });
 const trail = (...Records: readonly object[]) => listing(JSON.stringify({ Records }));
 const audit = (listings: readonly NamedListing[], scope?: ScriptScope) =>
-  verdictFor(script, { ...scope, listings });
-const found = (...listings: readonly NamedListing[]) => findingsOf(rule, audit(listings));
+  auditScript(script, { ...scope, listings });
+const findingsFor = (...listings: readonly NamedListing[]) => findingsOf(rule, audit(listings));
 
 describe('key material that AWS KMS could not delete', () => {
   it('is not reported for a deletion that succeeded', () => {
-    assert.deepEqual(found(trail(call('DeleteKey', 1, 1000))), []);
+    assert.deepEqual(findingsFor(trail(call('DeleteKey', 1, 1000))), []);
   });
 
   it('is reported with the id of its KMS key', () => {
-    const [one] = found(trail(failure(1, 1000)));
+    const [one] = findingsFor(trail(failure(1, 1000)));
     assert.match(
       one?.headline ?? '',
       /^AWS KMS could not delete the material of KMS key 00000001\S*$/,
     );
     assert.deepEqual(
       [one?.sentence, one?.sure, one?.time],
-      [`${one?.headline}.`, 'recorded', second(1000)],
+      [`${one?.headline}.`, 'recorded', atSecond(1000)],
     );
   });
 
@@ -57,29 +57,31 @@ describe('key material that AWS KMS could not delete', () => {
     const verdict = audit([trail(call('CreateKey', 1, 100), failure(1, 1000))]);
     const [one] = findingsOf(rule, verdict);
     assert.match(one?.headline ?? '', / \(inferred to be key 7\)$/);
-    assert.deepEqual([one?.keys, cited(verdict, one?.events)], [['7'], ['a 100']]);
+    assert.deepEqual([one?.keys, eventLabels(verdict, one?.events)], [['7'], ['a 100']]);
   });
 
   it('is tied to the handle in the CloudTrail event, even if the log lacks that key', () => {
-    assert.deepEqual(found(trail(failure(1, 1000, { keyHandle: '99' })))[0]?.keys, ['99']);
+    assert.deepEqual(findingsFor(trail(failure(1, 1000, { keyHandle: '99' })))[0]?.keys, ['99']);
   });
 
   it('is tied to the listed key that has its ARN as a label, rather than to the event’s handle', () => {
     const list = listing(keyList([plainKey(8, kmsArn(1))]));
-    assert.deepEqual(found(trail(failure(1, 1000, { keyHandle: '99' })), list)[0]?.keys, ['8']);
+    assert.deepEqual(findingsFor(trail(failure(1, 1000, { keyHandle: '99' })), list)[0]?.keys, [
+      '8',
+    ]);
   });
 
   it('is not tied to a key in a list that does not match the log', () => {
     assert.deepEqual(
-      found(trail(failure(1, 1000)), listing(keyList([plainKey(99, kmsArn(1))])))[0]?.keys,
+      findingsFor(trail(failure(1, 1000)), listing(keyList([plainKey(99, kmsArn(1))])))[0]?.keys,
       [],
     );
   });
 
   it('is one finding for each day', () => {
-    const all = found(trail(failure(1, 1000), failure(2, 9000), failure(3, aDay))).toSorted(
-      (one, other) => one.time - other.time,
-    );
+    const all = findingsFor(
+      trail(failure(1, 1000), failure(2, 9000), failure(3, daySeconds)),
+    ).toSorted((one, other) => one.time - other.time);
     assert.deepEqual(
       all.map(({ count }) => count),
       [2, 1],
@@ -92,7 +94,7 @@ describe('key material that AWS KMS could not delete', () => {
 describe('the calls of AWS KMS', () => {
   const lookUp = (from: number, unread?: string) => ({
     ...trail(failure(1, 1000)),
-    lookUp: { from: second(from), unread },
+    lookUp: { from: atSecond(from), unread },
   });
 
   it('do not activate the rules on lists of keys and users', () => {
@@ -108,19 +110,22 @@ describe('the calls of AWS KMS', () => {
       trail(failure(1, 1000), call('CreateKey', 2, 100, {}, 'cluster-another2222')),
     ]);
     assert.equal(
-      untested(rule, verdict),
+      untestedReason(rule, verdict),
       'The CloudTrail events are of several clusters, and the logs do not name theirs.',
     );
   });
 
   it('leave the rule untested if CloudTrail could not be read', () => {
-    assert.equal(untested(rule, audit([lookUp(0, 'Access was denied.')])), 'Access was denied.');
+    assert.equal(
+      untestedReason(rule, audit([lookUp(0, 'Access was denied.')])),
+      'Access was denied.',
+    );
   });
 
-  outcomes(
+  tableTest(
     'leave the rule untested unless they reach back to the start of the log, or of a later period',
     ([known, from]: readonly [number, number]) =>
-      untested(rule, audit([lookUp(known)], { from: second(from) })).includes(
+      untestedReason(rule, audit([lookUp(known)], { from: atSecond(from) })).includes(
         'only the last 90 days',
       ),
     [

@@ -4,7 +4,7 @@ import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import type { EventCache } from '../../../../src/sources/cache/eventCache';
 
 /** Workspace state that outlives a window. */
-export class State {
+export class FakeWorkspaceState {
   private readonly values = new Map<string, unknown>();
 
   get(key: string): never {
@@ -18,11 +18,11 @@ export class State {
 }
 
 /** A stream store, and a way to await its writes. */
-export function keptStreams(
+export function createStreamStore(
   cache: EventCache,
-  state: State,
+  state: FakeWorkspaceState,
   clock: Clock,
-): StreamStore & { readonly written: () => Promise<void> } {
+): StreamStore & { readonly waitForWrites: () => Promise<void> } {
   const reader = new RangeReader(cache, clock, () => 0.5);
   const failures: unknown[] = [];
   let writing: Promise<void> = Promise.resolve();
@@ -37,7 +37,7 @@ export function keptStreams(
       ]).then(() => undefined);
     },
     extents: new LoadedExtents(state, (error) => failures.push(error)),
-    written: async () => {
+    waitForWrites: async () => {
       await writing;
       const [first] = failures;
       if (first !== undefined) throw first as Error;

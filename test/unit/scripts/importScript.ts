@@ -11,6 +11,6 @@ export interface Part {
 }
 
 /** Loads a module of scripts/, which has no types of its own. */
-export async function script<Exports>(name: string): Promise<Exports> {
+export async function importScript<Exports>(name: string): Promise<Exports> {
   return (await import(pathToFileURL(path.join(projectRoot, 'scripts', name)).href)) as Exports;
 }

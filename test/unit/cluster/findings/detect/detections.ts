@@ -9,7 +9,7 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { aDay, play, times, visit, type Scenario } from '../scenarios/scenario';
+import { daySeconds, play, times, asUser, type Scenario } from '../scenarios/scenario';
 import { unrelatedTunings } from './unrelatedThresholds';
 
 export const user = 'payments_app';
@@ -19,34 +19,34 @@ export interface Options {
   readonly isPart?: boolean;
 }
 
-function recordOf(happens: Scenario): ClusterRecord {
-  return new ClusterRecord(recordLogs(play(happens).events));
+function recordOf(scenario: Scenario): ClusterRecord {
+  return new ClusterRecord(recordLogs(play(scenario).events));
 }
 
-export function contextOf(
-  given: Scenario | ClusterRecord,
+export function contextOfScenario(
+  source: Scenario | ClusterRecord,
   { rules = {}, isPart = false }: Options = {},
 ): AuditContext {
-  const record = given instanceof ClusterRecord ? given : recordOf(given);
+  const record = source instanceof ClusterRecord ? source : recordOf(source);
   const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, isPart));
   return atOnce(readContext(facts, readRules(JSON.stringify(rules)), undefined));
 }
 
 export function detections(
   detector: Detector,
-  given: Scenario | ClusterRecord,
+  source: Scenario | ClusterRecord,
   options?: Options,
 ): readonly Detection[] {
-  return [...detector.find(contextOf(given, options))].filter((one) => one !== undefined);
+  return [...detector.find(contextOfScenario(source, options))].filter((one) => one !== undefined);
 }
 
 /** The rule of each detection, its reasons for a lower level, and `ongoing` if it is. */
-export function detected(
+export function detectionSummary(
   detector: Detector,
-  given: Scenario | ClusterRecord,
+  source: Scenario | ClusterRecord,
   options?: Options,
 ): string {
-  return detections(detector, given, options)
+  return detections(detector, source, options)
     .map(({ rule, lowered = [], isOngoing }) =>
       [rule, ...lowered, isOngoing && 'ongoing'].filter(Boolean).join(' '),
     )
@@ -60,19 +60,19 @@ export function detected(
 export function casesOf(detector: Detector) {
   return <Value>(
     title: string,
-    happens: (cluster: SimulatedCluster, value: Value) => unknown,
+    scenario: (cluster: SimulatedCluster, value: Value) => unknown,
     table: readonly (readonly [value: Value, expected: string])[],
     options?: Options,
   ): void => {
     it(title, () => {
-      const records = table.map(([value]) => recordOf((cluster) => happens(cluster, value)));
-      const foundWith = (own?: Options) =>
-        table.map(([value], at) => [value, detected(detector, records[at]!, own)]);
-      assert.deepEqual(foundWith(options), table);
+      const records = table.map(([value]) => recordOf((cluster) => scenario(cluster, value)));
+      const summariesWith = (tunedOptions?: Options) =>
+        table.map(([value], at) => [value, detectionSummary(detector, records[at]!, tunedOptions)]);
+      assert.deepEqual(summariesWith(options), table);
       for (const tuning of unrelatedTunings(detector)) {
         const rules: { thresholds?: object } = options?.rules ?? {};
         const thresholds = { ...rules.thresholds, ...tuning };
-        const found = foundWith({ ...options, rules: { ...rules, thresholds } });
+        const found = summariesWith({ ...options, rules: { ...rules, thresholds } });
         assert.deepEqual({ tuning, found }, { tuning, found: table });
       }
     });
@@ -94,11 +94,11 @@ export function every(
 }
 
 export function logInDaily(cluster: SimulatedCluster, days: number, name = user): void {
-  every(cluster, aDay, days, () => visit(cluster, name));
+  every(cluster, daySeconds, days, () => asUser(cluster, name));
 }
 
 /** Removes the events that the first HSM logs during some work. */
-export function lose(cluster: SimulatedCluster, work: () => unknown): void {
+export function loseEvents(cluster: SimulatedCluster, work: () => unknown): void {
   const { events } = cluster.hsms[0]!;
   const { length } = events;
   work();
