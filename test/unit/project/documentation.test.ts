@@ -27,17 +27,17 @@ function read(page: string): string {
 }
 
 describe('the documentation', () => {
-  it('has links that lead to a file, and to a heading in it', () => {
+  it('has no link to a missing file or heading', () => {
     assert.deepEqual(pages.flatMap(deadLinks), []);
   });
 
-  it('is reached from the README, every page of it', () => {
+  it('links every page from the README', () => {
     for (const page of readdirSync('docs')) {
       assert.ok(read('README.md').includes(`(docs/${page})`), page);
     }
   });
 
-  it('has no command in the README that the workflow does not run', () => {
+  it('has the same commands in the README as in the CI workflow', () => {
     const steps = [...read('.github/workflows/ci.yml').matchAll(/- run: (.+)/g)];
     const blocks = [...read('README.md').matchAll(/^```sh\n(.+?)\n```/gms)];
     assert.deepEqual(
@@ -69,7 +69,7 @@ describe('the documentation', () => {
     for (const { key } of contributes.keybindings) assert.ok(text.includes(`\`${key}\``), key);
   });
 
-  it('has a map that names every folder below the front ends, and no file that is gone', () => {
+  it('names every folder of the lower layers in ARCHITECTURE.md, and only files that exist', () => {
     const map = read('ARCHITECTURE.md');
     for (const layer of ['src/log', 'src/cluster', 'src/sources', 'src/answers']) {
       for (const entry of readdirSync(layer, { withFileTypes: true })) {
@@ -87,7 +87,7 @@ describe('the documentation', () => {
     }
   });
 
-  it('explains every finding of the checks', () => {
+  it('explains the code of every integrity check', () => {
     for (const { code } of checks) {
       assert.ok(read('docs/checks.md').includes(`| \`${code}\``), code);
     }

@@ -60,7 +60,7 @@ async function exploredSample(): Promise<ExplorerModel> {
 }
 
 describe('the searches in the manual and the walkthrough', () => {
-  it('are all understood', () => {
+  it('all parse without an error', () => {
     const searches = [...pages.flatMap(searchesIn), ...ofWalkthrough];
     assert.ok(searches.length > 50, `only ${searches.length} searches were found`);
     for (const text of searches) {

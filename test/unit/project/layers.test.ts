@@ -75,7 +75,7 @@ describe('the layer rule', () => {
     config = (await import(pathToFileURL(path.resolve('oxlint.config.mjs')).href)) as LayerConfig;
   });
 
-  it('knows every folder of src', () => {
+  it('covers every folder of src', () => {
     const foldersIn = (folder: string): string[] =>
       readdirSync(folder, { withFileTypes: true })
         .filter((entry) => entry.isDirectory())
@@ -96,7 +96,7 @@ describe('the layer rule', () => {
     }
   });
 
-  it('lets a layer import what it may and refuses every other @slow', async () => {
+  it('accepts the imports that are listed for a layer, and rejects all others @slow', async () => {
     const names = Object.keys(config.layers);
     const fileOf = (layer: string): string => `../../${layer}/x`;
     const refused = await refusals(config, names.map(fileOf));
@@ -106,7 +106,7 @@ describe('the layer rule', () => {
     }
   });
 
-  it('lets no front end open a log, build a record or apply rules @slow', async () => {
+  it('rejects a front end that opens a log, builds a record or applies rules @slow', async () => {
     const modules = [
       '../../sources/files/openLog',
       '../../sources/files/indexedFile',
@@ -132,7 +132,7 @@ describe('the layer rule', () => {
       assert.deepEqual(refused(fileOf(stage)), modules.slice(at + 1), stage);
   });
 
-  it('refuses a circle of imports in any folder of src, even if it has only types @slow', async () => {
+  it('rejects an import cycle in any folder of src, even if it imports only types @slow', async () => {
     const folders = [...Object.keys(config.layers), 'vscode', 'cluster/findings/detect'];
     const files = folders.flatMap((folder): [string, string[]][] => [
       [`src/${folder}/one.ts`, ['./other']],

@@ -77,7 +77,7 @@ describe('the commands of the extension', () => {
     );
   });
 
-  it('that ask what to work on are in the palette whatever is open', () => {
+  it('are always in the palette if they prompt for their target', () => {
     const conditional = menus.commandPalette?.map(({ command }) => command) ?? [];
     const asking =
       /\.(?:refresh|explore|tail|copyName|addFavourite|filterNames|show(?:Sample|Findings)|shareWithAssistants|writeAuditReport)$/;
@@ -113,7 +113,7 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('that lead from event to event have keys of their own', () => {
+  it('have their own key bindings for moving between events', () => {
     assert.equal(reading.length, 10);
     for (const command of reading) {
       assert.ok(
@@ -132,7 +132,7 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('leave Toggle Regex to a Mac, and Announce Cursor Position to screen readers', () => {
+  it('do not override the keys of Toggle Regex on a Mac or of Announce Cursor Position', () => {
     const conditions = new Map([
       ['ctrl+alt+r', ' && !(isMac && findWidgetVisible)'],
       ['ctrl+alt+shift+g', ' && (isMac || !accessibilityModeEnabled)'],
@@ -144,7 +144,7 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('have keys only where they do something', () => {
+  it('restrict each key binding to where its command can run', () => {
     for (const { command, when } of keybindings) {
       assert.match(
         when ?? '',
@@ -166,7 +166,7 @@ describe('the walkthrough', () => {
   const steps = walkthroughs.flatMap((walkthrough) => walkthrough.steps);
   const known = commands.map(({ command }) => command);
 
-  it('has steps, each with words and a picture with a description', () => {
+  it('gives each step a text and a picture with alternative text', () => {
     assert.ok(steps.length > 0);
     for (const { title, description, media } of steps) {
       for (const key of [title, description, media.altText]) {
@@ -188,7 +188,7 @@ describe('the walkthrough', () => {
   });
 });
 
-describe('what is generated from the rules and the labels', () => {
+describe('the JSON that is generated from the rules and labels', () => {
   for (const part of generatedParts()) {
     it(`is up to date in ${part.file}, at ${part.at.join('.')}`, () => {
       assert.deepEqual(writtenPart(part), part.value, 'Run `npm run generate`.');

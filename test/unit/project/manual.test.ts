@@ -105,7 +105,7 @@ function updateExample(shown: string, output: string): string {
 
 describe('the manual', () => {
   for (const page of pages) {
-    it(`has no command or output in ${page} that is left untested`, () => {
+    it(`has only commands and output that these tests can check in ${page}`, () => {
       const rest = read(page)
         .replaceAll(examplePattern, '')
         .replaceAll(filePattern, '')

@@ -18,7 +18,7 @@ function leastNode({ engines }: Manifest): number {
 }
 
 describe('the AWS SDK that is installed', () => {
-  it('runs on the oldest Node.js that is promised, which VS Code 1.100 has', () => {
+  it('supports the oldest supported Node.js, which is that of VS Code 1.100', () => {
     const promised = leastNode(manifest('.'));
     const packages = ['@aws-sdk', '@smithy'].flatMap((scope) =>
       readdirSync(`node_modules/${scope}`).map((name) => manifest(`node_modules/${scope}/${name}`)),

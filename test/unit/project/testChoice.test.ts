@@ -7,16 +7,16 @@ describe('the choice of tests in VS Code', () => {
   const selectNames = (environment: Record<string, string>): readonly string[] =>
     names.filter((name) => chosenNames(environment).test(name));
 
-  it('takes every test by default', () => {
+  it('selects every test by default', () => {
     assert.deepEqual(selectNames({}), names);
   });
 
-  it('puts each test either among the marked or among the unmarked', () => {
+  it('selects each test in exactly one of the marked and unmarked runs', () => {
     assert.deepEqual(selectNames({ CLOUDHSM_TEST_MARKED: '@mark' }), [names[0], names[2]]);
     assert.deepEqual(selectNames({ CLOUDHSM_TEST_UNMARKED: '@mark' }), [names[1]]);
   });
 
-  it('narrows either by literal text', () => {
+  it('narrows the marked and the unmarked tests by literal text', () => {
     assert.deepEqual(selectNames({ CLOUDHSM_TEST_GREP: 'opens (1)' }), [names[0]]);
     assert.deepEqual(
       selectNames({ CLOUDHSM_TEST_GREP: 'opens', CLOUDHSM_TEST_UNMARKED: '@mark' }),
@@ -24,7 +24,7 @@ describe('the choice of tests in VS Code', () => {
     );
   });
 
-  it('takes or leaves files by the start of their paths', () => {
+  it('includes or excludes files by the start of their paths', () => {
     const files = ['editor/outline.test.js', 'editor/labels.test.js', 'proxy.test.js'];
     const selectFiles = (environment: Record<string, string>): readonly string[] =>
       files.filter((file) => isChosenFile(path.normalize(file), environment));
