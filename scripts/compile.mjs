@@ -1,4 +1,4 @@
-// Type-checks and compiles src/, test/ and assembly/ to out/. Deletes stale output first, or a
+// Type-checks and compiles src/, generators/, test/ and assembly/ to out/. Deletes stale output first, or a
 // renamed test would also run under its old name.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';

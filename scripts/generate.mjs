@@ -5,11 +5,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './setup.mjs';
 
-const node = (...words) => execFileSync(process.execPath, words, { cwd: root, stdio: 'inherit' });
+const node = (...args) => execFileSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
 
 node('scripts/compile.mjs', '--noCheck');
 const { applyEdits, modify } = await import('jsonc-parser');
-const { generatedParts } = await import('../out/test/fixtures/generatedFiles.js');
+const { generatedParts } = await import('../out/generators/generatedFiles.js');
 const parts = generatedParts();
 const formattingOptions = { insertSpaces: true, tabSize: 2 };
 for (const { file, at, value } of parts) {

@@ -1,4 +1,4 @@
-// npm run sample: writes the files in sample/ from the generator in test/fixtures/sample/.
+// npm run sample: writes the files in sample/ from the generator in generators/sample/.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ execFileSync(process.execPath, ['scripts/compile.mjs', '--noCheck'], {
   cwd: root,
   stdio: 'inherit',
 });
-const { sampleTexts } = await import('../out/test/fixtures/sample/sampleTexts.js');
+const { sampleTexts } = await import('../out/generators/sample/sampleTexts.js');
 const texts = sampleTexts();
 rmSync(path.join(root, 'sample'), { recursive: true, force: true });
 for (const [file, text] of texts) {

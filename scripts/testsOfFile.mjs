@@ -40,7 +40,7 @@ export function testsOfFile(root, given) {
 }
 
 function projectFiles(root) {
-  return ['scripts', 'src', 'test']
+  return ['generators', 'scripts', 'src', 'test']
     .flatMap((folder) =>
       readdirSync(path.join(root, folder), { recursive: true }).map(
         (file) => `${folder}/${withSlashes(file)}`,

@@ -9,7 +9,7 @@ import { metricNames } from '../../src/log/reference/metrics';
 import { buildHealthPage } from '../../src/vscode/health/healthPage';
 import { healthStrings } from '../../src/webview/health/healthStrings';
 import type { MetricSeries } from '../../src/sources/model/healthSource';
-import { seededRandom } from '../fixtures/sample/random';
+import { seededRandom } from '../../generators/sample/random';
 import type { FromPage, HealthTimeline, ToPage } from '../../src/webview/health/messages';
 import { launchBrowser } from '../host/browser';
 import { openBarePage, type BarePage } from '../host/barePage';

@@ -4,7 +4,7 @@ import {
   newerForm,
   type EventFacts,
   type EventForm,
-} from '../fixtures/sample/eventText';
+} from '../../generators/sample/eventText';
 
 /** 2026-03-12 03:12:07.140812 UTC in Unix µs. */
 export const someTimeUsecs = 1_773_285_127_140_812n;

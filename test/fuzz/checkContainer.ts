@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import type { Random } from '../fixtures/sample/random';
+import type { Random } from '../../generators/sample/random';
 import type { ContainerNote } from '../../src/log/containers/unwrapper';
 import { readPrefix } from '../../src/log/syntax/linePrefix';
 import { readBytes, type ReadBytes } from '../fixtures/containers/readBytes';

@@ -4,7 +4,7 @@ import { indexBytes } from '../../src/log/table/indexLog';
 import { MemoryBytes } from '../../src/log/scan/logBytes';
 import { splitSegments } from '../../src/log/syntax/segments';
 import { FileParts } from '../../src/sources/files/fileParts';
-import type { Random } from '../fixtures/sample/random';
+import type { Random } from '../../generators/sample/random';
 import { decodedRow, tableRow, textBetween } from '../fixtures/tableRows';
 
 /**

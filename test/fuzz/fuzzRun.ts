@@ -1,4 +1,4 @@
-import { seededRandom } from '../fixtures/sample/random';
+import { seededRandom } from '../../generators/sample/random';
 import { checkContainer, mutatedContainer } from './checkContainer';
 import { checkIndex } from './checkIndex';
 import { eventPool, mutatedLog } from './mutatedLog';

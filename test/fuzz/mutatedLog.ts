@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Random } from '../fixtures/sample/random';
+import type { Random } from '../../generators/sample/random';
 import { auditLogs } from '../fixtures/auditLogs';
 
 /** Fragments of log syntax to insert at random. */

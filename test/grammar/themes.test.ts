@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
 import { INITIAL, parseRawGrammar, Registry, type IGrammar } from 'vscode-textmate';
 import { parseGrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/index';
-import { withThemeScopes } from '../fixtures/themeScopes';
+import { withThemeScopes } from '../../generators/themeScopes';
 import { readBuiltInThemes, readPopularThemes, type ColourTheme } from '../host/colourThemes';
 import { skip } from '../host/skips';
 import { contrast } from '../window/colours';

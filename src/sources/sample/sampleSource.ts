@@ -32,7 +32,7 @@ const cluster: Cluster = {
 
 /**
  * The bundled sample cluster, read on first use. `npm run sample` generates its files from
- * `test/fixtures/sample/`.
+ * `generators/sample/`.
  */
 export class SampleSource implements LogSource {
   private readonly pageSize: number;

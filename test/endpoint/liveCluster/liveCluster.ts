@@ -1,5 +1,5 @@
 import { metricNames, metricNamespace, metrics } from '../../../src/log/reference/metrics';
-import { metricValue } from '../../fixtures/sample/metricStory';
+import { metricValue } from '../../../generators/sample/metricStory';
 import type { Endpoint } from '../server';
 import { addResources, clusterId, dailyCall, logGroup, region } from './resources';
 import { dayMs, minuteMs, Workload } from './workload';

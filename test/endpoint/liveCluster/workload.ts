@@ -1,10 +1,10 @@
-import { users } from '../../fixtures/sample/cast';
-import { Steps, type ClusterHistory } from '../../fixtures/sample/clusterHistory';
-import { logTypes, opcodes, userTypes } from '../../fixtures/sample/codes';
-import { newerForm } from '../../fixtures/sample/eventText';
-import { seededRandom } from '../../fixtures/sample/random';
-import { RecordedHsm } from '../../fixtures/sample/recordedHsm';
-import { msToUsecs, SampleCluster } from '../../fixtures/sample/sampleCluster';
+import { users } from '../../../generators/sample/cast';
+import { Steps, type ClusterHistory } from '../../../generators/sample/clusterHistory';
+import { logTypes, opcodes, userTypes } from '../../../generators/sample/codes';
+import { newerForm } from '../../../generators/sample/eventText';
+import { seededRandom } from '../../../generators/sample/random';
+import { RecordedHsm } from '../../../generators/sample/recordedHsm';
+import { msToUsecs, SampleCluster } from '../../../generators/sample/sampleCluster';
 import { hsms } from './resources';
 
 export const minuteMs = 60_000;

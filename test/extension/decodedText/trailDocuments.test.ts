@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { liveMarkup } from '../hovers/hovers';
 import { trailUri } from '../../../src/vscode/addresses/trailAddress';
-import { trailRecords } from '../../fixtures/sample/trailStory';
+import { trailRecords } from '../../../generators/sample/trailStory';
 
 const cluster = '/aws/cloudhsm/cluster-sampledemo2';
 

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { classicForm } from '../../fixtures/sample/eventText';
+import { classicForm } from '../../../generators/sample/eventText';
 import { auditLog, auditText, hostileNames, loginOf } from '../auditTexts';
 import { hoverOn, liveMarkup, type ShownHover } from '../hovers/hovers';
 import {

@@ -13,7 +13,7 @@ import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { zipOf } from '../../fixtures/archives';
 import { textOf } from '../../fixtures/exploredCluster';
 import { toSearch } from '../../fixtures/filters';
-import { sampleTexts } from '../../fixtures/sample/sampleTexts';
+import { sampleTexts } from '../../../generators/sample/sampleTexts';
 import { withRelativePaths } from '../../host/windowsPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { stubPrompt, restorePrompts } from '../answers';

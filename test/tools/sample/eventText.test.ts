@@ -5,7 +5,7 @@ import {
   type EventFacts,
   eventText,
   newerForm,
-} from '../../fixtures/sample/eventText';
+} from '../../../generators/sample/eventText';
 
 const login: EventFacts = {
   usecs: 1516816865013218n,

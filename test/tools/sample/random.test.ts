@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { seededRandom } from '../../fixtures/sample/random';
+import { seededRandom } from '../../../generators/sample/random';
 
 describe('seeded random', () => {
   it('gives the same numbers for the same seed and others for the next one', () => {

@@ -4,9 +4,9 @@ import { AuditLog } from '../../../src/log/table/auditLog';
 import { ClusterRecord } from '../../../src/cluster/record/clusterRecord';
 import { type AuditEvent, fieldOf } from '../../../src/log/syntax/auditEvent';
 import { sampleClusterName, type SampleStream } from '../../../src/sources/sample/sampleFiles';
-import { keyHandles } from '../../fixtures/sample/cast';
-import { commandTypes, logTypes, opcodes } from '../../fixtures/sample/codes';
-import { generateSampleStreams } from '../../fixtures/sample/story';
+import { keyHandles } from '../../../generators/sample/cast';
+import { commandTypes, logTypes, opcodes } from '../../../generators/sample/codes';
+import { generateSampleStreams } from '../../../generators/sample/story';
 
 const seeds = [1, 2, 3, 20260302];
 

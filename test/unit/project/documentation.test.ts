@@ -76,7 +76,7 @@ describe('the documentation', () => {
         if (entry.isDirectory()) assert.ok(map.includes(`\`${entry.name}/\``), entry.name);
       }
     }
-    const files = ['src', 'test', 'assembly', 'scripts'].flatMap((folder) =>
+    const files = ['src', 'test', 'assembly', 'generators', 'scripts'].flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
         (file) => `/${folder}/${file.replaceAll(path.sep, '/')}`,
       ),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { generatedParts, writtenPart } from '../../fixtures/generatedFiles';
+import { generatedParts } from '../../../generators/generatedFiles';
 
 interface Entry {
   readonly command?: string;
@@ -191,7 +191,11 @@ describe('the walkthrough', () => {
 describe('the JSON that is generated from the rules and labels', () => {
   for (const part of generatedParts()) {
     it(`is up to date in ${part.file}, at ${part.at.join('.')}`, () => {
-      assert.deepEqual(writtenPart(part), part.value, 'Run `npm run generate`.');
+      const written = part.at.reduce(
+        (value, name) => (value as Record<string, unknown> | undefined)?.[name],
+        json(part.file),
+      );
+      assert.deepEqual(written, part.value, 'Run `npm run generate`.');
     });
   }
 

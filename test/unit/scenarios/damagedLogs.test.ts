@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { seededRandom } from '../../fixtures/sample/random';
+import { seededRandom } from '../../../generators/sample/random';
 import { fuzzRun } from '../../fuzz/fuzzRun';
 import { eventPool, mutatedLog } from '../../fuzz/mutatedLog';
 

@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { eventText } from '../../fixtures/sample/eventText';
+import { eventText } from '../../../generators/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { eventText } from '../../fixtures/sample/eventText';
+import { eventText } from '../../../generators/sample/eventText';
 import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';

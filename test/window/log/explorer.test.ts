@@ -4,7 +4,7 @@ import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { loginOf } from '../../extension/auditTexts';
 import { keyList, plainKey } from '../../fixtures/listings';
-import { generateSampleStreams } from '../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../generators/sample/story';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';

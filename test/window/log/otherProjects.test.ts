@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { auditLog, auditText } from '../../extension/auditTexts';
-import { trailRecords } from '../../fixtures/sample/trailStory';
+import { trailRecords } from '../../../generators/sample/trailStory';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
 import { editorAction, menuItem, rowMenu } from '../treeActions';

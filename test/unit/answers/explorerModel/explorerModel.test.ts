@@ -7,7 +7,7 @@ import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLog, loginOf, someTimeUsecs } from '../../../extension/auditTexts';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import {
   clusterStory,
   recordLogs,

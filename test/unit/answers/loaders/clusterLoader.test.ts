@@ -29,7 +29,7 @@ import { toMsRange, allTime, endOfTime } from '../../../../src/sources/model/tim
 import { clientRecord } from '../../../fixtures/clientLines';
 import { textOf } from '../../../fixtures/exploredCluster';
 import { toSearch } from '../../../fixtures/filters';
-import { generateSampleStreams } from '../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../generators/sample/story';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
 import { schemaFaults } from '../../../fixtures/reportSchema';
-import { clockText } from '../../../fixtures/sample/eventText';
+import { clockText } from '../../../../generators/sample/eventText';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
 import { daySeconds, play, times, asUser } from '../../cluster/findings/scenarios/scenario';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';

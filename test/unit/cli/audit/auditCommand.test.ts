@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { isoMicroseconds } from '../../../../src/log/time/moments';
-import { opcodes, userTypes } from '../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../../generators/sample/codes';
 import { auditLog, auditText, certificateText } from '../../../extension/auditTexts';
 import { clusterStory, hsmNames } from '../../../fixtures/cluster/clusterStory';
 import { hostileTexts, toOneLine } from '../../../fixtures/hostileTexts';

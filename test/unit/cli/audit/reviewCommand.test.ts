@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
-import { generateSampleStreams } from '../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../generators/sample/story';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runOnDisk } from '../fakeIo';
 

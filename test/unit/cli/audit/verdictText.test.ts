@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { generateSampleStreams } from '../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../generators/sample/story';
 import { createNodeDisk } from '../../../../src/answers/input/disk';
 import { runCommand, runOnDisk } from '../fakeIo';
 

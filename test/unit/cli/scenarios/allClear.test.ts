@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
-import { clockText } from '../../../fixtures/sample/eventText';
+import { clockText } from '../../../../generators/sample/eventText';
 import type { Sarif } from '../../../fixtures/sarif';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 import {

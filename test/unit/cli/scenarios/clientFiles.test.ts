@@ -11,7 +11,7 @@ import { LineMatchers } from '../../../../src/log/client/indexing/lineMatcher';
 import { readClientLog } from '../../../../src/sources/files/clientFile';
 import { openClientFile } from '../../../../src/sources/files/clientPieces';
 import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import { runCommand } from '../fakeIo';
 
 const daemon = '2026-03-12T03:12:08Z liquidSecurity ERR: check:';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { filePerHsm, formsWithIds, oneFile, type SavedEvent } from '../../../fixtures/savedForms';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import { caseCount } from '../../../host/caseCount';
 import { type Content, runCommand } from '../fakeIo';
 

@@ -10,7 +10,7 @@ import { keyListFile, trailFile, userListFile } from '../../../../src/sources/sa
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
-import { sampleTexts } from '../../../fixtures/sample/sampleTexts';
+import { sampleTexts } from '../../../../generators/sample/sampleTexts';
 import { program } from '../program';
 
 const hsms = clusterStory().hsms.map(({ name, events }) => ({

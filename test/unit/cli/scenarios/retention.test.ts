@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import type { Endpoint } from '../../../endpoint/server';
 import type { SeedEvent } from '../../../endpoint/store';
 import { schemaFaults } from '../../../fixtures/reportSchema';
-import { clockText } from '../../../fixtures/sample/eventText';
+import { clockText } from '../../../../generators/sample/eventText';
 import { projectRoot } from '../../../host/projectPaths';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { buildAuditAlarms } from '../../../../src/cluster/alarms/auditAlarms';
-import { eventText } from '../../../fixtures/sample/eventText';
+import { eventText } from '../../../../generators/sample/eventText';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 
 /** The alarms whose filters match an event. */

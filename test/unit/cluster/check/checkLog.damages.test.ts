@@ -9,7 +9,7 @@ import {
   type Coded,
   type EventDetails,
   type EventForm,
-} from '../../../fixtures/sample/eventText';
+} from '../../../../generators/sample/eventText';
 
 /** Damages each line of an event in every way and checks the findings. */
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { CheckOptions, CheckFinding } from '../../../../src/cluster/check/checkFindings';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { checkLog, checkLogInSteps } from '../../../../src/cluster/check/checkLog';
-import { type EventFacts, clockText } from '../../../fixtures/sample/eventText';
+import { type EventFacts, clockText } from '../../../../generators/sample/eventText';
 import { streamLogs, type StreamLog } from '../../../fixtures/streamLogs';
 
 function logOf(texts: readonly string[]): AuditLog {

@@ -13,7 +13,7 @@ import { responses } from '../../../../src/log/reference/responses';
 import { userTypes } from '../../../../src/log/reference/userTypes';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { fieldHovers, phraseText } from '../../../fixtures/hoverText';
-import { clockText } from '../../../fixtures/sample/eventText';
+import { clockText } from '../../../../generators/sample/eventText';
 
 interface Hover extends HoverDescription {
   readonly text: string;

@@ -5,7 +5,7 @@ import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import type { DescribedFinding } from '../../../../src/cluster/findings/wording/describedFinding';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/collections/slices';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import { clusterStory, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { ordinaryMonth } from '../../../fixtures/cluster/ordinaryMonth';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';

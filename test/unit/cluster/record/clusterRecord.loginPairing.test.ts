@@ -8,7 +8,7 @@ import {
   scriptedRecord,
   scriptStartUsecs,
 } from '../../../fixtures/cluster/scriptedLog';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 
 const lastSender = (record: ClusterRecord, log: number): string | undefined =>
   record.senderAt(log, (record.logs[log]?.table.length ?? 0) - 1).name;

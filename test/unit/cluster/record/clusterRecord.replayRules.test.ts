@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import type { RecordLog } from '../../../../src/cluster/record/recordLog';
 import { buildClusterState, type ClusterState } from '../../../../src/cluster/record/clusterState';
-import { opcodes, userTypes } from '../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../../generators/sample/codes';
 import {
   clusterStory,
   hsmNames,

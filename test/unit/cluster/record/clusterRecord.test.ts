@@ -6,7 +6,7 @@ import { findHoldingHsms, type Lifetime } from '../../../../src/cluster/record/t
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import { clusterStory, smallCluster, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { clockText } from '../../../fixtures/sample/eventText';
+import { clockText } from '../../../../generators/sample/eventText';
 import { fieldHovers } from '../../../fixtures/hoverText';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import {

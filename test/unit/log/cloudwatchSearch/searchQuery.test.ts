@@ -7,9 +7,9 @@ import {
   formatSearchQuery,
   type SearchQuery,
 } from '../../../../src/log/cloudwatchSearch/searchQuery';
-import { classicForm, eventText, newerForm } from '../../../fixtures/sample/eventText';
-import { certificateEvents } from '../../../fixtures/sample/certificates';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { classicForm, eventText, newerForm } from '../../../../generators/sample/eventText';
+import { certificateEvents } from '../../../../generators/sample/certificates';
+import { seededRandom } from '../../../../generators/sample/random';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventFacts, userNames } from '../../../fixtures/auditLogs';
 import { toSearch, filterToSearch } from '../../../fixtures/filters';

@@ -10,7 +10,7 @@ import {
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { outcomeOf } from '../../../../src/log/event/outcome';
 import { decodedText } from '../../../fixtures/decodedText';
-import { eventText } from '../../../fixtures/sample/eventText';
+import { eventText } from '../../../../generators/sample/eventText';
 import { auditLogs, eventFacts, eventForms } from '../../../fixtures/auditLogs';
 
 function decodeAudit(text: string): AuditEvent {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
 import { checkIndex } from '../../../fuzz/checkIndex';

@@ -11,7 +11,7 @@ import {
   trailEventOffset,
   renderTrailText,
 } from '../../../../src/log/trail/trailText';
-import { trailRecords as sampleRecords } from '../../../fixtures/sample/trailStory';
+import { trailRecords as sampleRecords } from '../../../../generators/sample/trailStory';
 
 const records = sampleRecords();
 const ids = records.map(({ eventID }) => eventID);

@@ -5,7 +5,7 @@ import {
   decodeSavedBytes,
   oversizedListing,
 } from '../../../../src/sources/files/listingFile';
-import { trailRecords } from '../../../fixtures/sample/trailStory';
+import { trailRecords } from '../../../../generators/sample/trailStory';
 import { runCommand } from '../../cli/fakeIo';
 
 describe('a compressed file that is read whole', () => {

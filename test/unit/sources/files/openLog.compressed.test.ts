@@ -6,7 +6,7 @@ import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describeDamage } from '../../../../src/log/containers/notes/describeDamage';
 import { openLog } from '../../../../src/sources/files/openLog';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import {
   events,
   inChunks,

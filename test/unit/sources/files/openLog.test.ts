@@ -8,7 +8,7 @@ import { describeDamage } from '../../../../src/log/containers/notes/describeDam
 import { listLogFiles } from '../../../../src/sources/files/logFiles';
 import { expandRuns } from '../../../../src/log/containers/records/recordRun';
 import { openLog } from '../../../../src/sources/files/openLog';
-import { seededRandom } from '../../../fixtures/sample/random';
+import { seededRandom } from '../../../../generators/sample/random';
 import { mutatedContainer } from '../../../fuzz/checkContainer';
 import { eventPool, mutate } from '../../../fuzz/mutatedLog';
 import {

@@ -9,8 +9,8 @@ import {
   sampleFolder,
   sampleLogFolder,
 } from '../../../../src/sources/sample/sampleFiles';
-import { sampleSeed, sampleTexts } from '../../../fixtures/sample/sampleTexts';
-import { generateSampleStreams } from '../../../fixtures/sample/story';
+import { sampleSeed, sampleTexts } from '../../../../generators/sample/sampleTexts';
+import { generateSampleStreams } from '../../../../generators/sample/story';
 
 describe('the files of the sample', () => {
   it("match the generator's output @slow", () => {

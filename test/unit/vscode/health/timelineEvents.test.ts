@@ -7,7 +7,7 @@ import { loadTimelineEvents } from '../../../../src/vscode/health/timelineLoadin
 import { HumanError } from '../../../../src/sources/humanError';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
-import { trailRecords } from '../../../fixtures/sample/trailStory';
+import { trailRecords } from '../../../../generators/sample/trailStory';
 import { minuteMs } from '../../../fixtures/healthPages';
 import { waitForever, lastOf } from '../../../fixtures/lastOf';
 import { listedItems } from '../../../fixtures/listedItems';

@@ -4,7 +4,7 @@ import { shownFindings } from '../../../../fixtures/shownFindings';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import { seededRandom } from '../../../../fixtures/sample/random';
+import { seededRandom } from '../../../../../generators/sample/random';
 import { connectedLine, connectingLine, clientRecord } from '../../../../fixtures/clientLines';
 import { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {

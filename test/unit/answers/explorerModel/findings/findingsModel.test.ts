@@ -23,7 +23,7 @@ import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { auditLog, certificateText } from '../../../../extension/auditTexts';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { emptyExplorer, exploredCluster } from '../../../../fixtures/exploredCluster';
-import { generateSampleStreams } from '../../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../../generators/sample/story';
 import { shownFindings } from '../../../../fixtures/shownFindings';
 
 const lengths = { incidents: 1000, changes: 1000, excepted: 1000 };

@@ -13,7 +13,7 @@ import {
   sentenceOf,
   textOf,
 } from '../../../../fixtures/exploredCluster';
-import { opcodes as codes, responses } from '../../../../fixtures/sample/codes';
+import { opcodes as codes, responses } from '../../../../../generators/sample/codes';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
 
 describe('the banners and chart of the explorer', () => {

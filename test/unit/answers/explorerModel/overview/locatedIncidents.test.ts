@@ -13,7 +13,7 @@ import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { eventIdOfRow } from '../../../../../src/answers/explorerModel/columns/eventIds';
 import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
-import { generateSampleStreams } from '../../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../../generators/sample/story';
 
 function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
   const model = new ExplorerModel({ now: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });

@@ -3,7 +3,7 @@ import type { RecordFacts } from '../../../../../src/cluster/findings/activity/r
 import { Unsuccessful } from '../../../../../src/cluster/record/tables/eventLists';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { dayUsecs } from '../../../../../src/log/time/units';
-import { responses } from '../../../../fixtures/sample/codes';
+import { responses } from '../../../../../generators/sample/codes';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { contextOfLogs, atSecond, secondOf, type Scope } from '../detect/contexts';

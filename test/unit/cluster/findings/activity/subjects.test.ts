@@ -7,7 +7,7 @@ import {
   ruleForAct,
   rankAct,
 } from '../../../../../src/cluster/findings/activity/actRules';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import { atSecond } from '../detect/contexts';
 import { activity } from '../madeUpFindings';
 import {

@@ -7,7 +7,7 @@ import { listVerdictNotes } from '../../../../../src/cluster/findings/detect/not
 import { bundledRules } from '../../../../../src/cluster/findings/rules/rule';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { dayUsecs, hourUsecs } from '../../../../../src/log/time/units';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import {
   daySeconds,
   hourSeconds,

@@ -2,7 +2,7 @@
 import { hsmNames } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { newerForm } from '../../../../fixtures/sample/eventText';
+import { newerForm } from '../../../../../generators/sample/eventText';
 import { asUser } from '../scenarios/scenario';
 import { user } from './detections';
 

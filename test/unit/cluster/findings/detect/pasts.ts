@@ -8,7 +8,7 @@ import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { hourUsecs } from '../../../../../src/log/time/units';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import { quietContext } from '../madeUpFindings';
 import { daily, asUser } from '../scenarios/scenario';
 

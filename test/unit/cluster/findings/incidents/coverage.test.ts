@@ -11,7 +11,7 @@ import { listNews, type SeenExtent } from '../../../../../src/cluster/findings/i
 import { byTime, once } from '../../../../../src/cluster/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../../../generators/sample/codes';
 import { activity, atHour, finding, quietContext, row } from '../madeUpFindings';
 import { daySeconds, writeCommand, auditScenario, makeKeys, asUser } from '../scenarios/scenario';
 import { commandsIn, contextOfLines } from '../scriptedAudit';

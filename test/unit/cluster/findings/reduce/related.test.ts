@@ -9,7 +9,7 @@ import {
 import { dayOf, once } from '../../../../../src/cluster/series';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { dayUsecs, hourUsecs } from '../../../../../src/log/time/units';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import { finding, row } from '../madeUpFindings';
 import {
   daySeconds,

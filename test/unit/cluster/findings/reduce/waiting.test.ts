@@ -3,7 +3,7 @@ import type { Act } from '../../../../../src/cluster/findings/activity/activity'
 import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { dropWaiting } from '../../../../../src/cluster/findings/reduce/waiting';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import { activity, atHour, finding, summaries } from '../madeUpFindings';
 import {
   writeCommand,

@@ -7,7 +7,7 @@ import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { bundledRules, bundledThresholds } from '../../../../../src/cluster/findings/rules/rule';
 import { listPassedRules, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../../../generators/sample/codes';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
 import { projectRoot } from '../../../../host/projectPaths';
 import {

@@ -3,8 +3,8 @@ import { failingCommands } from '../../../../../src/cluster/findings/detect/depa
 import { refusedLogins } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/slowRefusals';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../fixtures/sample/codes';
-import type { Coded } from '../../../../fixtures/sample/eventText';
+import { opcodes } from '../../../../../generators/sample/codes';
+import type { Coded } from '../../../../../generators/sample/eventText';
 import { daySeconds, hourSeconds, writeCommand, guessPassword, times, asUser } from './scenario';
 import { casesOf, detections, every, user } from '../detect/detections';
 

@@ -14,8 +14,8 @@ import {
 } from '../../../../../src/cluster/findings/detect/events/strangeCommands';
 import { hsmNames } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../fixtures/sample/codes';
-import { newerForm } from '../../../../fixtures/sample/eventText';
+import { opcodes } from '../../../../../generators/sample/codes';
+import { newerForm } from '../../../../../generators/sample/eventText';
 import { daySeconds, hourSeconds, writeCommand, times, asUser } from './scenario';
 import { casesOf, every, loseEvents, user } from '../detect/detections';
 

@@ -3,7 +3,7 @@ import type { Incident } from '../../../../../src/cluster/findings/wording/incid
 import { formatRate } from '../../../../../src/cluster/findings/activity/rates';
 import { dayUsecs } from '../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../../../generators/sample/codes';
 import {
   daySeconds,
   hourSeconds,

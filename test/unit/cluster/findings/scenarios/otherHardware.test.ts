@@ -8,8 +8,8 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../fixtures/sample/codes';
-import { newerForm } from '../../../../fixtures/sample/eventText';
+import { opcodes } from '../../../../../generators/sample/codes';
+import { newerForm } from '../../../../../generators/sample/eventText';
 import { knownClusters } from '../../../../fixtures/workloads/knownClusters';
 import {
   omitEvents,

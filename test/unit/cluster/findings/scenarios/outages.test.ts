@@ -3,8 +3,8 @@ import { withReview } from '../../../../../src/cluster/findings/incidents/review
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../fixtures/sample/codes';
-import { classicForm } from '../../../../fixtures/sample/eventText';
+import { opcodes } from '../../../../../generators/sample/codes';
+import { classicForm } from '../../../../../generators/sample/eventText';
 import {
   daySeconds,
   alarms,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import { buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { responses, userTypes } from '../../../../fixtures/sample/codes';
-import type { Coded, EventResponse } from '../../../../fixtures/sample/eventText';
+import { responses, userTypes } from '../../../../../generators/sample/codes';
+import type { Coded, EventResponse } from '../../../../../generators/sample/eventText';
 import {
   daySeconds,
   alarms,

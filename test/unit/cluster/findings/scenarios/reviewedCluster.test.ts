@@ -7,7 +7,7 @@ import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { generateSampleStreams } from '../../../../fixtures/sample/story';
+import { generateSampleStreams } from '../../../../../generators/sample/story';
 
 /** Audits the same events under other names. */
 function audit(rules: string, hsms: string, cluster?: string): Verdict {

@@ -16,7 +16,7 @@ import { formatUtc } from '../../../../../src/log/time/moments';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { userList } from '../../../../fixtures/listings';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
-import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../../../generators/sample/codes';
 import { projectRoot } from '../../../../host/projectPaths';
 import {
   daySeconds,

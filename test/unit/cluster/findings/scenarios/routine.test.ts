@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import {
   daySeconds,
   alarms,

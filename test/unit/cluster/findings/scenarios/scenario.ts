@@ -8,7 +8,7 @@ import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClie
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
 import { namedListings } from '../../../../fixtures/listings';
-import type { Coded } from '../../../../fixtures/sample/eventText';
+import type { Coded } from '../../../../../generators/sample/eventText';
 
 /** In seconds, as the simulator counts. */
 export const hourSeconds = 3600;

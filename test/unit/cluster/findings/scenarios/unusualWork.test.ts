@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { opcodes } from '../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../generators/sample/codes';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {

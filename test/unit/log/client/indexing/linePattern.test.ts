@@ -25,7 +25,7 @@ import {
   containerLines,
 } from '../../../../fixtures/clientLines';
 import { failuresIn, piecesIn } from '../../../../fixtures/clientFailures';
-import { seededRandom } from '../../../../fixtures/sample/random';
+import { seededRandom } from '../../../../../generators/sample/random';
 
 /** Lines in which one digit can change the meaning, in several wrappers. */
 const digitSensitiveLines = [

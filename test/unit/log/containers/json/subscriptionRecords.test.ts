@@ -10,7 +10,7 @@ import { changedLog } from '../../../../fixtures/changedLog';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { subscriptionRecord } from '../../../../fixtures/containers/recordForms';
 import { mixedForms } from '../../../../fixtures/printedForms';
-import { seededRandom } from '../../../../fixtures/sample/random';
+import { seededRandom } from '../../../../../generators/sample/random';
 import { mutate } from '../../../../fuzz/mutatedLog';
 import { caseCount } from '../../../../host/caseCount';
 

@@ -11,7 +11,7 @@ import type { EventOrigin } from '../../../../../src/log/export/exportedEvent';
 import { formatNdjsonEvent } from '../../../../../src/log/export/ndjson';
 import { openLog } from '../../../../../src/sources/files/openLog';
 import { TextSpill } from '../../../../../src/sources/files/textSpill';
-import { seededRandom } from '../../../../fixtures/sample/random';
+import { seededRandom } from '../../../../../generators/sample/random';
 import { changedLog } from '../../../../fixtures/changedLog';
 import { readBytes, type ReadBytes } from '../../../../fixtures/containers/readBytes';
 import { flatObject, recordForms } from '../../../../fixtures/containers/recordForms';

@@ -7,7 +7,7 @@ import {
 } from '../../../../../../src/cluster/findings/activity/tables/actionTable';
 import { readLoginRows } from '../../../../../../src/cluster/findings/activity/tables/loginTable';
 import type { EarlierEvents, Where } from '../../../../../../src/cluster/findings/rules/values';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import { writeCommand, auditScenario } from '../../scenarios/scenario';
 import { atSecond, secondOf, type Scope } from '../../detect/contexts';
 import {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { differingHsms } from '../../../../../../src/cluster/findings/detect/departures/differingHsms';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import { hourSeconds, writeCommand, makeKeys, times, asUser } from '../../scenarios/scenario';
 import { onlyFinding, tableTest, detectorFindings } from './departures';
 import { casesOf, every, user } from '../detections';

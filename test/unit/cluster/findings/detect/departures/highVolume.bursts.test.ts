@@ -8,7 +8,7 @@ import {
   sprees,
 } from '../../../../../../src/cluster/findings/detect/departures/highVolume';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import { writeCommand, daily, exportKeys, times, asUser } from '../../scenarios/scenario';
 import { contextWithWork, onlyFinding, tableTest, detectorFindings } from './departures';
 import { contextOfScenario, user } from '../detections';

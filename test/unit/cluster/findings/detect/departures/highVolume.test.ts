@@ -5,7 +5,7 @@ import {
   sprees,
 } from '../../../../../../src/cluster/findings/detect/departures/highVolume';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import {
   daySeconds,
   hourSeconds,

@@ -6,7 +6,7 @@ import {
 } from '../../../../../../src/cluster/findings/detect/departures/newActs';
 import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import {
   daySeconds,
   hourSeconds,

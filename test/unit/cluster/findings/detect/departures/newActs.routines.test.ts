@@ -5,7 +5,7 @@ import {
 } from '../../../../../../src/cluster/findings/detect/departures/newActs';
 import { outOfPattern } from '../../../../../../src/cluster/findings/detect/departures/outOfPattern';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import {
   daySeconds,
   hourSeconds,

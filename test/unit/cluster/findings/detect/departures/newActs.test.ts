@@ -7,8 +7,8 @@ import {
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
-import { newerForm } from '../../../../../fixtures/sample/eventText';
+import { opcodes } from '../../../../../../generators/sample/codes';
+import { newerForm } from '../../../../../../generators/sample/eventText';
 import {
   daySeconds,
   hourSeconds,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { unusualHours } from '../../../../../../src/cluster/findings/detect/departures/offHours';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { userTypes } from '../../../../../fixtures/sample/codes';
+import { userTypes } from '../../../../../../generators/sample/codes';
 import { daySeconds, hourSeconds, daily, onDays, times, asUser } from '../../scenarios/scenario';
 import { onlyFinding, tableTest, detectorFindings } from './departures';
 import { casesOf, contextOfScenario, every, logInDaily, user } from '../detections';

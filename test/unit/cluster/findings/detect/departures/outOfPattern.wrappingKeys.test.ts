@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { outOfPattern } from '../../../../../../src/cluster/findings/detect/departures/outOfPattern';
 import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
-import type { Coded } from '../../../../../fixtures/sample/eventText';
+import { opcodes } from '../../../../../../generators/sample/codes';
+import type { Coded } from '../../../../../../generators/sample/eventText';
 import {
   daySeconds,
   hourSeconds,

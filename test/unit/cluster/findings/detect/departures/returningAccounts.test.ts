@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { returningAccounts } from '../../../../../../src/cluster/findings/detect/departures/returningAccounts';
 import { dayUsecs } from '../../../../../../src/log/time/units';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import {
   daySeconds,
   hourSeconds,

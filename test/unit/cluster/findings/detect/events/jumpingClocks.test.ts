@@ -3,8 +3,8 @@ import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
 import { hsmNames, recordLogs } from '../../../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../../../fixtures/cluster/simulatedHsm';
-import { clockText } from '../../../../../fixtures/sample/eventText';
-import { seededRandom } from '../../../../../fixtures/sample/random';
+import { clockText } from '../../../../../../generators/sample/eventText';
+import { seededRandom } from '../../../../../../generators/sample/random';
 import {
   daySeconds,
   alarms,

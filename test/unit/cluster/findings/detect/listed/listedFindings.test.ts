@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
 import { formatUtc } from '../../../../../../src/log/time/moments';
-import { opcodes } from '../../../../../fixtures/sample/codes';
+import { opcodes } from '../../../../../../generators/sample/codes';
 import {
   cliAnswer,
   keyList,
