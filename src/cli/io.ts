@@ -14,7 +14,7 @@ export interface Io extends Disk {
   /** On Windows, patterns in file arguments are expanded. */
   readonly platform?: NodeJS.Platform;
   /** Returns the current time in Unix ms. Defaults to the system clock. */
-  readonly now?: (() => number) | undefined;
+  readonly nowMs?: (() => number) | undefined;
   /** Paces requests to AWS; by default on the system's clock. */
   readonly rates?: RequestRates;
   /**

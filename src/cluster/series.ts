@@ -6,9 +6,9 @@ import type { Steps } from '../log/collections/slices';
 import { dayUsecs } from '../log/time/units';
 
 export interface Timed {
-  readonly time: number;
+  readonly timeUsecs: number;
   /** The end of something that lasts. */
-  readonly last?: number | undefined;
+  readonly lastUsecs?: number | undefined;
 }
 
 /** Visits each index, in steps of about a millisecond. */
@@ -61,20 +61,20 @@ export function distinct<Item>(items: Iterable<Item | undefined>): Item[] {
 }
 
 export function byTime(one: Timed, other: Timed): number {
-  return one.time - other.time;
+  return one.timeUsecs - other.timeUsecs;
 }
 
-export function startOf(items: readonly Timed[]): number {
-  return items[0]?.time ?? NaN;
+export function startUsecsOf(items: readonly Timed[]): number {
+  return items[0]?.timeUsecs ?? NaN;
 }
 
-export function endOf(items: readonly Timed[]): number {
+export function endUsecsOf(items: readonly Timed[]): number {
   const item = items.at(-1);
-  return item?.last ?? item?.time ?? NaN;
+  return item?.lastUsecs ?? item?.timeUsecs ?? NaN;
 }
 
 export function lengthOf(items: readonly Timed[]): number {
-  return endOf(items) - startOf(items);
+  return endUsecsOf(items) - startUsecsOf(items);
 }
 
 /** Splits items into runs at each pause longer than `pause`, and after each `longest`. */
@@ -86,19 +86,20 @@ export function splitRuns<Item extends Timed>(
   const runs: Item[][] = [];
   let run: Item[] = [];
   for (const item of items) {
-    if (item.time - endOf(run) <= pause && item.time - startOf(run) < longest) run.push(item);
+    if (item.timeUsecs - endUsecsOf(run) <= pause && item.timeUsecs - startUsecsOf(run) < longest)
+      run.push(item);
     else runs.push((run = [item]));
   }
   return runs;
 }
 
 /** The UTC day of a time, counted from 1970. */
-export function dayOf(time: number): number {
-  return Math.floor(time / dayUsecs);
+export function dayOf(timeUsecs: number): number {
+  return Math.floor(timeUsecs / dayUsecs);
 }
 
-export function itemTimes(items: readonly Timed[]): readonly number[] {
-  return items.map(({ time }) => time);
+export function itemTimesUsecs(items: readonly Timed[]): readonly number[] {
+  return items.map(({ timeUsecs }) => timeUsecs);
 }
 
 /**

@@ -2,13 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The time source, replaceable in tests. */
 export interface Clock {
-  /** Unix ms. */
-  now(): number;
+  nowMs(): number;
   /** Rejects with an `AbortError` if the signal aborts first. */
   sleep(milliseconds: number, signal?: AbortSignal): Promise<void>;
 }
 
 export const systemClock: Clock = {
-  now: () => Date.now(),
+  nowMs: () => Date.now(),
   sleep: (milliseconds, signal) => sleep(milliseconds, undefined, { signal }),
 };

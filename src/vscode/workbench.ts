@@ -87,7 +87,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));
   const listings = new AddedListings(globalState);
   const knownListings = new KnownListings(listings);
-  const clock = (): number => Date.now();
+  const nowMs = (): number => Date.now();
   const showSample = new ConfigValue('showSample', true);
   let renewals = 0;
   const mfa = new MfaSessions(askForMfaCode, { warn: showSignInWarning });
@@ -137,7 +137,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       },
       extents: new LoadedExtents(state, logError),
     },
-    clock,
+    nowMs,
   );
   const columnSetting = new ConfigValue<unknown>('decoded.columns', undefined);
   const columns = {
@@ -170,12 +170,12 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     logs,
     explored,
     columns,
-    clock,
+    nowMs,
     logError,
     logListings,
   );
-  const trail = createTrailDocuments(promptingSourceOf, clock);
-  const noLogs = createNoLogsDocuments(sourceOf, (name) => connections.byName(name), clock);
+  const trail = createTrailDocuments(promptingSourceOf, nowMs);
+  const noLogs = createNoLogsDocuments(sourceOf, (name) => connections.byName(name), nowMs);
   const legacyDocuments = new LegacyDocuments(
     sourceOf,
     async ({ connection, key, stream, range }) =>
@@ -183,7 +183,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     systemClock,
     logError,
   );
-  const queries = new QueryDocuments(sourceOf, clock);
+  const queries = new QueryDocuments(sourceOf, nowMs);
   const results = new ResultDocuments(
     async () => (await cache()).tables,
     vscode.env.language,
@@ -196,7 +196,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     showSample,
     { command: exploreSelected, title: vscode.l10n.t('Explore') },
     logError,
-    new TreeTimeFormat(clock, vscode.env.language),
+    new TreeTimeFormat(nowMs, vscode.env.language),
     new Favourites(globalState),
   );
   const associations = new ConfigValue<Record<string, unknown>>(
@@ -302,7 +302,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     askAboveBytes: () => askAbove.value * 1e9,
     arnOf: (address, signal) =>
       findStreamArn(connections.source(address.connection), address, signal),
-    clock,
+    nowMs,
     version,
     extensionUri,
     audit,
@@ -317,7 +317,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     profiles: listProfiles,
     clientOptions,
     renewCredentials: () => renewals++,
-    locale: new Locale(clock, vscode.env.language),
+    locale: new Locale(nowMs, vscode.env.language),
     logError,
     run: async (id, args) => {
       const factory = (await loadCommandTable()).commandHandlers[id];

@@ -8,7 +8,7 @@ import { runBench } from './report';
 runBench(async () => {
   const reading = new FileReading(new AbortController().signal, () => undefined);
   await reading.read(process.argv.slice(2));
-  const model = new ExplorerModel({ now: Date.now, locale: 'en-GB' });
+  const model = new ExplorerModel({ nowMs: Date.now, locale: 'en-GB' });
   atOnce(model.setLogs(reading.logs.map(toExploredLog)));
   atOnce(model.replay());
   atOnce(model.checkRules());

@@ -45,7 +45,7 @@ async function inTab(source: LogSource, cluster: Cluster, isFirst: boolean): Pro
   );
   const firstRows = new Promise<void>((resolve) => (tab.onChange = resolve));
   const reading = tab.read();
-  const model = new ExplorerModel({ now: Date.now, locale: 'en', zone: undefined });
+  const model = new ExplorerModel({ nowMs: Date.now, locale: 'en', zone: undefined });
   try {
     await (isFirst ? firstRows : reading);
     atOnce(model.setLogs(tab.loaded.logs.map(toExploredLog), true, tab.loaded));

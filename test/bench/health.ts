@@ -31,12 +31,12 @@ const maxBytes = 150_000;
 /** Every metric for every HSM at two-hour resolution, as a one-month request returns. */
 function monthOfMetrics(): readonly MetricSeries[] {
   const random = seededRandom(7);
-  const times = Array.from({ length: 360 }, (_, index) => range.from + index * 2 * hourMs);
+  const timesMs = Array.from({ length: 360 }, (_, index) => range.from + index * 2 * hourMs);
   return metricNames.flatMap((metric) =>
     Array.from({ length: hsmCount }, (_, index): MetricSeries => {
       let value = random.integer(100, 900);
-      const values = times.map(() => (value += random.integer(-9, 10)));
-      return { metric, hsm: `hsm-${String(index).padStart(2, '0')}abcdefghi`, times, values };
+      const values = timesMs.map(() => (value += random.integer(-9, 10)));
+      return { metric, hsm: `hsm-${String(index).padStart(2, '0')}abcdefghi`, timesMs, values };
     }),
   );
 }

@@ -78,7 +78,9 @@ function recordBench(): void {
         }),
         awk: () =>
           runProcess('sh', ['-c', `awk '${awkWho}' ${files.join(' ')} | tail -1`])?.ms ?? NaN,
-        state: timerFor(() => buildClusterState(record, (record.first + record.last) / 2)),
+        state: timerFor(() =>
+          buildClusterState(record, (record.firstUsecs + record.lastUsecs) / 2),
+        ),
         step: () => longestStep(logs),
       },
       rounds,

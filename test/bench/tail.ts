@@ -43,7 +43,7 @@ function endlessSource(clock: VirtualClock): LogSource {
     async *read(_stream, { range = { from: startMs, to: startMs } }) {
       await Promise.resolve();
       const first = Math.max(0, Math.ceil(((range.from - startMs) * perSecond) / 1000));
-      const end = Math.floor(((Math.min(range.to, clock.now()) - startMs) * perSecond) / 1000);
+      const end = Math.floor(((Math.min(range.to, clock.nowMs()) - startMs) * perSecond) / 1000);
       for (let from = first; from < end; from += 3000) {
         const count = Math.min(3000, end - from);
         yield { events: Array.from({ length: count }, (_, at) => event(from + at)), next: 'next' };
@@ -52,7 +52,7 @@ function endlessSource(clock: VirtualClock): LogSource {
     async *liveTail(_cluster, { signal }) {
       yield { events: [], isSampled: false };
       for (;;) {
-        const first = Math.floor(((clock.now() - startMs) * perSecond) / 1000);
+        const first = Math.floor(((clock.nowMs() - startMs) * perSecond) / 1000);
         await clock.sleep(1000, signal);
         yield {
           events: Array.from({ length: perSecond }, (_, at) => ({
@@ -79,18 +79,18 @@ async function soak(): Promise<void> {
     source,
     cluster,
     streams,
-    since: () => startMs,
+    sinceMs: () => startMs,
     clock,
     signal,
   })) {
     received += batch.length;
-    const minutes = Math.floor((clock.now() - startMs) / 60_000);
+    const minutes = Math.floor((clock.nowMs() - startMs) / 60_000);
     if (minutes >= 10 * (heaps.length + 1)) heaps.push(usedHeap());
     if (minutes >= durationSeconds / 60) stopping.abort();
   }
   const [first = 0] = heaps;
   const last = heaps.at(-1) ?? 0;
-  const due = Math.floor(((clock.now() - startMs) * perSecond) / 1000);
+  const due = Math.floor(((clock.nowMs() - startMs) * perSecond) / 1000);
   printReport(
     'Tail',
     [`${perSecond} events a second for an hour, live, on a clock that does not wait.`],

@@ -69,7 +69,7 @@ export class LiveSessions {
       waiting.push(...results(request, group, stream, events));
     });
     const sessionId = `00000000-0000-4000-9000-${(++this.started).toString(16).padStart(12, '0')}`;
-    const end = this.clock.now() + sessionMs;
+    const end = this.clock.nowMs() + sessionMs;
     try {
       yield { kind: 'event', type: 'initial-response', body: {} };
       yield {
@@ -82,7 +82,7 @@ export class LiveSessions {
           logStreamNames: request.streamNames ?? [],
         },
       };
-      while (this.clock.now() < end) {
+      while (this.clock.nowMs() < end) {
         await this.clock.sleep(updateMs, ending);
         const sampled = waiting.length > perUpdate;
         const sessionResults = waiting.slice(0, perUpdate);

@@ -44,7 +44,7 @@ export async function fillWithHealth(
   hours: number,
 ): Promise<void> {
   const health = await source.health();
-  const now = health.now();
+  const now = health.nowMs();
   for (const cluster of await listedItems(source.clusters())) {
     for (let from = now - hours * hourMs; from < now; from += 24 * hourMs) {
       await addMetrics(surroundings, cluster, health, {
@@ -59,7 +59,9 @@ export async function fillWithHealth(
         MetricName: alarm.metricName,
         Dimensions: [{ Name: 'ClusterId', Value: clusterId(cluster) }],
         StateValue: alarm.state,
-        ...(alarm.changed !== undefined && { StateTransitionedTimestamp: new Date(alarm.changed) }),
+        ...(alarm.changedMs !== undefined && {
+          StateTransitionedTimestamp: new Date(alarm.changedMs),
+        }),
         ComparisonOperator: alarm.comparison as 'GreaterThanOrEqualToThreshold',
         ...(alarm.threshold !== undefined && { Threshold: alarm.threshold }),
         Statistic: 'Maximum',
@@ -105,8 +107,8 @@ async function addMetrics(
   health: HealthSource,
   range: { readonly from: number; readonly to: number },
 ): Promise<void> {
-  for (const { metric, hsm, times, values } of (await health.metrics(cluster, range)).series) {
-    const points = times.map((time, index) => [time, values[index] ?? 0] as const);
+  for (const { metric, hsm, timesMs, values } of (await health.metrics(cluster, range)).series) {
+    const points = timesMs.map((time, index) => [time, values[index] ?? 0] as const);
     // Like CloudHSM, publish each point for both the HSM and the cluster.
     for (const hsmDimension of hsm === undefined ? [{}] : [{ HsmId: hsm }, {}]) {
       const dimensions: Record<string, string> = {
@@ -130,7 +132,7 @@ function storedCluster(facts: ClusterFacts): StoredCluster {
     State: facts.state ?? '',
     HsmType: facts.hsmType ?? '',
     Mode: facts.mode ?? 'FIPS',
-    CreateTimestamp: new Date(facts.created ?? 0),
+    CreateTimestamp: new Date(facts.createdMs ?? 0),
     VpcId: 'vpc-0sampledemo2',
     NetworkType: facts.networkType ?? 'IPV4',
     BackupRetentionPolicy: { Type: 'DAYS', Value: '90' },

@@ -94,10 +94,10 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
     accountId: options.accountId ?? '123456789012',
   };
   const pageLimits = { ...SERVICE_PAGE, ...options.pageLimits };
-  const store = new LogStore(() => clock.now());
+  const store = new LogStore(() => clock.nowMs());
   const stores = new Map([[account.region, store]]);
   const storeIn = (region: string) =>
-    getOrAdd(stores, region, () => new LogStore(() => clock.now()));
+    getOrAdd(stores, region, () => new LogStore(() => clock.nowMs()));
   const surroundings = new Surroundings();
   const faults = new Faults(options.random ?? seededRandom(1));
   const quotas = new Quotas(options.quotas ?? {});
@@ -110,12 +110,12 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
   const dialect = options.dialect ?? {};
   const execute = (given: ServiceRequest, fault: DrawnFaults['fault']) => {
     const { request, isAfterEnd } = normaliseRequest(given);
-    const refusal = faultError(fault, account, request, clock.now());
+    const refusal = faultError(fault, account, request, clock.nowMs());
     if (refusal !== undefined) throw refusal;
     checkCaller(request, options.accessKeyIds);
-    quotas.take(request.operation, clock.now());
+    quotas.take(request.operation, clock.nowMs());
     const emptyPage = fault?.kind === 'emptyPage';
-    const now = clock.now();
+    const now = clock.nowMs();
     const queryEnd = queryEndOf(fault);
     const region = (options.isRegional ? request.region : undefined) ?? account.region;
     const output = dispatch(request, {
@@ -136,7 +136,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
 
   const exchange = async (message: IncomingMessage, response: ServerResponse): Promise<void> => {
     const request = await readRequest(message);
-    requests.push({ ...request, at: clock.now() });
+    requests.push({ ...request, at: clock.nowMs() });
     const requestId = formatRequestId(requests.length);
     options.onRequest?.(request);
     const { latencyMs, fault } = faults.draw(request.operation, hasToken(request), request.region);
@@ -157,7 +157,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
     await sendAnswer(response, answer, {
       completeness: completenessOf(fault),
       requestId,
-      ...(fault?.kind === 'clockSkew' && { date: clock.now() + fault.milliseconds }),
+      ...(fault?.kind === 'clockSkew' && { date: clock.nowMs() + fault.milliseconds }),
       ...(fault?.kind === 'slowBody' && {
         pause: () => clock.sleep(fault.milliseconds, stopping.signal),
       }),

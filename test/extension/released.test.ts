@@ -156,7 +156,7 @@ describe('what version 0.1.0 stored', () => {
       ),
     );
     assert.equal(
-      typeof new LoadedExtents(memento(state.workspaceState), assert.ifError).from(place),
+      typeof new LoadedExtents(memento(state.workspaceState), assert.ifError).fromMs(place),
       'number',
     );
   });
@@ -167,8 +167,8 @@ describe('what version 0.1.0 stored', () => {
     );
     assert.deepEqual(sequences(activeEditor().document.getText()), [0, 1, 2, 3]);
     const document = parseQueryDocument(await readFile(path.join(fixtures, 'query.cwli'), 'utf8'));
-    const now = Date.UTC(2026, 2, 12);
-    const query = buildRunnableQuery(document, { now, newest: undefined });
+    const nowMs = Date.UTC(2026, 2, 12);
+    const query = buildRunnableQuery(document, { nowMs, newestMs: undefined });
     assert.ok('connection' in query);
     assert.deepEqual(
       [query.connection, query.logGroups, query.range.to - query.range.from],

@@ -38,7 +38,7 @@ describe('the simulated workloads', () => {
     const noName = () => undefined;
     const findingFor = ({ from, users, keys, hsms }: Occurrence, level = 'high'): PlainFinding => ({
       level,
-      time: from,
+      timeUsecs: from,
       users,
       keys,
       hsms,
@@ -69,7 +69,7 @@ describe('the simulated workloads', () => {
       const incident = findingFor(cluster.incidents[0]!);
       const wrong = [
         { ...change },
-        { ...incident, time: incident.time + dayUsecs },
+        { ...incident, timeUsecs: incident.timeUsecs + dayUsecs },
         { ...incident, users: ['kmsuser'] },
       ];
       const { found, falseAlarms } = score(cluster, [change, ...wrong], noName);

@@ -33,7 +33,7 @@ export function* buildCopyCells(
     addTo(copiesOf, original, hsm);
   });
   yield;
-  const timeOf = (event: EventRef): number => tables[logOf(event)]?.time(rowOf(event)) ?? NaN;
+  const timeOf = (event: EventRef): number => tables[logOf(event)]?.timeUsecs(rowOf(event)) ?? NaN;
   const cells = new Map<number, string>();
   for (let entry = 0; entry < order.length; entry++) {
     if ((entry + 1) % eventsPerStep === 0) yield;

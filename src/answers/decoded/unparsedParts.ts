@@ -21,7 +21,7 @@ function findMissingOpcodes({ log, locationOf }: Log): UnparsedPart | undefined 
   let count = 0;
   let first: number | undefined;
   for (const { row, doubt } of findIrregularEvents(table)) {
-    const isCut = row === 0 && Number.isNaN(table.time(0)) && table.length > 1;
+    const isCut = row === 0 && Number.isNaN(table.timeUsecs(0)) && table.length > 1;
     if (doubt !== 'no-command' || isCut) continue;
     first ??= row;
     count++;

@@ -63,7 +63,7 @@ export class VisibleEvents {
 
   /** The event that created a subject, even if it is hidden. */
   findOrigin(subject: EventSubject, { log: own, row }: LogRow): LogRow | undefined {
-    const asOf = this.logs[own]?.table.time(row);
+    const asOf = this.logs[own]?.table.timeUsecs(row);
     const origins = this.logs.flatMap((one, log) => {
       const origin =
         subject.kind === 'session' && log !== own
@@ -116,10 +116,10 @@ export class VisibleEvents {
     let first: number | undefined;
     let last: number | undefined;
     for (let entry = 0; entry < this.length; entry++) {
-      const time = this.timeOf(entry);
+      const time = this.usecsOf(entry);
       if (isNaN(time)) continue;
-      if (first === undefined || time < this.timeOf(first)) first = entry;
-      if (last === undefined || time >= this.timeOf(last)) last = entry;
+      if (first === undefined || time < this.usecsOf(first)) first = entry;
+      if (last === undefined || time >= this.usecsOf(last)) last = entry;
     }
     return first === undefined || last === undefined ? undefined : [first, last];
   }
@@ -129,7 +129,7 @@ export class VisibleEvents {
     let found: number | undefined;
     let earliest = Infinity;
     for (let entry = 0; entry < this.length; entry++) {
-      const time = this.timeOf(entry);
+      const time = this.usecsOf(entry);
       if (time < usecs || !(time < earliest)) continue;
       found = entry;
       earliest = time;
@@ -163,8 +163,8 @@ export class VisibleEvents {
   }
 
   /** Unix µs, or NaN. */
-  timeOf(entry: number): number {
-    return this.logs[this.logOf(entry)]?.table.time(this.rowOf(entry)) ?? NaN;
+  usecsOf(entry: number): number {
+    return this.logs[this.logOf(entry)]?.table.timeUsecs(this.rowOf(entry)) ?? NaN;
   }
 
   private logOf(entry: number): number {

@@ -66,7 +66,10 @@ export function* buildEventHistory(
     yield* findMatchingEvents(search, logs, events),
     incidentMarks,
   );
-  const notes = buildKeyNotes(facts, search).map(({ time, line }) => ({ time, line: line() }));
+  const notes = buildKeyNotes(facts, search).map(({ timeUsecs, line }) => ({
+    timeUsecs,
+    line: line(),
+  }));
   return {
     about: searchSubjectsOf(search).flatMap((one) =>
       one ? [buildSubjectBanner(one, record, facts)?.content ?? describeUnknown(one)] : [],

@@ -354,11 +354,11 @@ export class ExplorerModel {
   /** Typed times are relative to now if events can still arrive, otherwise to the last audit event. */
   private get searchClock(): SearchClock {
     const { format, state, events } = this.facts;
-    const now = msToUsecs(format.now());
-    const [first, last] = findTimeEnds(this.facts) ?? [now, now];
-    if (state.live !== 'unavailable') return { ...clockOfNow(now), first };
-    const lastEvent = events.timeAt(events.length - 1);
-    return clockOfLogs({ first, last: isInDateRange(lastEvent) ? lastEvent : last }, now);
+    const now = msToUsecs(format.nowMs());
+    const [firstUsecs, last] = findTimeEnds(this.facts) ?? [now, now];
+    if (state.live !== 'unavailable') return { ...clockOfNow(now), firstUsecs };
+    const lastEvent = events.usecsAt(events.length - 1);
+    return clockOfLogs({ firstUsecs, lastUsecs: isInDateRange(lastEvent) ? lastEvent : last }, now);
   }
 
   /**
@@ -473,8 +473,8 @@ export class ExplorerModel {
   }
 
   /** The current search with a range selected in the chart, Unix ms. */
-  withRange(from: number, to: number): string {
-    return timeTerms(msToUsecs(from), msToUsecs(to) - 1).reduce<string>(
+  withRange(fromMs: number, toMs: number): string {
+    return timeTerms(msToUsecs(fromMs), msToUsecs(toMs) - 1).reduce<string>(
       (text, term) => withTerm(text, term, 'only'),
       this.current.search,
     );

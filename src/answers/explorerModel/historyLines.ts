@@ -11,12 +11,11 @@ import { isRoutine } from './table/foldBuilder';
 const minRepeats = 3;
 
 export interface HistoryLine {
-  /** Unix µs. */
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly line: TableLine;
   readonly incident?: Incident | undefined;
   /** For a line that merges several folds: how often it happened, and until when. */
-  readonly recurs?: { readonly rounds: number; readonly until: number };
+  readonly recurs?: { readonly rounds: number; readonly untilUsecs: number };
 }
 
 /** Folds with the same sender and sentence. `kind` is one whose sender is inferred, if any is. */
@@ -26,7 +25,7 @@ interface Repeats {
   readonly incident: Incident | undefined;
   kind: EventKind;
   rounds: number;
-  until: number;
+  untilUsecs: number;
 }
 
 /**
@@ -51,7 +50,7 @@ export function buildHistoryLines(context: TableContext): readonly HistoryLine[]
     const sentence = describeFold(context, events);
     const what = isOnSessionKey ? withoutKey(sentence) : sentence;
     const key = JSON.stringify([kind.who, toPlainText(what), incident?.id]);
-    const fresh: Repeats = { members: [], what, kind, incident, rounds: 0, until: -Infinity };
+    const fresh: Repeats = { members: [], what, kind, incident, rounds: 0, untilUsecs: -Infinity };
     const isApart =
       !kind.isTimed ||
       (isFailed &&
@@ -62,12 +61,12 @@ export function buildHistoryLines(context: TableContext): readonly HistoryLine[]
     if (group === fresh) groups.push(group);
     group.members.push(fold);
     group.rounds += events.rounds;
-    if (events.to > group.until) group.until = events.to;
+    if (events.to > group.untilUsecs) group.untilUsecs = events.to;
     if (kind.isInferred) group.kind = kind;
   }
   return groups.flatMap(({ members, what, kind, incident, ...recurs }): readonly HistoryLine[] => {
     const lineOf = (fold: number) => ({
-      time: folds.timeOf(fold),
+      timeUsecs: folds.usecsOf(fold),
       line: buildFoldLine(context, fold, false),
       incident,
     });

@@ -49,13 +49,16 @@ function eventsAt(
   let known: ReadonlySet<string | number> | undefined;
   const timesAndIds = () =>
     new Set(
-      positions.flatMap((position) => [events.timeAt(position), eventIdAt(logs, events, position)]),
+      positions.flatMap((position) => [
+        events.usecsAt(position),
+        eventIdAt(logs, events, position),
+      ]),
     );
   return {
     positions,
     // The time rules out nearly every event, and is far cheaper than the id.
     has: (table, row) =>
-      (known ??= timesAndIds()).has(table.time(row)) && known.has(eventIdOfRow(table, row)),
+      (known ??= timesAndIds()).has(table.timeUsecs(row)) && known.has(eventIdOfRow(table, row)),
   };
 }
 

@@ -23,7 +23,7 @@ export function findMissingEvents(
   { gaps, hsms }: ClusterRecord,
   unreadOf: (hsm: string) => readonly UsecsRange[] = () => [],
 ): readonly MissingEvents[] {
-  const began = new Map(hsms.map(({ name, first }) => [name, first]));
+  const began = new Map(hsms.map(({ name, firstUsecs }) => [name, firstUsecs]));
   const certain = gaps.filter(({ isGuessed }) => isGuessed !== true);
   const missing = certain.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
     // If the first events after a reboot are missing, the gap may start at any earlier event.

@@ -4,8 +4,7 @@ import type { RichText } from './viewModel';
 import { isDate, ZoneDays } from './zoneDays';
 
 export interface TimeFormatOptions {
-  /** Unix ms. */
-  readonly now: () => number;
+  readonly nowMs: () => number;
   /** A BCP 47 tag. */
   readonly locale: string;
   /** An IANA time zone; undefined for UTC. */
@@ -17,7 +16,7 @@ export class TimeFormatter {
   /** Undefined for UTC, which also stands in for a zone that this machine does not know. */
   readonly zone: string | undefined;
   private readonly days: ZoneDays;
-  readonly now: () => number;
+  readonly nowMs: () => number;
   private readonly timeFormat: Intl.DateTimeFormat;
   private readonly minuteFormat: Intl.DateTimeFormat;
   private readonly dayFormat: Intl.DateTimeFormat;
@@ -28,10 +27,10 @@ export class TimeFormatter {
   private readonly briefFormat: (year?: 'numeric') => Intl.DateTimeFormat;
   private readonly numberFormat: Intl.NumberFormat;
 
-  constructor({ now, locale, zone }: TimeFormatOptions) {
+  constructor({ nowMs, locale, zone }: TimeFormatOptions) {
     this.zone = zone !== undefined && isZone(zone) ? zone : undefined;
     this.days = new ZoneDays(this.zone);
-    this.now = now;
+    this.nowMs = nowMs;
     const make = (options: Intl.DateTimeFormatOptions, language = locale): Intl.DateTimeFormat =>
       new Intl.DateTimeFormat(language, { ...options, timeZone: this.zone ?? 'UTC' });
     const minute = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
@@ -91,7 +90,7 @@ export class TimeFormatter {
   }
 
   private isThisYear(usecs: number): boolean {
-    return this.year(usecsToMs(usecs)) === this.year(this.now());
+    return this.year(usecsToMs(usecs)) === this.year(this.nowMs());
   }
 
   /** The day, followed by `today` or `yesterday` if that applies. */
@@ -121,14 +120,16 @@ export class TimeFormatter {
   }
 
   /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`; within a minute `12 March, 03:05`. */
-  span(first: number, last: number): string {
-    if (this.year(usecsToMs(first)) < this.year(usecsToMs(last))) {
-      return [first, last].map((usecs) => this.dateFormat.format(usecsToMs(usecs))).join(' – ');
+  span(firstUsecs: number, lastUsecs: number): string {
+    if (this.year(usecsToMs(firstUsecs)) < this.year(usecsToMs(lastUsecs))) {
+      return [firstUsecs, lastUsecs]
+        .map((usecs) => this.dateFormat.format(usecsToMs(usecs)))
+        .join(' – ');
     }
-    if (this.dayStart(first) !== this.dayStart(last))
-      return `${this.date(first)} – ${this.date(last)}`;
-    const [start, end] = [this.moment(first), this.minute(last)];
-    return end === this.minute(first) ? start : `${start} – ${end}`;
+    if (this.dayStartUsecs(firstUsecs) !== this.dayStartUsecs(lastUsecs))
+      return `${this.date(firstUsecs)} – ${this.date(lastUsecs)}`;
+    const [start, end] = [this.moment(firstUsecs), this.minute(lastUsecs)];
+    return end === this.minute(firstUsecs) ? start : `${start} – ${end}`;
   }
 
   /** For use in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
@@ -162,18 +163,18 @@ export class TimeFormatter {
   }
 
   /** The preceding midnight, Unix µs. */
-  dayStart(usecs: number): number {
+  dayStartUsecs(usecs: number): number {
     return this.days.dayOf(usecs).from;
   }
 
   /** The next midnight, Unix µs. */
-  nextDay(usecs: number): number {
+  nextDayUsecs(usecs: number): number {
     return this.days.dayOf(usecs).to;
   }
 
   /** 0 for today, 1 for yesterday. */
   private daysAgo(usecs: number): number {
-    return this.days.dayOf(msToUsecs(this.now())).number - this.days.dayOf(usecs).number;
+    return this.days.dayOf(msToUsecs(this.nowMs())).number - this.days.dayOf(usecs).number;
   }
 }
 

@@ -2,8 +2,7 @@ import { dayMs, hourMs, minuteMs, msToUsecs, secondMs, usecsToMs } from '../../l
 import type { TimeFormatter } from './timeFormatter';
 
 export interface TimeTick {
-  /** Unix ms. */
-  readonly time: number;
+  readonly timeMs: number;
   readonly label: string;
 }
 
@@ -17,28 +16,28 @@ const intervalsMs = [
 
 /** Round times in a range of Unix ms, few enough that their labels do not overlap. */
 export function chooseTimeTicks(
-  from: number,
-  to: number,
+  fromMs: number,
+  toMs: number,
   format: TimeFormatter,
   maxTicks = 8,
 ): readonly TimeTick[] {
-  const intervalMs = intervalsMs.find((one) => (to - from) / one <= maxTicks) ?? to - from;
-  const midnight = usecsToMs(format.dayStart(msToUsecs(from)));
+  const intervalMs = intervalsMs.find((one) => (toMs - fromMs) / one <= maxTicks) ?? toMs - fromMs;
+  const midnight = usecsToMs(format.dayStartUsecs(msToUsecs(fromMs)));
   const ticks: TimeTick[] = [];
-  const start = midnight + Math.floor((from - midnight) / intervalMs) * intervalMs;
-  for (let even = start; even <= to; even += intervalMs) {
+  const start = midnight + Math.floor((fromMs - midnight) / intervalMs) * intervalMs;
+  for (let even = start; even <= toMs; even += intervalMs) {
     // Midnight moves by an hour when the clocks change.
-    const time =
-      intervalMs >= dayMs ? usecsToMs(format.dayStart(msToUsecs(even + dayMs / 2))) : even;
-    if (time < from || time > to) continue;
-    const isMidnight = format.dayStart(msToUsecs(time)) === msToUsecs(time);
+    const timeMs =
+      intervalMs >= dayMs ? usecsToMs(format.dayStartUsecs(msToUsecs(even + dayMs / 2))) : even;
+    if (timeMs < fromMs || timeMs > toMs) continue;
+    const isMidnight = format.dayStartUsecs(msToUsecs(timeMs)) === msToUsecs(timeMs);
     const label =
       intervalMs >= dayMs || isMidnight
-        ? format.date(msToUsecs(time))
+        ? format.date(msToUsecs(timeMs))
         : intervalMs < minuteMs
-          ? format.time(msToUsecs(time))
-          : format.minute(msToUsecs(time));
-    ticks.push({ time, label });
+          ? format.time(msToUsecs(timeMs))
+          : format.minute(msToUsecs(timeMs));
+    ticks.push({ timeMs, label });
   }
   return ticks;
 }

@@ -95,7 +95,7 @@ export interface EventChart extends MsRange {
   readonly events: readonly number[];
   readonly failed: readonly number[];
   /** The labels of the time axis. */
-  readonly ticks: readonly { readonly time: number; readonly label: string }[];
+  readonly ticks: readonly { readonly timeMs: number; readonly label: string }[];
   /** One per HSM. `spans` are the ranges without gaps, or those in which a key or user existed. */
   readonly lanes: readonly {
     readonly name: string;
@@ -111,7 +111,7 @@ export interface EventChart extends MsRange {
     readonly after?: string;
     readonly spans: readonly (readonly [from: number, to: number])[];
     readonly marks: readonly {
-      readonly time: number;
+      readonly timeMs: number;
       readonly title: string;
       /** A word above it: `exported`. */
       readonly label?: string | undefined;

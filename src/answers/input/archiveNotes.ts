@@ -17,11 +17,11 @@ export function archiveNotes(report: ArchiveReport, isOffline = false): readonly
   const note = (code: NoteCode, sentence: string): Note => ({ code, file: undefined, sentence });
   const deleted = report.deleted.filter(({ hasExpired }) => !hasExpired);
   return [
-    ...deleted.map(({ stream, folder, seenAt }) => {
+    ...deleted.map(({ stream, folder, seenAtMs }) => {
       const sentence = l10n.t(
         'The log stream {0} was deleted after it was cached, and before its events expired. That was first seen at {1}. Its cached events are read from {2}.',
         formatStreams([stream]),
-        formatSecond(seenAt),
+        formatSecond(seenAtMs),
         printable(folder, 1024),
       );
       return { ...note('deleted-stream', sentence), hsm: stream };
@@ -82,9 +82,8 @@ function lapseMessages(lapses: readonly Lapse[]): readonly string[] {
   return [...certain, ...possible];
 }
 
-/** @param time Unix ms */
-export function formatSecond(time: number): string {
-  return isoTime(time - (time % secondMs));
+export function formatSecond(timeMs: number): string {
+  return isoTime(timeMs - (timeMs % secondMs));
 }
 
 export function formatStreams(names: readonly string[]): string {
@@ -104,17 +103,17 @@ export function findExpiredTimes(
     ...unfetched.map(({ stream: hsm, range }) => ({
       hsm,
       ...toUsecsRange(range),
-      inGap: msToUsecs((range.from + range.to) / 2),
+      inGapUsecs: msToUsecs((range.from + range.to) / 2),
     })),
     ...lapses.map(({ stream: hsm, gap, lastSequence, ...range }) => ({
       hsm,
       lastSequence,
       ...toUsecsRange(range),
-      inGap: gap && msToUsecs((gap.from + gap.to) / 2),
+      inGapUsecs: gap && msToUsecs((gap.from + gap.to) / 2),
     })),
-    ...deleted.map(({ stream: hsm, lastEventTime, seenAt }) => ({
+    ...deleted.map(({ stream: hsm, lastEventTime, seenAtMs }) => ({
       hsm,
-      ...toUsecsRange({ from: lastEventTime, to: seenAt }),
+      ...toUsecsRange({ from: lastEventTime, to: seenAtMs }),
       isDeletion: true,
     })),
   ];

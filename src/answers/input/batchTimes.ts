@@ -5,12 +5,12 @@ import type { EventTable } from '../../log/table/eventTable';
 
 /** The earliest and latest time in the batches so far, Unix µs. Infinite while none had a time. */
 export class BatchTimes implements LogTimes {
-  first = Infinity;
-  last = -Infinity;
+  firstUsecs = Infinity;
+  lastUsecs = -Infinity;
 
   add(batch: Batch): void {
     if (batch.client === undefined) this.addTable(batch.table);
-    else for (let row = 0; row < batch.length; row++) this.include(batch.time(row));
+    else for (let row = 0; row < batch.length; row++) this.include(batch.timeUsecs(row));
   }
 
   addTable(table: EventTable): void {
@@ -22,7 +22,7 @@ export class BatchTimes implements LogTimes {
   }
 
   private include(time: number): void {
-    if (time < this.first) this.first = time;
-    if (time > this.last) this.last = time;
+    if (time < this.firstUsecs) this.firstUsecs = time;
+    if (time > this.lastUsecs) this.lastUsecs = time;
   }
 }

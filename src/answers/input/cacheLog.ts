@@ -30,9 +30,9 @@ export async function openCacheLogs(
     expired: () => [
       ...findExpiredTimes(archive.report, archive.unfetched),
       // A stream that was last read before the others has not fallen silent.
-      ...archive.filledUntil.map(({ stream, time }) => ({
+      ...archive.filledUntil.map(({ stream, timeMs }) => ({
         hsm: stream,
-        from: msToUsecs(time),
+        from: msToUsecs(timeMs),
         to: Infinity,
       })),
     ],
@@ -56,13 +56,13 @@ function fillingNotes({ name: file, filledUntil, unfetched, report }: OfflineArc
     return { code: 'unread', file, sentence };
   });
   const times = [
-    ...filledUntil.map(({ time }) => time),
-    ...report.deleted.map((one) => one.seenAt),
+    ...filledUntil.map(({ timeMs }) => timeMs),
+    ...report.deleted.map((one) => one.seenAtMs),
   ];
   const latest = times.reduce((one, other) => Math.max(one, other), 0);
   if (latest === 0) return notes;
   const group = printable(basename(file), 64);
-  const behind = filledUntil.filter(({ time }) => time < latest - settleMs);
+  const behind = filledUntil.filter(({ timeMs }) => timeMs < latest - settleMs);
   const sentence =
     behind.length === 0
       ? l10n.t('The cache of {0} was filled up to {1}.', group, formatSecond(latest))
@@ -71,7 +71,7 @@ function fillingNotes({ name: file, filledUntil, unfetched, report }: OfflineArc
           group,
           formatSecond(latest),
           formatStreams(behind.map(({ stream }) => stream)),
-          formatSecond(behind.reduce((least, { time }) => Math.min(least, time), latest)),
+          formatSecond(behind.reduce((least, { timeMs }) => Math.min(least, timeMs), latest)),
         );
   return [{ code: 'skipped', file: undefined, sentence }, ...notes];
 }

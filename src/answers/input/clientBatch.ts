@@ -21,7 +21,7 @@ export async function* readClientBatches(
     assertMemory();
     const batch = new ClientBatch(piece, source, before);
     yield batch;
-    before = batch.after;
+    before = batch.afterMs;
   }
   if (notes.length > 0) throw new DamagedFile(notes);
 }
@@ -64,16 +64,16 @@ export class ClientBatch {
   private times: Float64Array | undefined;
 
   /**
-   * @param before the time reached before this piece, in Unix ms
+   * @param beforeMs the time reached before this piece, in Unix ms
    * @param wanted a mask over the piece's rows; 0 excludes the line
    */
   constructor(
     readonly piece: ClientPiece,
     readonly file: Pick<ClientSource, 'path' | 'hasLocations'>,
-    private readonly before: number,
+    private readonly beforeMs: number,
     readonly wanted?: Uint8Array,
   ) {
-    this.whole = wanted === undefined ? this : new ClientBatch(piece, file, before);
+    this.whole = wanted === undefined ? this : new ClientBatch(piece, file, beforeMs);
     this.rows = wanted && listMarkedRows(wanted);
   }
 
@@ -82,8 +82,8 @@ export class ClientBatch {
   }
 
   /** The time reached at the end of the piece, in Unix ms. */
-  get after(): number {
-    return timeAfter(this.piece.columns.times, this.before);
+  get afterMs(): number {
+    return timeAfter(this.piece.columns.times, this.beforeMs);
   }
 
   get size(): number {
@@ -99,12 +99,12 @@ export class ClientBatch {
     const wanted = atOnce(matchClientRows(piece, terms));
     if (from !== -Infinity || to !== Infinity) {
       for (let row = 0; row < piece.length; row++) {
-        const ms = piece.time(row);
+        const ms = piece.timeMs(row);
         const time = ms === undefined ? this.mergeTime(row) : ms * 1000;
         if (Number.isNaN(time) ? from !== -Infinity : time < from || time >= to) wanted[row] = 0;
       }
     }
-    return new ClientBatch(piece, this.file, this.before, wanted);
+    return new ClientBatch(piece, this.file, this.beforeMs, wanted);
   }
 
   rowInPiece(row: number): number {
@@ -124,7 +124,7 @@ export class ClientBatch {
     return hasLocations ? { file, line, offset, length } : { file, line };
   }
 
-  time(row: number): number {
+  timeUsecs(row: number): number {
     return this.mergeTime(this.rowInPiece(row));
   }
 
@@ -132,7 +132,7 @@ export class ClientBatch {
     if (this.times === undefined) {
       mergeTimes(
         this.piece.columns.times,
-        this.before,
+        this.beforeMs,
         (this.times = new Float64Array(this.piece.length)),
       );
     }

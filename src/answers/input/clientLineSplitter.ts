@@ -88,7 +88,7 @@ export class ClientLineSplitter {
     if (reader.isWaiting) pieces.push(reader.end());
     return pieces.map((piece) => {
       const batch = new ClientBatch(piece, file, stream.time);
-      stream.time = batch.after;
+      stream.time = batch.afterMs;
       return batch;
     });
   }

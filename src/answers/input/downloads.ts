@@ -20,8 +20,8 @@ interface DownloadPart extends Page {
   readonly file: string;
   readonly table: EventTable;
   readonly hsms: readonly string[];
-  readonly first: number;
-  readonly last: number;
+  readonly firstUsecs: number;
+  readonly lastUsecs: number;
   readonly isNewestFirst: boolean;
 }
 
@@ -135,18 +135,27 @@ class Downloads {
     if (log === undefined) return;
     const { table } = log;
     for (const row of distinct)
-      if (table.time(row)) getOrAdd(this.times, hsmOfRow(log, row), () => []).push(table.time(row));
+      if (table.timeUsecs(row))
+        getOrAdd(this.times, hsmOfRow(log, row), () => []).push(table.timeUsecs(row));
     for (const page of marked) {
       const hsms = new Set<string>(page.to === 0 && name && hsmIdIn(name) ? [name] : page.hsms);
-      let [first, last, trend] = [Infinity, -Infinity, 0];
+      let [firstUsecs, lastUsecs, trend] = [Infinity, -Infinity, 0];
       for (let row = page.from; row < Math.min(page.to, table.length); row++) {
-        const time = table.time(row);
+        const time = table.timeUsecs(row);
         hsms.add(hsmOfRow(log, row));
-        if (time < first) [first, trend] = [time, trend - 1];
-        if (time > last) [last, trend] = [time, trend + 1];
+        if (time < firstUsecs) [firstUsecs, trend] = [time, trend - 1];
+        if (time > lastUsecs) [lastUsecs, trend] = [time, trend + 1];
       }
       const file = fileName ?? name ?? '';
-      const part = { ...page, file, table, hsms: [...hsms], first, last, isNewestFirst: trend < 0 };
+      const part = {
+        ...page,
+        file,
+        table,
+        hsms: [...hsms],
+        firstUsecs,
+        lastUsecs,
+        isNewestFirst: trend < 0,
+      };
       this.parts.push(part);
       if (pages) getOrAdd(this.numbered, pageName(file, 0), () => part);
     }
@@ -162,7 +171,11 @@ class Downloads {
     const { total = 0, times, hsms } = part;
     if (times !== undefined) {
       const named = hsms.length > 0 ? hsms : this.times.keys();
-      const count = this.count(named, times.first - maxSkewUsecs, times.last + maxSkewUsecs);
+      const count = this.count(
+        named,
+        times.firstUsecs - maxSkewUsecs,
+        times.lastUsecs + maxSkewUsecs,
+      );
       if (count >= total) return undefined;
       return l10n.t('its rows have no messages. Run the query again with the field @message.');
     }
@@ -200,8 +213,8 @@ class Downloads {
   /** If pages are missing before the next event, that leaves a gap in the sequence numbers. */
   private isContinued(part: DownloadPart): boolean {
     if (isEmpty(part)) return this.isPassed(part);
-    const { hsms, first, last } = part;
-    const [from, to] = part.isNewestFirst ? [0, first - 1] : [last + 1, Infinity];
+    const { hsms, firstUsecs, lastUsecs } = part;
+    const [from, to] = part.isNewestFirst ? [0, firstUsecs - 1] : [lastUsecs + 1, Infinity];
     if (this.count(hsms, from, to) > 0 || this.isRepeated(part)) return true;
     const next = part.stop === 'token' ? this.next(part) : undefined;
     return next !== undefined && isEmpty(next);
@@ -211,9 +224,12 @@ class Downloads {
   private isFinished(part: DownloadPart): boolean {
     if (isEmpty(part)) return this.isPassed(part);
     const others = this.sharingHsm(part).filter(({ stop }) => stop !== 'query');
-    const { first, last } = spanOf(others);
-    const isWithin = first <= part.first && last >= part.last;
-    return isWithin && (first < part.first || last > part.last || this.isRepeated(part));
+    const { firstUsecs, lastUsecs } = spanOf(others);
+    const isWithin = firstUsecs <= part.firstUsecs && lastUsecs >= part.lastUsecs;
+    return (
+      isWithin &&
+      (firstUsecs < part.firstUsecs || lastUsecs > part.lastUsecs || this.isRepeated(part))
+    );
   }
 
   /** The pages of one search have the same total. Its other rows follow those that were saved. */
@@ -222,8 +238,10 @@ class Downloads {
     if (isEmpty(part))
       return this.parts.some((one) => one.total === total && !isEmpty(one)) || this.isPassed(part);
     const pages = this.sharingHsm(part).filter((one) => one.total === total && isShort(one));
-    const { first, last } = spanOf(pages);
-    const [from, to] = pages.some((one) => one.isNewestFirst) ? [0, last] : [first, Infinity];
+    const { firstUsecs, lastUsecs } = spanOf(pages);
+    const [from, to] = pages.some((one) => one.isNewestFirst)
+      ? [0, lastUsecs]
+      : [firstUsecs, Infinity];
     const count = this.count(new Set(pages.flatMap(({ hsms }) => hsms)), from, to);
     return count >= total || this.isRepeated(part);
   }
@@ -233,7 +251,12 @@ class Downloads {
     return this.sharingHsm(part).some((one) => {
       const isComplete = !one.stop && !isShort(one) && (one.rows ?? -1) >= (part.total ?? 0);
       const isEarlierPage = one.file === part.file && one.to <= part.to;
-      return isComplete && !isEarlierPage && one.first <= part.first && one.last >= part.last;
+      return (
+        isComplete &&
+        !isEarlierPage &&
+        one.firstUsecs <= part.firstUsecs &&
+        one.lastUsecs >= part.lastUsecs
+      );
     });
   }
 
@@ -272,18 +295,18 @@ function mayShareHsm(one: DownloadPart, other: DownloadPart): boolean {
 
 /** Whether `later` goes on beyond `earlier`, with no event missing between them. */
 function leadsInto(earlier: DownloadPart, later: DownloadPart): boolean {
-  if (later.last < earlier.last || !mayShareHsm(earlier, later)) return false;
+  if (later.lastUsecs < earlier.lastUsecs || !mayShareHsm(earlier, later)) return false;
   const [last, next] = [earlier.table.sequence(earlier.to - 1), later.table.sequence(later.from)];
   const isSameBoot =
     earlier.table.rebootCounter(earlier.to - 1) === later.table.rebootCounter(later.from);
   if (isSameBoot && last !== undefined && next === last + 1n) return true;
-  if (later.first > earlier.last) {
+  if (later.firstUsecs > earlier.lastUsecs) {
     // Certificate events have no numbers.
     return next === undefined ? last === undefined : next === 0n && sharesHsm(earlier, later);
   }
   // Overlapping parts adjoin, unless one is only a copy of events of a full page.
   const isCopy = (one: DownloadPart, page: DownloadPart): boolean =>
-    one.stop !== 'full' && one.first >= page.first && one.last <= page.last;
+    one.stop !== 'full' && one.firstUsecs >= page.firstUsecs && one.lastUsecs <= page.lastUsecs;
   return sharesHsm(earlier, later) && !isCopy(earlier, later) && !isCopy(later, earlier);
 }
 
@@ -295,10 +318,10 @@ function isEmpty({ from, to }: Page): boolean {
   return from === to;
 }
 
-function spanOf(parts: readonly DownloadPart[]): Pick<DownloadPart, 'first' | 'last'> {
+function spanOf(parts: readonly DownloadPart[]): Pick<DownloadPart, 'firstUsecs' | 'lastUsecs'> {
   return {
-    first: parts.reduce((least, { first }) => Math.min(least, first), Infinity),
-    last: parts.reduce((most, { last }) => Math.max(most, last), -Infinity),
+    firstUsecs: parts.reduce((least, { firstUsecs }) => Math.min(least, firstUsecs), Infinity),
+    lastUsecs: parts.reduce((most, { lastUsecs }) => Math.max(most, lastUsecs), -Infinity),
   };
 }
 

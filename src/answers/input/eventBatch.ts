@@ -64,8 +64,8 @@ export class EventBatch implements WritableEvents {
   }
 
   /** Unix µs; NaN if the event has no time. */
-  time(row: number): number {
-    return this.table.time(row);
+  timeUsecs(row: number): number {
+    return this.table.timeUsecs(row);
   }
 
   sequence(row: number): bigint | undefined {

@@ -116,21 +116,21 @@ export function findStrayFaults(batch: EventBatch, isOfGroup: boolean): readonly
   // A container takes its stray text out, and keeps only the start of the first places.
   const isTakenOut = strayRanges.length < rest.places || rest.texts[0]?.stream !== undefined;
   const unseen = isTakenOut && rest.places > rest.texts.length ? [{ before: table.length }] : [];
-  const suspects: readonly Pick<StrayText, 'before' | 'stream' | 'time'>[] = isTakenOut
+  const suspects: readonly Pick<StrayText, 'before' | 'stream' | 'timeUsecs'>[] = isTakenOut
     ? [...rest.texts.filter(({ text, stream }) => isSuspect(text, stream)), ...unseen]
     : strayRanges
         .filter(({ start, end }) => isSuspect(log.content, '', start, end))
         .map(({ row }) => ({ before: row }));
   const faults = new Map<string, Fault>();
-  for (const { before, stream, time: own } of suspects) {
+  for (const { before, stream, timeUsecs: own } of suspects) {
     // That is an incomplete download, which another file may continue.
     if (!isOfGroup && before >= table.length && endsInError(log.content)) continue;
     const row = Math.max(0, Math.min(before, table.length) - 1);
     const hasEvents = table.length > 0;
     const hsm = stream ?? (hasEvents ? batch.stream(row) : context.stream);
-    const time = own ?? ((hasEvents && table.time(row)) || undefined);
-    const key = `${hsm ?? ''} ${dayOf(time ?? NaN)}`;
-    const { count = 0, ...first } = faults.get(key) ?? { hsm, time, file: context.file };
+    const timeUsecs = own ?? ((hasEvents && table.timeUsecs(row)) || undefined);
+    const key = `${hsm ?? ''} ${dayOf(timeUsecs ?? NaN)}`;
+    const { count = 0, ...first } = faults.get(key) ?? { hsm, timeUsecs, file: context.file };
     faults.set(key, { ...first, kind: 'stray-text', count: count + 1 });
   }
   return [...faults.values()];

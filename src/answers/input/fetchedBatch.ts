@@ -41,8 +41,8 @@ export function indexFetchedEvents(entries: readonly PrintedEvent[]): EventBatch
     while (row < part.log.length && entryOf(row) === record) row++;
     if (row > before) continue;
     const text = message.trim();
-    const time = msToUsecs(entries[record]?.event.timestamp ?? NaN);
-    texts.push({ before, line: undefined, text: text.slice(0, strayLength), stream, time });
+    const timeUsecs = msToUsecs(entries[record]?.event.timestamp ?? NaN);
+    texts.push({ before, line: undefined, text: text.slice(0, strayLength), stream, timeUsecs });
   }
   const bytes = texts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
   const isLate = entries.some((one) => one.isLate === true)

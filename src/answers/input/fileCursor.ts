@@ -41,7 +41,11 @@ export class FileCursor {
         return { batch, from, to };
       }
       this.key = orderKey(batch, this.row, this.key);
-    } while (other === undefined || this.isBefore(other) || Number.isNaN(batch.time(this.row)));
+    } while (
+      other === undefined ||
+      this.isBefore(other) ||
+      Number.isNaN(batch.timeUsecs(this.row))
+    );
     return { batch, from, to: this.row };
   }
 

@@ -106,7 +106,7 @@ export class FileTally {
     const isBeginning = this.events === batch.length;
     for (const { row, doubt } of findIrregularEvents(batch.log.table)) {
       // Output of `tail` starts in the middle of an event.
-      const isCut = isBeginning && row === 0 && Number.isNaN(batch.time(row));
+      const isCut = isBeginning && row === 0 && Number.isNaN(batch.timeUsecs(row));
       const kind = doubt === 'no-command' && isCut && this.events > 1 ? 'cut-beginning' : doubt;
       const { line } = batch.origin(row).source ?? {};
       this.irregularities ??= new Map();

@@ -116,7 +116,7 @@ function fingerprintEvent(table: EventTable, row: number): string {
   table.visitKeys(row, (key) => keys.push(key));
   return [
     table.end(row) - table.start(row),
-    table.time(row),
+    table.timeUsecs(row),
     table.rebootCounter(row),
     table.exactSequence(row),
     table.exactSession(row),

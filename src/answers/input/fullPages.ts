@@ -28,8 +28,8 @@ export function markFullPages(named: NamedLog): readonly Page[] {
 
 /** `--query` and jq remove the tokens. A page names neither its stream nor its cluster. */
 function mayHaveLostTokens(named: NamedLog): boolean {
-  const { log, name, fileName = '', arn, readAt, cluster, clusters = [] } = named;
-  if ((arn ?? readAt) !== undefined || exportedObjectName.test(fileName)) return false;
+  const { log, name, fileName = '', arn, readAtMs, cluster, clusters = [] } = named;
+  if ((arn ?? readAtMs) !== undefined || exportedObjectName.test(fileName)) return false;
   return (log.table.stream(0) ?? name) === name && [...clusters].every((one) => one === cluster);
 }
 

@@ -41,8 +41,8 @@ export async function fetchGroupRetention(
 ): Promise<Retention | undefined> {
   try {
     const settings = await source.settings?.(cluster);
-    const at = Date.now() + (source.clockAhead ?? 0);
-    return settings && { days: settings.retentionDays ?? Infinity, at };
+    const readAtMs = Date.now() + (source.clockAhead ?? 0);
+    return settings && { days: settings.retentionDays ?? Infinity, readAtMs };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
     warn(

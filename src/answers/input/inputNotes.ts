@@ -331,7 +331,7 @@ export class InputNotes {
       (one) => !damagedArchives.has(one),
     );
     for (const [at, fault] of faults.entries()) {
-      if (fault.time !== undefined) continue;
+      if (fault.timeUsecs !== undefined) continue;
       const archive = this.findDamagedArchive(fault.file);
       faults[at] = {
         ...fault,

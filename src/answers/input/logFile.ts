@@ -39,7 +39,7 @@ export interface LogFile {
   /** For a log group: whether little more than a period is fetched. */
   readonly isPartial?: boolean;
   /** For a log group: when its reading begins, Unix ms. */
-  readonly readAt?: number;
+  readonly readAtMs?: number;
   /** For a cache that was read: what was gone before it could be fetched. */
   readonly expired?: () => readonly ExpiredTime[];
   /** For a log group that was read: asks AWS how well it keeps its events. */

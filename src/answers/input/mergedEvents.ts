@@ -105,7 +105,7 @@ class SortedFile {
       watcher.failed(file, error);
     }
     // A copy, as the key of a row keeps its batch in memory.
-    return least && { time: least.time, stream: least.stream, sequence: least.sequence };
+    return least && { timeUsecs: least.timeUsecs, stream: least.stream, sequence: least.sequence };
   }
 
   /** The second pass. */

@@ -27,12 +27,12 @@ export interface NamedLog {
   /** Whether it is known to hold only some of its HSM's time. */
   readonly isPart?: boolean;
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
-  readonly readAt?: number | undefined;
+  readonly readAtMs?: number | undefined;
   /** For a stream that is fetched in parts: the times that it lacks. */
   readonly unread?: readonly UsecsRange[];
   readonly expired?: RecordLog['expired'];
   /** For a log stream without events: when each day with entries begins, Unix µs. */
-  readonly days?: readonly number[] | undefined;
+  readonly dayStartsUsecs?: readonly number[] | undefined;
   /** The file, pipe or log group that it was read from. */
   readonly input?: LogInput;
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */
@@ -118,7 +118,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     fileName: log.input?.isFile === false ? undefined : log.fileName,
     isFetched: log.name !== undefined && (log.arn ?? log.unread) !== undefined,
     cluster,
-    now: msToUsecs(Math.max(Date.now(), log.readAt ?? 0) + dayMs),
+    nowUsecs: msToUsecs(Math.max(Date.now(), log.readAtMs ?? 0) + dayMs),
     ...(log.expired && { expired: log.expired }),
   };
 }

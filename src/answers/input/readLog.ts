@@ -72,7 +72,7 @@ export async function readLog(
 function createNamedLog(
   parts: PartJoiner,
   { context }: EventBatch,
-  { name: fileName, readAt, expired }: LogFile,
+  { name: fileName, readAtMs, expired }: LogFile,
   input: LogInput,
 ): NamedLog {
   const { log, clusters, locationOf } = parts;
@@ -85,7 +85,7 @@ function createNamedLog(
     arn,
     clusters,
     input,
-    readAt,
+    readAtMs,
     expired: expired?.(),
     isOnDisk: true,
     locationOf,

@@ -32,6 +32,6 @@ export function holdsEvents(text: string): boolean {
   if (detectWrappingContainer(text) === awsCliYaml) return eventClue.test(text);
   const { table } = unwrapDocument(text, { gunzip: gunzipRecord })?.log ?? AuditLog.of(text);
   for (let row = 0; row < table.length; row++)
-    if (table.opcode(row) !== undefined && Number.isFinite(table.time(row))) return true;
+    if (table.opcode(row) !== undefined && Number.isFinite(table.timeUsecs(row))) return true;
   return false;
 }

@@ -16,14 +16,14 @@ export const maxRuns = 1000;
 /** The sort key of an event. */
 export interface OrderKey extends TieKey {
   /** Unix µs; -Infinity for events before the first one that has a time. */
-  readonly time: number;
+  readonly timeUsecs: number;
 }
 
-export const beforeAll: OrderKey = { time: -Infinity, stream: '', sequence: -1n };
+export const beforeAll: OrderKey = { timeUsecs: -Infinity, stream: '', sequence: -1n };
 
 /** @param before the previous event's key, which an event without a time inherits */
 export function orderKey(batch: Batch, row: number, before: OrderKey): OrderKey {
-  const time = batch.time(row);
+  const time = batch.timeUsecs(row);
   if (Number.isNaN(time)) return before;
   return new RowKey(time, batch, row);
 }
@@ -31,7 +31,7 @@ export function orderKey(batch: Batch, row: number, before: OrderKey): OrderKey 
 /** Reads stream and sequence number lazily, since they only break ties. */
 class RowKey implements OrderKey {
   constructor(
-    readonly time: number,
+    readonly timeUsecs: number,
     private readonly batch: Batch,
     private readonly row: number,
   ) {}
@@ -47,7 +47,7 @@ class RowKey implements OrderKey {
 
 /** Compares by time, then stream, then sequence number. */
 export function compareKeys(one: OrderKey, other: OrderKey): number {
-  if (one.time !== other.time) return one.time < other.time ? -1 : 1;
+  if (one.timeUsecs !== other.timeUsecs) return one.timeUsecs < other.timeUsecs ? -1 : 1;
   return compareTies(one, other);
 }
 
@@ -70,7 +70,7 @@ export function* sortIntoRuns(batches: readonly Batch[]): Generator<readonly Bat
   let leader = 0;
   for (const batch of batches) {
     for (let row = 0; row < batch.length; row++, event++) {
-      const its = batch.time(row);
+      const its = batch.timeUsecs(row);
       if (!Number.isNaN(its)) [time, leader] = [its, event];
       times[event] = time;
       leaders[event] = leader;

@@ -76,7 +76,7 @@ export function* mergeLogsByTime(
   for (const [number, { log }] of logs.entries()) {
     let last = -Infinity;
     for (const row of rows[number] ?? []) {
-      const time = log.table.time(row);
+      const time = log.table.timeUsecs(row);
       if (!Number.isNaN(time)) last = time;
       all.logs[entry] = number;
       all.rows[entry] = row;

@@ -38,7 +38,7 @@ export class ArrivalTracker {
     );
     if (this.lastOld !== undefined) this.includeLateArrivals(shown, this.lastOld);
     else if (isReading || loaded.logs.length === 0) this.hasWaited = true;
-    else this.begin(shown, msToUsecs(loaded.logs[0]?.readAt ?? Infinity));
+    else this.begin(shown, msToUsecs(loaded.logs[0]?.readAtMs ?? Infinity));
   }
 
   private begin(shown: readonly TimedRows[], readAtUsecs: number): void {
@@ -82,12 +82,12 @@ function listTimedRows({ logs, clients = [] }: LoadedLogs): readonly TimedRows[]
     ...logs.map(({ origin, log }) => ({
       stream: origin,
       length: log.length,
-      usecsAt: (row: number) => log.table.time(row),
+      usecsAt: (row: number) => log.table.timeUsecs(row),
     })),
     ...clients.map(({ name, log }) => ({
       stream: name,
       length: log.length,
-      usecsAt: (row: number) => msToUsecs(log.time(row) ?? NaN),
+      usecsAt: (row: number) => msToUsecs(log.timeMs(row) ?? NaN),
     })),
   ].filter(({ length }) => length > 0);
 }

@@ -155,9 +155,9 @@ export class ClusterLoader implements LogLoader {
 
   async read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     const { streams, host } = this;
-    const begun = host.clock.now();
+    const begun = host.clock.nowMs();
     const onProgress = (sum: FetchTotals): void => {
-      const seconds = msToSeconds(host.clock.now() - begun);
+      const seconds = msToSeconds(host.clock.nowMs() - begun);
       if (seconds > 1) onRead(this.snapshot(formatFetchProgress(sum, seconds, host.source().pace)));
     };
     const onFound = ({ found }: SearchProgress): void =>
@@ -191,7 +191,7 @@ export class ClusterLoader implements LogLoader {
     try {
       await followCluster(this.streams.logs, status, {
         ...this.host,
-        readAt: this.readAt,
+        readAtMs: this.readAt,
         onStatus: () => onRead(this.snapshot()),
         onEvents: () => this.publish(onRead),
         signal,
@@ -216,7 +216,7 @@ export class ClusterLoader implements LogLoader {
     const { askedAt = 0, tailStatus, host } = this;
     return (
       this.refresh === 'due' ||
-      (tailStatus === undefined && this.toServiceTime(host.clock.now()) - askedAt > freshMs)
+      (tailStatus === undefined && this.toServiceTime(host.clock.nowMs()) - askedAt > freshMs)
     );
   }
 
@@ -270,7 +270,7 @@ export class ClusterLoader implements LogLoader {
     context: FetchContext,
     onRead: LoadListener,
   ): Promise<void> {
-    const slices = new TimeSlicer(this.toServiceTime(this.host.clock.now()));
+    const slices = new TimeSlicer(this.toServiceTime(this.host.clock.nowMs()));
     const all = this.streams.all.map(({ stream }) => stream);
     const prefetched = new Set<LogStream>();
     for (let part = nextPart(this.state, search); part; part = nextPart(this.state, search)) {
@@ -316,13 +316,13 @@ export class ClusterLoader implements LogLoader {
   private snapshot(progressText = this.progressMessage): LoadedLogs {
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
-    const readAt =
+    const readAtMs =
       this.host.source().settings === undefined
         ? undefined
-        : (this.tailStatus?.readAt ?? this.readAt);
+        : (this.tailStatus?.readAtMs ?? this.readAt);
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
-      readAt,
+      readAtMs,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;

@@ -6,7 +6,7 @@ import { formatUtc } from '../../log/time/moments';
 import { maxSearchResults } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
-import { endOfTime } from '../../sources/model/timeRange';
+import { endOfTimeMs } from '../../sources/model/timeRange';
 import { type MsRange, msToUsecs } from '../../log/time/units';
 import type { ClusterStreams } from './clusterStreams';
 import type { TailViewer } from './logLoader';
@@ -16,9 +16,9 @@ export interface TailStatus {
   readonly viewer: TailViewer;
   state?: TailState;
   /** When the tail was last reported to have caught up, by CloudWatch's clock. Unix ms. */
-  readAt?: number;
+  readAtMs?: number;
   /** The number of late events and the time of the last, Unix ms. They sort among older rows and are easy to miss. */
-  late?: { readonly count: number; readonly last: number };
+  late?: { readonly count: number; readonly lastMs: number };
 }
 
 /** Notes on a tail's cost, errors and late events. */
@@ -53,7 +53,7 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
       ),
     );
   } else if (late !== undefined) {
-    const time = formatUtc(msToUsecs(late.last));
+    const time = formatUtc(msToUsecs(late.lastMs));
     notes.push(
       warningNote(
         late.count === 1
@@ -147,7 +147,8 @@ const maxNamed = 3;
 function formatRanges(ranges: readonly MsRange[]): string {
   const time = (ms: number): string => new Date(ms).toISOString().slice(0, 16).replace('T', ' ');
   const named = ranges.slice(-maxNamed).map(({ from, to }) => {
-    if (to === endOfTime) return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));
+    if (to === endOfTimeMs)
+      return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));
     return from === 0 ? l10n.t('before {0}', time(to)) : l10n.t('{0} to {1}', time(from), time(to));
   });
   if (ranges.length > maxNamed) named.push(l10n.t('{0} more parts', ranges.length - maxNamed));

@@ -11,7 +11,7 @@ import { listAllStreams, readFirstPage, type LogSource } from '../../sources/mod
 import { settleMs } from '../../sources/cache/streamCache';
 import {
   allTime,
-  endOfTime,
+  endOfTimeMs,
   mergeRanges,
   intersectRanges,
   subtractRanges,
@@ -67,7 +67,7 @@ export class ClusterStreams {
 
   /** Whether the newest events of every stream are up to date. */
   get isUpToDate(): boolean {
-    const hasEnd = (ranges: readonly MsRange[]): boolean => ranges.at(-1)?.to === endOfTime;
+    const hasEnd = (ranges: readonly MsRange[]): boolean => ranges.at(-1)?.to === endOfTimeMs;
     return this.all.every(({ read, outdated }) => hasEnd(read) && !hasEnd(outdated));
   }
 
@@ -94,11 +94,11 @@ export class ClusterStreams {
    * Marks the ranges to fetch again for events that arrived since a time. A busy stream looks back only an hour, to
    * stay quick; an event that is later than that shows as a gap.
    */
-  markOutdated(since: number): void {
-    const recent = { from: since - settleMs, to: endOfTime };
+  markOutdated(sinceMs: number): void {
+    const recent = { from: sinceMs - settleMs, to: endOfTimeMs };
     for (const one of this.all) {
       const isBusy = this.logs.charactersIn(one.stream.name, recent) > 0;
-      const range = isBusy ? recent : { ...recent, from: since - maxLateMs };
+      const range = isBusy ? recent : { ...recent, from: sinceMs - maxLateMs };
       const parts = one.read.flatMap((part) => intersectRanges(part, range) ?? []);
       this.listed?.set(one.stream.name, {
         ...one,
@@ -173,13 +173,13 @@ export class ClusterStreams {
   async compareCache({ fetcher, signal }: FetchContext): Promise<void> {
     const { source, cluster, clock } = this.access;
     const streams = this.all.map(({ stream }) => stream);
-    const deleted = await fetcher.folders.findDeleted(streams, clock.now());
+    const deleted = await fetcher.folders.findDeleted(streams, clock.nowMs());
     this.deleted = deleted.filter(({ hasExpired }) => !hasExpired);
     this.hasExpired = false;
     const { oldest } = this.logs;
     if (oldest === undefined) return;
     // Ask for the oldest event. The retention period cannot tell, because it may have been raised since.
-    const range = { from: oldest.time, to: oldest.time + 1 };
+    const range = { from: oldest.timeMs, to: oldest.timeMs + 1 };
     const ask = () => readFirstPage(source(), { cluster, name: oldest.name }, signal, { range });
     this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;
   }

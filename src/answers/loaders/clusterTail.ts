@@ -14,7 +14,7 @@ export interface FollowOptions extends ClusterAccess {
   /** Whether someone is using the window. */
   readonly isActive: () => boolean;
   /** When the logs were read, by the service's clock. Unix ms. */
-  readonly readAt: number | undefined;
+  readonly readAtMs: number | undefined;
   /** Called when the status has changed. */
   readonly onStatus: () => void;
   readonly onEvents: () => Promise<void>;
@@ -25,14 +25,14 @@ export interface FollowOptions extends ClusterAccess {
 export async function followCluster(
   logs: StreamIndexes,
   status: TailStatus,
-  { cluster, source, clock, isActive, readAt, onStatus, onEvents, signal }: FollowOptions,
+  { cluster, source, clock, isActive, readAtMs, onStatus, onEvents, signal }: FollowOptions,
 ): Promise<void> {
   const { viewer } = status;
   const policy = new LivePolicy(clock, () => viewer.isVisible() && isActive());
   const batches = tailEvents({
     source: source(),
     cluster,
-    since: (now) => (readAt ?? now) - settleMs,
+    sinceMs: (now) => (readAtMs ?? now) - settleMs,
     interval: () => (viewer.isVisible() ? 0 : hiddenPollMs),
     whyNotLive: () => {
       policy.isAsked = viewer.wantsLive();
@@ -44,9 +44,9 @@ export async function followCluster(
     },
     // Report the time even without events, so that the rules can notice a silent HSM.
     onCurrent: () => {
-      const now = clock.now() + (source().clockAhead ?? 0);
-      if (now - (status.readAt ?? readAt ?? now) < recheckMs) return;
-      status.readAt = now;
+      const now = clock.nowMs() + (source().clockAhead ?? 0);
+      if (now - (status.readAtMs ?? readAtMs ?? now) < recheckMs) return;
+      status.readAtMs = now;
       onStatus();
     },
     clock,
@@ -56,7 +56,7 @@ export async function followCluster(
     const fresh = new Set(logs.addMixed(batch.map(({ stream, event }) => [stream.name, event])));
     for (const { event, isLate } of batch) {
       if (isLate && fresh.has(event))
-        status.late = { count: (status.late?.count ?? 0) + 1, last: event.timestamp };
+        status.late = { count: (status.late?.count ?? 0) + 1, lastMs: event.timestamp };
     }
     if (fresh.size > 0) await onEvents();
   }

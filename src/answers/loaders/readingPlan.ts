@@ -101,16 +101,16 @@ export class TimeSlicer {
   /** Set once a slice was too large. The times in the list of streams may be wrong, so they are then ignored. */
   private distrustsList = false;
 
-  /** @param now by the service's clock, Unix ms */
-  constructor(private readonly now: number) {}
+  /** @param nowMs by the service's clock, Unix ms */
+  constructor(private readonly nowMs: number) {}
 
   /** The newest slice of a part. */
   next({ streams, range }: StreamsRange): StreamsRange {
     // Another time, or other streams, can be far denser.
     if (this.last !== undefined && this.last.from !== range.to) this.stepMs = firstStepMs;
-    let newest = this.distrustsList ? this.now : 0;
+    let newest = this.distrustsList ? this.nowMs : 0;
     let oldest = this.distrustsList ? 0 : Infinity;
-    for (const { lastEventTime = this.now, creationTime = 0 } of streams) {
+    for (const { lastEventTime = this.nowMs, creationTime = 0 } of streams) {
       newest = Math.max(newest, lastEventTime);
       oldest = Math.min(oldest, Math.min(creationTime, lastEventTime) - maxLateMs);
     }

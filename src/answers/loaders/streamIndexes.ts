@@ -83,11 +83,11 @@ export class StreamIndexes {
   }
 
   /** The stream and time (Unix ms) of the oldest event. */
-  get oldest(): { readonly name: string; readonly time: number } | undefined {
+  get oldest(): { readonly name: string; readonly timeMs: number } | undefined {
     return Array.from(this.streams, ([name, { events }]) => ({
       name,
-      time: events[0]?.timestamp ?? 0,
-    })).sort((one, other) => one.time - other.time)[0];
+      timeMs: events[0]?.timestamp ?? 0,
+    })).sort((one, other) => one.timeMs - other.timeMs)[0];
   }
 
   remove(name: string): void {
@@ -113,9 +113,9 @@ export class StreamIndexes {
         const before = indexed.logs[logs.length]?.log;
         const log = await inSlices(AuditLog.inSteps(text, before), hostSlicing);
         const entries = log.length > 0 ? undefined : this.streams.get(name)?.events;
-        const days =
+        const dayStartsUsecs =
           entries && distinct(entries.map((one) => dayOf(msToUsecs(one.timestamp)) * dayUsecs));
-        logs.push({ origin: name, name, arn: this.arn, log, days });
+        logs.push({ origin: name, name, arn: this.arn, log, dayStartsUsecs });
       }
       if (edition !== indexed.edition || logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
         this.indexed = { logs, edition, clients: await this.indexClientLogs(logs) };

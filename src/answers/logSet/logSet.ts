@@ -62,8 +62,11 @@ export class LogSet {
   }
 
   /** When the logs were fetched from AWS, Unix µs; undefined if any of them is a file. */
-  get readAt(): number | undefined {
-    const first = this.logs.reduce((least, { readAt = NaN }) => Math.min(least, readAt), Infinity);
+  get readAtUsecs(): number | undefined {
+    const first = this.logs.reduce(
+      (least, { readAtMs = NaN }) => Math.min(least, readAtMs),
+      Infinity,
+    );
     return Number.isFinite(first) ? msToUsecs(first) : undefined;
   }
 

@@ -117,7 +117,7 @@ export function* withHsmNames(
 ): Steps<readonly RecordLog[]> {
   const unnamed = logs
     .filter((log) => isUnnamed(log) && streamsOf(log.table).size === 1)
-    .sort((one, other) => one.table.time(0) - other.table.time(0) || 0);
+    .sort((one, other) => one.table.timeUsecs(0) - other.table.timeUsecs(0) || 0);
   const writers = shared.flatMap(({ later, earlier }) => [later, earlier]);
   const streams = new Set(writers.flatMap(({ name, isStream }) => (isStream ? name : [])));
 
@@ -169,7 +169,7 @@ function edgeOf({ table, name }: RecordLog, isEnd: boolean): LogEdge | undefined
   for (let near = row; partition === 0 && near >= 0 && near < table.length; near += step)
     partition = partitionAt(table, near);
   const bootKey = `${table.bootKey(row)} ${partition}`;
-  return { name, isEnd, bootKey, sequence, time: table.time(row) };
+  return { name, isEnd, bootKey, sequence, time: table.timeUsecs(row) };
 }
 
 /** Links each log to the one whose last event its first event follows. */

@@ -61,7 +61,7 @@ export function* auditLogs(
     safety === undefined ? [] : [observeLogSafety(safety, record, isPartial, period.from)];
   const copied: readonly Fault[] = safety?.clusterCalls.mayBeCopy ? [{ kind: 'copied-group' }] : [];
   const scope = {
-    readAt: set.readAt,
+    readAtUsecs: set.readAtUsecs,
     ...period,
     isPart: isPartial,
     faults: [...(yield* collectInputFaults(set)), ...copied],
@@ -80,12 +80,18 @@ export function* auditLogs(
 export function* collectInputFaults(set: LogSet): Steps<readonly Fault[]> {
   const lists = new Set(set.logs.map(({ input }) => input?.faults ?? []));
   // A log that the editor has indexed has no `input`, so its stray text is looked for here.
-  const strays = set.logs.flatMap(({ input, log, name: stream, fileName: file, arn, days }) => {
-    if (input !== undefined) return [];
-    const part = createRawPart(log, new TextBytes(log.content), log.content.length, { record: 0 });
-    const found = findStrayFaults(new EventBatch(part, { stream, file }), arn !== undefined);
-    return found.flatMap((one) => days?.map((time) => ({ ...one, time })) ?? one);
-  });
+  const strays = set.logs.flatMap(
+    ({ input, log, name: stream, fileName: file, arn, dayStartsUsecs }) => {
+      if (input !== undefined) return [];
+      const part = createRawPart(log, new TextBytes(log.content), log.content.length, {
+        record: 0,
+      });
+      const found = findStrayFaults(new EventBatch(part, { stream, file }), arn !== undefined);
+      return found.flatMap(
+        (one) => dayStartsUsecs?.map((timeUsecs) => ({ ...one, timeUsecs })) ?? one,
+      );
+    },
+  );
   const noted = (yield* set.recordNotes()).flatMap((note) => faultOfNote(note) ?? []);
   const copies = [...findRepeatedLogs(set), ...(yield* findDifferingCopies(set))];
   return [...lists, strays, noted, findMaskingFaults(set), copies].flat();

@@ -174,7 +174,7 @@ function createFindingFilter(
     );
     return ({ row, related = row }) => {
       // A finding without a time may belong to any period.
-      const times = [log.table.time(row), log.table.time(related)];
+      const times = [log.table.timeUsecs(row), log.table.timeUsecs(related)];
       const isOutside =
         period && (Math.max(...times) < period.from || Math.min(...times) >= period.to);
       return isOutside !== true && rows?.has(row) !== false;

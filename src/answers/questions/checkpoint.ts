@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
-import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
+import { findEarliestUsecs } from '../../cluster/checkpoints/dayEvents';
 import { type Checkpoint, checkpointTimes } from '../../cluster/checkpoints/checkpoint';
 import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/comparison';
 import { EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
@@ -17,12 +17,11 @@ import { clustersOf } from '../input/namedLog';
 import { assertOneCluster, fetchGroupExpiry, newHash, readGroupedLogs } from './groupedLogs';
 import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './logGrouper';
 import type { SavedCheckpoint } from './references';
-import { startOfDay } from './verify';
+import { startOfDayMs } from './verify';
 import { allTimes } from '../../log/search/searchTimes';
 
 export interface CheckpointRequest {
-  /** Unix ms. */
-  readonly now: number;
+  readonly nowMs: number;
   readonly previous?: SavedCheckpoint | undefined;
   /** Earlier UTC days are copied from `previous` without a comparison. Later events are not added. */
   readonly period?: UsecsRange;
@@ -62,7 +61,7 @@ export async function createCheckpoint(
 export async function checkpointGroupedLogs(
   logs: GroupedLogs,
   files: readonly ExpiringLog[],
-  { now, previous, period: { from, to } = allTimes, run = atOnce }: CheckpointRequest,
+  { nowMs, previous, period: { from, to } = allTimes, run = atOnce }: CheckpointRequest,
 ): Promise<NewCheckpoint> {
   const before = previous?.checkpoint;
   if (logs.hasUnread) {
@@ -72,13 +71,14 @@ export async function checkpointGroupedLogs(
   }
   assertOneCluster(before?.cluster, logs.cluster);
   const group = await fetchGroupExpiry(files, logs, before);
-  const first = findEarliestTime(logs.boots);
+  const first = findEarliestUsecs(logs.boots);
   const isSequel = group === undefined && before !== undefined && followsCheckpoint(first, before);
   const steps = hashNewEvents(before?.boots ?? [], logs.boots, {
     newHash,
-    since: from === -Infinity ? undefined : msToUsecs(startOfDay(Math.floor(usecsToMs(from)))),
-    until: to,
-    expiry: isSequel ? first + 1 : group?.expiry && msToUsecs(group.expiry.before),
+    sinceUsecs:
+      from === -Infinity ? undefined : msToUsecs(startOfDayMs(Math.floor(usecsToMs(from)))),
+    untilUsecs: to,
+    expiryUsecs: isSequel ? first + 1 : group?.expiry && msToUsecs(group.expiry.before),
   });
   const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
   if (boots.length === 0 && before === undefined) {
@@ -91,7 +91,7 @@ export async function checkpointGroupedLogs(
   const cluster = logs.cluster ?? before?.cluster;
   const expiry = group?.expiry ?? before?.expiry;
   return {
-    checkpoint: { cluster, made: now, previous: previous?.sha256, expiry, boots },
+    checkpoint: { cluster, made: nowMs, previous: previous?.sha256, expiry, boots },
     isSequel,
     shortened: group?.shortened,
     untimed: logs.untimed,
@@ -102,16 +102,15 @@ export async function checkpointGroupedLogs(
 /** Whether logs that begin at a time (Unix µs) follow a checkpoint, or repeat only its last day. */
 function followsCheckpoint(first: number, checkpoint: Checkpoint): boolean {
   const { from, to } = checkpointTimes(checkpoint);
-  const lastDay = msToUsecs(startOfDay(usecsToMs(to)));
+  const lastDay = msToUsecs(startOfDayMs(usecsToMs(to)));
   return first >= (from < lastDay ? lastDay : to);
 }
 
 /**
  * Hashes logs that are already open.
- * @param now Unix ms
  * @returns undefined if they have no events with a time, have lost their original text, or are of several clusters
  */
-export function* checkpointLogSet({ logs }: LogSet, now: number): Steps<Checkpoint | undefined> {
+export function* checkpointLogSet({ logs }: LogSet, nowMs: number): Steps<Checkpoint | undefined> {
   const clusters = clustersOf(logs).flatMap((name) => findClusterId(name) ?? []);
   const [cluster, other] = new Set(clusters.filter(({ length }) => length >= minClusterIdLength));
   const grouped = new EventsByBoot();
@@ -122,5 +121,5 @@ export function* checkpointLogSet({ logs }: LogSet, now: number): Steps<Checkpoi
     yield;
   }
   const { boots } = yield* hashNewEvents([], grouped.boots, { newHash });
-  return boots.length === 0 ? undefined : { cluster, made: now, previous: undefined, boots };
+  return boots.length === 0 ? undefined : { cluster, made: nowMs, previous: undefined, boots };
 }

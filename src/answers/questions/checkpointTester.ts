@@ -39,10 +39,10 @@ export class CheckpointTester {
   }
 
   /** @throws ChangedFile */
-  async result(notes: InputNotes, run: StepRunner, now: number): Promise<CheckpointTest> {
+  async result(notes: InputNotes, run: StepRunner, nowMs: number): Promise<CheckpointTest> {
     const { name, saved } = this;
     const { made } = saved.checkpoint;
-    const about = { name, sha256: saved.sha256, made, age: now - made };
+    const about = { name, sha256: saved.sha256, madeAtMs: made, age: nowMs - made };
     try {
       if (this.refusal !== undefined) throw new HumanError(this.refusal);
       const files = [...this.files];

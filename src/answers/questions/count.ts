@@ -99,13 +99,13 @@ export function* countEventsBy(
       for (let at = from; at < to; at++) {
         const row = own[at] ?? 0;
         for (let field = 0; field < readers.length; field++) values[field] = readers[field]?.(row);
-        const period = periodOf(table.time(row));
+        const period = periodOf(table.timeUsecs(row));
         const isCopy = senders.originalOf(number, row) !== undefined;
         const keys = keyField < 0 ? noKeys : readCommandKeys(table, row);
         if (keys.length === 0) add(period, isCopy);
         for (const key of keys) {
           values[keyField] = key;
-          add(period, isCopy, names?.label(key, table.time(row)));
+          add(period, isCopy, names?.label(key, table.timeUsecs(row)));
         }
       }
     };

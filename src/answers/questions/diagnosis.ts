@@ -69,7 +69,7 @@ export function matchesOfRows(table: EventTable, rows: Iterable<number>): Matche
   let [count, last] = [0, -Infinity];
   for (const row of rows) {
     count++;
-    if (table.time(row) > last) last = table.time(row);
+    if (table.timeUsecs(row) > last) last = table.timeUsecs(row);
   }
   return { count, lastUsecs: Number.isFinite(last) ? last : undefined };
 }

@@ -31,20 +31,20 @@ export function* findDifferingCopies(set: LogSet): Steps<readonly Fault[]> {
       yield* eachInSteps(log.length, (row) => {
         const isFirst = distinct[number]?.[next] === row;
         if (isFirst) next++;
-        visit({ log, number, row }, log.table.time(row), isFirst);
+        visit({ log, number, row }, log.table.timeUsecs(row), isFirst);
       });
     }
   }
   // To save memory, remember only the events that have a duplicate.
   yield* eachEvent((_, time, isFirst) => isFirst || firstByTime.set(time, undefined));
   const differing: Fault[] = [];
-  yield* eachEvent((copy, time, isFirst) => {
-    const first = firstByTime.get(time);
-    if (isFirst && firstByTime.has(time)) firstByTime.set(time, copy);
+  yield* eachEvent((copy, timeUsecs, isFirst) => {
+    const first = firstByTime.get(timeUsecs);
+    if (isFirst && firstByTime.has(timeUsecs)) firstByTime.set(timeUsecs, copy);
     else if (first !== undefined && differs(first, copy)) {
       const { number, row } = copy;
       const hsm = streamOfRow(set.logs[number], row);
-      differing.push({ kind: 'differing-copies', hsm, time, event: toEventRef(number, row) });
+      differing.push({ kind: 'differing-copies', hsm, timeUsecs, event: toEventRef(number, row) });
     }
   });
   return differing;
@@ -57,9 +57,9 @@ export function findRepeatedLogs({ logs }: LogSet): readonly Fault[] {
     const { table } = named.log;
     for (const row of table.length > 1 && !named.arn ? [0, table.length - 1] : []) {
       const hsm = hsmIdIn(streamOfRow(named, row) ?? '');
-      if (hsm === undefined || Number.isNaN(table.time(row))) continue;
+      if (hsm === undefined || Number.isNaN(table.timeUsecs(row))) continue;
       const event = [
-        table.time(row),
+        table.timeUsecs(row),
         table.rebootCounter(row),
         ...identity.map((read) => read(table, row)),
       ];

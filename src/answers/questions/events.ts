@@ -44,7 +44,7 @@ export function* listBriefEvents(
     const [ended, keys] = [table.outcome(row), readCommandKeys(table, row)];
     const { name = null, sure } = senders.senderAt(log, row, false);
     const original = senders.originalOf(log, row);
-    const time = table.time(row);
+    const time = table.timeUsecs(row);
     const labels = keys.map((key) => names?.label(key, time) ?? '');
     return {
       event: searchTextForEvent(set, toEventRef(log, row)),

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
 import type { HashFactory } from '../../cluster/checkpoints/canonicalForm';
 import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
-import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
+import { findEarliestUsecs } from '../../cluster/checkpoints/dayEvents';
 import { computeExpiry, describeShortening } from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
 import { usecsToMs } from '../../log/time/units';
@@ -54,7 +54,7 @@ export async function fetchGroupExpiry(
   if (group === undefined) return undefined;
   const present = await group.retention?.();
   return {
-    expiry: computeExpiry(saved?.expiry, present, usecsToMs(findEarliestTime(boots))),
+    expiry: computeExpiry(saved?.expiry, present, usecsToMs(findEarliestUsecs(boots))),
     shortened: saved && describeShortening(saved, present),
   };
 }

@@ -23,23 +23,23 @@ const maxDelay = dayUsecs;
 
 /**
  * @param isPart whether the record may lack the first events of its HSMs
- * @param from the start of the audited period, Unix µs
+ * @param fromUsecs the start of the audited period, Unix µs
  */
 export function observeLogSafety(
   safety: GroupSafety,
   record: ClusterRecord,
   isPart: boolean,
-  from = -Infinity,
+  fromUsecs = -Infinity,
 ): SourceCheck {
   const { settings, streams, deletions, retentionChanges } = safety;
   const unlisted =
     settings.value === undefined ? l10n.t('The log group is not listed.') : undefined;
   const unloaded = isPart ? l10n.t('It needs the first events of each stream.') : undefined;
   const tooOld =
-    Math.max(from, record.first) < msToUsecs(safety.historyFrom)
+    Math.max(fromUsecs, record.firstUsecs) < msToUsecs(safety.historyFromMs)
       ? l10n.t(
           'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
-          formatUtcDay(msToUsecs(safety.historyFrom)),
+          formatUtcDay(msToUsecs(safety.historyFromMs)),
         )
       : undefined;
   const reasons = {
@@ -123,16 +123,16 @@ function* findLateStreams(
   for (const { name: hsm, creationTime = NaN } of streams.value) {
     // The cache has the events of an earlier stream of that name, whose deletion is judged by itself.
     if (deletions.some((one) => one.hsm === hsm)) continue;
-    const time = msToUsecs(creationTime);
-    const first = hsms.find(({ name }) => name === hsm)?.first ?? NaN;
-    if (!(time - first > maxDelay)) continue;
+    const timeUsecs = msToUsecs(creationTime);
+    const first = hsms.find(({ name }) => name === hsm)?.firstUsecs ?? NaN;
+    if (!(timeUsecs - first > maxDelay)) continue;
     const headline = l10n.t(
       'The log stream {0} was created {1} after its first event',
       formatName(hsm),
-      formatLength(time - first),
+      formatLength(timeUsecs - first),
     );
     const sentence = l10n.t('{0}, which is from {1}.', headline, formatUtc(first));
-    yield { rule: 'stream-created-late', subject: hsm, headline, sentence, time, hsm };
+    yield { rule: 'stream-created-late', subject: hsm, headline, sentence, timeUsecs, hsm };
   }
 }
 
@@ -186,15 +186,15 @@ function describeRetentionChange(
 }
 
 function describeCall(
-  { name, time, id, address, rejection }: TrailEvent,
+  { name, timeMs, id, address, rejection }: TrailEvent,
   headline: string,
 ): Omit<Observation, 'rule'> {
   const from = address === undefined ? name : l10n.t('{0} from {1}', name, address);
   const details = rejection === undefined ? from : `${from}: ${rejection}`;
   return {
-    subject: id ?? `${name} ${time}`,
+    subject: id ?? `${name} ${timeMs}`,
     headline,
     sentence: `${headline} (${printable(details)}).`,
-    time: Number.isNaN(time) ? undefined : msToUsecs(time),
+    timeUsecs: Number.isNaN(timeMs) ? undefined : msToUsecs(timeMs),
   };
 }

@@ -14,10 +14,10 @@ export function withLookedUpCalls(
   safety: GroupSafety | undefined,
 ): ClusterRecord {
   if (safety === undefined) return record;
-  const { clusterCalls, keyStore, historyFrom } = safety;
+  const { clusterCalls, keyStore, historyFromMs } = safety;
   const listing = { ...noListing, problems: [], file: 'CloudTrail', time: undefined };
   const coverage = ({ unread }: typeof clusterCalls) => ({
-    from: msToUsecs(historyFrom),
+    from: msToUsecs(historyFromMs),
     unread: unread && printable(unread, 1000),
   });
   const cluster = /^cluster-[\da-z]+$/i.exec(clusterId(safety))?.[0];

@@ -13,8 +13,7 @@ interface RenewalRequest {
   /** The name of the checkpoint's file. */
   readonly name: string;
   readonly saved: SavedCheckpoint;
-  /** Unix ms. */
-  readonly now: number;
+  readonly nowMs: number;
   readonly run: StepRunner;
 }
 
@@ -31,7 +30,7 @@ export interface Renewal {
 export async function renewCheckpoint(
   files: readonly ExpiringLog[],
   notes: InputNotes,
-  { name, saved, now, run }: RenewalRequest,
+  { name, saved, nowMs, run }: RenewalRequest,
 ): Promise<Renewal> {
   const spill = new TextSpill();
   try {
@@ -43,10 +42,10 @@ export async function renewCheckpoint(
     );
     const next = logs.hasUnread
       ? undefined
-      : await checkpointGroupedLogs(logs, files, { now, previous: saved, run });
+      : await checkpointGroupedLogs(logs, files, { nowMs, previous: saved, run });
     const { made } = reference;
     return {
-      test: { name, sha256, made, age: now - made, result, events, ranges, shortened },
+      test: { name, sha256, madeAtMs: made, age: nowMs - made, result, events, ranges, shortened },
       next: next?.checkpoint,
     };
   } finally {

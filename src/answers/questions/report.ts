@@ -60,7 +60,7 @@ export async function* generateReport(
       const row = rowOf(ref);
       const log = record.logs[logOf(ref)];
       if (named === undefined || log === undefined) throw new RangeError(`no log ${logOf(ref)}`);
-      const time = log.table.time(row);
+      const time = log.table.timeUsecs(row);
       const file = nameOf(logOf(ref));
       const { line = null, record: number = null } =
         file === null ? {} : locateInSource(named, row);

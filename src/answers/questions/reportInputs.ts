@@ -96,7 +96,7 @@ export function* countEventsByHsm(
     counts.set(hsm, (counts.get(hsm) ?? 0) + count);
   };
   const addRow = (log: RecordLog, row: number): void => {
-    const time = log.table.time(row);
+    const time = log.table.timeUsecs(row);
     if (time >= from && time < to) add(log, row, 1);
   };
   const distinct =

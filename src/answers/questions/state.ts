@@ -13,7 +13,7 @@ import { RecordMatches } from './recordMatches';
 
 export interface StateOptions {
   /** Unix µs, inclusive. By default, the end of the log. */
-  readonly at?: number | undefined;
+  readonly atUsecs?: number | undefined;
   /** Limits the `tables` to the users, keys and HSMs of the matching events. */
   readonly where?: Search | undefined;
 }
@@ -32,10 +32,10 @@ export interface StateAnswer {
  */
 export function* buildStateAnswer(
   set: LogSet,
-  { at, where }: StateOptions = {},
+  { atUsecs, where }: StateOptions = {},
 ): Steps<StateAnswer> {
   const record = yield* set.record();
-  const time = at ?? record.last;
+  const time = atUsecs ?? record.lastUsecs;
   const facts = yield* RecordFacts.read(record, -Infinity, time + 1, set.isPart);
   const state = yield* buildInventory(facts, buildNamedState(record, time));
   const version = state.listings.length === 0 ? 1 : 2;

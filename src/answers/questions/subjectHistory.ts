@@ -19,7 +19,7 @@ import { mapLazily } from '../../log/collections/lazyList';
 import type { Steps } from '../../log/collections/slices';
 import type { UsecsRange } from '../../log/time/units';
 import type { LogSet } from '../logSet/logSet';
-import { isLabelledEntry, lastSeen } from '../../cluster/record/names/listedKeys';
+import { isLabelledEntry, lastSeenUsecs } from '../../cluster/record/names/listedKeys';
 import type { KeyEntry } from '../../cluster/record/tables/keys';
 import { toExactNumber } from '../../log/text/exactNumber';
 import { findLabel, labelSearch } from '../logSet/labelSearch';
@@ -117,7 +117,9 @@ export function* buildSubjectHistory(
         ...(hasListings && { labels: label }),
       },
       rows: mapLazily(
-        period ? events.filter(({ time }) => time >= period.from && time < period.to) : events,
+        period
+          ? events.filter(({ timeUsecs }) => timeUsecs >= period.from && timeUsecs < period.to)
+          : events,
         (event) => eventRow(record, event),
       ),
     },
@@ -172,26 +174,26 @@ function listKeyLifetimes(
 ): readonly LifetimeSummary[] {
   return [...keys].flatMap((key) => {
     const { handle } = key;
-    const label = record.names.label(handle, lastSeen(key)) ?? null;
+    const label = record.names.label(handle, lastSeenUsecs(key)) ?? null;
     const lifetimes = summariseLifetimes(record, { key: handle }, [key]);
     return lifetimes.map((lifetime) => ({ ...lifetime, handle: String(handle), label }));
   });
 }
 
-function eventRow(record: ClusterRecord, { event, time, hsms }: HistoryEvent): RecordRow {
+function eventRow(record: ClusterRecord, { event, timeUsecs, hsms }: HistoryEvent): RecordRow {
   const table = record.tableOf(event);
   const row = rowOf(event);
   const [ended, by] = [table.outcome(row), record.senderOf(event)];
   const keys = readPrintedKeys(table, row);
   return {
-    time: Number.isNaN(time) ? null : time,
+    time: Number.isNaN(timeUsecs) ? null : timeUsecs,
     opcode: table.opcode(row) ?? null,
     success: ended === OutcomeCode.unknown ? null : ended === OutcomeCode.success,
     by: by.name ?? null,
     sure: by.sure,
     user: table.targetUser(row) ?? table.user(row) ?? null,
     keys: keys.map(String),
-    labels: keys.map((key) => record.names.label(key, time) ?? ''),
+    labels: keys.map((key) => record.names.label(key, timeUsecs) ?? ''),
     on: hsms,
     rebootCounter: table.rebootCounter(row) ?? null,
     sequence: table.sequence(row) ?? null,

@@ -69,8 +69,8 @@ export class LogSummary {
   /** Events that should have a result but do not. */
   withoutResult = 0;
   /** Unix µs; NaN if no event has a time. */
-  first = NaN;
-  last = NaN;
+  firstUsecs = NaN;
+  lastUsecs = NaN;
   readonly streams = new Map<string | undefined, EventCounter>();
   readonly opcodes = new Map<string | undefined, EventCounter>();
   readonly users = new Map<string, EventCounter>();
@@ -137,8 +137,9 @@ export class LogSummary {
     const { kinds, names, times } = tallyOf(piece, rows);
     const { first, last, withoutTime } = times;
     this.withoutTime += withoutTime;
-    if (!(first >= this.first)) this.first = Number.isNaN(first) ? this.first : first;
-    if (!(last <= this.last)) this.last = Number.isNaN(last) ? this.last : last;
+    if (!(first >= this.firstUsecs))
+      this.firstUsecs = Number.isNaN(first) ? this.firstUsecs : first;
+    if (!(last <= this.lastUsecs)) this.lastUsecs = Number.isNaN(last) ? this.lastUsecs : last;
     let hasCertificates = false;
     for (const { shape, at, events } of kinds) {
       const kind = this.kinds.get(shape) ?? this.addKind(shape, batch, firstRow + at);

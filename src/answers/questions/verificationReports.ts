@@ -28,7 +28,7 @@ const bootColumn = 2;
 
 /** schemas/verify-1.schema.json */
 export function* formatVerificationJson(
-  { result, cluster, saved, since, until, expiry, events, ranges }: Verification,
+  { result, cluster, saved, sinceMs, untilMs, expiry, events, ranges }: Verification,
   name: string,
   notes: readonly Note[],
 ): Iterable<string> {
@@ -42,13 +42,13 @@ export function* formatVerificationJson(
       made: saved && isoTime(saved.checkpoint.made),
       sha256: saved?.sha256,
     },
-    since: since === undefined ? undefined : isoTime(since),
+    since: sinceMs === undefined ? undefined : isoTime(sinceMs),
     retention:
       expiry !== undefined && Number.isFinite(expiry.days)
         ? { days: expiry.days, before: isoTime(expiry.before) }
         : undefined,
     events,
-    notes: [...notes, ...laterDays(until).map((sentence) => ({ code: 'skipped', sentence }))],
+    notes: [...notes, ...laterDays(untilMs).map((sentence) => ({ code: 'skipped', sentence }))],
   });
   yield `${head.slice(0, -1)},"ranges":[`;
   for (const [at, range] of ranges.entries()) yield `${at > 0 ? ',' : ''}\n${rangeJson(range)}`;
@@ -73,9 +73,9 @@ function rangeJson({
     first: formatHex(sequences?.[0]),
     last: formatHex(sequences?.[1]),
     events,
-    differences: differences?.map(({ sequence, time, reference, found }) => ({
+    differences: differences?.map(({ sequence, timeUsecs, reference, found }) => ({
       sequence: formatHex(sequence),
-      time: isoMicroseconds(time),
+      time: isoMicroseconds(timeUsecs),
       reference,
       found,
     })),
@@ -145,9 +145,14 @@ function cellsOf({ first, last, events }: RangeRun): readonly string[] {
 }
 
 /** An event's number, time and opcode, then the lines that differ. */
-function differenceLines({ sequence, time, reference, found }: EventDifference): readonly string[] {
+function differenceLines({
+  sequence,
+  timeUsecs,
+  reference,
+  found,
+}: EventDifference): readonly string[] {
   const [, opcode] = /(?:^Opcode\s*:\s*|"op_code":")(\w+)/m.exec(reference ?? found ?? '') ?? [];
-  const title = [formatHex(sequence), isoMicroseconds(time), opcode].filter(Boolean).join(' ');
+  const title = [formatHex(sequence), isoMicroseconds(timeUsecs), opcode].filter(Boolean).join(' ');
   if (reference === undefined || found === undefined) return [title];
   const only = (text: string, other: string, mark: string): readonly string[] => {
     const others = new Set(other.split('\n'));
@@ -157,7 +162,7 @@ function differenceLines({ sequence, time, reference, found }: EventDifference):
 }
 
 function formatConclusion(verification: Verification): readonly string[] {
-  const { events, saved, since, until, expiry, shortened, ranges } = verification;
+  const { events, saved, sinceMs, untilMs, expiry, shortened, ranges } = verification;
   const counts = rangeVerdicts
     .filter((verdict) => events[verdict] > 0)
     .map((verdict) => `${formatInteger(events[verdict])} ${formatRangeVerdict(verdict)}`);
@@ -166,9 +171,9 @@ function formatConclusion(verification: Verification): readonly string[] {
     saved !== undefined &&
       events.changed > 0 &&
       l10n.t('A hash shows that a range has changed, not which of its events. A copy shows that.'),
-    since !== undefined &&
-      l10n.t('Days before {0} were not compared.', formatUtcDay(msToUsecs(since))),
-    ...laterDays(until),
+    sinceMs !== undefined &&
+      l10n.t('Days before {0} were not compared.', formatUtcDay(msToUsecs(sinceMs))),
+    ...laterDays(untilMs),
     expiry !== undefined &&
       events.expired > 0 &&
       (expiry.days === Infinity ||
@@ -205,18 +210,18 @@ function lacksOnlyOldest(ranges: readonly ComparedRange[]): boolean {
 }
 
 /** @param name of the reference */
-export function formatVerifyResult({ result, saved, until }: Verification, name: string): string {
+export function formatVerifyResult({ result, saved, untilMs }: Verification, name: string): string {
   const reference =
     saved === undefined
       ? formatFileName(name)
       : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
   return {
     unchanged:
-      until === undefined
+      untilMs === undefined
         ? l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference)
         : l10n.t(
             'Verified only before {0}, against {1}.',
-            formatUtcDay(msToUsecs(until)),
+            formatUtcDay(msToUsecs(untilMs)),
             reference,
           ),
     changed: l10n.t('Changed: the log differs from {0}.', reference),

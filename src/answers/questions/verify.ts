@@ -45,16 +45,16 @@ export interface Verification extends GroupExpiry {
   /** Undefined against a copy. */
   readonly saved: SavedCheckpoint | undefined;
   /** The start of the first day that was compared, if one was asked for. Unix ms. */
-  readonly since: number | undefined;
+  readonly sinceMs: number | undefined;
   /** The end of the last such day. */
-  readonly until: number | undefined;
+  readonly untilMs: number | undefined;
   readonly events: Readonly<Record<RangeVerdict, number>>;
   readonly ranges: readonly ComparedRange[];
 }
 
 /** The start of the UTC day. Both in Unix ms. */
-export function startOfDay(time: number): number {
-  return Math.floor(time / dayMs) * dayMs;
+export function startOfDayMs(timeMs: number): number {
+  return Math.floor(timeMs / dayMs) * dayMs;
 }
 
 /**
@@ -95,15 +95,15 @@ export async function verifyGroupedLogs(
   assertComparable({ reference, logs, files });
   const saved = 'checkpoint' in against ? against : undefined;
   const { expiry, shortened } = (await fetchGroupExpiry(files, logs, saved?.checkpoint)) ?? {};
-  const since = from === -Infinity ? undefined : startOfDay(Math.floor(usecsToMs(from)));
-  const until = to === Infinity ? undefined : startOfDay(Math.ceil(usecsToMs(to)) - 1) + dayMs;
+  const sinceMs = from === -Infinity ? undefined : startOfDayMs(Math.floor(usecsToMs(from)));
+  const untilMs = to === Infinity ? undefined : startOfDayMs(Math.ceil(usecsToMs(to)) - 1) + dayMs;
   const ranges = await run(
     compareBoots(reference.boots, logs.boots, {
       newHash,
-      since: since === undefined ? undefined : msToUsecs(since),
-      until: until === undefined ? undefined : msToUsecs(until),
-      expiry: expiry && msToUsecs(expiry.before),
-      coveredUntil: saved && coveredUntil(saved.checkpoint),
+      sinceUsecs: sinceMs === undefined ? undefined : msToUsecs(sinceMs),
+      untilUsecs: untilMs === undefined ? undefined : msToUsecs(untilMs),
+      expiryUsecs: expiry && msToUsecs(expiry.before),
+      coveredUntilUsecs: saved && coveredUntil(saved.checkpoint),
       hasUnread: logs.hasUnread,
     }),
     l10n.t('Comparing the events'),
@@ -111,7 +111,7 @@ export async function verifyGroupedLogs(
   const events = countByVerdict(ranges);
   const result = decideResult(ranges, logs, 'hasUnread' in reference ? reference : undefined);
   const cluster = logs.cluster ?? reference.cluster;
-  return { result, cluster, saved, since, until, expiry, shortened, events, ranges };
+  return { result, cluster, saved, sinceMs, untilMs, expiry, shortened, events, ranges };
 }
 
 function assertComparable({ reference, logs, files }: Sides): void {

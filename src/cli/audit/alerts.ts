@@ -26,9 +26,9 @@ export interface Alert extends FindingReport {
 }
 
 export function describeAuditScope(verdict: Verdict, clusters: readonly string[]): AuditScope {
-  const { record, end } = verdict.facts;
+  const { record, endUsecs } = verdict.facts;
   const judged = verdict.isNarrowed === true ? undefined : countJudgedEvents(verdict);
-  return { clusters, hsms: record.hsms.map(({ name }) => name), endUsecs: end, judged };
+  return { clusters, hsms: record.hsms.map(({ name }) => name), endUsecs, judged };
 }
 
 /** Says why a baseline cannot be used, if it records another cluster. */
@@ -72,7 +72,7 @@ function compareWithEntry(
   { context }: Verdict,
 ): Alert {
   const { finding, reported } = report;
-  const seen = { through: endUsecs + 1, covers: before.covers, isBaseline: true };
+  const seen = { throughUsecs: endUsecs + 1, covers: before.covers, isBaseline: true };
   const news = listNews(seen, [finding.plain], context);
   const novelty = news.length > 0 ? 'updated' : judgeNovelty(finding.plain, reported, before);
   const { refusals } = before.covers ?? {};
@@ -149,14 +149,14 @@ export function subtractBaseline(
 
 /** The properties of a SARIF result from which `parseBaseline` restores `reported`. */
 export function reportedProperties({ finding, reported }: Alert): object {
-  const { level, incident, last, through, covers } = reported;
+  const { level, incident, lastUsecs, throughUsecs, covers } = reported;
   const { isOngoing: ongoing, plain } = finding;
   return {
     level,
     incident,
     ongoing,
-    lastUsecs: last,
-    throughUsecs: through,
+    lastUsecs,
+    throughUsecs,
     covers,
     fault: plain.fault,
   };

@@ -27,10 +27,10 @@ export function listReports({ findings, incidents, context }: Verdict): readonly
   const byId = new Map(incidents.map((incident) => [incident.id, incident]));
   const fingerprintOf = fingerprinter();
   return findings.filter(isOpen).map((finding) => {
-    const { rule, level, last, isState, incident, plain, identity } = finding;
-    const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
+    const { rule, level, lastUsecs, isState, incident, plain, identity } = finding;
+    const throughUsecs = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
     const covers = countCovered([plain], context);
-    const reported = { rule: rule.id, level, last, through, incident, covers };
+    const reported = { rule: rule.id, level, lastUsecs, throughUsecs, incident, covers };
     return { finding, fingerprint: fingerprintOf(identity), reported };
   });
 }
@@ -88,9 +88,9 @@ function createResultFinder(
   const claimed = new Set(reports.map(({ fingerprint }) => fingerprint));
   // Match a finding whose start has moved by its incident and its last event. A stopped routine's incident id changes
   // with its start, so match that by rule instead, provided that an event ended it before the log did.
-  const endsOf = ({ incident, rule, last }: BaselineEntry): readonly string[] =>
-    (rule === 'routine-stopped' && last < endUsecs ? [incident, rule] : [incident]).map(
-      (one) => `${one} ${last}`,
+  const endsOf = ({ incident, rule, lastUsecs }: BaselineEntry): readonly string[] =>
+    (rule === 'routine-stopped' && lastUsecs < endUsecs ? [incident, rule] : [incident]).map(
+      (one) => `${one} ${lastUsecs}`,
     );
   const unclaimed = new Map(
     [...results].flatMap(([print, one]) =>

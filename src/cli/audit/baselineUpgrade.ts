@@ -77,7 +77,7 @@ function findExcerptGaps(
   );
   if (excerpt === undefined) return [];
   const gaps = reports.filter(
-    ({ reported: { rule, last } }) => rule === excerpt.rule && last <= excerpt.last,
+    ({ reported: { rule, lastUsecs } }) => rule === excerpt.rule && lastUsecs <= excerpt.lastUsecs,
   );
   const { missing = 0 } = countCovered(
     gaps.map(({ finding }) => finding.plain),

@@ -58,11 +58,12 @@ export async function auditCluster(
     printNote(io, noteText({ file: stringValue(args, 'baseline'), sentence: refusal }));
     return exitCodes.failed;
   }
-  const now = io.now?.() ?? Date.now();
+  const now = io.nowMs?.() ?? Date.now();
   const { time: period, search } = resolvePeriod(args, io, set.times);
   if (!overlapsLog(period, record)) {
     const none = l10n.t('there are no events in this period.');
-    if (Number.isFinite(record.first)) printNote(io, withLogEnd(none, period, record.last));
+    if (Number.isFinite(record.firstUsecs))
+      printNote(io, withLogEnd(none, period, record.lastUsecs));
     problems.raise(exitCodes.found);
     return problems.exitCodeOf((effect) => baseline === undefined || effect === 'failure');
   }

@@ -36,7 +36,7 @@ export function decideAuditOutcome(
   const { facts, findings, openFaults, context } = news;
   const faults = context.rule('not-audited') === undefined ? [] : facts.faults;
   const reported = new Set<string>(
-    faults.flatMap(({ kind, time = -Infinity }) => (time < facts.to ? kind : [])),
+    faults.flatMap(({ kind, timeUsecs = -Infinity }) => (timeUsecs < facts.toUsecs ? kind : [])),
   );
   const open = new Set<unknown>(
     hasBaseline ? findings.filter(isOpen).map(({ plain }) => plain.fault) : openFaults,
@@ -77,11 +77,12 @@ function gateExitCode({ news, safety }: Audit, least: Level, io: Io): number {
 }
 
 /** Whether a tenth of the period's results cannot be read, so that no `--fail-on` can pass. */
-function lacksResults({ events, record, from }: RecordFacts): boolean {
+function lacksResults({ events, record, fromUsecs }: RecordFacts): boolean {
   const count = (list: Float64Array): number =>
     list.reduce(
       (sum, event) =>
-        sum + Number(from <= record.first || record.timeOf(event as EventRef) >= from),
+        sum +
+        Number(fromUsecs <= record.firstUsecs || record.usecsOf(event as EventRef) >= fromUsecs),
       0,
     );
   const unreadable = count(events.withCopies(Unsuccessful.unreadable));

@@ -54,7 +54,7 @@ export function renderIncidentSteps(incident: Incident, style: AuditTextStyle): 
   const size =
     extent.findings === 1 ? l10n.t('1 finding') : l10n.t('{0} findings', extent.findings);
   const rows = steps.flatMap((step) => [
-    [clock(step.time), formatIncidentStep(step)],
+    [clock(step.timeUsecs), formatIncidentStep(step)],
     ...(step.why ? [['', styled(io, 'dim', step.why)]] : []),
   ]);
   const frame = [

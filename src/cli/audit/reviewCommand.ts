@@ -74,7 +74,7 @@ export const reviewCommand: CliCommand = {
       printNote(io, l10n.t('no review was written.'));
       return exitCodes.failed;
     }
-    const signed = { by, date: formatUtcDay(msToUsecs(io.now?.() ?? Date.now())) };
+    const signed = { by, date: formatUtcDay(msToUsecs(io.nowMs?.() ?? Date.now())) };
     try {
       if (open.length > 0)
         await editFile(file, (text) =>

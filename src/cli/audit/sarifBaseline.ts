@@ -108,8 +108,8 @@ function parseResult({
     {
       rule: ruleId,
       level,
-      last: Number(lastUsecs),
-      through: typeof throughUsecs === 'number' ? throughUsecs : undefined,
+      lastUsecs: Number(lastUsecs),
+      throughUsecs: typeof throughUsecs === 'number' ? throughUsecs : undefined,
       incident: typeof properties.incident === 'string' ? properties.incident : undefined,
       covers: coversIn(properties.covers),
       isOfFirstVersion: ongoing === undefined,
@@ -140,6 +140,9 @@ function inferScope(
   return {
     clusters: distinct(uris.map((uri) => /\bcluster-[a-z0-9]{11,16}\b/.exec(uri)?.[0])),
     hsms: distinct(streams.map((name) => name.replace(/\/record \d+$/, ''))),
-    endUsecs: [...reported.values()].reduce((most, { last }) => Math.max(most, last), -Infinity),
+    endUsecs: [...reported.values()].reduce(
+      (most, { lastUsecs }) => Math.max(most, lastUsecs),
+      -Infinity,
+    ),
   };
 }

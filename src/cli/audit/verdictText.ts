@@ -96,7 +96,7 @@ export function renderAuditHeader(
   { io, clock, isLocal }: AuditTextStyle,
 ): Lines {
   const { record } = facts;
-  const [begin, end] = [Math.max(from, record.first), Math.min(to, record.last)];
+  const [begin, end] = [Math.max(from, record.firstUsecs), Math.min(to, record.lastUsecs)];
   const isWhole = !record.isMixed && countMissingEvents(facts.gapsBetween(begin, end)) === 0n;
   const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
   const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
@@ -115,10 +115,10 @@ function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style
   const widest = (textOf: (one: Incident) => string): number =>
     open.reduce((most, one) => Math.max(most, textOf(one).length), 0);
   const [levels, ids] = [widest(({ level }) => formatLevel(level)), widest(idOf)];
-  const year = clock(verdict.facts.end).slice(0, 5);
-  const isOneYear = open.every(({ time }) => clock(time).startsWith(year));
+  const year = clock(verdict.facts.endUsecs).slice(0, 5);
+  const isOneYear = open.every(({ timeUsecs }) => clock(timeUsecs).startsWith(year));
   return (incident: Incident): Lines => {
-    const { level, time, headline } = incident;
+    const { level, timeUsecs, headline } = incident;
     const word = formatLevel(level).padEnd(levels);
     const cells = [
       isUrgent(level) ? styled(io, 'red', word) : word,
@@ -126,7 +126,7 @@ function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style
       styled(
         io,
         'dim',
-        clock(time)
+        clock(timeUsecs)
           .slice(isOneYear ? year.length : 0, 16)
           .replace('T', ' '),
       ),
@@ -157,11 +157,11 @@ function quietSections(
     review ? [[id, l10n.t('{0}. Reason: {1}', headline, formatReview(review))]] : [],
   );
   const minor = changes.map((one) => [
-    clock(one.time),
+    clock(one.timeUsecs),
     `${formatIncidentStep(one)} [${one.rule.id}]`,
   ]);
-  const usual = routine.map(({ who, what, howOften, first, last }) => {
-    const [from = '', to = ''] = [first, last].map((time) => clock(time).slice(0, 10));
+  const usual = routine.map(({ who, what, howOften, firstUsecs, lastUsecs }) => {
+    const [from = '', to = ''] = [firstUsecs, lastUsecs].map((time) => clock(time).slice(0, 10));
     return [l10n.t('{0} to {1}', from, to), `${who} ${what}, ${howOften}`];
   });
   return [

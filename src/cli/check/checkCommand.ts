@@ -84,8 +84,8 @@ export const checkCommand: CliCommand = {
     let endUsecs = NaN;
     const select = (times: LogTimes) => {
       const { search, given: period, time } = resolveAndPrintPeriod(args, io, times);
-      endUsecs = times.last;
-      none = withLogEnd(none, time, times.last);
+      endUsecs = times.lastUsecs;
+      none = withLogEnd(none, time, times.lastUsecs);
       return { search: resolveSearch(search, names, io), period };
     };
     const checked = await checkFiles(logs, problems, {

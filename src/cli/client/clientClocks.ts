@@ -16,7 +16,8 @@ export class ClientClocks {
   add(file: string, batch: Batch): void {
     if (batch.client === undefined) {
       const { table } = batch.log;
-      for (const row of findRefusedLoginRows(table)) this.refused.push(usecsToMs(table.time(row)));
+      for (const row of findRefusedLoginRows(table))
+        this.refused.push(usecsToMs(table.timeUsecs(row)));
       return;
     }
     const mentions = getOrAdd(this.clients, file, () => new ClientMentions(false));
@@ -25,7 +26,7 @@ export class ClientClocks {
 
   warn(problems: Pick<InputProblems, 'say'>): void {
     for (const [file, { failedLogins }] of this.clients) {
-      const failed = failedLogins.map(({ time }) => time);
+      const failed = failedLogins.map(({ timeMs }) => timeMs);
       const offset = estimateClockOffset(
         failed,
         this.refused.sort((one, other) => one - other),

@@ -31,7 +31,7 @@ export class ClientLineCollector {
 
   constructor(
     private readonly args: CommandArgs,
-    private readonly io: Pick<Io, 'identify' | 'now'>,
+    private readonly io: Pick<Io, 'identify' | 'nowMs'>,
     private readonly isState = true,
   ) {
     this.report = new ClientReport(isState);
@@ -41,7 +41,7 @@ export class ClientLineCollector {
 
   /** The time span of the client logs, if the options depend on it. */
   get times(): LogTimes | undefined {
-    return Number.isFinite(this.span.last) ? this.span : undefined;
+    return Number.isFinite(this.span.lastUsecs) ? this.span : undefined;
   }
 
   add(file: LogFile, batch: Batch): void {
@@ -91,7 +91,11 @@ export class ClientLineCollector {
   }
 
   private selection(log: LogTimes | undefined): Selection {
-    const { search, time, at = Infinity } = resolvePeriod(this.args, this.io, log, this.isState);
-    return { terms: search?.terms ?? [], time: { ...time, to: Math.min(time.to, at + 1) } };
+    const {
+      search,
+      time,
+      atUsecs = Infinity,
+    } = resolvePeriod(this.args, this.io, log, this.isState);
+    return { terms: search?.terms ?? [], time: { ...time, to: Math.min(time.to, atUsecs + 1) } };
   }
 }

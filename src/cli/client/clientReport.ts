@@ -151,8 +151,8 @@ export class ClientReport {
         return {
           what: formatFailureTitle(failure, (ms) => formatMoment(msToUsecs(ms), isLocal)),
           count,
-          first: usecs(first.line.time),
-          last: usecs(last.time),
+          first: usecs(first.line.timeMs),
+          last: usecs(last.timeMs),
           hsm: first.line.hsm ?? null,
           key: first.line.key ?? null,
           remedy: (fact && remedyOf(fact)) ?? null,

@@ -152,7 +152,7 @@ export class EventPrinter {
     const divides = (time: number): boolean => time > start && time < start + millisecondUsecs;
     if (!divides(from) && !divides(to)) return false;
     const batch = indexFetchedEvents([entry]);
-    return batch.length > 0 && (batch.time(0) < from || batch.time(0) >= to);
+    return batch.length > 0 && (batch.timeUsecs(0) < from || batch.timeUsecs(0) >= to);
   }
 
   private batch(events: readonly PrintedEvent[], needsWho: boolean): EventBatch {

@@ -33,20 +33,22 @@ export interface EventRequest {
 }
 
 /**
- * @param now Unix ms
- * @param since the default start in Unix ms; if omitted, the start of the log
+ * @param sinceMs the default start; if omitted, the start of the log
  * @throws HumanError if the connection options are unusable
  */
 export async function resolveEventRequest(
   args: CommandArgs,
   io: Io,
-  now: number,
+  nowMs: number,
   signal: AbortSignal,
-  { since, retriesLists = true }: { readonly since?: number; readonly retriesLists?: boolean } = {},
+  {
+    sinceMs,
+    retriesLists = true,
+  }: { readonly sinceMs?: number; readonly retriesLists?: boolean } = {},
 ): Promise<EventRequest> {
   const source = await connectToCloudWatch(args, io, signal, { retriesLists });
   const cluster = parseGroupOperand(args.operands[0] ?? '');
-  const range = resolveFetchRange(args, now, since);
+  const range = resolveFetchRange(args, nowMs, sinceMs);
   const printer = new EventPrinter(io, args);
   return { source, cluster, range, printer, streams: namedStreams(args) };
 }

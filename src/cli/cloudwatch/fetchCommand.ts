@@ -80,7 +80,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   const { source, cluster, range, printer } = await resolveEventRequest(
     args,
     io,
-    systemClock.now(),
+    systemClock.nowMs(),
     signal,
   );
   printRange(args, io, range);

@@ -129,7 +129,7 @@ function isDocument({ values, operands }: CommandArgs): boolean {
 }
 
 async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
-  const now = systemClock.now();
+  const now = systemClock.nowMs();
   const { insights } = await connectToCloudWatch(args, io, signal);
   if (insights === undefined) throw new HumanError(l10n.t('Only CloudWatch answers queries.'));
   const lookbackMs = findLibraryQuery(args)?.needsAllTime === true ? Infinity : defaultLookbackMs;
@@ -153,7 +153,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
 async function resolveQuery(
   args: CommandArgs,
   io: Io,
-  now: number,
+  nowMs: number,
   usualStart: number,
 ): Promise<InsightsQuery> {
   const text = await readQueryText(args, io);
@@ -162,13 +162,13 @@ async function resolveQuery(
   const isTimed = (since ?? until) !== undefined || !document.header.has('range');
   const request = buildRunnableQuery(
     document,
-    { now, newest: undefined },
+    { nowMs, newestMs: undefined },
     {
       connection: 'default',
       ...(args.operands.length > 0 && {
         logGroups: args.operands.map((name) => parseGroupOperand(name).logGroup),
       }),
-      ...(isTimed && { range: resolveFetchRange(args, now, usualStart) }),
+      ...(isTimed && { range: resolveFetchRange(args, nowMs, usualStart) }),
     },
   );
   if (!('text' in request)) {

@@ -86,11 +86,11 @@ export async function searchAndPrint(
   signal: AbortSignal,
   usualLookbackMs: number,
 ): Promise<CommandResult> {
-  const now = systemClock.now();
+  const now = systemClock.nowMs();
   const count = tailCount(args);
   const lookbackMs = count === undefined ? usualLookbackMs : Infinity;
   const request = await resolveEventRequest(args, io, now, signal, {
-    since: Math.max(0, now - lookbackMs),
+    sinceMs: Math.max(0, now - lookbackMs),
   });
   const { source, cluster, streams, printer } = request;
   printNote(io, ...searchWarnings(args));

@@ -69,7 +69,7 @@ export const tailCommand: CliCommand = {
 
 async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
   printNote(io, ...searchWarnings(args));
-  const start = systemClock.now();
+  const start = systemClock.nowMs();
   const count = tailCount(args);
   // The printer must not hold events back for an end that never comes.
   const streamed = { ...args, values: { ...args.values, tail: undefined } };
@@ -86,7 +86,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     // Once, and early: a tail may never end.
     if (!hasReported) printer.reportLeftOut();
   };
-  let since = (now: number): number => (count === 0 ? now : rangeAt(now).from);
+  let sinceMs = (now: number): number => (count === 0 ? now : rangeAt(now).from);
   let dropKnown = (entries: readonly PrintedEvent[]) => entries;
   if (count === undefined) printRange(args, io, request.range);
   else if (count > 0) {
@@ -109,7 +109,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     if (entries.length === 0) printNote(io, l10n.t('No event matches so far.'));
     // The tail overlaps the backlog, so that no event is lost that was still on its way.
     const recent = Math.min(range.to, start + (source.clockAhead ?? 0)) - defaultLookbackMs;
-    since = () =>
+    sinceMs = () =>
       Math.max(
         range.from,
         recent,
@@ -124,8 +124,8 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     cluster,
     streams,
     query: buildSearchQuery(args),
-    since,
-    until: (now) => rangeAt(now).to,
+    sinceMs,
+    untilMs: (now) => rangeAt(now).to,
     ordersBacklog: true,
     clock: systemClock,
     signal,

@@ -97,7 +97,7 @@ export const countCommand: CliCommand = {
         );
       if (search !== undefined && problems.events > 0) diagnoseWhere(set, where, io);
       else if (rows.length === 0 && problems.events > 0)
-        printNote(io, withLogEnd(l10n.t('No event matches.'), time, set.times.last));
+        printNote(io, withLogEnd(l10n.t('No event matches.'), time, set.times.lastUsecs));
     } catch (error) {
       problems.reportChangedFile(error);
     }

@@ -6,7 +6,7 @@ import {
   maxColumnWidths,
   type EventColumn,
 } from '../../log/export/decodedColumns';
-import { eventTime, type LogEvent } from '../../log/syntax/auditEvent';
+import { eventUsecs, type LogEvent } from '../../log/syntax/auditEvent';
 import type { Irregularity } from '../../log/table/irregularity';
 import { outcomeOf } from '../../log/event/outcome';
 import type { EventOrigin } from '../../log/export/exportedEvent';
@@ -188,8 +188,8 @@ export class TableFormat implements OutputFormat {
   private clientTexts(line: ClientLine, ahead?: number): readonly string[] {
     const cellOf = (column: EventColumn): string => {
       const content = clientCell(line, column);
-      return column === 'time' && line.time !== undefined
-        ? this.formatTime(content, line.time * 1000, ahead)
+      return column === 'time' && line.timeMs !== undefined
+        ? this.formatTime(content, line.timeMs * 1000, ahead)
         : content;
     };
     if (this.options.columns !== undefined) return this.options.columns.map(cellOf);
@@ -216,7 +216,7 @@ export class TableFormat implements OutputFormat {
   useLabels(labelAt: LabelAt): void {
     this.labelAt = labelAt;
     this.isUnique = (table, row) =>
-      table.hasKey(row, (handle) => labelAt(handle, table.time(row)) !== undefined);
+      table.hasKey(row, (handle) => labelAt(handle, table.timeUsecs(row)) !== undefined);
   }
 
   get printWho(): OutputFormat['printWho'] {
@@ -300,7 +300,7 @@ export class TableFormat implements OutputFormat {
       if (column === 'subject' && this.isNarrow)
         return content.replace(/^(user "[^"\\]*") \(.*/, '$1');
       if (column !== 'time' || content === emptyCell) return content;
-      return this.formatTime(content, Number(eventTime(event)));
+      return this.formatTime(content, Number(eventUsecs(event)));
     });
   }
 

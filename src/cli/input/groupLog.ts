@@ -38,7 +38,7 @@ interface GroupOptions {
   /** Whether to read client logs; otherwise their lines are stray text. */
   readonly hasClients?: boolean;
   /** Leaves out events with an earlier timestamp, unless there is a cache. Unix ms. */
-  readonly since?: number | undefined;
+  readonly sinceMs?: number | undefined;
   /** The printed times that are needed, if not all are. */
   readonly period?: MsRange | undefined;
   /** The last events, if no others are needed. */
@@ -59,12 +59,12 @@ export function openGroupLog(
   let source: LogSource | undefined;
   let fetched: GroupFetch | undefined;
   const asksTrail = args.values['no-cloudtrail'] !== true;
-  const begun = io.now?.() ?? systemClock.now();
+  const begun = io.nowMs?.() ?? systemClock.nowMs();
   return {
     name,
     isSingleUse: true,
     isPartial: (options.period ?? options.last) !== undefined,
-    get readAt() {
+    get readAtMs() {
       return begun + (source?.clockAhead ?? 0);
     },
     expired: () =>
@@ -138,7 +138,7 @@ async function createGroupFetch(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  { since = allTime.from, period, last }: GroupOptions,
+  { sinceMs = allTime.from, period, last }: GroupOptions,
 ): Promise<GroupFetch> {
   const cluster = parseGroupOperand(args.operands[0] ?? '');
   const folder = stringValue(args, 'cache');
@@ -148,7 +148,7 @@ async function createGroupFetch(
     const streams = await listRequestedStreams(args, source, cluster, signal);
     const request = { source, streams, signal, last, onRetry: retryReporter(io) };
     return period === undefined
-      ? new OrderedFetch({ ...request, range: { ...allTime, from: since } })
+      ? new OrderedFetch({ ...request, range: { ...allTime, from: sinceMs } })
       : new PeriodFetch({ ...request, range: period });
   }
   // Always list the streams: the cache needs their ARNs and their creation and ingestion times.

@@ -6,7 +6,7 @@ import type { UnreadRange } from '../../sources/fetch/rangeFetch';
 import { fewStreams } from '../../sources/fetch/fetchPlan';
 import type { KnownStream } from '../../sources/model/logGroup';
 import { readFirstPage } from '../../sources/model/logSource';
-import { endOfTime } from '../../sources/model/timeRange';
+import { endOfTimeMs } from '../../sources/model/timeRange';
 
 /** CloudWatch's timestamp of an event is not the HSM's own, so this much more is fetched. */
 export const fetchMarginMs = dayMs;
@@ -35,10 +35,10 @@ export class PeriodFetch {
       .slice(0, fewStreams);
     const leads = await Promise.all(newest.map((stream) => this.measureLeadMs(stream)));
     const from = Math.max(0, range.from - driftMs - Math.max(0, ...leads));
-    const to = Math.min(endOfTime, range.to + fetchMarginMs);
+    const to = Math.min(endOfTimeMs, range.to + fetchMarginMs);
     yield* this.fetch(streams, { from, to });
     // Events that were delayed or imported can have any later timestamp.
-    const later = { from: to, to: endOfTime };
+    const later = { from: to, to: endOfTimeMs };
     const unfinished = streams.filter(({ name }) => !this.isPast(this.latest.get(name)));
     const next = await this.peek(unfinished, later);
     const past = next.filter((entry) => this.isPast(entry));
@@ -81,7 +81,8 @@ export class PeriodFetch {
     const event = page?.at(-1);
     if (event === undefined) return page === undefined ? fetchMarginMs : 0;
     const batch = indexFetchedEvents([{ stream, event }]);
-    const lead = batch.length > 0 ? Math.ceil(usecsToMs(batch.time(0))) - event.timestamp : NaN;
+    const lead =
+      batch.length > 0 ? Math.ceil(usecsToMs(batch.timeUsecs(0))) - event.timestamp : NaN;
     return Number.isFinite(lead) ? lead : fetchMarginMs;
   }
 
@@ -92,7 +93,7 @@ export class PeriodFetch {
   /** Whether an entry's printed time is after the range. */
   private isPast(entry: StreamEvent | undefined): boolean {
     const batch = indexFetchedEvents(entry === undefined ? [] : [entry]);
-    return batch.length > 0 && batch.time(0) >= msToUsecs(this.request.range.to);
+    return batch.length > 0 && batch.timeUsecs(0) >= msToUsecs(this.request.range.to);
   }
 
   private async *fetch(

@@ -24,19 +24,19 @@ export const periodOptions: Readonly<Record<string, CliOption>> = {
  */
 export function resolvePeriod(
   args: CommandArgs,
-  io: Pick<Io, 'identify' | 'now'>,
+  io: Pick<Io, 'identify' | 'nowMs'>,
   times?: LogTimes,
   areMoments = false,
 ): ParsedPeriod {
-  const now = io.now?.() ?? Date.now();
-  const log = Number.isFinite(times?.last) ? times : undefined;
+  const now = io.nowMs?.() ?? Date.now();
+  const log = Number.isFinite(times?.lastUsecs) ? times : undefined;
   const isLive = args.operands.some((word) =>
     word === '-' ? log && isRecent(log, now) : isGroupOperand(word, args, io),
   );
   const period = parsePeriodArgs(args, now, { log, areMoments, isLive });
   const { time, mistake = isLive ? findTypedConflict(args, now) : undefined } = period;
   if (mistake === undefined) return period;
-  throw new UnusableOption(withLogEnd(mistake.replace(/\.?$/, '.'), time, log?.last ?? NaN));
+  throw new UnusableOption(withLogEnd(mistake.replace(/\.?$/, '.'), time, log?.lastUsecs ?? NaN));
 }
 
 /** Like `resolvePeriod`, and prints how options and relative terms were understood. */

@@ -195,6 +195,6 @@ export async function readCluster(
   const record = runWithStatus(set.record(), l10n.t('Replaying the events'), io);
   for (const note of atOnce(set.recordNotes())) problems.show(note);
   const hasEvents = set.logs.some(({ log }) => log.table.length > 0);
-  if (hasEvents && !Number.isFinite(record.first)) printNote(io, whyNoRecord(set.logs));
+  if (hasEvents && !Number.isFinite(record.firstUsecs)) printNote(io, whyNoRecord(set.logs));
   return { set, record };
 }

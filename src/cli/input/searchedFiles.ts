@@ -83,10 +83,10 @@ export class SearchedFiles {
     const asked = parseWhere(args, Date.now()) ?? noSearch;
     const names = new SearchedNames(asked);
     const asksWho = showsWho || asksForNames(asked) || asksForGuess(asked);
-    const needsTimes = dependsOnLog(args) && named.every(({ readAt }) => readAt === undefined);
+    const needsTimes = dependsOnLog(args) && named.every(({ readAtMs }) => readAtMs === undefined);
     const attributed = asksWho ? withSenders(named, showsWho, statusRunner(io)) : named;
     const files = needsTimes ? attributed.map(withReadAhead) : attributed;
-    const now = io.now?.() ?? Date.now();
+    const now = io.nowMs?.() ?? Date.now();
     const times =
       asksWho || needsTimes ? await runFirstPass(files, now, names, needsTimes) : undefined;
     const period = resolveAndPrintPeriod(args, io, times);
@@ -116,7 +116,7 @@ export class SearchedFiles {
     const { events, clientLines } = this.diagnosis.rows;
     if (events + clientLines === 0) return;
     const diagnosis = await this.diagnosis.conclude(this.unfinished.size === 0, isScript(io));
-    printDiagnosis(diagnosis, search, this.hasFound ? Infinity : times.last, io);
+    printDiagnosis(diagnosis, search, this.hasFound ? Infinity : times.lastUsecs, io);
   }
 }
 
@@ -180,5 +180,5 @@ async function runFirstPass(
       // The second pass reports the error.
     }
   }
-  return isLive ? undefined : [events, lines].find(({ last }) => Number.isFinite(last));
+  return isLive ? undefined : [events, lines].find(({ lastUsecs }) => Number.isFinite(lastUsecs));
 }

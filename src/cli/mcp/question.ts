@@ -24,7 +24,7 @@ export type ToolResult = Pick<ToolAnswer, 'lists'> & Partial<Pick<ToolAnswer, 'n
 
 /** @throws HumanError if there is nothing to replay, since an empty answer would look like a pass */
 export function assertTimed({ times }: LogSet): void {
-  if (Number.isFinite(times.last)) return;
+  if (Number.isFinite(times.lastUsecs)) return;
   throw new HumanError(
     l10n.t('This needs audit events with times, and the logs have none. See overview.'),
   );
@@ -57,7 +57,7 @@ export function askLogs(
     const diagnosis = search && atOnce(diagnoseLogs([set], search, { isScript: false }));
     const sentence = diagnosis ? formatDiagnosis(diagnosis, quote) : '';
     const why =
-      search && sentence !== '' ? [withLogEnd(sentence, search.time, set.times.last)] : [];
+      search && sentence !== '' ? [withLogEnd(sentence, search.time, set.times.lastUsecs)] : [];
     const { lists, notes = [] } = await find({ ...snapshot, search });
     const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
     return { covers, lists, notes: [why, search?.notes ?? [], notes, onInput].flat() };
@@ -65,7 +65,7 @@ export function askLogs(
 }
 
 function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
-  const { set, period, notes, client, time } = snapshot;
+  const { set, period, notes, client, timeMs } = snapshot;
   const { refusal, times, logs } = set;
   const record = refusal === undefined ? yield* set.record() : undefined;
   const all = [...notes, ...(record === undefined ? [] : yield* set.recordNotes())];
@@ -79,24 +79,24 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
       l10n.t('The logs begin after the cluster was created, so earlier events are not covered.'),
     !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
   ];
-  const isCounted = record?.isMixed === false && Number.isFinite(times.last);
+  const isCounted = record?.isMixed === false && Number.isFinite(times.lastUsecs);
   const iso = (usecs: number): string | null =>
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
   const limit =
     'Answers are limited to the time from {0}, though “covers” describes the whole log. Earlier events still show what is routine and who was logged in.';
   const limits = period
-    ? [withLogEnd(l10n.t(limit, formatIsoRange(toMsRange(period))), period, times.last)]
+    ? [withLogEnd(l10n.t(limit, formatIsoRange(toMsRange(period))), period, times.lastUsecs)]
     : [];
   return {
     covers: {
-      from: iso(times.first),
-      to: iso(times.last),
+      from: iso(times.firstUsecs),
+      to: iso(times.lastUsecs),
       events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.countDuplicates()),
       missingEvents: isCounted ? String(countMissingEvents(record.gaps)) : null,
       isFullyRead:
         faults.length === 0 &&
         all.every((one) => !noteKinds[one.code].exitCode && !faultOfNote(one)),
-      readAt: new Date(time).toISOString(),
+      readAt: new Date(timeMs).toISOString(),
     },
     notes: [...limits, ...all.map(noteText), ...remarks.filter((one) => typeof one === 'string')],
   };

@@ -40,7 +40,7 @@ export interface LogSnapshot {
   readonly client: ClientReport;
   readonly notes: readonly Note[];
   /** When the reading began, Unix ms. */
-  readonly time: number;
+  readonly timeMs: number;
   /** Identifies the state of the files at that time. */
   readonly version: string;
 }
@@ -93,23 +93,23 @@ export class ServedLogs {
   periodOf(values: CommandArgs['values'], { times }: LogSet): ParsedPeriod {
     const { args, io, clock } = this;
     const isLive = args.operands.some((word) => isGroupOperand(word, args, io));
-    return parsePeriodArgs({ operands: [], values }, clock.now(), { log: times, isLive });
+    return parsePeriodArgs({ operands: [], values }, clock.nowMs(), { log: times, isLive });
   }
 
   private async refresh(): Promise<LogSnapshot> {
     const { args, io, last } = this;
-    const time = this.clock.now();
+    const timeMs = this.clock.nowMs();
     const version = await this.fileVersions();
     const hasGroup = args.operands.some((word) => isGroupOperand(word, args, io));
-    const isRecent = time <= this.endedAtMs + groupAgeMs;
+    const isRecent = timeMs <= this.endedAtMs + groupAgeMs;
     if (last?.version === version && (isRecent || !hasGroup)) return last;
     // Reuse a snapshot that took too long to read, or every retry on a growing log would time out too.
-    if (last !== undefined && isRecent && this.endedAtMs > last.time + timeoutMs) return last;
+    if (last !== undefined && isRecent && this.endedAtMs > last.timeMs + timeoutMs) return last;
     [this.last, this.printed] = [undefined, []];
     const rules = (await readRulesFile(stringValue(args, 'rules'), io))?.rules;
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
     const notes = new InputProblems(io);
-    const then = { ...io, now: () => time };
+    const then = { ...io, nowMs: () => timeMs };
     const clients = new ClientLineCollector(args, then, false);
     const set = await readLogSet(args, io, notes, {
       hasClients: true,
@@ -117,19 +117,19 @@ export class ServedLogs {
         if (batch.client !== undefined) clients.add(file, batch);
       },
     });
-    const times = Number.isFinite(set.times.last) ? set.times : clients.times;
+    const times = Number.isFinite(set.times.lastUsecs) ? set.times : clients.times;
     const period = resolvePeriod(args, then, times).given;
     const client = await clients.end(times, notes);
     notes.reportIrregularities();
     notes.end(false);
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
-    this.endedAtMs = this.clock.now();
+    this.endedAtMs = this.clock.nowMs();
     const asked = once(() => fetchLogSafety(set));
     let judged: Verdict | undefined;
     const verdict = async (search = noSearch): Promise<Verdict> => {
       const none = l10n.t('There are no events in the period of --since and --until.');
       if (period && !overlapsLog(period, set.times))
-        throw new HumanError(withLogEnd(none, period, set.times.last));
+        throw new HumanError(withLogEnd(none, period, set.times.lastUsecs));
       const searched = limitToPeriod(search, period).time;
       const { from, to } = overlapsLog(searched, set.times) ? searched : (period ?? allTimes);
       const safety = await asked();
@@ -137,7 +137,7 @@ export class ServedLogs {
         judged = atOnce(auditLogs(set, rules, { from, to, safety }));
       return judged;
     };
-    return (this.last = { set, period, verdict, client, notes: notes.all, time, version });
+    return (this.last = { set, period, verdict, client, notes: notes.all, timeMs, version });
   }
 
   /** Differs whenever a file was added, removed or written. */

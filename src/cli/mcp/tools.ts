@@ -92,7 +92,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     answer: (_, logs) =>
       askLogs(logs, undefined, async ({ set, period, verdict, client }) => {
         const failures = listsOf(client.isEmpty ? [] : [client.table]);
-        if (set.refusal !== undefined || !Number.isFinite(set.times.last))
+        if (set.refusal !== undefined || !Number.isFinite(set.times.lastUsecs))
           return { lists: failures };
         const whole = await verdict();
         const { notTested } = whole;
@@ -105,7 +105,7 @@ export const tools: Readonly<Record<string, Tool>> = {
           headline,
         }));
         const record = atOnce(set.record());
-        const end = Math.min(record.last, (period?.to ?? Infinity) - 1);
+        const end = Math.min(record.lastUsecs, (period?.to ?? Infinity) - 1);
         const { hsms } = listsOf(buildStateTables(buildClusterState(record, end)));
         const untested = l10n.t('Rules that were not tested: {0}. See findings.', notTested.length);
         return {
@@ -224,19 +224,19 @@ export const tools: Readonly<Record<string, Tool>> = {
       askLogs(logs, input.where, ({ set, period: { to } = allTimes, search }) => {
         assertTimed(set);
         const record = atOnce(set.record());
-        if (to <= record.first)
+        if (to <= record.firstUsecs)
           throw new HumanError(l10n.t('There are no events in the period of --since and --until.'));
-        const end = to === Infinity ? record.last : to - 1;
-        const at = input.at === undefined ? end : logs.periodOf({ at: input.at }, set).at;
-        if (at === undefined || !(at >= record.first)) {
-          const example = formatMoment(Math.min(record.last, end));
+        const end = to === Infinity ? record.lastUsecs : to - 1;
+        const atUsecs = input.at === undefined ? end : logs.periodOf({ at: input.at }, set).atUsecs;
+        if (atUsecs === undefined || !(atUsecs >= record.firstUsecs)) {
+          const example = formatMoment(Math.min(record.lastUsecs, end));
           throw new HumanError(l10n.t('Specify a time within the log, such as {0}.', example));
         }
-        if (at >= to)
+        if (atUsecs >= to)
           throw new HumanError(l10n.t('Specify a time before {0} (--until).', formatMoment(to)));
-        const { state, tables } = atOnce(buildStateAnswer(set, { at, where: search }));
+        const { state, tables } = atOnce(buildStateAnswer(set, { atUsecs, where: search }));
         const notes = formatStateHeader(state, undefined, formatMoment).trim().split('\n');
-        if (at > record.last)
+        if (atUsecs > record.lastUsecs)
           notes.push(l10n.t('The log ends earlier. Later changes are unknown.'));
         return { lists: pickLists(listsOf(tables), input.only), notes };
       }),

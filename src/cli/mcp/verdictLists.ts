@@ -29,8 +29,8 @@ export function verdictLists(
   const listed = incidents.filter(({ id }) => id === (wanted ?? id));
   if (wanted !== undefined && listed.length === 0)
     throw new HumanError(l10n.t('No incident has this id. Use one from overview.'));
-  const stepOf = ({ time, sentence, sure, event }: IncidentStep): object => ({
-    time: formatMoment(time),
+  const stepOf = ({ timeUsecs, sentence, sure, event }: IncidentStep): object => ({
+    time: formatMoment(timeUsecs),
     sentence,
     sure,
     event: event === undefined ? null : searchTextForEvent(set, event),
@@ -47,10 +47,10 @@ export function verdictLists(
     }),
     notTested: mapLazily(notTested, ({ rule, reason }) => ({ rule: rule.id, reason })),
     changes: mapLazily(changes, (change) => ({ rule: change.rule.id, ...stepOf(change) })),
-    routine: mapLazily(routine, ({ who, what, howOften, count, first, last }) => ({
+    routine: mapLazily(routine, ({ who, what, howOften, count, firstUsecs, lastUsecs }) => ({
       ...{ who, what, howOften, count },
-      since: formatMoment(first),
-      last: formatMoment(last),
+      since: formatMoment(firstUsecs),
+      last: formatMoment(lastUsecs),
     })),
   };
   return wanted === undefined ? lists : { incidents: lists.incidents };

@@ -5,13 +5,13 @@ import { noSearch, type Search, limitToPeriod } from '../../log/search/search';
 import {
   clockOfLogs,
   isRelativeTime,
-  parseSearchEnd,
-  parseSearchTime,
+  parseSearchEndUsecs,
+  parseSearchUsecs,
 } from '../../log/search/searchTimes';
 import { quoted } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { parsePeriod } from '../../log/time/calendarPeriods';
-import { type LogTimes, parseMoment } from '../../log/time/timeInput';
+import { type LogTimes, parseMomentUsecs } from '../../log/time/timeInput';
 import { dayMs, msToUsecs, type UsecsRange, usecsToMs } from '../../log/time/units';
 import { type CommandArgs, stringValue } from '../command';
 
@@ -23,8 +23,8 @@ export interface ParsedPeriod {
   /** `--where`, whose labels are not yet looked up. */
   readonly search: Search | undefined;
   /** `--at` and `--compare`. Unix µs, inclusive. */
-  readonly at: number | undefined;
-  readonly compare: number | undefined;
+  readonly atUsecs: number | undefined;
+  readonly compareUsecs: number | undefined;
   /** An error message. If it is set, the other members are invalid. */
   readonly mistake: string | undefined;
   /** Why `--where` or `--at` leaves the period empty, which another log or time of day may change. */
@@ -39,21 +39,20 @@ interface Reference {
   /** Whether events can still arrive, so that a search counts from now. */
   readonly isLive?: boolean;
   /** See `SearchClock`. */
-  readonly start?: number;
+  readonly startUsecs?: number;
 }
 
 /**
  * Reads `--since`, `--until`, `--period`, `--at`, `--compare` and the times in `--where`. A search
  * counts from the end of the log. Options count from now, so that a script never takes a stale log
  * for today's. Only a moment takes its missing date from the log.
- * @param now Unix ms
  */
 export function parsePeriodArgs(
   args: CommandArgs,
-  now: number,
-  { log, areMoments = false, isLive = false, start }: Reference = {},
+  nowMs: number,
+  { log, areMoments = false, isLive = false, startUsecs }: Reference = {},
 ): ParsedPeriod {
-  const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, msToUsecs(now)), start });
+  const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, msToUsecs(nowMs)), startUsecs });
   const clockFor = (...texts: readonly string[]) =>
     clockOf(areMoments && !texts.some((text) => isRelativeTime(text, clockOf())) ? log : undefined);
   let mistake: string | undefined;
@@ -66,15 +65,15 @@ export function parsePeriodArgs(
   };
 
   const since = stringValue(args, 'since') ?? '';
-  const from = read('since', (text) => parseSearchTime(text, clockFor(text)));
+  const from = read('since', (text) => parseSearchUsecs(text, clockFor(text)));
   const to = read('until', (text) =>
     from === undefined
-      ? parseSearchTime(text, clockFor(text), start)
-      : parseSearchEnd(text, since, from, clockFor(since, text)),
+      ? parseSearchUsecs(text, clockFor(text), startUsecs)
+      : parseSearchEndUsecs(text, since, from, clockFor(since, text)),
   );
-  const named = read('period', (text) => parsePeriod(text, msToUsecs(now)));
-  const moment = (text: string) => parseMoment(text, now, log);
-  const [at, compare] = [read('at', moment), read('compare', moment)];
+  const named = read('period', (text) => parsePeriod(text, msToUsecs(nowMs)));
+  const moment = (text: string) => parseMomentUsecs(text, nowMs, log);
+  const [atUsecs, compareUsecs] = [read('at', moment), read('compare', moment)];
   const parsed = read('where', (text) => parseSearch(text, clockOf(isLive ? undefined : log)));
   const reversed = parsed?.faults.find(({ isReversed }) => isReversed);
   const search = parsed && reversed ? withEmptyPeriod(parsed) : parsed;
@@ -86,14 +85,14 @@ export function parsePeriodArgs(
   const { time } = limitToPeriod(search ?? noSearch, given);
   if (limits.from >= limits.to) mistake ??= l10n.t('--since has to be before --until');
   let conflict = reversed?.sentence;
-  if (limits.from > (at ?? Infinity)) {
+  if (limits.from > (atUsecs ?? Infinity)) {
     conflict ??= l10n.t('--since has to be before --at');
     // Within the log, its age is not to blame.
-    if (log !== undefined && limits.from <= log.last) mistake ??= conflict;
+    if (log !== undefined && limits.from <= log.lastUsecs) mistake ??= conflict;
   }
   if (time.from >= time.to)
     conflict ??= l10n.t('the times in --where lie outside the period of the other options');
-  return { time, given, search, at, compare, mistake, conflict };
+  return { time, given, search, atUsecs, compareUsecs, mistake, conflict };
 }
 
 /** Makes a search with a reversed period match nothing. The parser drops its end, so later events would match. */
@@ -106,14 +105,14 @@ function withEmptyPeriod(search: Search): Search {
  * Returns the conflict of a period that is reversed as typed: with all times counted from now (Unix ms), and an
  * end such as `06:00` taken as the next after the start.
  */
-export function findTypedConflict(args: CommandArgs, now: number): string | undefined {
-  const { time, conflict } = parsePeriodArgs(args, now);
-  return conflict && parsePeriodArgs(args, now, { start: time.from }).conflict;
+export function findTypedConflict(args: CommandArgs, nowMs: number): string | undefined {
+  const { time, conflict } = parsePeriodArgs(args, nowMs);
+  return conflict && parsePeriodArgs(args, nowMs, { startUsecs: time.from }).conflict;
 }
 
-/** Whether a log reaches into the day before `now` (Unix ms). */
-export function isRecent({ last }: LogTimes, now: number): boolean {
-  return Math.abs(now - usecsToMs(last)) < dayMs;
+/** Whether a log reaches into the day before `nowMs` (Unix ms). */
+export function isRecent({ lastUsecs }: LogTimes, nowMs: number): boolean {
+  return Math.abs(nowMs - usecsToMs(lastUsecs)) < dayMs;
 }
 
 /** The period for a log that ends now, and for one that ended long ago. */
@@ -122,14 +121,14 @@ export function possiblePeriods(
   areMoments = false,
 ): readonly [ParsedPeriod, ParsedPeriod] {
   const [now, longAgo] = [Date.now(), msToUsecs(Date.UTC(2001, 0))];
-  const log = { first: longAgo, last: longAgo };
+  const log = { firstUsecs: longAgo, lastUsecs: longAgo };
   return [parsePeriodArgs(args, now), parsePeriodArgs(args, now, { log, areMoments })];
 }
 
 /** Whether the period is known only once the logs are read. */
 export function dependsOnLog(args: CommandArgs, areMoments = false): boolean {
-  const [one, other] = possiblePeriods(args, areMoments).map(({ given, search, at }) =>
-    JSON.stringify([given, search?.time, at]),
+  const [one, other] = possiblePeriods(args, areMoments).map(({ given, search, atUsecs }) =>
+    JSON.stringify([given, search?.time, atUsecs]),
   );
   return one !== other;
 }

@@ -38,16 +38,16 @@ export function validateTimeRange(args: CommandArgs): string | undefined {
  */
 export function resolveFetchRange(
   args: CommandArgs,
-  now: number,
+  nowMs: number,
   since = allTime.from,
   waits = false,
 ): MsRange {
-  const { time } = parsePeriodArgs(args, now);
+  const { time } = parsePeriodArgs(args, nowMs);
   if (time.from !== -Infinity) return toMsRange(time);
   const { to } = toMsRange(
-    waits ? parsePeriodArgs(args, now, { start: msToUsecs(since) }).time : time,
+    waits ? parsePeriodArgs(args, nowMs, { startUsecs: msToUsecs(since) }).time : time,
   );
-  return { from: Math.max(allTime.from, since + Math.min(0, to - now)), to };
+  return { from: Math.max(allTime.from, since + Math.min(0, to - nowMs)), to };
 }
 
 /** Prints how the times were interpreted, unless the range is the whole log. */

@@ -15,13 +15,10 @@ import type { Diagnosis } from '../../log/search/searchDiagnosis';
 import { shellQuote } from '../../log/text/printable';
 import { msToUsecs } from '../../log/time/units';
 
-/**
- * Parses `--where`, if given, with times relative to now.
- * @param now Unix ms
- */
-export function parseWhere(args: CommandArgs, now: number): Search | undefined {
+/** Parses `--where`, if given, with times relative to now. */
+export function parseWhere(args: CommandArgs, nowMs: number): Search | undefined {
   const text = stringValue(args, 'where');
-  return text === undefined ? undefined : parseSearch(text, clockOfNow(msToUsecs(now)));
+  return text === undefined ? undefined : parseSearch(text, clockOfNow(msToUsecs(nowMs)));
 }
 
 /**
@@ -85,7 +82,7 @@ export function diagnoseWhere(
 ): void {
   if (search === undefined) return;
   const diagnosis = atOnce(diagnoseLogs([set], search, { isScript: isScript(io), clients }));
-  printDiagnosis(diagnosis, search, set.times.last, io);
+  printDiagnosis(diagnosis, search, set.times.lastUsecs, io);
 }
 
 export const whereOption: CliOption = {

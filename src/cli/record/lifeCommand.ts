@@ -92,7 +92,7 @@ export const lifeCommand: CliCommand = {
     if (note !== undefined) printNote(io, note);
     if (history.events.rows.length === 0) {
       const none = period ? 'no event in this period involves {0}.' : 'no event involves {0}.';
-      printNote(io, withLogEnd(l10n.t(none, quoted(name)), asked, record.last));
+      printNote(io, withLogEnd(l10n.t(none, quoted(name)), asked, record.lastUsecs));
       problems.raise(exitCodes.found);
     }
     const format = stringValue(args, 'format');
@@ -124,7 +124,7 @@ export const lifeCommand: CliCommand = {
         logSpanMessage(record, (usecs) => time(usecs, isLocal)),
         gaps.rows.some(({ after }) => after === null) && l10n.t('Earlier events are not in it.'),
       );
-      if (Number.isFinite(record.first)) parts.push(`${wrapParagraph(io, span)}\n`);
+      if (Number.isFinite(record.firstUsecs)) parts.push(`${wrapParagraph(io, span)}\n`);
       await io.write(parts.join('\n'));
     }
     problems.reportIrregularities();

@@ -94,21 +94,24 @@ export const stateCommand: CliCommand = {
     });
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
-    const log = Number.isFinite(record.last) ? record : undefined;
+    const log = Number.isFinite(record.lastUsecs) ? record : undefined;
     const times = log ? set.times : clients.times;
     const asked = resolvePeriod(args, io, times, true);
     const moments = resolveMoments(args, asked, log, io, problems);
     const search = resolveSearch(asked.search, record.names, io);
     const request = { ...cluster, ...moments, search, io, isLocal: args.values.local === true };
     let output: StateOutput;
-    if (asked.compare === undefined) {
+    if (asked.compareUsecs === undefined) {
       const client = await clients.end(times, problems, search);
       if (log !== undefined) await client.link(record, problems);
       if (log !== undefined || clients.searched.batches.length > 0)
         diagnoseWhere(set, search, io, clients.searched);
       output = buildState(request, client, problems);
     } else {
-      const [from, to] = [Math.min(moments.at, asked.compare), Math.max(moments.at, asked.compare)];
+      const [from, to] = [
+        Math.min(moments.atUsecs, asked.compareUsecs),
+        Math.max(moments.atUsecs, asked.compareUsecs),
+      ];
       diagnoseWhere(set, search, io);
       output = buildChanges(request, from, to);
     }
@@ -123,10 +126,10 @@ export const stateCommand: CliCommand = {
 
 /** In Unix µs. */
 interface Moments {
-  readonly at: number;
+  readonly atUsecs: number;
   readonly isAtGiven: boolean;
   /** The start of the changes that follow the state, in the text format. */
-  readonly since: number | undefined;
+  readonly sinceUsecs: number | undefined;
 }
 
 interface StateRequest extends Moments, ReplayedCluster {
@@ -145,7 +148,7 @@ interface StateOutput {
 /** Chooses the times to show, and prints notes on them. */
 function resolveMoments(
   args: CommandArgs,
-  { given, at: typed, compare }: ParsedPeriod,
+  { given, atUsecs: typed, compareUsecs }: ParsedPeriod,
   log: ReplayedCluster['record'] | undefined,
   io: Io,
   problems: InputProblems,
@@ -153,18 +156,21 @@ function resolveMoments(
   const { values } = args;
   if (given !== undefined) printPeriod(args, io, given);
   const chosen = typed ?? (values.until === undefined ? undefined : given && given.to - 1);
-  const at = chosen ?? log?.last ?? msToUsecs(Date.now());
+  const atUsecs = chosen ?? log?.lastUsecs ?? msToUsecs(Date.now());
   const isText = (values.format ?? 'text') === 'text';
   const hasSince = values.since !== undefined && log !== undefined;
   if (hasSince && !isText)
     printNote(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
-  const since = hasSince && isText ? given?.from : undefined;
-  if (log !== undefined && Math.min(at, compare ?? since ?? at) < log.first) {
+  const sinceUsecs = hasSince && isText ? given?.from : undefined;
+  if (
+    log !== undefined &&
+    Math.min(atUsecs, compareUsecs ?? sinceUsecs ?? atUsecs) < log.firstUsecs
+  ) {
     const sentence = 'the log begins at {0}: nothing is known of the time before.';
-    printNote(io, l10n.t(sentence, formatSecond(log.first, values.local === true)));
+    printNote(io, l10n.t(sentence, formatSecond(log.firstUsecs, values.local === true)));
     problems.raise(exitCodes.found);
   }
-  return { at, isAtGiven: chosen !== undefined, since };
+  return { atUsecs, isAtGiven: chosen !== undefined, sinceUsecs };
 }
 
 function buildState(
@@ -172,18 +178,22 @@ function buildState(
   client: ClientReport,
   { loneListings }: InputProblems,
 ): StateOutput {
-  const { set, record, at, isAtGiven, since, search, io, isLocal } = request;
-  const log = Number.isFinite(record.last) ? record : undefined;
+  const { set, record, atUsecs, isAtGiven, sinceUsecs, search, io, isLocal } = request;
+  const log = Number.isFinite(record.lastUsecs) ? record : undefined;
   const time = (usecs: number): string => formatSecond(usecs, isLocal);
-  const { state: found, version, tables } = atOnce(buildStateAnswer(set, { at, where: search }));
+  const {
+    state: found,
+    version,
+    tables,
+  } = atOnce(buildStateAnswer(set, { atUsecs, where: search }));
   const ofClients = client.isEmpty ? [] : client.tables;
   const isClientOnly = log === undefined && !client.isEmpty;
   const head = () => formatStateHeader(found, log, time, isClientOnly ? undefined : tables);
-  const isLate = since !== undefined && since > record.last;
+  const isLate = sinceUsecs !== undefined && sinceUsecs > record.lastUsecs;
   const unknown = 'the log ends at {0}: nothing is known of the time after.';
-  if (isLate) printNote(io, l10n.t(unknown, time(record.last)));
+  if (isLate) printNote(io, l10n.t(unknown, time(record.lastUsecs)));
   return {
-    firstInJson: { v: version, at: formatMoment(at) },
+    firstInJson: { v: version, at: formatMoment(atUsecs) },
     firstInCsv: csvKeys([...buildStateTables(found), ...ofClients]),
     tables: [...tables.map((table) => restrictToSchema(table, version)), ...ofClients],
     text() {
@@ -192,9 +202,9 @@ function buildState(
         // Without audit events or --at, the heading would only show the current time.
         ...(isClientOnly && !isAtGiven ? [] : [wrapEachLine(io, head())]),
         ...(isClientOnly ? [] : renderRecordTables(tables.map(withInferences), io, isLocal)),
-        ...(since === undefined || isLate
+        ...(sinceUsecs === undefined || isLate
           ? []
-          : buildChanges(request, since, at, since - 1).text()),
+          : buildChanges(request, sinceUsecs, atUsecs, sinceUsecs - 1).text()),
         ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
       ];
     },

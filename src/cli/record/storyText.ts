@@ -19,7 +19,7 @@ const narrowestText = 30;
 export function storyClock(isLocal: boolean): TimeFormatter {
   const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
   // Pretend that it is 1970, so that every date is printed with its year.
-  return new TimeFormatter({ now: () => 0, locale: 'en-GB', zone });
+  return new TimeFormatter({ nowMs: () => 0, locale: 'en-GB', zone });
 }
 
 /** The paragraphs of a story. Every line has its date, so that grep can pick any of them. */
@@ -36,8 +36,8 @@ export function renderStory(
   );
   const dateOf = (time: number): string => formatWithoutZone(time, isLocal);
   const texts = lines.map((one, at) => {
-    const { time, line, incident } = one;
-    const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(time);
+    const { timeUsecs, line, incident } = one;
+    const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(timeUsecs);
     const head = `${date.padEnd(19)}  ${padToWidth(names[at] ?? '', width)}  `;
     const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, history)}]`;
     const text = sentenceOf(one, dateOf, io) + (level ? `  ${styled(io, 'magenta', level)}` : '');
@@ -79,7 +79,7 @@ function sentenceOf(
     ? l10n.t(
         '{0}× until {1}',
         formatInteger(recurs.rounds),
-        dateOf(recurs.until).replace(' ', noBreak),
+        dateOf(recurs.untilUsecs).replace(' ', noBreak),
       )
     : repeated && `${repeated.times} ${repeated.content}`.trimEnd();
   const text = toPlainText(what) + (often === undefined ? '' : ` · ${often}`);

@@ -120,13 +120,17 @@ function fileRemarks({
   ];
 }
 
-function timeLines({ first, last }: LogSummary, isLocal: boolean): readonly string[] {
-  if ([first, last].some((time) => isoMicroseconds(time) === undefined)) return [];
-  const [from, to] = [formatSecond(first, isLocal), formatSecond(last, isLocal)];
-  if (first === last) return [l10n.t('Time      {0}', from)];
+function timeLines({ firstUsecs, lastUsecs }: LogSummary, isLocal: boolean): readonly string[] {
+  if ([firstUsecs, lastUsecs].some((time) => isoMicroseconds(time) === undefined)) return [];
+  const [from, to] = [formatSecond(firstUsecs, isLocal), formatSecond(lastUsecs, isLocal)];
+  if (firstUsecs === lastUsecs) return [l10n.t('Time      {0}', from)];
   return [
     l10n.t('First     {0}', from),
-    l10n.t('Last      {0}  ({1} later)', to, formatDuration(BigInt(last) - BigInt(first))),
+    l10n.t(
+      'Last      {0}  ({1} later)',
+      to,
+      formatDuration(BigInt(lastUsecs) - BigInt(firstUsecs)),
+    ),
   ];
 }
 
@@ -163,10 +167,11 @@ export function* renderSummaryJson(summary: LogSummary, client: ClientReport): I
     )
     .join();
   const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? null);
-  const { events, failures, certificates, withoutTime, withoutResult, first, last } = summary;
+  const { events, failures, certificates, withoutTime, withoutResult, firstUsecs, lastUsecs } =
+    summary;
   const duplicates = summary.repeats === 0 ? '' : `"duplicates":${summary.repeats},`;
   const ofClient = client.isEmpty ? '' : `,"client":${formatTableJson(client.table)}`;
-  yield `{"v":1,"events":${events},"failures":${failures},"certificateEvents":${certificates},"withoutTime":${withoutTime},"withoutResult":${withoutResult},${duplicates}"first":${time(first)},"last":${time(last)},"files":[${files}]`;
+  yield `{"v":1,"events":${events},"failures":${failures},"certificateEvents":${certificates},"withoutTime":${withoutTime},"withoutResult":${withoutResult},${duplicates}"first":${time(firstUsecs)},"last":${time(lastUsecs)},"files":[${files}]`;
   for (const list of ['streams', 'opcodes', 'users', 'responses'] as const) {
     yield `,"${list}":[`;
     for (const [index, [name, count]] of sortByFrequency<string | undefined>(

@@ -21,10 +21,10 @@ export class Progress {
   /** @param formatAmount formats a number of bytes or events, for example */
   constructor(
     private readonly io: Pick<Io, 'status'>,
-    private readonly clock: Pick<Clock, 'now'>,
+    private readonly clock: Pick<Clock, 'nowMs'>,
     private readonly formatAmount: (amount: number) => string,
   ) {
-    this.begun = clock.now();
+    this.begun = clock.nowMs();
     this.nextRedrawMs = this.begun + redrawMs;
   }
 
@@ -44,7 +44,7 @@ export class Progress {
    */
   update(amount: number, part = NaN): void {
     this.last = { amount, part };
-    const now = this.clock.now();
+    const now = this.clock.nowMs();
     if (this.io.status === undefined || now < this.nextRedrawMs) return;
     this.nextRedrawMs = now + redrawMs;
     const seconds = msToSeconds(now - this.begun);
@@ -93,15 +93,15 @@ export function runWithStatus<Result>(
   steps: Generator<unknown, Result, undefined>,
   task: string,
   io: Pick<Io, 'status'>,
-  clock: Pick<Clock, 'now'> = systemClock,
+  clock: Pick<Clock, 'nowMs'> = systemClock,
 ): Result {
-  const begun = clock.now();
+  const begun = clock.nowMs();
   let updatedAt = begun;
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) {
     assertMemory();
-    if (clock.now() < updatedAt + redrawMs) continue;
-    updatedAt = clock.now();
+    if (clock.nowMs() < updatedAt + redrawMs) continue;
+    updatedAt = clock.nowMs();
     io.status?.(l10n.t('{0}, {1} s', task, Math.ceil(msToSeconds(updatedAt - begun))));
   }
   if (updatedAt > begun) io.status?.('');

@@ -57,7 +57,7 @@ export const checkpointCommand: CliCommand = {
       const period = resolvePeriod(args, io).time;
       const logs = await openComparedLogs(args.operands, args, io, problems, period);
       const created = await createCheckpoint(logs, problems, {
-        now: io.now?.() ?? Date.now(),
+        nowMs: io.nowMs?.() ?? Date.now(),
         previous,
         period,
         onBatch: await trackReading(io, logs),

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { ExpiringLog } from '../../answers/input/groupLog';
 import { resolveLogFiles } from '../../answers/input/logFile';
-import { startOfDay } from '../../answers/questions/verify';
+import { startOfDayMs } from '../../answers/questions/verify';
 import type { UsecsRange } from '../../log/time/units';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { printHumanError, connectionOptions } from '../connection/connectionOptions';
@@ -43,10 +43,10 @@ export async function openComparedLogs(
   period: UsecsRange,
 ): Promise<readonly ExpiringLog[]> {
   const { groups, files } = await splitOperands({ ...args, operands }, io, problems);
-  const from = Math.max(0, startOfDay(toMsRange(period).from) - fetchMarginMs);
+  const from = Math.max(0, startOfDayMs(toMsRange(period).from) - fetchMarginMs);
   const allStreams = { ...args, values: { ...args.values, stream: undefined } };
   return [
-    ...groups.map((group) => openGroupLog(group, allStreams, io, { since: from })),
+    ...groups.map((group) => openGroupLog(group, allStreams, io, { sinceMs: from })),
     ...(await resolveLogFiles(files, io, stringValue(args, 'stream'), problems)),
   ];
 }

@@ -177,7 +177,8 @@ function* reportTimes(
   const { rows, before } = boot.isAscending
     ? boot.reversals
     : yield* findTimeReversals(table, boot, order);
-  const back = (at: number): number => table.time(before[at] ?? 0) - table.time(rows[at] ?? 0);
+  const back = (at: number): number =>
+    table.timeUsecs(before[at] ?? 0) - table.timeUsecs(rows[at] ?? 0);
   findings.addEach(
     'time-backwards',
     rows,
@@ -196,7 +197,7 @@ function* findTimeReversals(
   for (const [at, index] of order.entries()) {
     if (at % checkedRowsPerStep === 0) yield;
     const row = boot.row(index);
-    reversals.add(row, table.time(row));
+    reversals.add(row, table.timeUsecs(row));
   }
   return reversals;
 }
@@ -217,7 +218,7 @@ function reportReboots(
     }
     const last = before.boot.row(before.order.at(-1) ?? 0);
     const first = after.boot.row(after.order[0] ?? 0);
-    const falls = table.time(first) < table.time(last);
+    const falls = table.timeUsecs(first) < table.timeUsecs(last);
     findings.add(
       falls ? 'reboot-decrease' : 'reboot-change',
       first,

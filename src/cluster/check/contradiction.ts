@@ -16,7 +16,7 @@ export function eventsContradict(
   // Most copies are identical.
   if (log.eventText(one) === otherLog.eventText(other)) return false;
   const events = [log.event(one), otherLog.event(other)] as const;
-  const apart = Math.abs(log.table.time(one) - otherLog.table.time(other));
+  const apart = Math.abs(log.table.timeUsecs(one) - otherLog.table.timeUsecs(other));
   if (apart > 0 && apart >= Math.max(...events.map(precisionUsecsOf))) return true;
   const values = valuesByField(events[0]);
   for (const [field, value] of valuesByField(events[1])) {

@@ -16,15 +16,15 @@ export class TimeReversals {
   private last = -Infinity;
   private lastRow = -1;
 
-  /** @param time NaN if the event has none, in which case it is skipped */
-  add(row: number, time: number): void {
-    if (time < this.last) {
+  /** @param timeUsecs NaN if the event has none, in which case it is skipped */
+  add(row: number, timeUsecs: number): void {
+    if (timeUsecs < this.last) {
       this.rows.push(row);
       this.before.push(this.lastRow);
-    } else if (Number.isNaN(time)) {
+    } else if (Number.isNaN(timeUsecs)) {
       return;
     }
-    this.last = time;
+    this.last = timeUsecs;
     this.lastRow = row;
   }
 }
@@ -50,7 +50,7 @@ export class BootRows {
     private readonly table: EventTable,
   ) {}
 
-  add(row: number, sequence: ExactNumber, time: number): void {
+  add(row: number, sequence: ExactNumber, timeUsecs: number): void {
     const number = typeof sequence === 'number' ? sequence : Number(sequence);
     const index = this.length++;
     const isNext = number === this.next && number <= Number.MAX_SAFE_INTEGER;
@@ -69,7 +69,7 @@ export class BootRows {
       else if (step < 0) this.falls++;
     }
     this.next = number + 1;
-    this.reversals.add(row, time);
+    this.reversals.add(row, timeUsecs);
   }
 
   /** The sequence number at `index` in text order; exact below 2^53. */

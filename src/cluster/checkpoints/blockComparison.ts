@@ -34,7 +34,7 @@ function compareWithBlock(
   block: HashedBlock,
   found: DayEvents,
   rows: DayRows,
-  { hasher, expiry, absent }: DayContext,
+  { hasher, expiryUsecs, absent }: DayContext,
 ): readonly DayRange[] {
   const gone = block.runs.length > 0 ? findMissingRuns(block, found, rows) : [];
   if (gone.length === 0 && rows.length >= block.events) {
@@ -47,11 +47,11 @@ function compareWithBlock(
   const [, last] = block.runs.at(-1) ?? [];
   // A block has only its first and last time, so an event is dated by the one before it.
   const mayHaveExpired =
-    block.to < expiry ||
-    (block.from < expiry &&
+    block.to < expiryUsecs ||
+    (block.from < expiryUsecs &&
       (gone.length === 0
         ? present.to === block.to
-        : gone.every(({ run, after }) => after < expiry && run[1] !== last)));
+        : gone.every(({ run, after }) => after < expiryUsecs && run[1] !== last)));
   if (mayHaveExpired) return [toDayRange(block, 'expired')];
   const lost =
     gone.length === 0
@@ -78,7 +78,7 @@ function findMissingRuns(
       const row = rows[at] ?? 0;
       if (found.key(row) > next) gone.push({ run: [next, found.key(row) - 1] as const, after });
       next = found.key(row) + 1;
-      after = found.time(row);
+      after = found.timeUsecs(row);
     }
     if (next <= last) gone.push({ run: [next, last] as const, after });
   }

@@ -25,7 +25,7 @@ export interface CheckpointTest {
   readonly name: string;
   readonly sha256: string;
   /** When the checkpoint was made, Unix ms. */
-  readonly made: number;
+  readonly madeAtMs: number;
   /** How old it was when it was compared, in ms. */
   readonly age: number;
   readonly result: 'unchanged' | 'changed' | 'incomplete';
@@ -120,8 +120,8 @@ export function describeUncoveredEvents(ranges: readonly ComparedRange[]): strin
   );
 }
 
-function checkpointName({ made }: CheckpointTest): string {
-  return l10n.t('the checkpoint of {0}', formatUtcDay(msToUsecs(made)));
+function checkpointName({ madeAtMs }: CheckpointTest): string {
+  return l10n.t('the checkpoint of {0}', formatUtcDay(msToUsecs(madeAtMs)));
 }
 
 /** A checkpoint that was made for this very audit only compares the log with itself. */
@@ -132,7 +132,7 @@ export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
 /** `the checkpoint of 2 April (91 days old)` */
 export function formatCheckpointAge(
   test: CheckpointTest,
-  day = formatUtcDay(msToUsecs(test.made)),
+  day = formatUtcDay(msToUsecs(test.madeAtMs)),
 ): string {
   const age = isTooNew(test) ? l10n.t('less than an hour') : formatLength(msToUsecs(test.age));
   return l10n.t('the checkpoint of {0} ({1} old)', day, age);

@@ -28,13 +28,13 @@ import {
 export interface ComparisonOptions {
   readonly newHash: HashFactory;
   /** Days that end before this time are not compared. Unix µs. */
-  readonly since?: number | undefined;
+  readonly sinceUsecs?: number | undefined;
   /** Days that begin at or after this time are not compared. Unix µs. */
-  readonly until?: number | undefined;
+  readonly untilUsecs?: number | undefined;
   /** Events before this time may have expired. Unix µs. */
-  readonly expiry?: number | undefined;
+  readonly expiryUsecs?: number | undefined;
   /** Until when the reference should have the events of a boot. Unix µs. */
-  readonly coveredUntil?: ((boot: BootName) => number) | undefined;
+  readonly coveredUntilUsecs?: ((boot: BootName) => number) | undefined;
   /** Whether some of the logs could not be read. */
   readonly hasUnread?: boolean;
 }
@@ -68,12 +68,12 @@ export interface HashedBoots {
  * Adds blocks for the events that `previous` does not cover. Its own blocks stay as they are, so a
  * rewritten event is never hashed. Only the last day of a boot, which may have continued, becomes
  * one block again, and only if it is proved unchanged.
- * Events from `until` on are not added, but still compared.
+ * Events from `untilUsecs` on are not added, but still compared.
  */
 export function* hashNewEvents(
   previous: readonly CheckpointBoot[],
   found: readonly BootDays[],
-  { until = Infinity, ...options }: Omit<ComparisonOptions, 'coveredUntil' | 'hasUnread'>,
+  { untilUsecs = Infinity, ...options }: Omit<ComparisonOptions, 'coveredUntilUsecs' | 'hasUnread'>,
 ): Steps<HashedBoots> {
   const hasher = new BlockHasher(options.newHash);
   const boots: CheckpointBoot[] = [];
@@ -83,7 +83,7 @@ export function* hashNewEvents(
     const lastDay = blocksOf(pair.reference).at(-1)?.day;
     const blocks: HashedBlock[] = [];
     for (const { events, ranges, rest: added, known } of compareDays(pair, hasher, options)) {
-      const rest = added.filter((row) => events.time(row) < until);
+      const rest = added.filter((row) => events.timeUsecs(row) < untilUsecs);
       const hasContinued =
         events.day === lastDay &&
         rest.length > 0 &&
@@ -110,13 +110,13 @@ function blocksOf(reference: ReferenceBoot | undefined): readonly HashedBlock[] 
 function* compareDays(
   { name, reference, found, isUnsure }: BootPair,
   hasher: BlockHasher,
-  { expiry = -Infinity, hasUnread = false, coveredUntil, ...period }: ComparisonOptions,
+  { expiryUsecs = -Infinity, hasUnread = false, coveredUntilUsecs, ...period }: ComparisonOptions,
 ): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly HashedBlock[] }> {
-  const context: DayContext = { hasher, expiry, absent: judgeAbsence(hasUnread, isUnsure) };
+  const context: DayContext = { hasher, expiryUsecs, absent: judgeAbsence(hasUnread, isUnsure) };
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
   const blocks = groupBy(blocksOf(reference), ({ day }) => day);
   const days = new Set([...blocks.keys(), ...[...copies, ...found].flatMap(daysOf)]);
-  const old = blocksOf(reference).filter(({ from }) => from < expiry && name.rebootCounter);
+  const old = blocksOf(reference).filter(({ from }) => from < expiryUsecs && name.rebootCounter);
   const end = blocksOf(reference).reduce((most, { to }) => Math.max(most, to), 0);
   let numbers: readonly SequenceRun[] | undefined;
   for (const day of [...days].sort((one, other) => one - other)) {
@@ -134,7 +134,11 @@ function* compareDays(
     const compared =
       copy.rows.length > 0
         ? compareWithCopy(copy, events, name.kind === 'numbered', context)
-        : compareWithBlocks(known, events, isAhead ? { ...context, expiry: Infinity } : context);
+        : compareWithBlocks(
+            known,
+            events,
+            isAhead ? { ...context, expiryUsecs: Infinity } : context,
+          );
     // Without a reboot counter, sequence numbers repeat after every restart.
     if (compared.rest.length > 0 && name.kind === 'numbered' && name.rebootCounter !== undefined)
       numbers ??= listSequenceRuns(reference);
@@ -143,12 +147,12 @@ function* compareDays(
       compared.rest,
       numbers ?? [],
       copies.length > 0,
-      coveredUntil?.(name) ?? -Infinity,
+      coveredUntilUsecs?.(name) ?? -Infinity,
     );
     const all = [...compared.ranges, ...ranges];
     all.sort((one, other) => (one.sequences?.[0] ?? 0) - (other.sequences?.[0] ?? 0));
     // Events that follow the whole reference are recorded even if their numbers have restarted.
-    const isNewer = compared.rest.every((row) => events.time(row) > end);
+    const isNewer = compared.rest.every((row) => events.timeUsecs(row) > end);
     yield { events, known, ranges: all, rest: isNewer ? compared.rest : rest };
   }
 }
@@ -159,9 +163,12 @@ function judgeAbsence(hasUnread: boolean, isUnsure: boolean): DayContext['absent
   return isUnsure ? { verdict: 'not-compared', reason: 'unnamed' } : { verdict: 'missing' };
 }
 
-function whySkipped(day: number, { since = -Infinity, until = Infinity }: ComparisonOptions) {
-  if (day * dayUsecs >= until) return 'after-until';
-  return (day + 1) * dayUsecs <= since ? 'before-since' : undefined;
+function whySkipped(
+  day: number,
+  { sinceUsecs = -Infinity, untilUsecs = Infinity }: ComparisonOptions,
+) {
+  if (day * dayUsecs >= untilUsecs) return 'after-until';
+  return (day + 1) * dayUsecs <= sinceUsecs ? 'before-since' : undefined;
 }
 
 /** Whether a block is dated after expired ones with higher sequence numbers. It expires with them. */
@@ -213,7 +220,7 @@ function judgeExtraEvents(
     ranges: [
       ...splitAtGaps(events, moved).map((run) => range(run, 'changed')),
       ...splitAtGaps(events, rest).map((run) => {
-        const earlier = run.filter((row) => events.time(row) < coveredUntil).length;
+        const earlier = run.filter((row) => events.timeUsecs(row) < coveredUntil).length;
         return { ...range(run, 'added'), ...(earlier > 0 && { earlier }) };
       }),
     ],

@@ -16,7 +16,7 @@ export function compareWithCopy(
   copy: DayEvents,
   found: DayEvents,
   isNumbered: boolean,
-  { hasher, expiry, absent }: DayContext,
+  { hasher, expiryUsecs, absent }: DayContext,
 ): ComparedDay {
   const [own, other] = [splitByKeys(copy, found), splitByKeys(found, copy)];
   const isSame = copy.hash(own.shared, hasher) === found.hash(other.shared, hasher);
@@ -33,17 +33,17 @@ export function compareWithCopy(
       ...toDayRange(copy.extent(run), 'changed'),
       differences: run.slice(0, maxDifferences).map((row) => ({
         sequence: isNumbered ? copy.key(row) : undefined,
-        time: copy.time(row),
+        timeUsecs: copy.timeUsecs(row),
         reference: maskEventSecrets(copy.text(row)),
         found: maskEventSecrets(found.text(replacements.get(row) ?? 0)),
       })),
     })),
     ...runs(
-      lost.filter((row) => copy.time(row) < expiry),
+      lost.filter((row) => copy.timeUsecs(row) < expiryUsecs),
       (run) => toDayRange(copy.extent(run), 'expired'),
     ),
     ...runs(
-      lost.filter((row) => copy.time(row) >= expiry),
+      lost.filter((row) => copy.timeUsecs(row) >= expiryUsecs),
       (run) =>
         absent.verdict === 'missing'
           ? rangeWithEvents(copy, run, 'missing', 'reference')

@@ -49,8 +49,7 @@ export class DayEvents {
     return this.numbers[2 * row] ?? NaN;
   }
 
-  /** Unix µs. */
-  time(row: number): number {
+  timeUsecs(row: number): number {
     return this.numbers[2 * row + 1] ?? NaN;
   }
 
@@ -74,8 +73,8 @@ export class DayEvents {
     let from = Infinity;
     let to = -Infinity;
     for (const row of rows) {
-      from = Math.min(from, this.time(row));
-      to = Math.max(to, this.time(row));
+      from = Math.min(from, this.timeUsecs(row));
+      to = Math.max(to, this.timeUsecs(row));
       if (this.kind !== 'numbered') continue;
       const key = this.key(row);
       if (run === undefined || key > run[1] + 1) runs.push((run = [key, key]));
@@ -160,7 +159,7 @@ export class DayEvents {
 }
 
 /** The time of the earliest event in Unix µs; Infinity if there is none. */
-export function findEarliestTime(boots: readonly BootDays[]): number {
+export function findEarliestUsecs(boots: readonly BootDays[]): number {
   return boots.reduce((least, boot) => {
     const day = [...boot.days.keys()].reduce((one, other) => Math.min(one, other), Infinity);
     const events = new DayEvents(boot.kind, day, [boot]);

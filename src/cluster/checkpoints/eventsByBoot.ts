@@ -118,7 +118,7 @@ function buildChunk(
   const offsets = new Uint32Array(2 * rows.length);
   let at = 0;
   for (const row of rows) {
-    const time = table.time(row);
+    const time = table.timeUsecs(row);
     numbers[at] = isNumbered ? Number(table.exactSequence(row)) : time;
     offsets[at++] = table.start(row);
     numbers[at] = time;

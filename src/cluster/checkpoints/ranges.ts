@@ -29,8 +29,7 @@ type Unasked = 'before-since' | 'after-until';
 /** An event as each side has it, without passwords. Untrusted. */
 export interface EventDifference {
   readonly sequence: number | undefined;
-  /** Unix µs. */
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly reference: string | undefined;
   readonly found: string | undefined;
 }
@@ -60,7 +59,7 @@ export const maxDifferences = 100;
 export interface DayContext {
   readonly hasher: BlockHasher;
   /** Events before this time may have expired. Unix µs. */
-  readonly expiry: number;
+  readonly expiryUsecs: number;
   /** The verdict on events that are not there and cannot have expired. */
   readonly absent: Pick<DayRange, 'verdict' | 'reason'>;
 }
@@ -106,7 +105,7 @@ export function rangeWithEvents(
   const range = toDayRange(events.extent(rows), verdict);
   const differences = rows.slice(0, maxDifferences).map((row) => ({
     sequence: range.sequences && events.key(row),
-    time: events.time(row),
+    timeUsecs: events.timeUsecs(row),
     reference: undefined,
     found: undefined,
     [side]: maskEventSecrets(events.text(row)),

@@ -13,23 +13,26 @@ export interface Retention {
   /** Infinity if events never expire. */
   readonly days: number;
   /** When it was read, Unix ms. */
-  readonly at: number;
+  readonly readAtMs: number;
 }
 
 /**
  * @param present undefined if it is unknown
- * @param oldest the time of the oldest event that was read, Unix ms
+ * @param oldestMs the time of the oldest event that was read, Unix ms
  */
 export function computeExpiry(
   saved: Expiry | undefined,
   present: Retention | undefined,
-  oldest: number,
+  oldestMs: number,
 ): Expiry | undefined {
   if (present === undefined) return saved;
-  const { days, at } = present;
+  const { days, readAtMs } = present;
   // The saved period may have applied until just now, but it deleted nothing newer than the oldest event.
-  const sinceSaved = Math.min(at - (saved?.days ?? days) * dayMs, oldest + maxLinger);
-  return { days, before: Math.max(at - days * dayMs, sinceSaved, saved?.before ?? -Infinity) };
+  const sinceSaved = Math.min(readAtMs - (saved?.days ?? days) * dayMs, oldestMs + maxLinger);
+  return {
+    days,
+    before: Math.max(readAtMs - days * dayMs, sinceSaved, saved?.before ?? -Infinity),
+  };
 }
 
 /** Says that the period has become shorter, unless it is still a year and no event is lost by it. */
@@ -38,7 +41,7 @@ export function describeShortening(
   present: Retention | undefined,
 ): string | undefined {
   if (saved === undefined || present === undefined || present.days >= saved.days) return undefined;
-  const before = (days: number): number => msToUsecs(present.at - days * dayMs);
+  const before = (days: number): number => msToUsecs(present.readAtMs - days * dayMs);
   const kept = Math.max(before(saved.days), msToUsecs(saved.before));
   const lost = boots
     .flatMap(({ blocks }) => blocks)

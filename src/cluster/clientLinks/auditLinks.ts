@@ -43,7 +43,7 @@ export class AuditLinks {
     this.refused = record.logs
       .flatMap(({ table }, log) =>
         findRefusedLoginRows(table).map((row) => ({
-          time: usecsToMs(table.time(row)),
+          time: usecsToMs(table.timeUsecs(row)),
           event: toEventRef(log, row),
         })),
       )
@@ -66,7 +66,7 @@ export class AuditLinks {
   /** The client's clock offset, if its failed logins reveal one. */
   offsetOf(mentions: ClientMentions): ClockOffset | undefined {
     if (!this.offsets.has(mentions)) {
-      const failed = mentions.failedLogins.map(({ time }) => time);
+      const failed = mentions.failedLogins.map(({ timeMs }) => timeMs);
       this.offsets.set(mentions, estimateClockOffset(failed, this.refusedTimes));
     }
     return this.offsets.get(mentions);
@@ -81,8 +81,8 @@ export class AuditLinks {
       keys.size === 0 ? [] : this.record.keys.filter(({ handle }) => keys.has(String(handle)));
     return [
       ...[...addresses].flatMap(([address, { line }]) => this.hsmLink(address, line) ?? []),
-      ...[...keys].map(([subject, { line, time = Infinity }]): AuditLink => {
-        const sentence = this.keySentence(subject, entries, msToUsecs(time - aheadMs));
+      ...[...keys].map(([subject, { line, timeMs = Infinity }]): AuditLink => {
+        const sentence = this.keySentence(subject, entries, msToUsecs(timeMs - aheadMs));
         return { kind: 'key', subject, sentence, line };
       }),
       ...this.loginLinks(failedLogins, aheadMs),
@@ -105,7 +105,7 @@ export class AuditLinks {
   /** Handles are reused, so this describes the last key that had the handle by that time. */
   private keySentence(handle: string, entries: readonly KeyEntry[], usecs: number): string {
     const key = entries.findLast(
-      (one) => String(one.handle) === handle && (one.created?.time ?? -Infinity) <= usecs,
+      (one) => String(one.handle) === handle && (one.created?.timeUsecs ?? -Infinity) <= usecs,
     );
     if (key === undefined)
       return l10n.t('The audit log shows no key {0} up to this failure.', handle);
@@ -117,18 +117,18 @@ export class AuditLinks {
     const hsms = findHoldingHsms(key, this.record.hsms, usecs)?.map(({ name }) => name) ?? [];
     if (hsms.length > 0)
       return `${start} ${l10n.t('Before this failure it was last seen on {0}.', formatHsmNames(hsms))}`;
-    if (ended === undefined || ended.time > usecs) return start;
+    if (ended === undefined || ended.timeUsecs > usecs) return start;
     return endedUnlogged
-      ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', formatUtcSeconds(usecsToMs(ended.time)))}`
+      ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', formatUtcSeconds(usecsToMs(ended.timeUsecs)))}`
       : `${start} ${l10n.t('It was deleted {0}.', this.formatChange(ended))}`;
   }
 
-  private formatChange({ time, event }: Change): string {
+  private formatChange({ timeUsecs, event }: Change): string {
     const { name, sure } = this.record.senderOf(event);
-    if (name === undefined) return l10n.t('at {0}', formatUtcSeconds(usecsToMs(time)));
+    if (name === undefined) return l10n.t('at {0}', formatUtcSeconds(usecsToMs(timeUsecs)));
     return sure === 'recorded'
-      ? l10n.t('at {0} by {1}', formatUtcSeconds(usecsToMs(time)), name)
-      : l10n.t('at {0} by {1} (inferred)', formatUtcSeconds(usecsToMs(time)), name);
+      ? l10n.t('at {0} by {1}', formatUtcSeconds(usecsToMs(timeUsecs)), name)
+      : l10n.t('at {0} by {1} (inferred)', formatUtcSeconds(usecsToMs(timeUsecs)), name);
   }
 
   /** One link for each user that was refused, and one for the logins without an event. */
@@ -137,9 +137,9 @@ export class AuditLinks {
       string | undefined,
       { count: number; line: number; event: EventRef | undefined }
     >();
-    for (const { time = NaN, line } of logins) {
+    for (const { timeMs = NaN, line } of logins) {
       const event =
-        this.refused[findNearestTime(this.refusedTimes, time - aheadMs, loginToleranceMs) ?? -1]
+        this.refused[findNearestTime(this.refusedTimes, timeMs - aheadMs, loginToleranceMs) ?? -1]
           ?.event;
       const user =
         event === undefined ? undefined : (this.record.tableOf(event).user(rowOf(event)) ?? '');
@@ -166,7 +166,7 @@ export class AuditLinks {
     const row = rowOf(event);
     const facts = [
       log.table.user(row) ?? '?',
-      formatUtcSeconds(usecsToMs(log.table.time(row))),
+      formatUtcSeconds(usecsToMs(log.table.timeUsecs(row))),
       hsmOfRow(log, row),
       log.table.facts(row)?.responseText ?? '?',
     ];

@@ -19,19 +19,19 @@ const loginsPerEnd = 32;
 
 /**
  * Finds the one shift that aligns every failed client login with a login that an HSM refused.
- * @param failed the client's times, Unix ms, ascending
- * @param refused the audit log's times, Unix ms, ascending
+ * @param failedMs the client's times, Unix ms, ascending
+ * @param refusedMs the audit log's times, Unix ms, ascending
  * @returns undefined if the clocks agree, or if the logins are too few or too regular to decide
  */
 export function estimateClockOffset(
-  failed: readonly number[],
-  refused: readonly number[],
+  failedMs: readonly number[],
+  refusedMs: readonly number[],
 ): ClockOffset | undefined {
   const isRefused = (time: number, toleranceMs: number): boolean =>
-    findNearestTime(refused, time, toleranceMs) !== undefined;
+    findNearestTime(refusedMs, time, toleranceMs) !== undefined;
   // A burst fits wherever one of its logins does, so it counts once.
   let last = -Infinity;
-  const apart = failed.filter((time) => {
+  const apart = failedMs.filter((time) => {
     if (time - last <= 2 * jitterMs) return false;
     last = time;
     return true;
@@ -43,12 +43,12 @@ export function estimateClockOffset(
   // The audit log may begin later or end earlier than the client's.
   const covered = logins.filter(
     (time) =>
-      time >= (refused[0] ?? NaN) - loginToleranceMs &&
-      time <= (refused.at(-1) ?? NaN) + loginToleranceMs,
+      time >= (refusedMs[0] ?? NaN) - loginToleranceMs &&
+      time <= (refusedMs.at(-1) ?? NaN) + loginToleranceMs,
   );
   if (covered.length > 1 && covered.every((time) => isRefused(time, loginToleranceMs)))
     return undefined;
-  const shifts = refused
+  const shifts = refusedMs
     .map((time) => (logins[0] ?? NaN) - time)
     .filter(
       (shift) =>
@@ -63,12 +63,12 @@ export function estimateClockOffset(
 
 /** The index of the nearest time in a sorted list, if it is within the tolerance. */
 export function findNearestTime(
-  times: readonly number[],
-  time: number,
+  timesMs: readonly number[],
+  timeMs: number,
   toleranceMs: number,
 ): number | undefined {
-  const before = lastNotAbove(times.length, (at) => times[at] ?? NaN, time);
-  const distance = (at: number): number => Math.abs((times[at] ?? Infinity) - time);
+  const before = lastNotAbove(timesMs.length, (at) => timesMs[at] ?? NaN, timeMs);
+  const distance = (at: number): number => Math.abs((timesMs[at] ?? Infinity) - timeMs);
   const at = distance(before) <= distance(before + 1) ? before : before + 1;
   return distance(at) <= toleranceMs ? at : undefined;
 }

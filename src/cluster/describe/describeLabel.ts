@@ -18,7 +18,7 @@ export function describeLabel(
   handle: bigint,
   context: HoverContext | undefined,
 ): { readonly label: string; readonly details: Phrase } | undefined {
-  const key = context?.names?.key(toExactNumber(handle), context.log.table.time(context.row));
+  const key = context?.names?.key(toExactNumber(handle), context.log.table.timeUsecs(context.row));
   if (key?.label === undefined) return undefined;
   const facts = [
     [l10n.t('ARN'), kmsKeyId(key.label) && key.label],

@@ -26,16 +26,16 @@ export function sequencePhrase(sequence: bigint, context: HoverContext | undefin
 /** False if the times or the sessions suggest two HSMs, which may share a reboot counter. */
 function mayPrecede(table: EventTable, earlier: number, row: number): boolean {
   const [one, other] = [earlier, row].map((at) => partitionOf(table.exactSession(at) ?? 0));
-  return table.time(earlier) <= table.time(row) && (one === other || !one || !other);
+  return table.timeUsecs(earlier) <= table.timeUsecs(row) && (one === other || !one || !other);
 }
 
 /** Compares an event's reboot counter with that of the event before it. */
 export function rebootPhrase({ log: { table }, row, logNumber, locate }: HoverContext): Phrase {
-  const isNewestFirst = table.time(0) > table.time(table.length - 1);
+  const isNewestFirst = table.timeUsecs(0) > table.timeUsecs(table.length - 1);
   const other = isNewestFirst ? row + 1 : row - 1;
   if (other < 0 || other >= table.length) return [];
   const isPrevious =
-    table.stream(other) === table.stream(row) && table.time(other) <= table.time(row);
+    table.stream(other) === table.stream(row) && table.timeUsecs(other) <= table.timeUsecs(row);
   const [before, now = 0n] = [table.rebootCounter(other), table.rebootCounter(row)];
   if (!isPrevious || before === undefined) return [];
   const previous = [{ ...locate(logNumber, other), text: l10n.t('the previous event') }];

@@ -49,7 +49,7 @@ export function describeHandleHistory(handle: bigint, context: HoverContext): Ph
   const links = ranking
     .flatMap((action) => firstRows.get(action) ?? [])
     .slice(0, maxLinks)
-    .sort((one, other) => table.time(one) - table.time(other))
+    .sort((one, other) => table.timeUsecs(one) - table.timeUsecs(other))
     .map((row, at) => {
       const action = l10n.t(actionOf(table, row));
       return linkRow(context, at === 0 ? capitalised(action) : action, row);
@@ -71,13 +71,13 @@ function eventsOfSameKey(
   events: readonly HandleEvent[],
   own: number,
 ): readonly HandleEvent[] {
-  const ownTime = table.time(own);
+  const ownTime = table.timeUsecs(own);
   const creations: number[] = [];
   let first = Infinity;
   for (const { row, action } of events) {
     const isCreation = action === 'created' || action === 'imported';
-    if (isCreation) creations.push(table.time(row));
-    if (isCreation || action === 'deleted') first = Math.min(first, table.time(row));
+    if (isCreation) creations.push(table.timeUsecs(row));
+    if (isCreation || action === 'deleted') first = Math.min(first, table.timeUsecs(row));
   }
   let [from, to] = [-Infinity, Infinity];
   for (const time of creations.filter((one) => one > first)) {
@@ -85,5 +85,5 @@ function eventsOfSameKey(
     else to = Math.min(to, time);
   }
   // An event without a time stays.
-  return events.filter(({ row }) => !(table.time(row) < from || table.time(row) >= to));
+  return events.filter(({ row }) => !(table.timeUsecs(row) < from || table.timeUsecs(row) >= to));
 }

@@ -41,9 +41,10 @@ export function* buildVerdict(
   given: RuleSet,
   scope: VerdictScope = {},
 ): Steps<Verdict> {
-  const { from = -Infinity, to = Infinity, isPart = false, readAt } = scope;
+  const { from = -Infinity, to = Infinity, isPart = false, readAtUsecs } = scope;
   const { deliveryDelay } = resolveThresholds(given);
-  const delivery = readAt && !isPart ? estimateDelivery(record, readAt, deliveryDelay) : undefined;
+  const delivery =
+    readAtUsecs && !isPart ? estimateDelivery(record, readAtUsecs, deliveryDelay) : undefined;
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
   facts.faults = [...(scope.faults ?? []), ...(yield* findEventFaults(record))];
   const observed = [...(scope.observed ?? []), ...observeListings(facts)];
@@ -55,7 +56,7 @@ export function* buildVerdict(
   const ids = record.ids();
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
-  const context = yield* readContext(facts, rules, readAt);
+  const context = yield* readContext(facts, rules, readAtUsecs);
   const notes = [
     ...observed.flatMap((one) => one.notes ?? []),
     ...warnOfSeveralClusters(facts),
@@ -108,7 +109,7 @@ export function* buildVerdict(
     ...{ from, to, isPart, rules, ...order, notTested, assumptions },
     endsAt: findVerdictEnd(record, scope),
     failing: order.findings.find(({ plain }) => chooseGroup([plain]) === 'now'),
-    quiet: (readAt ?? Infinity) < to ? yield* findRecentSilence(context, findings) : undefined,
+    quiet: (readAtUsecs ?? Infinity) < to ? yield* findRecentSilence(context, findings) : undefined,
     openFaults: new Set(grouped.findings.filter(isOpen).flatMap(({ fault }) => fault ?? [])),
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
     routine: [...listRoutines(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
@@ -119,10 +120,10 @@ export function* buildVerdict(
 
 /** The clock plays no part, so that the same files always give the same report. */
 function findVerdictEnd(
-  { last }: ClusterRecord,
-  { to = Infinity, readAt, isCurrent = readAt !== undefined }: VerdictScope,
+  { lastUsecs }: ClusterRecord,
+  { to = Infinity, readAtUsecs, isCurrent = readAtUsecs !== undefined }: VerdictScope,
 ): VerdictEnd {
-  if (to <= (readAt ?? last)) return 'period';
+  if (to <= (readAtUsecs ?? lastUsecs)) return 'period';
   return isCurrent ? 'now' : 'log';
 }
 

@@ -67,21 +67,22 @@ function describeEndState(
   formatTime: (usecs: number) => string,
 ): string | undefined {
   const { failing, facts, isPart, quiet } = verdict;
-  const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
-  const end = `${isPart ? l10n.t('the loaded part') : whole}, ${formatTime(facts.end)}`;
+  const whole =
+    facts.endUsecs < facts.record.lastUsecs ? l10n.t('the period') : l10n.t('the audit log');
+  const end = `${isPart ? l10n.t('the loaded part') : whole}, ${formatTime(facts.endUsecs)}`;
   if (failing !== undefined) {
     const { review, exception, headline } = failing;
     const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
     return l10n.t('{0}, but unresolved at the end of {1}: {2}.', why, end, headline);
   }
-  if (facts.looksFiltered(facts.end - dayUsecs))
+  if (facts.looksFiltered(facts.endUsecs - dayUsecs))
     return l10n.t('Unknown, because the log looks filtered.');
   const shutOut = describeShutOut(verdict).join('; ');
   if (shutOut !== '') return l10n.t('At the end of {0}, {1}.', end, shutOut);
   if (quiet !== undefined) return undefined;
-  const hides = ({ kind, time }: Fault): boolean =>
-    time === undefined ? lastingFaults.includes(kind) : kind !== 'renumbered';
-  return facts.faultsSince(facts.end - dayUsecs).some(hides)
+  const hides = ({ kind, timeUsecs }: Fault): boolean =>
+    timeUsecs === undefined ? lastingFaults.includes(kind) : kind !== 'renumbered';
+  return facts.faultsSince(facts.endUsecs - dayUsecs).some(hides)
     ? l10n.t('Unknown, because some of the latest events could not be audited.')
     : l10n.t('Nothing is failing at the end of {0}.', end);
 }

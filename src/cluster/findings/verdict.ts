@@ -29,8 +29,8 @@ export interface VerdictScope {
   /** The faults that were found while reading the input. */
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
-  readonly readAt?: number | undefined;
-  /** Whether the logs reach up to the present. By default, only those with a `readAt` do. */
+  readonly readAtUsecs?: number | undefined;
+  /** Whether the logs reach up to the present. By default, only those with a `readAtUsecs` do. */
   readonly isCurrent?: boolean | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly SourceCheck[] | undefined;
@@ -112,7 +112,7 @@ export function rankFindings(
   const ids = new Set<string | undefined>(incidents.map(({ id }) => id));
   const others = all
     .filter(({ incident }) => !ids.has(incident))
-    .sort((one, other) => other.time - one.time);
+    .sort((one, other) => other.timeUsecs - one.timeUsecs);
   const openFirst = (finding: DescribedFinding): number =>
     isOpen(finding) ? 0 : finding.review ? 1 : 2;
   const findings = [...incidents.flatMap(selectedFindings), ...others].sort(

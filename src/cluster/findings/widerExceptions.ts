@@ -6,7 +6,7 @@ import { actionsIn, type ActionRow } from './activity/tables/actionTable';
 import { allRowsOf } from './detect/finding';
 import { isSerious, isUrgent, type RuleSet } from './rules/rule';
 import { compileCondition } from './rules/values';
-import { distinct, startOf } from '../series';
+import { distinct, startUsecsOf } from '../series';
 import { openIncidents, type Verdict } from './verdict';
 import type { DescribedFinding } from './wording/describedFinding';
 import type { Incident } from './wording/incident';
@@ -59,7 +59,7 @@ export function proposeFamilyException(
   return {
     ...{ rule, family: { label, strangers } },
     where: { ...('by' in wide ? anyKey : where), ...wide },
-    since: Math.min(...[finding, ...alike].map((one) => startOf(one.plain.rows))),
+    sinceUsecs: Math.min(...[finding, ...alike].map((one) => startUsecsOf(one.plain.rows))),
   };
 }
 

@@ -66,13 +66,14 @@ export class ClusterRecord {
   get names(): ClusterNames {
     return (this.cachedNames ??= new ClusterNames(
       this,
-      Number.isFinite(this.last) ? this.listings : [],
+      Number.isFinite(this.lastUsecs) ? this.listings : [],
     ));
   }
 
   /** The ids of the cluster and its HSMs, as far as the logs name them; nearest to a time first. */
-  ids(time = this.last): readonly string[] {
-    const distance = ({ first, last }: Hsm): number => Math.max(first - time, time - last);
+  ids(time = this.lastUsecs): readonly string[] {
+    const distance = ({ firstUsecs, lastUsecs }: Hsm): number =>
+      Math.max(firstUsecs - time, time - lastUsecs);
     const hsms = this.hsms.toSorted((one, other) => distance(one) - distance(other));
     const cluster = findClusterId(this.logs.find((log) => log.cluster !== undefined)?.cluster);
     return [cluster, ...hsms.map(({ name }) => hsmIdIn(name))].filter((id) => id !== undefined);
@@ -136,18 +137,24 @@ export class ClusterRecord {
   }
 
   /** The time of the first event, Unix µs; Infinity if no event has a time. */
-  get first(): number {
-    return this.hsms.reduce((least, { first }) => (first < least ? first : least), Infinity);
+  get firstUsecs(): number {
+    return this.hsms.reduce(
+      (least, { firstUsecs }) => (firstUsecs < least ? firstUsecs : least),
+      Infinity,
+    );
   }
 
   /** The time of the last event, Unix µs; -Infinity if no event has a time. */
-  get last(): number {
-    return this.hsms.reduce((most, { last }) => (last > most ? last : most), -Infinity);
+  get lastUsecs(): number {
+    return this.hsms.reduce(
+      (most, { lastUsecs }) => (lastUsecs > most ? lastUsecs : most),
+      -Infinity,
+    );
   }
 
-  /** The time of an HSM's last event at or before `time`, or null. */
-  lastEventTimeOf(hsm: Hsm, time: number): number | null {
-    const last = findLastEventTime(this.logs, hsm.name, time);
+  /** The time of an HSM's last event at or before `timeUsecs`, or null. */
+  lastEventUsecsOf(hsm: Hsm, timeUsecs: number): number | null {
+    const last = findLastEventTime(this.logs, hsm.name, timeUsecs);
     return Number.isFinite(last) ? last : null;
   }
 
@@ -188,7 +195,7 @@ export class ClusterRecord {
   /** The user who had an id on the HSM of an event, at its time. */
   userWithId(id: string, event: EventRef): string | undefined {
     const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
-    return boot && this.tables.userIds.nameOf(boot.hsmNumber, id, fields.time);
+    return boot && this.tables.userIds.nameOf(boot.hsmNumber, id, fields.timeUsecs);
   }
 
   senderOf(event: EventRef): CommandSender {
@@ -234,10 +241,10 @@ export class ClusterRecord {
   /** An event's session; undefined if it has none or the log mixes several HSMs. */
   sessionOf(log: number, row: number): ConnectionSession | undefined {
     const { fields, boot } = this.eventAt(log, row);
-    const { session, sequence, time } = fields;
+    const { session, sequence, timeUsecs } = fields;
     return session === undefined
       ? undefined
-      : boot?.sessionAt(connectionOfSession(session), sequence, time);
+      : boot?.sessionAt(connectionOfSession(session), sequence, timeUsecs);
   }
 
   /** Valid until the next call. */
@@ -265,9 +272,9 @@ export class ClusterRecord {
   }
 
   /** The printed time of an event unless it is `redated`, Unix µs; NaN if it has none. */
-  timeOf(event: EventRef): number {
+  usecsOf(event: EventRef): number {
     const time = this.redated.size > 0 ? this.redated.get(event) : undefined;
-    return time ?? this.tableOf(event).time(rowOf(event));
+    return time ?? this.tableOf(event).timeUsecs(rowOf(event));
   }
 
   /** The events that are dated far ahead, each with the time of the event before it. */
@@ -363,7 +370,7 @@ function findLastEventTime(logs: readonly RecordLog[], hsm: string, time: number
   for (const { log, from, to, latest } of pieces) {
     if (latest <= found) break;
     for (let row = to - 1; row >= from; row--) {
-      const own = log.table.time(row);
+      const own = log.table.timeUsecs(row);
       if (own > found && own <= time && hsmOfRow(log, row) === hsm) found = own;
     }
   }

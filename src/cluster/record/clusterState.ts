@@ -3,7 +3,7 @@ import type { Certainty } from '../../log/table/sender';
 import type { ClusterRecord } from './clusterRecord';
 import type { HsmGap, Hsm } from './tables/hsms';
 import type { KeyEntry, KeyOrigin } from './tables/keys';
-import { findHoldingHsms, lastMomentWithHsm } from './tables/presence';
+import { findHoldingHsms, lastMomentWithHsmUsecs } from './tables/presence';
 import type { EventRef } from './recordLog';
 import type { UserEntry } from './tables/users';
 import { describeCreation } from './senders';
@@ -89,36 +89,45 @@ export interface ClusterState {
   readonly gaps: readonly GapState[];
 }
 
-/** @param at Unix µs, inclusive */
-export function buildClusterState(record: ClusterRecord, at: number): ClusterState {
-  if (!(record.first <= at)) {
-    return { at, users: [], lostUsers: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
+/** @param atUsecs Unix µs, inclusive */
+export function buildClusterState(record: ClusterRecord, atUsecs: number): ClusterState {
+  if (!(record.firstUsecs <= atUsecs)) {
+    return {
+      at: atUsecs,
+      users: [],
+      lostUsers: [],
+      keys: [],
+      logins: [],
+      hsms: [],
+      quorum: [],
+      gaps: [],
+    };
   }
-  const { open, last: lastLogins } = record.logins.stateAt(at);
+  const { open, lastUsecs: lastLogins } = record.logins.stateAt(atUsecs);
   return {
-    at,
-    users: record.users.flatMap((user) => buildUserState(record, user, at, lastLogins)),
+    at: atUsecs,
+    users: record.users.flatMap((user) => buildUserState(record, user, atUsecs, lastLogins)),
     lostUsers: record.users
-      .filter((user) => findUserLoss(record, user, at))
+      .filter((user) => findUserLoss(record, user, atUsecs))
       .map(({ name }) => name),
-    keys: record.keys.candidatesAt(at).flatMap((key) => buildKeyState(record, key, at)),
-    logins: open.map(({ user, userType, since = null, hsm }) => ({
+    keys: record.keys.candidatesAt(atUsecs).flatMap((key) => buildKeyState(record, key, atUsecs)),
+    logins: open.map(({ user, userType, sinceUsecs = null, hsm }) => ({
       user,
       role: roleOfUserType(userType),
-      since,
+      since: sinceUsecs,
       hsm,
     })),
     hsms: record.hsms
-      .filter(({ first }) => first <= at)
-      .map((hsm) => buildHsmState(record, hsm, at)),
+      .filter(({ firstUsecs }) => firstUsecs <= atUsecs)
+      .map((hsm) => buildHsmState(record, hsm, atUsecs)),
     quorum: record.quorums
-      .filter(({ time }) => time <= at)
-      .map(({ time, event }) => ({
-        set: time,
+      .filter(({ timeUsecs }) => timeUsecs <= atUsecs)
+      .map(({ timeUsecs, event }) => ({
+        set: timeUsecs,
         by: record.senderOf(event).name ?? null,
         approvedBy: [],
       })),
-    gaps: record.gaps.filter(({ from }) => from <= at).map(toGapState),
+    gaps: record.gaps.filter(({ from }) => from <= atUsecs).map(toGapState),
   };
 }
 
@@ -132,10 +141,10 @@ function buildUserState(
   at: number,
   lastLogins: ReadonlyMap<string, number>,
 ): readonly UserState[] {
-  const lastHsmTime = lastMomentWithHsm(record.hsms, at);
+  const lastHsmTime = lastMomentWithHsmUsecs(record.hsms, at);
   const on = findHoldingHsms(user, record.hsms, lastHsmTime);
   if (on === undefined || findUserLoss(record, user, at) !== undefined) return [];
-  const isActive = user.activated === undefined || user.activated.time <= at;
+  const isActive = user.activated === undefined || user.activated.timeUsecs <= at;
   const { made, madeBy, sure } = describeCreation(record, user.created, user.isFirst);
   const lastLogin = lastLogins.get(user.name) ?? null;
   return [
@@ -168,13 +177,13 @@ function namesOf(hsms: readonly Hsm[]): readonly string[] {
 }
 
 function buildHsmState(record: ClusterRecord, hsm: Hsm, at: number): HsmState {
-  const { name, first, ended, replaces } = hsm;
+  const { name, firstUsecs, endedUsecs, replaces } = hsm;
   return {
     name,
-    first,
-    last: hsm.last <= at ? hsm.last : record.lastEventTimeOf(hsm, at),
-    restarts: hsm.restarts.filter((time) => time <= at).length,
-    ended: ended !== undefined && ended <= at ? ended : null,
+    first: firstUsecs,
+    last: hsm.lastUsecs <= at ? hsm.lastUsecs : record.lastEventUsecsOf(hsm, at),
+    restarts: hsm.restartsUsecs.filter((time) => time <= at).length,
+    ended: endedUsecs !== undefined && endedUsecs <= at ? endedUsecs : null,
     replaces: replaces ?? null,
   };
 }

@@ -1,33 +1,48 @@
 import type { ClusterRecord } from './clusterRecord';
 import type { Hsm } from './tables/hsms';
-import { isOnHsm, lastMark, lastMomentWithHsm, lastRestore, type Change } from './tables/presence';
+import {
+  isOnHsm,
+  lastMark,
+  lastMomentWithHsmUsecs,
+  lastRestore,
+  type Change,
+} from './tables/presence';
 import type { UserEntry } from './tables/users';
 
 /**
  * A user is lost if the log shows no deletion and yet every HSM lacks it, as after a restore from an older backup.
- * @param at Unix µs
  * @returns the event since which no HSM has had it; undefined unless it is lost at that time
  */
 export function findUserLoss(
   { hsms }: ClusterRecord,
   user: UserEntry,
-  at: number,
+  atUsecs: number,
 ): Change | undefined {
-  if ((user.ended?.time ?? Infinity) <= at || (user.created?.time ?? -Infinity) > at)
+  if (
+    (user.ended?.timeUsecs ?? Infinity) <= atUsecs ||
+    (user.created?.timeUsecs ?? -Infinity) > atUsecs
+  )
     return undefined;
-  const lastHsmTime = lastMomentWithHsm(hsms, at);
+  const lastHsmTime = lastMomentWithHsmUsecs(hsms, atUsecs);
   const isHeldAt = (time: number): boolean => hsms.some((hsm) => isOnHsm(user, hsm, time));
   if (isHeldAt(lastHsmTime)) return undefined;
   const members = hsms.filter(
-    ({ first, ended = Infinity }) => first <= lastHsmTime && lastHsmTime < ended,
+    ({ firstUsecs, endedUsecs = Infinity }) =>
+      firstUsecs <= lastHsmTime && lastHsmTime < endedUsecs,
   );
   if (!members.every((hsm) => wouldShow(hsm, user, lastHsmTime))) return undefined;
   const ends = hsms.flatMap(({ transitions }) =>
-    transitions.map(({ time, ref }) => ({ time, event: ref })),
+    transitions.map(({ timeUsecs, ref }) => ({ timeUsecs, event: ref })),
   );
-  const restores = hsms.flatMap((hsm) => hsm.restores.map((one) => ({ ...one, time: one.at })));
-  const changes = [...user.denials, ...ends, ...restores].filter(({ time }) => time <= lastHsmTime);
-  return changes.sort((one, other) => other.time - one.time).find(({ time }) => isHeldAt(time - 1));
+  const restores = hsms.flatMap((hsm) =>
+    hsm.restores.map((one) => ({ ...one, timeUsecs: one.atUsecs })),
+  );
+  const changes = [...user.denials, ...ends, ...restores].filter(
+    ({ timeUsecs }) => timeUsecs <= lastHsmTime,
+  );
+  return changes
+    .sort((one, other) => other.timeUsecs - one.timeUsecs)
+    .find(({ timeUsecs }) => isHeldAt(timeUsecs - 1));
 }
 
 /** Whether an HSM's log would show the user if the HSM had it. */
@@ -35,6 +50,7 @@ function wouldShow(hsm: Hsm, { marks, created }: UserEntry, time: number): boole
   if (hsm.isMixed) return false;
   if (lastMark(marks, hsm, time) !== undefined) return true;
   return (
-    created !== undefined && (hsm.first <= created.time || lastRestore(hsm, time) !== undefined)
+    created !== undefined &&
+    (hsm.firstUsecs <= created.timeUsecs || lastRestore(hsm, time) !== undefined)
   );
 }

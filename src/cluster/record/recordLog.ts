@@ -16,7 +16,7 @@ export interface RecordLog {
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
   /** The present, with a day to spare for clocks that differ. Unix µs. */
-  readonly now?: number;
+  readonly nowUsecs?: number;
   readonly expired?: readonly ExpiredTime[] | undefined;
 }
 
@@ -24,7 +24,7 @@ export interface RecordLog {
 export interface ExpiredTime extends UsecsRange {
   readonly hsm: string;
   /** A moment within the gap that those events have left, if there is one. Unix µs. */
-  readonly inGap?: number | undefined;
+  readonly inGapUsecs?: number | undefined;
   /** The sequence number before those events. It finds their gap even if the HSM's clock differs from CloudWatch's. */
   readonly lastSequence?: bigint | undefined;
   /** Whether the time ends with the deletion of the HSM's stream. */
@@ -42,7 +42,7 @@ export const noEvent = NaN as EventRef;
 /** An event and its time, Unix µs. */
 export interface TimedEvent {
   readonly ref: EventRef;
-  readonly time: number;
+  readonly timeUsecs: number;
 }
 
 const maxRowsPerLog = 2 ** 32;

@@ -56,13 +56,13 @@ export function findSenderTrace(
   event: EventReader,
   boot: BootConnections | undefined,
 ): string | ConnectionSession | undefined {
-  const { facts, session, sequence, time } = event;
+  const { facts, session, sequence, timeUsecs } = event;
   const isWork = facts.verb !== undefined;
   if (isSentByService(event, boot) || !(isWork || facts.command === 'other')) return undefined;
   const id = printedUserId(event);
   if (id !== undefined && id !== '0') return id;
   if (!isWork || session === undefined || facts.ended !== OutcomeCode.success) return undefined;
-  return boot?.sessionAt(connectionOfSession(session), sequence, time);
+  return boot?.sessionAt(connectionOfSession(session), sequence, timeUsecs);
 }
 
 /** The sender that an event prints, by name or by an id whose name is known. */
@@ -74,7 +74,7 @@ function findRecordedSender(
   const printed = event.facts.namesSender ? event.user : undefined;
   if (printed !== undefined || boot === undefined) return printed;
   const id = isSentByService(event, boot) ? undefined : printedUserId(event);
-  return id === undefined ? undefined : userIds.nameOf(boot.hsmNumber, id, event.time);
+  return id === undefined ? undefined : userIds.nameOf(boot.hsmNumber, id, event.timeUsecs);
 }
 
 /**
@@ -114,7 +114,9 @@ export function findHsmLogin(event: EventReader, boot: BootConnections): number 
   const { session, sequence, facts } = event;
   if (session === undefined || Number.isNaN(sequence) || facts.isSentByService) return none;
   const isFailedLogin = facts.ended !== OutcomeCode.success && facts.opcode === 'CN_LOGIN';
-  return isFailedLogin ? none : boot.hsmLoginAt(connectionOfSession(session), sequence, event.time);
+  return isFailedLogin
+    ? none
+    : boot.hsmLoginAt(connectionOfSession(session), sequence, event.timeUsecs);
 }
 
 /** When a user was created, and when it was deleted for good. Its id and its name are then given out again. */
@@ -135,7 +137,7 @@ export class UserIds {
   /** Counts learned names. Each also applies to earlier events. */
   learnedCount = 0;
 
-  learn(hsm: number, id: string, name: string, time: number): void {
+  learn(hsm: number, id: string, name: string, timeUsecs: number): void {
     const ids = (this.hsms[hsm] ??= new Map<string, StepFunction<NameLifetime>>());
     let lifetimes = ids.get(id);
     if (lifetimes === undefined) ids.set(id, (lifetimes = new StepFunction()));
@@ -145,18 +147,18 @@ export class UserIds {
     // The user exists, even if it was deleted on another HSM.
     lifetime.to = Infinity;
     if (lifetime === last) return;
-    lifetimes.add(time, lifetime);
+    lifetimes.add(timeUsecs, lifetime);
     this.learnedCount++;
     getOrAdd(this.everywhere, id, () => new Set()).add(lifetime);
   }
 
-  create(name: string, time: number): void {
-    if (this.lifetimeOf(name, time).to < Infinity)
-      this.lifetimes.set(name, { name, from: time, to: Infinity });
+  create(name: string, timeUsecs: number): void {
+    if (this.lifetimeOf(name, timeUsecs).to < Infinity)
+      this.lifetimes.set(name, { name, from: timeUsecs, to: Infinity });
   }
 
-  delete(name: string, time: number): void {
-    this.lifetimeOf(name, -Infinity).to = time;
+  delete(name: string, timeUsecs: number): void {
+    this.lifetimeOf(name, -Infinity).to = timeUsecs;
   }
 
   private lifetimeOf(name: string, from: number): NameLifetime {
@@ -164,14 +166,14 @@ export class UserIds {
   }
 
   /** The name that an id had at a time, if known. */
-  nameOf(hsm: number, id: string, time: number): string | undefined {
+  nameOf(hsm: number, id: string, timeUsecs: number): string | undefined {
     const lifetimes = this.hsms[hsm]?.get(id);
-    const at = lifetimes?.indexAt(time) ?? none;
+    const at = lifetimes?.indexAt(timeUsecs) ?? none;
     const own = lifetimes?.values[Math.max(0, at)];
-    if (own !== undefined && (at !== none || own.from <= time))
-      return time <= own.to ? own.name : undefined;
+    if (own !== undefined && (at !== none || own.from <= timeUsecs))
+      return timeUsecs <= own.to ? own.name : undefined;
     const holders = [...(this.everywhere.get(id) ?? [])].filter(
-      ({ from, to }) => from <= time && time <= to,
+      ({ from, to }) => from <= timeUsecs && timeUsecs <= to,
     );
     return holders.length === 1 ? holders[0]?.name : undefined;
   }
@@ -184,8 +186,8 @@ export function describeCreation(
   isFirst = false,
 ): { readonly made: number | null; readonly madeBy: string | null; readonly sure: Certainty } {
   if (created === undefined) return { made: null, madeBy: null, sure: 'unknown' };
-  if (isFirst) return { made: created.time, madeBy: null, sure: 'inferred' };
+  if (isFirst) return { made: created.timeUsecs, madeBy: null, sure: 'inferred' };
   const by = record.senderAt(logOf(created.event), rowOf(created.event), false);
   const sure = created.isCopy === true || by.sure === 'inferred' ? 'inferred' : 'recorded';
-  return { made: created.time, madeBy: by.name ?? null, sure };
+  return { made: created.timeUsecs, madeBy: by.name ?? null, sure };
 }

@@ -65,23 +65,29 @@ export interface StateChanges {
 }
 
 /**
- * @param from Unix µs, exclusive
- * @param to Unix µs, inclusive
+ * @param fromUsecs Unix µs, exclusive
+ * @param toUsecs Unix µs, inclusive
  */
-export function listStateChanges(record: ClusterRecord, from: number, to: number): StateChanges {
-  // The log's first event counts even if it is exactly at `from`.
+export function listStateChanges(
+  record: ClusterRecord,
+  fromUsecs: number,
+  toUsecs: number,
+): StateChanges {
+  // The log's first event counts even if it is exactly at `fromUsecs`.
   const isBetween = (time: number): boolean =>
-    (time > from || (time === from && time === record.first)) && time <= to;
-  const attribute = ({ time, event, isCopy }: Change): AttributedChange => {
+    (time > fromUsecs || (time === fromUsecs && time === record.firstUsecs)) && time <= toUsecs;
+  const attribute = ({ timeUsecs, event, isCopy }: Change): AttributedChange => {
     const { name = null, sure } = record.senderOf(event);
-    return { time, by: name, sure: isCopy === true ? 'inferred' : sure, event };
+    return { time: timeUsecs, by: name, sure: isCopy === true ? 'inferred' : sure, event };
   };
   const between = (change: Change | undefined): readonly Change[] =>
-    change !== undefined && isBetween(change.time) ? [change] : [];
+    change !== undefined && isBetween(change.timeUsecs) ? [change] : [];
   const inOrder = <One extends { readonly time: number | null }>(
     all: readonly One[],
-  ): readonly One[] => all.toSorted((one, other) => (one.time ?? from) - (other.time ?? from));
+  ): readonly One[] =>
+    all.toSorted((one, other) => (one.time ?? fromUsecs) - (other.time ?? fromUsecs));
 
+  const timed = ({ timeUsecs, ...rest }: Change) => ({ time: timeUsecs, ...rest });
   const byUnknown = { by: null, sure: 'unknown' } as const;
   const lost = { by: null, sure: 'inferred', isLost: true } as const;
   const users = record.users.flatMap((user) => {
@@ -98,10 +104,10 @@ export function listStateChanges(record: ClusterRecord, from: number, to: number
       ...between(appeared).map((one) => ({ ...row('appeared', one), ...byUnknown })),
       ...between(activated).map((one) => row('activated', one)),
       ...passwords
-        .filter((one) => one !== activated && isBetween(one.time))
+        .filter((one) => one !== activated && isBetween(one.timeUsecs))
         .map((one) => row('password', one)),
       ...between(ended).map((one) => row('deleted', one)),
-      ...between(findUserLoss(record, user, to)).map((one) => ({
+      ...between(findUserLoss(record, user, toUsecs)).map((one) => ({
         ...row('deleted', one),
         ...lost,
       })),
@@ -117,44 +123,55 @@ export function listStateChanges(record: ClusterRecord, from: number, to: number
       });
       return [
         ...between(created).map((one) => row('made', attribute(one))),
-        ...between(appeared).map((one) => row('appeared', { ...one, ...byUnknown })),
+        ...between(appeared).map((one) => row('appeared', { ...timed(one), ...byUnknown })),
         ...between(ended).map((one) =>
           endedUnlogged
-            ? row('gone', { ...one, by: null, sure: 'inferred' })
+            ? row('gone', { ...timed(one), by: null, sure: 'inferred' })
             : row('deleted', attribute(one)),
         ),
       ];
     },
   );
   const logins = record.logins.flatMap(
-    ({ user, userType, since = null, known, until = Infinity, hsm }): readonly LoginChange[] => {
-      const wasOpen = known <= from && until > from;
-      if (wasOpen === (known <= to && until > to)) return [];
+    ({
+      user,
+      userType,
+      sinceUsecs = null,
+      knownUsecs,
+      untilUsecs = Infinity,
+      hsm,
+    }): readonly LoginChange[] => {
+      const wasOpen = knownUsecs <= fromUsecs && untilUsecs > fromUsecs;
+      if (wasOpen === (knownUsecs <= toUsecs && untilUsecs > toUsecs)) return [];
       const login = { user, role: roleOfUserType(userType), hsm };
-      return [{ change: wasOpen ? 'ended' : 'opened', time: wasOpen ? until : since, ...login }];
+      return [
+        { change: wasOpen ? 'ended' : 'opened', time: wasOpen ? untilUsecs : sinceUsecs, ...login },
+      ];
     },
   );
-  const hsms = record.hsms.flatMap(({ name, first, restarts, ended, replaces = null }) => {
-    const row = (change: HsmChange['change'], time: number): HsmChange => ({
-      change,
-      time,
-      name,
-      replaces: change === 'joined' ? replaces : null,
-    });
-    return [
-      ...[first].filter(isBetween).map((time) => row('joined', time)),
-      ...restarts.filter(isBetween).map((time) => row('restarted', time)),
-      ...(ended !== undefined && isBetween(ended) ? [row('ended', ended)] : []),
-    ];
-  });
+  const hsms = record.hsms.flatMap(
+    ({ name, firstUsecs, restartsUsecs, endedUsecs, replaces = null }) => {
+      const row = (change: HsmChange['change'], time: number): HsmChange => ({
+        change,
+        time,
+        name,
+        replaces: change === 'joined' ? replaces : null,
+      });
+      return [
+        ...[firstUsecs].filter(isBetween).map((time) => row('joined', time)),
+        ...restartsUsecs.filter(isBetween).map((time) => row('restarted', time)),
+        ...(endedUsecs !== undefined && isBetween(endedUsecs) ? [row('ended', endedUsecs)] : []),
+      ];
+    },
+  );
   return {
     users: inOrder(users),
     keys: inOrder(keys),
     logins: inOrder(logins),
     hsms: inOrder(hsms),
     quorum: record.quorums
-      .filter(({ time }) => isBetween(time))
+      .filter(({ timeUsecs }) => isBetween(timeUsecs))
       .map((change) => ({ ...attribute(change), approvedBy: [] })),
-    gaps: record.gaps.filter((gap) => gap.from <= to && gap.to > from).map(toGapState),
+    gaps: record.gaps.filter((gap) => gap.from <= toUsecs && gap.to > fromUsecs).map(toGapState),
   };
 }

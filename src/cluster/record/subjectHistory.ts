@@ -14,7 +14,7 @@ import { findHoldingHsms, type Lifetime } from './tables/presence';
 export interface HistoryEvent {
   readonly event: EventRef;
   /** Unix µs; NaN if missing. */
-  readonly time: number;
+  readonly timeUsecs: number;
   /** The HSMs that recorded it, starting with the original's. */
   readonly hsms: readonly string[];
 }
@@ -47,7 +47,7 @@ export function listHistoryEvents(
       if (row >= table.length || (subject && !involves(row, subject))) continue;
       const one = {
         event: toEventRef(number, row),
-        time: table.time(row),
+        timeUsecs: table.timeUsecs(row),
         hsms: [hsmOfRow(log, row)],
       };
       const original = record.originalOf(number, row);
@@ -61,7 +61,7 @@ export function listHistoryEvents(
   }
   return found
     .concat([...copies.values()].flat())
-    .sort((one, other) => one.time - other.time || one.event - other.event);
+    .sort((one, other) => one.timeUsecs - other.timeUsecs || one.event - other.event);
 }
 
 /**
@@ -119,10 +119,10 @@ function summariseLifetime(
   return {
     ...creation,
     madeApprovedBy: [],
-    deleted: ended?.time ?? null,
+    deleted: ended?.timeUsecs ?? null,
     deletedBy: ended === undefined ? null : (record.senderOf(ended.event).name ?? null),
     deletedApprovedBy: [],
-    on: (findHoldingHsms(lifetime, record.hsms, record.last) ?? []).map(({ name }) => name),
+    on: (findHoldingHsms(lifetime, record.hsms, record.lastUsecs) ?? []).map(({ name }) => name),
     sure,
   };
 }

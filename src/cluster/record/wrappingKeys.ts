@@ -82,7 +82,7 @@ function isSuccessfulStep({ ended, isWrappingStep }: CommandFacts): boolean {
  * @returns false if there is none; the reader is then on any row
  */
 function moveInSession(event: Cursor, step: 1 | -1): boolean {
-  const { ref, session, time, sequence } = event;
+  const { ref, session, timeUsecs, sequence } = event;
   if (session === undefined) return false;
   for (const direction of [step, -step]) {
     let { bootKey } = event.goTo(ref);
@@ -94,7 +94,7 @@ function moveInSession(event: Cursor, step: 1 | -1): boolean {
       else if (row >= 0 && row < event.table.length) event.goTo(toEventRef(logOf(event.ref), row));
       else break;
       if (event.bootKey !== bootKey) continue;
-      if (Math.abs(event.time - time) > maxDelayUsecs) break;
+      if (Math.abs(event.timeUsecs - timeUsecs) > maxDelayUsecs) break;
       if (Math.sign(event.sequence - sequence) === -step) break;
       if (event.session === session && event.sequence !== sequence) return true;
     }

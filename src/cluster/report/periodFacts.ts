@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/collections/maps';
 import type { Steps } from '../../log/collections/slices';
 import type { RecordFacts } from '../findings/activity/recordFacts';
-import { byTime, visitInSteps } from '../series';
+import { visitInSteps } from '../series';
 import type { Activity } from '../findings/activity/activity';
 import type { Verdict } from '../findings/verdict';
 import { roleOfUserType } from '../record/clusterState';
@@ -11,13 +11,15 @@ import { type EventRef, rowOf } from '../record/recordLog';
 import { type Hsm, countMissingEvents } from '../record/tables/hsms';
 
 /** The first moment of the period that the logs cover, Unix µs. */
-export function coveredStart({ from, first }: RecordFacts): number {
-  return Math.max(from, first);
+export function coveredStartUsecs({ fromUsecs, firstUsecs }: RecordFacts): number {
+  return Math.max(fromUsecs, firstUsecs);
 }
 
 /** The HSMs that were in the cluster at some time of the period. */
-export function hsmsInPeriod({ record, from, end }: RecordFacts): readonly Hsm[] {
-  return record.hsms.filter(({ first, ended = Infinity }) => first <= end && ended >= from);
+export function hsmsInPeriod({ record, fromUsecs, endUsecs }: RecordFacts): readonly Hsm[] {
+  return record.hsms.filter(
+    ({ firstUsecs, endedUsecs = Infinity }) => firstUsecs <= endUsecs && endedUsecs >= fromUsecs,
+  );
 }
 
 /** How many events of the audited period are missing, as a sentence. */
@@ -26,7 +28,7 @@ export function formatMissingTotal(facts: RecordFacts): string {
     return l10n.t(
       'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
     );
-  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const gaps = facts.gapsBetween(facts.fromUsecs, facts.endUsecs);
   const count = String(countMissingEvents(gaps));
   return facts.record.hasGuessedHsms && (gaps.length === 0 || gaps.some((gap) => gap.isGuessed))
     ? l10n.t('Skipped sequence numbers: {0}.', count)
@@ -37,8 +39,8 @@ export function formatMissingTotal(facts: RecordFacts): string {
  * The one role of the user who has a name at a time. The first admin logs in with another type
  * until it has a password, and a refused login has whatever type the client claimed.
  */
-export function userRole(facts: RecordFacts, name: string, time: number): string | null {
-  return roleOfUserType(facts.userAt(name, time)?.type);
+export function userRole(facts: RecordFacts, name: string, timeUsecs: number): string | null {
+  return roleOfUserType(facts.userAt(name, timeUsecs)?.type);
 }
 
 export interface LoginCounts {
@@ -47,6 +49,7 @@ export interface LoginCounts {
   readonly role: string | null;
   logins: number;
   refused: number;
+  /** The last login, Unix µs. */
   last: number | null;
 }
 
@@ -60,25 +63,30 @@ export function* countLogins({ facts, history }: Verdict): Steps<readonly LoginC
       return { user, role, logins: 0, refused: 0, last: null };
     });
   for (const [user, own] of history.logins) {
-    const logins = own.countBetween(facts.from, Infinity);
-    const { last, refs, count } = own;
-    if (logins > 0) Object.assign(countsOf(user, last, refs.at(count - 1)), { logins, last });
+    const logins = own.countBetween(facts.fromUsecs, Infinity);
+    const { lastUsecs, refs, count } = own;
+    if (logins > 0)
+      Object.assign(countsOf(user, lastUsecs, refs.at(count - 1)), { logins, last: lastUsecs });
   }
   for (const [user, all] of facts.refusedLogins.mixedLogins) {
-    const own = all.filter(({ time }) => facts.isInPeriod(time));
+    const own = all.filter(({ timeUsecs }) => facts.isInPeriod(timeUsecs));
     const last = own.at(-1);
     if (last)
-      Object.assign(countsOf(user, last.time, last.ref), { logins: own.length, last: last.time });
+      Object.assign(countsOf(user, last.timeUsecs, last.ref), {
+        logins: own.length,
+        last: last.timeUsecs,
+      });
   }
   for (const [user, own] of facts.refusedLogins.byUser)
-    yield* visitInSteps(own, ({ ref, time }) => {
-      if (facts.isInPeriod(time)) countsOf(user, time, ref).refused++;
+    yield* visitInSteps(own, ({ ref, timeUsecs }) => {
+      if (facts.isInPeriod(timeUsecs)) countsOf(user, timeUsecs, ref).refused++;
     });
   return [...names.values()].sort((one, other) => (one.user < other.user ? -1 : 1));
 }
 
 export interface BackupEvent {
   readonly change: 'backup' | 'restore';
+  /** Unix µs. */
   readonly time: number;
   readonly hsm: string;
   readonly event: EventRef;
@@ -89,11 +97,11 @@ export function listBackupEvents({ facts, history }: Verdict): readonly BackupEv
   const listed = (change: BackupEvent['change'], activity: Activity): BackupEvent[] =>
     Array.from(activity.refs.values(), (event, at) => ({
       change,
-      time: activity.timeAt(at),
+      time: activity.usecsAt(at),
       hsm: facts.hsmOf(event),
       event,
     }));
   return [...listed('backup', history.backups), ...listed('restore', history.restores)]
     .filter(({ time }) => facts.isInPeriod(time))
-    .sort(byTime);
+    .sort((one, other) => one.time - other.time);
 }

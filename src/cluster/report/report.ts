@@ -50,6 +50,7 @@ export function shortHash(rulesHash: string): string {
 /** A cited event. */
 export interface EvidenceEvent {
   readonly event: number;
+  /** Unix µs. */
   readonly time: number | null;
   readonly hsm: string;
   readonly rebootCounter: bigint | null;

@@ -9,8 +9,11 @@ import type { LogTimes } from '../../log/time/timeInput';
 import { formatAlignedTable } from './alignedTable';
 import type { RecordTable } from './recordTable';
 
-export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) => string): string {
-  return l10n.t('The log goes from {0} to {1}.', time(first), time(last));
+export function logSpanMessage(
+  { firstUsecs, lastUsecs }: LogTimes,
+  time: (usecs: number) => string,
+): string {
+  return l10n.t('The log goes from {0} to {1}.', time(firstUsecs), time(lastUsecs));
 }
 
 /** `6 users, 1 key, no open logins` */

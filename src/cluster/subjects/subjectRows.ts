@@ -46,13 +46,13 @@ export interface SubjectOrigin {
 
 /**
  * The most certain origin of a subject in a log, if any.
- * @param asOf Unix µs. A deleted name or handle can be reused, so the last creation up to this time
+ * @param asOfUsecs Unix µs. A deleted name or handle can be reused, so the last creation up to this time
  * wins. Falls back to the first.
  */
 export function findSubjectOrigin(
   log: AuditLog,
   subject: EventSubject,
-  asOf = -Infinity,
+  asOfUsecs = -Infinity,
 ): SubjectOrigin | undefined {
   const creation = (
     kind: OriginKind,
@@ -65,8 +65,8 @@ export function findSubjectOrigin(
     );
     // A log may begin with its newest event.
     const before = creations
-      .filter((row) => table.time(row) <= asOf)
-      .sort((one, other) => table.time(one) - table.time(other));
+      .filter((row) => table.timeUsecs(row) <= asOfUsecs)
+      .sort((one, other) => table.timeUsecs(one) - table.timeUsecs(other));
     return origin(kind, before.at(-1) ?? creations[0]);
   };
   switch (subject.kind) {

@@ -29,7 +29,7 @@ import { isSameSource } from './lines/lineSource';
 export interface ClientFailure {
   /** The most specific line of its first occurrence. */
   readonly first: NumberedLine;
-  readonly last: Pick<NumberedLine, 'at'> & Pick<ClientLine, 'time'>;
+  readonly last: Pick<NumberedLine, 'at'> & Pick<ClientLine, 'timeMs'>;
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
   readonly result?: NumberedLine | undefined;
@@ -54,7 +54,7 @@ const maxRetryPauseMs = 600_000;
 interface CountedFailure {
   first: NumberedLine;
   readonly related: (NumberedLine & { readonly key: string })[];
-  readonly last: { at: number; time: number };
+  readonly last: { at: number; timeMs: number };
   count: number;
   result?: NumberedLine | undefined;
   connected?: NumberedLine | undefined;
@@ -65,12 +65,12 @@ interface Attempts {
   /** The first attempt, which is counted only once a retry follows. */
   uncounted: LazyLine | undefined;
   /** The time of the latest attempt, Unix ms; NaN if it has none. */
-  time: number;
+  timeMs: number;
 }
 
 interface FailedLine {
   readonly sample: ClientLine;
-  readonly time: number;
+  readonly timeMs: number;
   readonly failure: CountedFailure;
   /** Its row in the current piece; -1 if it is in an earlier one. */
   row: number;
@@ -141,9 +141,9 @@ export class ClientFailures {
   /** In the order of their first lines. */
   get all(): readonly ClientFailure[] {
     this.chains.end();
-    return Array.from(this.found.values(), ({ last: { at, time }, ...failure }) => ({
+    return Array.from(this.found.values(), ({ last: { at, timeMs }, ...failure }) => ({
       ...failure,
-      last: { at, time: Number.isNaN(time) ? undefined : time },
+      last: { at, timeMs: Number.isNaN(timeMs) ? undefined : timeMs },
     })).sort((one, other) => one.first.at - other.first.at);
   }
 
@@ -163,10 +163,10 @@ export class ClientFailures {
       if (role === undefined || wanted?.[row] === 0) continue;
       const thread = threads[row] ?? 0;
       const sample = piece.sample(row);
-      const time = times[row] ?? NaN;
+      const timeMs = times[row] ?? NaN;
       const at = piece.lineNumber(row) - 1;
       const index = this.rowsBefore + row;
-      const seen = { line: sample, role, piece, row, index, at, time, thread };
+      const seen = { line: sample, role, piece, row, index, at, timeMs, thread };
       if (role.is === 'connecting') {
         this.addAttempt(seen, role.key);
         setRecent(this.hsmByThread, thread, sample.hsm);
@@ -187,8 +187,8 @@ export class ClientFailures {
 
   private follow(piece: ClientPiece, from: number, to: number): void {
     for (let row = from; row < to && this.chains.isFollowing; row++) {
-      const time = piece.columns.times[row] ?? NaN;
-      const position = { index: this.rowsBefore + row, at: piece.lineNumber(row) - 1, time };
+      const timeMs = piece.columns.times[row] ?? NaN;
+      const position = { index: this.rowsBefore + row, at: piece.lineNumber(row) - 1, timeMs };
       this.chains.follow(piece, row, position);
     }
   }
@@ -215,7 +215,7 @@ export class ClientFailures {
 
   /** Counts a report that follows from no earlier failure, under its lead line and the call that failed. */
   private countLead({ lead, lines, call }: ErrorReport): CountedFailure {
-    const { line: sample, index, time, thread } = lead;
+    const { line: sample, index, timeMs, thread } = lead;
     if (sample.function === undefined && sample.codes.length > 0)
       lead.call = call ?? lines.find(({ line }) => line.function !== undefined)?.line.function;
     const key = lead.call
@@ -223,7 +223,7 @@ export class ClientFailures {
       : lead.role.key;
     const failure = this.countFailure(lead, key);
     if (index > (this.latest?.index ?? -1))
-      this.latest = { sample, time, failure, row: -1, index, thread, lead: index };
+      this.latest = { sample, timeMs, failure, row: -1, index, thread, lead: index };
     return failure;
   }
 
@@ -260,11 +260,11 @@ export class ClientFailures {
 
   /** @param above the previous line of the thread, if it was a failure */
   private addRecord(seen: LazyLine, above: FailedLine | undefined, isNewestFirst: boolean): void {
-    const { line: sample, role, time, row, index, thread } = seen;
+    const { line: sample, role, timeMs, row, index, thread } = seen;
     const isJoined = above !== undefined && this.tryJoin(above, seen);
     const joined = isJoined ? above : followsFrom(this.latest, seen) ? this.latest : undefined;
     const failure = joined?.failure ?? this.countFailure(seen, role.key);
-    this.latest = { sample, time, failure, row, index, thread, lead: joined?.lead ?? index };
+    this.latest = { sample, timeMs, failure, row, index, thread, lead: joined?.lead ?? index };
     this.lastByThread.set(thread, this.latest);
     if (joined !== undefined) {
       if (!isJoined) this.quote(seen, failure);
@@ -285,13 +285,13 @@ export class ClientFailures {
 
   /** Joins a line to the failure above if it is its return code or a repetition. @returns whether it did */
   private tryJoin(above: FailedLine, seen: LazyLine): boolean {
-    const { line, time, role } = seen;
+    const { line, timeMs, role } = seen;
     if (isReturnCodeLine(line) && !isReturnCodeLine(above.sample)) {
       above.failure.result ??= decodeLazyLine(seen);
       return true;
     }
     // An error is logged twice when it passes from one module to another.
-    const isRelogged = above.sample.module !== line.module && Object.is(above.time, time);
+    const isRelogged = above.sample.module !== line.module && Object.is(above.timeMs, timeMs);
     return isRelogged && above.failure === this.found.get(role.key);
   }
 
@@ -305,9 +305,9 @@ export class ClientFailures {
     ) {
       return this.count(key, seen);
     }
-    const { kind, level, time, printedTime } = decodeLazyLine(seen).line;
+    const { kind, level, timeMs, printedTime } = decodeLazyLine(seen).line;
     const message = l10n.t('Other failures, too many to list');
-    const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
+    const other = { kind, level, timeMs, printedTime, message, codes: [], lines: 1 };
     return this.count('other', { ...seen, line: other, call: undefined });
   }
 
@@ -319,10 +319,10 @@ export class ClientFailures {
       if (seen.at < known.first.at) known.first = decodeLazyLine(seen);
       if (seen.at < known.last.at) return known;
       known.last.at = seen.at;
-      known.last.time = seen.time;
+      known.last.timeMs = seen.timeMs;
       return known;
     }
-    const last = { at: seen.at, time: seen.time };
+    const last = { at: seen.at, timeMs: seen.timeMs };
     const created = { first: decodeLazyLine(seen), last, related: [], count: 1 };
     this.found.set(key, created);
     return created;
@@ -330,16 +330,16 @@ export class ClientFailures {
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */
   private addAttempt(seen: LazyLine, key: string): void {
-    const { time, thread } = seen;
+    const { timeMs, thread } = seen;
     const attempt = this.attemptKey(thread, seen.line.hsm);
     const before = this.attempts.get(attempt);
-    if (before === undefined || Math.abs(time - before.time) > maxRetryPauseMs) {
-      setRecent(this.attempts, attempt, { uncounted: seen, time });
+    if (before === undefined || Math.abs(timeMs - before.timeMs) > maxRetryPauseMs) {
+      setRecent(this.attempts, attempt, { uncounted: seen, timeMs });
       return;
     }
     if (before.uncounted !== undefined) this.count(key, before.uncounted);
     before.uncounted = undefined;
-    before.time = time;
+    before.timeMs = timeMs;
     this.count(key, seen).connected = undefined;
   }
 
@@ -365,7 +365,7 @@ function followsFrom(above: FailedLine | undefined, seen: LazyLine, start = seen
   if (above === undefined || (seen.line.thread !== undefined && !seen.role.isGuess)) return false;
   if (!isSameSource(above.thread, seen.thread)) return false;
   const [{ line, role }, { sample, failure }] = [seen, above];
-  const [cause, ms] = [failure.first.line, start.time - above.time];
+  const [cause, ms] = [failure.first.line, start.timeMs - above.timeMs];
   if (
     givesCause({ cause, result: failure.result?.line, lines: start.index - above.lead, ms }, line)
   )

@@ -21,7 +21,7 @@ export interface ClientRows {
   /** @throws HumanError if the file was replaced or truncated since indexing; so does `text` */
   line(row: number): ClientLine;
   /** The same as `line(row).time`, without reading the line. */
-  time(row: number): number | undefined;
+  timeMs(row: number): number | undefined;
   /** As printed, but without colours and passwords. */
   text(row: number): string;
   /** A number for `isSameSource`. */

@@ -111,7 +111,7 @@ function buildKindTest(
     case 'time': {
       // A line's time has whole milliseconds.
       const [from, to] = [Math.floor(usecsToMs(wanted.time.from)), usecsToMs(wanted.time.to)];
-      return () => (row) => (log.time(row) ?? NaN) >= from && (log.time(row) ?? NaN) < to;
+      return () => (row) => (log.timeMs(row) ?? NaN) >= from && (log.timeMs(row) ?? NaN) < to;
     }
     case 'incident': {
       const own = rowsOfFailure?.(wanted.id);
@@ -123,10 +123,10 @@ function buildKindTest(
       return () => wholeNameTest(wanted.values)('client');
     case 'key': {
       const isLabelled = labelledTest(wanted.labelled ?? []);
-      const test = ({ key, time = NaN }: ClientLine): boolean =>
+      const test = ({ key, timeMs = NaN }: ClientLine): boolean =>
         key !== undefined &&
         (wanted.numbers.includes(BigInt(key)) ||
-          isLabelled(toExactNumber(BigInt(key)), time * 1000));
+          isLabelled(toExactNumber(BigInt(key)), timeMs * 1000));
       if (wanted.labels === undefined) return byLine(test);
       // The lines of a kind differ in their times.
       return (sample, kind) =>

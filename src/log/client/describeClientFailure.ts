@@ -159,11 +159,11 @@ function formatTime(
   { first, last, connected }: ClientFailure,
   iso?: IsoFormatter,
 ): string {
-  const format = ({ time, printedTime = '' }: NumberedLine['line']): string =>
-    iso === undefined || time === undefined ? printedTime : iso(time);
+  const format = ({ timeMs, printedTime = '' }: NumberedLine['line']): string =>
+    iso === undefined || timeMs === undefined ? printedTime : iso(timeMs);
   const midnight = Date.parse(format(first.line).replace(/T[\d:.]+/, 'T00:00'));
   const isOneDay = [last, connected?.line ?? last].every(
-    ({ time = NaN }) => time >= midnight && time < midnight + dayMs,
+    ({ timeMs = NaN }) => timeMs >= midnight && timeMs < midnight + dayMs,
   );
   const time = format(line);
   return isOneDay ? time.slice(11, 16) : time.slice(0, 16).replace('T', ' ');

@@ -83,7 +83,7 @@ export class ErrorChains {
     this.following.delete(source);
     if (report.isHarmless) return;
     report.isAboutHsm ||=
-      this.isAllAboutHsm || (isLast && report.isOutput && Number.isNaN(report.lead.time));
+      this.isAllAboutHsm || (isLast && report.isOutput && Number.isNaN(report.lead.timeMs));
     if (report.isAboutHsm) markAsHsmFailure(report.lead);
     this.sink.count(report);
   }

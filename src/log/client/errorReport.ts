@@ -19,7 +19,7 @@ export interface LinePosition {
   readonly index: number;
   readonly at: number;
   /** Unix ms; NaN for none. */
-  readonly time: number;
+  readonly timeMs: number;
 }
 
 /** A line that is decoded only if it is kept: most are only counted. */
@@ -184,8 +184,8 @@ export class ErrorReport {
   }
 
   /** Whether a blank line precedes a line. Not tested for dated lines: in an export, the skipped lines are JSON. */
-  private isAfterBlank({ at, index, time }: LinePosition): boolean {
-    return Number.isNaN(time) && at - this.end.at > index - this.end.index;
+  private isAfterBlank({ at, index, timeMs }: LinePosition): boolean {
+    return Number.isNaN(timeMs) && at - this.end.at > index - this.end.index;
   }
 
   private tryAddProse(seen: LazyLine): boolean {
@@ -202,7 +202,7 @@ export class ErrorReport {
       if (this.pausesBefore(seen)) this.resumed = seen.index;
       this.part = 'traceback';
     } else if (errorFormOf(seen.line) === 'indented') {
-      const maxLines = Object.is(last.time, seen.time) ? maxIndentedLines : 1;
+      const maxLines = Object.is(last.timeMs, seen.timeMs) ? maxIndentedLines : 1;
       if (seen.index - last.index > maxLines) return false;
     } else if (this.part === 'output') this.part = 'exception';
     if (seen.role.key !== '') this.call ??= seen.role.key;
@@ -333,7 +333,7 @@ function isThrown({ line, role }: LazyLine): boolean {
 /** Whether two lines may be of one answer or stack trace. A runtime stamps each line of those. */
 function isNear(above: LinePosition, below: LinePosition): boolean {
   return !(
-    Math.abs(above.time - below.time) > secondMs || below.index - above.index > maxTraceLines
+    Math.abs(above.timeMs - below.timeMs) > secondMs || below.index - above.index > maxTraceLines
   );
 }
 

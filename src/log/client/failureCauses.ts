@@ -61,7 +61,7 @@ export function findCauseLine(line: ClientLine, above: Iterable<string>): Client
       if (lineRoleOf(other)?.is !== 'failure') continue;
       const first = findCauseInThread(other, texts.slice(at + 1));
       const [cause, result] = first === undefined ? [other] : [first, other];
-      const ms = (line.time ?? NaN) - (other.time ?? NaN);
+      const ms = (line.timeMs ?? NaN) - (other.timeMs ?? NaN);
       if (givesCause({ cause, result, lines: at + 1, ms }, line)) return cause;
     }
   }

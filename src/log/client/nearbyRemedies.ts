@@ -11,7 +11,7 @@ interface RecentFailure {
   result: ClientLine | undefined;
   /** The row of its last line in the current piece; negative if that is in an earlier one. */
   row: number;
-  readonly time: number;
+  readonly timeMs: number;
   readonly thread: number;
 }
 
@@ -39,19 +39,19 @@ export class NearbyRemedies {
     const found = new Map<number, string>();
     for (const row of rows) {
       const line = piece.sample(row);
-      const time = times[row] ?? NaN;
+      const timeMs = times[row] ?? NaN;
       const thread = threads[row] ?? 0;
       while (row - (recent[0]?.row ?? row) > maxCauseLines.connection) recent.shift();
       const own = isReturnCodeLine(line) ? this.findErrorInThread(threads, row) : undefined;
       if (guesses[kinds[row] ?? 0] === true) {
         const gives = ({ cause, result, ...above }: RecentFailure): boolean =>
           isSameSource(thread, above.thread) &&
-          givesCause({ cause, result, lines: row - above.row, ms: time - above.time }, line);
+          givesCause({ cause, result, lines: row - above.row, ms: timeMs - above.timeMs }, line);
         const cause = (own ?? recent.findLast(gives))?.cause;
         const remedy = cause && remedies(cause)(line);
         if (remedy !== undefined) found.set(row, remedy);
       }
-      if (own === undefined) recent.push({ cause: line, result: undefined, row, time, thread });
+      if (own === undefined) recent.push({ cause: line, result: undefined, row, timeMs, thread });
       else [own.result, own.row] = [line, row];
     }
     for (const failed of recent) failed.row -= piece.length;

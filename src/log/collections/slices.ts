@@ -10,7 +10,7 @@ export type StepRunner = <Result>(steps: Steps<Result>, task: string) => Result 
 /** How a long computation shares the thread with everything else. */
 export interface Slicing {
   /** Monotonic clock, in ms. */
-  readonly now: () => number;
+  readonly nowMs: () => number;
   /** Yields to other pending work. */
   readonly pause: () => Promise<void>;
   readonly sliceMs: number;
@@ -54,7 +54,7 @@ const hostTurns = new PauseQueue(setImmediate);
 
 /** For the extension host: input waits one slice at most, however many computations run. */
 export const hostSlicing: Slicing = {
-  now: () => performance.now(),
+  nowMs: () => performance.now(),
   pause: hostTurns.pause,
   sliceMs: 12,
 };
@@ -77,18 +77,18 @@ export function atOnce<Result>(steps: Generator<unknown, Result, undefined>): Re
  */
 export async function inSlices<Result>(
   steps: Generator<unknown, Result, undefined>,
-  { now, pause, sliceMs }: Slicing,
+  { nowMs, pause, sliceMs }: Slicing,
   signal?: AbortSignal,
 ): Promise<Result> {
   try {
     for (;;) {
       await pause();
       signal?.throwIfAborted();
-      const end = now() + sliceMs;
+      const end = nowMs() + sliceMs;
       do {
         const step = steps.next();
         if (step.done === true) return step.value;
-      } while (now() < end);
+      } while (nowMs() < end);
     }
   } finally {
     // Lets an aborted generator release its resources.

@@ -11,7 +11,7 @@ export interface LabelledKey extends UsecsRange {
 }
 
 /** The raw label of the key that has a handle at a time, Unix µs. */
-export type LabelAt = (handle: ExactNumber, time: number) => string | undefined;
+export type LabelAt = (handle: ExactNumber, timeUsecs: number) => string | undefined;
 
 /** Source: AWS KMS Developer Guide, find-key-material. The label of a KMS key's material is its ARN. */
 const kmsArn = /^arn:aws[a-z-]{0,16}:kms:[a-z\d-]{1,32}:\d{12}:key\/([\da-f]{8}-[\da-f-]{27})$/;

@@ -3,7 +3,7 @@ import {
   type AuditField,
   type CertificateEvent,
   type LogEvent,
-  eventTime,
+  eventUsecs,
 } from '../syntax/auditEvent';
 import { formatHex } from '../text/exactNumber';
 import { isoMicroseconds } from '../time/moments';
@@ -125,7 +125,7 @@ export function formatCsvEvent(event: LogEvent, text: string, origin: EventOrigi
   cells.set('kind', event.kind);
   cells.set('cluster', cluster);
   cells.set('stream', stream);
-  cells.set('time', isoMicroseconds(eventTime(event)));
+  cells.set('time', isoMicroseconds(eventUsecs(event)));
   const outcome = outcomeOf(event);
   if (outcome !== 'unknown') cells.set('success', String(outcome === 'success'));
   cells.set('file', source?.file);

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import {
-  eventTime,
+  eventUsecs,
   fieldOf,
   type AuditEvent,
   type CertificateEvent,
@@ -92,7 +92,7 @@ function auditCell(event: AuditEvent, column: OwnColumn, labelAt: LabelAt | unde
     escapeCell(fieldOf(event, id)?.value ?? emptyCell);
   switch (column) {
     case 'time': {
-      const usecs = eventTime(event);
+      const usecs = eventUsecs(event);
       return (usecs === undefined ? undefined : isoMicroseconds(usecs)) ?? emptyCell;
     }
     case 'outcome':
@@ -174,7 +174,7 @@ function formatKeys(event: AuditEvent, labelAt: LabelAt | undefined): string | u
     const field = fieldOf(event, id);
     if (field === undefined || field.number === 0n) return [];
     const { number, value } = field;
-    const label = number && labelAt?.(toExactNumber(number), Number(eventTime(event)));
+    const label = number && labelAt?.(toExactNumber(number), Number(eventUsecs(event)));
     return [{ handle: escapeCell(value), side, label: label ? ` ${quotedLabel(label)}` : '' }];
   });
   const [first, ...more] = keys;

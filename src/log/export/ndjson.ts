@@ -4,7 +4,7 @@ import {
   type CertificateEvent,
   type FieldId,
   type LogEvent,
-  eventTime,
+  eventUsecs,
 } from '../syntax/auditEvent';
 import { isoMicroseconds } from '../time/moments';
 import { responseOutcome } from '../event/outcome';
@@ -45,7 +45,7 @@ function eventObject(
 ): object {
   const { members, remainder } =
     event.kind === 'audit' ? new AuditMembers(event, text) : certificateMembers(event, text);
-  const time = isoMicroseconds(eventTime(event));
+  const time = isoMicroseconds(eventUsecs(event));
   const { other, unparsed, warnings } = remainder;
   // Spreading the members is slower.
   return Object.assign(

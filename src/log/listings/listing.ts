@@ -3,7 +3,7 @@ import type { ExactNumber } from '../text/exactNumber';
 import { dayUsecs, type InclusiveUsecsRange, msToUsecs } from '../time/units';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';
-import { parseMoment } from '../time/timeInput';
+import { parseMomentUsecs } from '../time/timeInput';
 
 /*
  * What the CloudHSM CLI prints about keys and users, or a table of labels. All text is untrusted.
@@ -163,14 +163,11 @@ export function dayInName(file: string): ListingTime | undefined {
   return undefined;
 }
 
-/**
- * The time that a user has typed for a listing. A date means that day, as in a file name.
- * @param now Unix ms
- */
-export function parseListingTime(text: string, now: number): ListingTime | undefined {
+/** The time that a user has typed for a listing. A date means that day, as in a file name. */
+export function parseListingTime(text: string, nowMs: number): ListingTime | undefined {
   const day = /^\d{4}-\d\d-\d\d$/.test(text) ? dayInName(text) : undefined;
   if (day !== undefined) return { ...day, source: 'given' };
-  const at = parseMoment(text, now);
+  const at = parseMomentUsecs(text, nowMs);
   return at === undefined ? undefined : { from: at, at, source: 'given' };
 }
 

@@ -237,7 +237,7 @@ export class EventWriter {
 
   private setTimes(at: number, table: EventTable, from: number, count: number): void {
     for (let index = 0; index < count; index++) {
-      if (!this.texts.setTime(at + index, table.time(from + index)))
+      if (!this.texts.setTime(at + index, table.timeUsecs(from + index)))
         this.memory.groups[at + index] = 0;
     }
   }

@@ -195,7 +195,7 @@ export function metricLimitOf({ limits }: Metric, hsmType: string | undefined): 
 
 /** A time series in ascending order. Times are Unix ms. */
 export interface TimeSeries {
-  readonly times: readonly number[];
+  readonly timesMs: readonly number[];
   readonly values: readonly number[];
 }
 
@@ -203,17 +203,17 @@ export interface TimeSeries {
  * Converts a counter to a rate per second. A decrease means that the counter was reset, so that
  * point is skipped.
  */
-export function computeRates({ times, values }: TimeSeries): TimeSeries {
+export function computeRates({ timesMs, values }: TimeSeries): TimeSeries {
   const rateTimes: number[] = [];
   const rateValues: number[] = [];
-  for (let index = 1; index < times.length; index++) {
-    const seconds = msToSeconds((times[index] ?? 0) - (times[index - 1] ?? 0));
+  for (let index = 1; index < timesMs.length; index++) {
+    const seconds = msToSeconds((timesMs[index] ?? 0) - (timesMs[index - 1] ?? 0));
     const grown = (values[index] ?? 0) - (values[index - 1] ?? 0);
     if (grown < 0 || seconds <= 0) continue;
-    rateTimes.push(times[index] ?? 0);
+    rateTimes.push(timesMs[index] ?? 0);
     rateValues.push(grown / seconds);
   }
-  return { times: rateTimes, values: rateValues };
+  return { timesMs: rateTimes, values: rateValues };
 }
 
 /** A metric that CloudWatch lists for a cluster. */

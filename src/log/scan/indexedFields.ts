@@ -21,8 +21,7 @@ import { msToBigUsecs } from '../time/units';
 export interface IndexedFields extends Partial<Record<DetailField, string>> {
   /** The log stream named in the line prefix. */
   stream: string | undefined;
-  /** Unix µs. */
-  time: bigint | undefined;
+  timeUsecs: bigint | undefined;
   timeFault: TimeFault | undefined;
   sequence: bigint | undefined;
   rebootCounter: bigint | undefined;
@@ -52,7 +51,7 @@ export interface IndexedFields extends Partial<Record<DetailField, string>> {
 function noFields(): IndexedFields {
   return {
     stream: undefined,
-    time: undefined,
+    timeUsecs: undefined,
     timeFault: undefined,
     sequence: undefined,
     rebootCounter: undefined,
@@ -113,7 +112,7 @@ function readField(text: string, line: FieldLine, fields: IndexedFields): void {
     case 'time': {
       const printed = value();
       const read = parseTime(printed);
-      fields.time = read.usecs ?? read.textUsecs;
+      fields.timeUsecs = read.usecs ?? read.textUsecs;
       fields.timeFault = findTimeFault(printed, read);
       return;
     }
@@ -170,7 +169,7 @@ function readCertificate(text: string, segment: Segment, fields: IndexedFields):
     segment,
     new SpanLocator(text, segment.start, { offset: segment.start, line: 0, column: 0 }),
   );
-  fields.time = event.timestamp === undefined ? undefined : msToBigUsecs(event.timestamp);
+  fields.timeUsecs = event.timestamp === undefined ? undefined : msToBigUsecs(event.timestamp);
   fields.key = event.objectHandle ?? undefined;
   fields.opcode = event.opCode;
   fields.responseText = event.response;

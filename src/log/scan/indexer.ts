@@ -273,7 +273,7 @@ export class Indexer {
     columns.lengths[row] = Math.min(end - start, maxUint16);
     columns.lines[row] = line - this.pieceLine;
     columns.extrasAt[row] = scanner.extras;
-    columns.times[row] = fields.time === undefined ? NaN : Number(fields.time);
+    columns.times[row] = fields.timeUsecs === undefined ? NaN : Number(fields.timeUsecs);
     columns.sequences[row] = low(sequence ?? 0n);
     columns.sessions[row] = low(sessionHandle ?? 0n);
     columns.reboots[row] = vocabulary.numberOfBoot({

@@ -5,9 +5,9 @@ import { type UsecsRange, usecsToMs } from '../time/units';
 import { formatOffer, type Diagnosis } from './searchDiagnosis';
 
 /** Follows a sentence with the end of the log (Unix µs), if the period begins after it. */
-export function withLogEnd(sentence: string, { from }: UsecsRange, end: number): string {
-  if (!Number.isFinite(end) || from <= end) return sentence;
-  return l10n.t('{0} The log ends at {1}.', sentence, isoTime(Math.floor(usecsToMs(end))));
+export function withLogEnd(sentence: string, { from }: UsecsRange, endUsecs: number): string {
+  if (!Number.isFinite(endUsecs) || from <= endUsecs) return sentence;
+  return l10n.t('{0} The log ends at {1}.', sentence, isoTime(Math.floor(usecsToMs(endUsecs))));
 }
 
 /**

@@ -21,7 +21,7 @@ import {
   type SyntaxNode,
   type TermNode,
 } from './searchSyntax';
-import { allTimes, parseSearchEnd, parseSearchTime, type SearchClock } from './searchTimes';
+import { allTimes, parseSearchEndUsecs, parseSearchUsecs, type SearchClock } from './searchTimes';
 import {
   incidentIn,
   missingValueMessage,
@@ -144,7 +144,7 @@ class TermBuilder {
   private addTime(time: TimeTerm, isRoot: boolean): readonly Term[] {
     const { field, token } = time;
     const typed = token.values.map(({ text }) => text).join(',');
-    if (token.isSpaced === true && parseSearchEnd(typed, '', 0, this.clock) === undefined)
+    if (token.isSpaced === true && parseSearchEndUsecs(typed, '', 0, this.clock) === undefined)
       return this.buildWords(token);
     if (token.isNot) return this.report(token, negatedTimeMessage(field));
     if (!isRoot) return this.report(token, nestedTimeMessage(field));
@@ -166,8 +166,8 @@ function parseTimeTerms(
     const typed = token.values.map(({ text }) => text).join(',');
     const usecs =
       field === 'until' && start !== undefined
-        ? parseSearchEnd(typed, start.typed, start.usecs, clock)
-        : parseSearchTime(typed, clock, field === 'until' ? clock.start : undefined);
+        ? parseSearchEndUsecs(typed, start.typed, start.usecs, clock)
+        : parseSearchUsecs(typed, clock, field === 'until' ? clock.startUsecs : undefined);
     const offsets = { from: token.from, to: token.to, isLeftOut: true };
     if (usecs === undefined) {
       faults.push({

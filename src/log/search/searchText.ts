@@ -70,10 +70,10 @@ export function formatAnyOfTerm(field: SearchField, values: readonly string[]): 
  * The terms for an inclusive range, Unix µs, widened to whole seconds for readability. An infinite
  * end is omitted.
  */
-export function timeTerms(from: number, to: number): readonly string[] {
+export function timeTerms(fromUsecs: number, toUsecs: number): readonly string[] {
   const second = (usecs: number): bigint => secondsToBigUsecs(Math.floor(usecsToSeconds(usecs)));
   return [
-    Number.isFinite(from) ? timeTerm('since', second(from)) : undefined,
-    Number.isFinite(to) ? timeTerm('until', second(to) + BigInt(secondUsecs)) : undefined,
+    Number.isFinite(fromUsecs) ? timeTerm('since', second(fromUsecs)) : undefined,
+    Number.isFinite(toUsecs) ? timeTerm('until', second(toUsecs) + BigInt(secondUsecs)) : undefined,
   ].filter((term) => term !== undefined);
 }

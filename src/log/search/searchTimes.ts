@@ -1,8 +1,8 @@
 import {
   isInDateRange,
-  nextTimeOfDay,
+  nextTimeOfDayUsecs,
   parseNamedTime,
-  parseTimeBack,
+  parseTimeBackUsecs,
   type TimeContext,
   type LogTimes,
 } from '../time/timeInput';
@@ -10,43 +10,53 @@ import type { UsecsRange } from '../time/units';
 
 /** The reference for relative times, Unix µs. */
 export interface SearchClock extends TimeContext {
-  readonly now: number;
+  readonly nowUsecs: number;
   /** For a range without a start of its own: an end such as `17:00` is the first after this time. */
-  readonly start?: number | undefined;
+  readonly startUsecs?: number | undefined;
 }
 
 export const allTimes: UsecsRange = { from: -Infinity, to: Infinity };
 
 /** The reference when there is no log: times are relative to now. */
-export function clockOfNow(now: number): SearchClock {
-  return { near: now, first: 0, last: now, now };
+export function clockOfNow(nowUsecs: number): SearchClock {
+  return { nearUsecs: nowUsecs, firstUsecs: 0, lastUsecs: nowUsecs, nowUsecs };
 }
 
 /** The reference for logs that have ended: their last event, or now if they have no times. */
-export function clockOfLogs(times: LogTimes | undefined, now: number): SearchClock {
-  if (times === undefined || !Number.isFinite(times.last)) return clockOfNow(now);
-  return { now, near: times.last, first: times.first, last: times.last };
+export function clockOfLogs(times: LogTimes | undefined, nowUsecs: number): SearchClock {
+  if (times === undefined || !Number.isFinite(times.lastUsecs)) return clockOfNow(nowUsecs);
+  return {
+    nowUsecs,
+    nearUsecs: times.lastUsecs,
+    firstUsecs: times.firstUsecs,
+    lastUsecs: times.lastUsecs,
+  };
 }
 
 /** Whether a range overlaps the time from a log's first event to its last. */
-export function overlapsLog({ from, to }: UsecsRange, { first, last }: LogTimes): boolean {
-  return from < to && first < to && last >= from;
+export function overlapsLog(
+  { from, to }: UsecsRange,
+  { firstUsecs, lastUsecs }: LogTimes,
+): boolean {
+  return from < to && firstUsecs < to && lastUsecs >= from;
 }
 
 /**
- * Parses any form that `parseTimeBack` accepts: `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`.
- * @param since the start of the range; a time of day then means its next occurrence
+ * Parses any form that `parseTimeBackUsecs` accepts: `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`.
+ * @param sinceUsecs the start of the range; a time of day then means its next occurrence
  * @returns Unix µs, or undefined if invalid
  */
-export function parseSearchTime(
+export function parseSearchUsecs(
   text: string,
   clock: SearchClock,
-  since?: number,
+  sinceUsecs?: number,
 ): number | undefined {
   const typed = text.trim();
   const usecs =
-    (since === undefined ? undefined : nextTimeOfDay(typed, { ...clock, near: since })) ??
-    parseTimeBack(typed, clock);
+    (sinceUsecs === undefined
+      ? undefined
+      : nextTimeOfDayUsecs(typed, { ...clock, nearUsecs: sinceUsecs })) ??
+    parseTimeBackUsecs(typed, clock);
   return usecs !== undefined && isInDateRange(usecs) && usecs >= 0 ? usecs : undefined;
 }
 
@@ -54,27 +64,34 @@ export function parseSearchTime(
  * Parses the end of a range. A time of day and `+10m` are relative to its start. If the start is
  * itself relative, like `2d`, then `04:00` means the most recent 04:00.
  * @param start the start as typed
- * @param from the parsed start
+ * @param fromUsecs the parsed start
  */
-export function parseSearchEnd(
+export function parseSearchEndUsecs(
   end: string,
   start: string,
-  from: number,
+  fromUsecs: number,
   clock: SearchClock,
 ): number | undefined {
   if (/^\s*\+/.test(end)) {
-    return parseSearchTime(end, { ...clock, near: from, last: from });
+    return parseSearchUsecs(end, { ...clock, nearUsecs: fromUsecs, lastUsecs: fromUsecs });
   }
-  const last = parseSearchTime(end, clock);
+  const last = parseSearchUsecs(end, clock);
   const isDistance = isRelativeTime(start, clock);
-  return isDistance && last !== undefined && last > from ? last : parseSearchTime(end, clock, from);
+  return isDistance && last !== undefined && last > fromUsecs
+    ? last
+    : parseSearchUsecs(end, clock, fromUsecs);
 }
 
 /** Whether a time is relative, like `2h`. */
 export function isRelativeTime(text: string, clock: SearchClock): boolean {
-  const later = { ...clock, near: clock.near + 1, last: clock.last + 1, now: clock.now + 1 };
-  const usecs = parseSearchTime(text, clock);
-  return usecs !== undefined && parseSearchTime(text, later) === usecs + 1;
+  const later = {
+    ...clock,
+    nearUsecs: clock.nearUsecs + 1,
+    lastUsecs: clock.lastUsecs + 1,
+    nowUsecs: clock.nowUsecs + 1,
+  };
+  const usecs = parseSearchUsecs(text, clock);
+  return usecs !== undefined && parseSearchUsecs(text, later) === usecs + 1;
 }
 
 /** The day, minute, second or fraction of a second that a pasted time names. */

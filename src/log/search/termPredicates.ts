@@ -186,7 +186,8 @@ function labelTest(table: EventTable, keys: readonly LabelledKey[]): TermTest {
     const hasHandle = numberTest(table, shape, handles, { keys: true });
     if (typeof hasHandle === 'boolean') return hasHandle;
     return (piece, at, row) =>
-      hasHandle(piece, at, row) && table.hasKey(row, (key) => isLabelled(key, table.time(row)));
+      hasHandle(piece, at, row) &&
+      table.hasKey(row, (key) => isLabelled(key, table.timeUsecs(row)));
   };
 }
 

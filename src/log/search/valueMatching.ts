@@ -68,7 +68,7 @@ export function userTest(values: readonly Value[]): TextTest {
 /** Tests whether a handle means one of the keys at a time, Unix µs. */
 export function labelledTest(
   keys: readonly LabelledKey[],
-): (handle: ExactNumber, time: number) => boolean {
+): (handle: ExactNumber, timeUsecs: number) => boolean {
   const byHandle = groupBy(keys, ({ handle }) => handle);
   return (handle, time) =>
     byHandle.get(handle)?.some(({ from, to }) => from <= time && time < to) === true;

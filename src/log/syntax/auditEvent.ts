@@ -141,7 +141,7 @@ export function fieldOf<Id extends FieldId>(event: AuditEvent, id: Id): FieldFor
 }
 
 /** Unix µs: `usecs`, or else the date text. */
-export function eventTime(event: LogEvent): bigint | undefined {
+export function eventUsecs(event: LogEvent): bigint | undefined {
   if (event.kind === 'certificate') return event.timestamp && msToBigUsecs(event.timestamp);
   const time = fieldOf(event, 'time');
   return time?.usecs ?? time?.textUsecs;

@@ -105,7 +105,7 @@ export class EventTable {
   }
 
   /** Unix µs (exact below 2^53) from `usecs`, or else from the printed date; NaN without either. */
-  time(row: number): number {
+  timeUsecs(row: number): number {
     return this.pieceOf(row)?.times[row - this.first] ?? NaN;
   }
 
@@ -114,7 +114,7 @@ export class EventTable {
     const { untimed } = this;
     if (row >= untimed.from && row < untimed.to) return untimed.from - 1;
     let timed = row;
-    while (timed >= 0 && Number.isNaN(this.time(timed)))
+    while (timed >= 0 && Number.isNaN(this.timeUsecs(timed)))
       timed = timed === untimed.to - 1 ? untimed.from - 1 : timed - 1;
     if (timed < row) this.untimed = { from: timed + 1, to: row + 1 };
     return timed;

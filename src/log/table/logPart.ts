@@ -63,7 +63,7 @@ export interface StrayText {
   readonly text: string;
   /** For an entry of a log group: its stream, and its time in Unix µs. */
   readonly stream?: string;
-  readonly time?: number;
+  readonly timeUsecs?: number;
 }
 
 /** How much of a stray text is kept, in UTF-16 code units. */
@@ -139,7 +139,7 @@ export interface PageClaims {
   /** How many rows there are in all pages. */
   readonly total?: number | undefined;
   /** For rows without messages: their earliest and latest time, Unix µs. */
-  readonly times?: { readonly first: number; readonly last: number };
+  readonly times?: { readonly firstUsecs: number; readonly lastUsecs: number };
   /** The HSMs that such rows name. */
   readonly hsms?: readonly string[];
 }

@@ -13,8 +13,8 @@ export type PeriodUnit = keyof typeof monthsIn;
  * The period that holds a time (Unix µs).
  * @param back how many periods before that one to take instead
  */
-export function periodAt(time: number, unit: PeriodUnit, back = 0): CalendarPeriod {
-  const [date, length] = [new Date(usecsToMs(time)), monthsIn[unit]];
+export function periodAt(timeUsecs: number, unit: PeriodUnit, back = 0): CalendarPeriod {
+  const [date, length] = [new Date(usecsToMs(timeUsecs)), monthsIn[unit]];
   const first = (Math.floor(date.getUTCMonth() / length) - back) * length;
   const startOf = (month: number): number => Date.UTC(date.getUTCFullYear(), month);
   const start = new Date(startOf(first));
@@ -28,14 +28,11 @@ export function periodAt(time: number, unit: PeriodUnit, back = 0): CalendarPeri
   return { name: names[unit], from, to };
 }
 
-/**
- * Parses `2026-Q1`, `2026-03`, `2026`, or `last` or `this` before `month`, `quarter` or `year`.
- * @param now Unix µs
- */
-export function parsePeriod(text: string, now: number): CalendarPeriod | undefined {
+/** Parses `2026-Q1`, `2026-03`, `2026`, or `last` or `this` before `month`, `quarter` or `year`. */
+export function parsePeriod(text: string, nowUsecs: number): CalendarPeriod | undefined {
   const typed = text.trim().toLowerCase();
   const [, which, unit] = /^(last|this)[ -](month|quarter|year)$/.exec(typed) ?? [];
-  if (unit !== undefined) return periodAt(now, unit as PeriodUnit, which === 'last' ? 1 : 0);
+  if (unit !== undefined) return periodAt(nowUsecs, unit as PeriodUnit, which === 'last' ? 1 : 0);
   const [, year, quarter, month] =
     /^(2\d{3})(?:[ -]?q([1-4])|-(0[1-9]|1[0-2]))?$/.exec(typed) ?? [];
   if (year === undefined) return undefined;

@@ -20,12 +20,11 @@ export class Locale {
   private relativeFormat: Intl.RelativeTimeFormat | undefined;
 
   /**
-   * @param now Unix ms
    * @param languageTag a BCP 47 tag; defaults to the system's
    * @param timeZone an IANA name; defaults to the system's
    */
   constructor(
-    readonly now: () => number,
+    readonly nowMs: () => number,
     private readonly languageTag?: string,
     private readonly timeZone?: string,
   ) {}
@@ -85,9 +84,9 @@ export function formatTimeForFileName(ms: number, to: 'minutes' | 'seconds'): st
 }
 
 /** Formats Unix µs as `2017-12-19T21:01:17.140812Z`; undefined if missing or outside the range of `Date`. */
-export function isoMicroseconds(time: bigint | number | undefined): string | undefined {
-  if (time === undefined || !inRange(time)) return undefined;
-  const usecs = typeof time === 'number' ? BigInt(Math.trunc(time)) : time;
+export function isoMicroseconds(timeUsecs: bigint | number | undefined): string | undefined {
+  if (timeUsecs === undefined || !inRange(timeUsecs)) return undefined;
+  const usecs = typeof timeUsecs === 'number' ? BigInt(Math.trunc(timeUsecs)) : timeUsecs;
   const fraction = ((usecs % 1_000_000n) + 1_000_000n) % 1_000_000n;
   const seconds = new Date(Number((usecs - fraction) / 1000n)).toISOString().slice(0, -5);
   return `${seconds}.${String(fraction).padStart(6, '0')}Z`;
@@ -108,7 +107,7 @@ const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: num
 
 /** Formats Unix µs relative to now: `8 years ago`. */
 export function relativeTime(usecs: bigint, locale: Locale): string {
-  const seconds = msToSeconds(Number(usecs / 1000n - BigInt(locale.now())));
+  const seconds = msToSeconds(Number(usecs / 1000n - BigInt(locale.nowMs())));
   for (const [unit, length] of units) {
     if (Math.abs(seconds) >= length) {
       return locale.relative.format(Math.trunc(seconds / length), unit);

@@ -17,12 +17,12 @@ import {
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
   /** The base for relative and dateless times, in Unix µs: usually the event at the cursor. */
-  readonly near: number;
+  readonly nearUsecs: number;
   /** The earliest and latest time of the log in Unix µs. */
-  readonly first: number;
-  readonly last: number;
+  readonly firstUsecs: number;
+  readonly lastUsecs: number;
   /** Unix µs. Without it, `5 minutes ago` and `yesterday` are rejected. */
-  readonly now?: number;
+  readonly nowUsecs?: number;
   /** The zone that `local` refers to, as minutes ahead of UTC. Defaults to the system's. */
   readonly offsetMinutes?: (ms: number) => number;
   /** The zone for times that name none. Defaults to UTC. */
@@ -56,17 +56,17 @@ const epoch = /^@?(\d{9,19})(?:\.(\d{1,6}))?$/;
  * - a date, a time of day or both, in any form that `parseTypedDate` accepts
  * - the log's own format: `03/12/26 03:12:07.140812, usecs:1773285127140812`
  * - Unix seconds, ms, µs or ns, depending on the number of digits
- * - relative to `near`: `-2h`, `+1d 30m`
- * - relative to `now`, if given: `now`, `now-2h`, `yesterday 03:12`, `5 minutes ago`
+ * - relative to `nearUsecs`: `-2h`, `+1d 30m`
+ * - relative to `nowUsecs`, if given: `now`, `now-2h`, `yesterday 03:12`, `5 minutes ago`
  * - `start` or `end` of the log
  *
- * A missing year is the nearest one that is not in the future. A missing date is that of `near`, or
+ * A missing year is the nearest one that is not in the future. A missing date is that of `nearUsecs`, or
  * the day before if that is closer to the log: at 00:10, `23:50` means yesterday. The default zone
  * is UTC; a trailing `local` selects the system's. Ambiguous input is rejected, and
  * `ambiguousTimeMessage` explains why.
  * @returns Unix µs, or undefined
  */
-export function parseTimeInput(text: string, context: TimeContext): number | undefined {
+export function parseInputUsecs(text: string, context: TimeContext): number | undefined {
   return parseNamedTime(text, context)?.from;
 }
 
@@ -75,7 +75,7 @@ export function isInDateRange(usecs: number): boolean {
   return Math.abs(usecs) <= 8.64e18;
 }
 
-/** Like `parseTimeInput`, but returns the whole period that the text names. */
+/** Like `parseInputUsecs`, but returns the whole period that the text names. */
 export function parseNamedTime(text: string, given: TimeContext): NamedTime | undefined {
   if (text.length > maxTimeLength) return undefined;
   const context = zoned(text, given);
@@ -88,28 +88,26 @@ export function parseNamedTime(text: string, given: TimeContext): NamedTime | un
   return from === undefined ? undefined : { from, to: from + secondUsecs - 1, isDay: false };
 }
 
-/** Like `parseTimeInput`, but an unsigned duration counts back: `2h`, `1d 12h`, `last 2 hours`. */
-export function parseTimeBack(text: string, context: TimeContext): number | undefined {
-  return parseDurationBack(text, context.near) ?? parseTimeInput(text, context);
+/** Like `parseInputUsecs`, but an unsigned duration counts back: `2h`, `1d 12h`, `last 2 hours`. */
+export function parseTimeBackUsecs(text: string, context: TimeContext): number | undefined {
+  return parseDurationBackUsecs(text, context.nearUsecs) ?? parseInputUsecs(text, context);
 }
 
-/**
- * Goes back from `from` (Unix µs) by an unsigned or negative duration; undefined for other text.
- */
-export function parseDurationBack(text: string, from: number): number | undefined {
+/** Goes back from `fromUsecs` (Unix µs) by an unsigned or negative duration; undefined for other text. */
+export function parseDurationBackUsecs(text: string, fromUsecs: number): number | undefined {
   if (text.length > maxTimeLength) return undefined;
   const length = parseDuration(normaliseTimeText(text).replace(/^(?:-|(?:last|past) )\s?/i, ''));
-  return length && addDuration(from, length, -1);
+  return length && addDuration(fromUsecs, length, -1);
 }
 
-/** The next occurrence of a time of day at or after `near`; undefined for other text. */
-export function nextTimeOfDay(text: string, given: TimeContext): number | undefined {
+/** The next occurrence of a time of day at or after `nearUsecs`; undefined for other text. */
+export function nextTimeOfDayUsecs(text: string, given: TimeContext): number | undefined {
   if (text.length > maxTimeLength) return undefined;
   const context = zoned(text, given);
   const date = parseTypedDate(bareTime(text));
   if (date === undefined || date.month !== undefined) return undefined;
   const { from } = resolveDate(date, context);
-  return from >= context.near ? from : resolveDate(date, context, -1).from;
+  return from >= context.nearUsecs ? from : resolveDate(date, context, -1).from;
 }
 
 /** The zone that a text names (`local` or a UTC offset), if any. */
@@ -139,21 +137,21 @@ function machineMinutes(ms: number): number {
  * Use it only if the user sees the result before it applies.
  * @returns Unix µs; undefined if there is no timestamp or a zone abbreviation follows it
  */
-export function parsePastedTime(text: string, context: TimeContext): number | undefined {
+export function parsePastedUsecs(text: string, context: TimeContext): number | undefined {
   if (zoneAbbreviation(text) !== undefined) return undefined;
   const line = text.slice(0, maxTimeLength);
   const [inside = ''] = [isoInside, usInside, syslog].flatMap((form) => form.exec(line)?.[0] ?? []);
   return (
-    parseTimeInput(line, context) ??
-    parseTimeInput(localZone.test(text) ? `${inside} local` : inside, context)
+    parseInputUsecs(line, context) ??
+    parseInputUsecs(localZone.test(text) ? `${inside} local` : inside, context)
   );
 }
 
 /** Replaces `today` and `yesterday` with dates. */
-function withDate(typed: string, { now, clock }: Zoned): string {
-  if (now === undefined) return typed;
+function withDate(typed: string, { nowUsecs, clock }: Zoned): string {
+  if (nowUsecs === undefined) return typed;
   return typed.replace(/^(?:today|yesterday)\b/i, (name) => {
-    const here = usecsToMs(now) + clock(usecsToMs(now)) * minuteMs;
+    const here = usecsToMs(nowUsecs) + clock(usecsToMs(nowUsecs)) * minuteMs;
     const back = name.toLowerCase() === 'today' ? 0 : dayMs;
     return new Date(here - back).toISOString().slice(0, 10);
   });
@@ -162,14 +160,14 @@ function withDate(typed: string, { now, clock }: Zoned): string {
 /** Resolves a date or time. A time of day after the end of the log may mean the previous day. */
 function resolveNearLog(date: TypedDate, context: Zoned): NamedTime {
   const time = resolveDate(date, context);
-  if (date.month !== undefined || time.from <= context.last) return time;
+  if (date.month !== undefined || time.from <= context.lastUsecs) return time;
   const before = resolveDate(date, context, 1);
-  return time.from - context.last < context.first - before.from ? time : before;
+  return time.from - context.lastUsecs < context.firstUsecs - before.from ? time : before;
 }
 
 /**
  * Resolves a parsed date or time to a period.
- * @param daysBack for a time without a date: days before the date of `near`
+ * @param daysBack for a time without a date: days before the date of `nearUsecs`
  */
 function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   const { month, day, hour, minute, second, micros, offset } = date;
@@ -179,7 +177,7 @@ function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
     const ms = Date.UTC(...parts);
     return msToUsecs(ms - clock(ms - clock(ms) * minuteMs) * minuteMs);
   };
-  const nearMs = usecsToMs(context.near);
+  const nearMs = usecsToMs(context.nearUsecs);
   const here = new Date(nearMs + clock(nearMs) * minuteMs);
   const [y, m, d] =
     month === undefined
@@ -197,23 +195,30 @@ function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   return { from, to: from + secondsToUsecs(length) - 1, isDay: false };
 }
 
-/** The year that puts a date closest to `near` without being in the future. */
-function nearestYear(month: number, day: number, { near, now = Infinity }: TimeContext): number {
-  const year = new Date(usecsToMs(near)).getUTCFullYear();
+/** The year that puts a date closest to `nearUsecs` without being in the future. */
+function nearestYear(
+  month: number,
+  day: number,
+  { nearUsecs, nowUsecs = Infinity }: TimeContext,
+): number {
+  const year = new Date(usecsToMs(nearUsecs)).getUTCFullYear();
   const away = (one: number): number => {
     const time = Date.UTC(one, month - 1, day);
-    const canBe = isRealDay(one, month, day) && time <= usecsToMs(now) + dayMs;
-    return canBe ? Math.abs(time - usecsToMs(near)) : Infinity;
+    const canBe = isRealDay(one, month, day) && time <= usecsToMs(nowUsecs) + dayMs;
+    return canBe ? Math.abs(time - usecsToMs(nearUsecs)) : Infinity;
   };
   return [0, -1, 1, -2, -3]
     .map((years) => year + years)
     .reduce((best, one) => (away(one) < away(best) ? one : best));
 }
 
-function parseLogTime(typed: string, { first, last, now }: TimeContext): number | undefined {
-  if (/^now$/i.test(typed)) return now;
-  if (/^(?:start|first)$/i.test(typed)) return first;
-  if (/^(?:end|last)$/i.test(typed)) return last;
+function parseLogTime(
+  typed: string,
+  { firstUsecs, lastUsecs, nowUsecs }: TimeContext,
+): number | undefined {
+  if (/^now$/i.test(typed)) return nowUsecs;
+  if (/^(?:start|first)$/i.test(typed)) return firstUsecs;
+  if (/^(?:end|last)$/i.test(typed)) return lastUsecs;
   const digits = usecs.exec(typed)?.[1];
   return digits === undefined ? undefined : Number(digits);
 }
@@ -231,10 +236,10 @@ function parseEpoch(text: string): number | undefined {
 }
 
 /** `-2h` from the event; `now-2h` and `2h ago` from now. */
-function parseRelative(typed: string, { near, now }: TimeContext): number | undefined {
+function parseRelative(typed: string, { nearUsecs, nowUsecs }: TimeContext): number | undefined {
   const [, ago] = /^(.+) ago$/i.exec(typed) ?? [];
   const [, isNow, sign, amounts = ago ?? ''] = /^(now ?)?([+-]) ?(.+)$/i.exec(typed) ?? [];
-  const from = (isNow ?? ago) === undefined ? near : now;
+  const from = (isNow ?? ago) === undefined ? nearUsecs : nowUsecs;
   const length = parseDuration(amounts);
   if (from === undefined || length === undefined) return undefined;
   return addDuration(from, length, sign === '+' ? 1 : -1);
@@ -242,22 +247,21 @@ function parseRelative(typed: string, { near, now }: TimeContext): number | unde
 
 /** What `start` and `end` mean, Unix µs. */
 export interface LogTimes {
-  readonly first: number;
-  readonly last: number;
+  readonly firstUsecs: number;
+  readonly lastUsecs: number;
 }
 
 /**
- * Parses any form that `parseTimeBack` accepts. A time given to the second or millisecond resolves
+ * Parses any form that `parseTimeBackUsecs` accepts. A time given to the second or millisecond resolves
  * to the end of that unit: displayed times are truncated, and typing one should include its event.
- * @param now Unix ms
  * @returns Unix µs, or undefined
  */
-export function parseMoment(text: string, now: number, log?: LogTimes): number | undefined {
+export function parseMomentUsecs(text: string, nowMs: number, log?: LogTimes): number | undefined {
   const typed = text.trim();
-  const { first = 0, last = msToUsecs(now) } = log ?? {};
+  const { firstUsecs = 0, lastUsecs = msToUsecs(nowMs) } = log ?? {};
   // A missing date or year is taken from the log.
-  const context = { near: last, first, last, now: msToUsecs(now) };
-  const usecs = parseDurationBack(typed, msToUsecs(now)) ?? parseTimeInput(typed, context);
+  const context = { nearUsecs: lastUsecs, firstUsecs, lastUsecs, nowUsecs: msToUsecs(nowMs) };
+  const usecs = parseDurationBackUsecs(typed, msToUsecs(nowMs)) ?? parseInputUsecs(typed, context);
   if (usecs === undefined || !isInDateRange(usecs) || usecs < 0) return undefined;
   const named = /\d/.test(typed) ? parseNamedTime(typed, context) : undefined;
   if (named?.from !== usecs || named.to - named.from >= secondUsecs) return usecs;

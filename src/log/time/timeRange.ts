@@ -2,17 +2,17 @@ import { normaliseTimeText, parseTypedDate } from './typedDate';
 import {
   parseZone,
   isInDateRange,
-  parseDurationBack,
+  parseDurationBackUsecs,
   maxTimeLength,
   parseNamedTime,
-  nextTimeOfDay,
+  nextTimeOfDayUsecs,
   type TimeContext,
 } from './timeInput';
 import type { InclusiveUsecsRange } from './units';
 
 /**
  * Parses a typed time range:
- * - two times (see `parseTimeInput`) separated by `to`, `..` or a dash
+ * - two times (see `parseInputUsecs`) separated by `to`, `..` or a dash
  * - a whole day or month, alone or as the end: `2026-03-12`, `2026-03`
  * - a duration up to the end of the log, regardless of the cursor: `2h`
  * - a single time, for everything since then
@@ -60,22 +60,24 @@ function parseBothEnds(
     parseTypedDate(start)?.year === undefined && parseTypedDate(end)?.year !== undefined;
   const first = parseNamedTime(
     start,
-    isOfItsYear && last !== undefined ? { ...context, near: last.from, now: last.from } : context,
+    isOfItsYear && last !== undefined
+      ? { ...context, nearUsecs: last.from, nowUsecs: last.from }
+      : context,
   );
   if (first === undefined) return undefined;
-  const fromThere = { ...context, near: first.from };
-  const time = nextTimeOfDay(end, fromThere);
+  const fromThere = { ...context, nearUsecs: first.from };
+  const time = nextTimeOfDayUsecs(end, fromThere);
   if (time !== undefined) return span(first.from, time);
   const to = parseNamedTime(end, fromThere);
   return to && span(first.from, to.isDay ? to.to : to.from);
 }
 
 function parseSingleTime(typed: string, context: TimeContext): InclusiveUsecsRange | undefined {
-  const start = parseDurationBack(typed, Math.max(context.near, context.last));
-  if (start !== undefined) return span(start, context.last);
+  const start = parseDurationBackUsecs(typed, Math.max(context.nearUsecs, context.lastUsecs));
+  if (start !== undefined) return span(start, context.lastUsecs);
   const time = parseNamedTime(typed, context);
   if (time === undefined) return undefined;
-  return span(time.from, time.isDay ? time.to : context.last);
+  return span(time.from, time.isDay ? time.to : context.lastUsecs);
 }
 
 /** The bounds are not finite if the log has no times. */

@@ -13,7 +13,7 @@ export const keyStoreCallNames = ['CreateKey', 'DeleteKey'] as const;
 export interface KeyStoreCall {
   readonly name: (typeof keyStoreCallNames)[number];
   /** Unix µs, in whole seconds. */
-  readonly time: number;
+  readonly timeUsecs: number;
   /** Of the KMS key. */
   readonly arn: string;
   /** Untrusted. */
@@ -41,6 +41,6 @@ export function parseKeyStoreCall(
   const results = 'backingKeysDeletionStatus';
   const [handle = ''] = [...details(results, 'keyHandle'), ...details('backingKey', 'keyHandle')];
   const isMaterialLeft = details(results, 'deletionStatus').includes('FAILURE');
-  const time = msToUsecs(ms);
-  return { name, time, arn, cluster, handle: parseKeyHandle(handle), isMaterialLeft };
+  const timeUsecs = msToUsecs(ms);
+  return { name, timeUsecs, arn, cluster, handle: parseKeyHandle(handle), isMaterialLeft };
 }

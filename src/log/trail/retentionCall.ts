@@ -40,7 +40,7 @@ export function filterRetentionCalls(
       (one) =>
         one.name === 'PutAccountPolicy' &&
         retentionPolicyOf(one) === policy &&
-        (one === call || (one.time <= call.time && one.rejection === undefined)),
+        (one === call || (one.timeMs <= call.timeMs && one.rejection === undefined)),
     );
     return versions.length === 0 || versions.some((one) => selects(one, logGroup));
   });

@@ -19,7 +19,7 @@ import {
 /** A CloudTrail event. All text is untrusted: callers choose user agents, names and parameters. */
 export interface TrailEvent {
   /** Unix ms; NaN if missing or invalid. */
-  readonly time: number;
+  readonly timeMs: number;
   readonly name: string;
   /** `cloudhsm.amazonaws.com` */
   readonly source: string;
@@ -114,7 +114,7 @@ export function parseTrailEvent(record: JsonMembers): TrailEvent {
   const text = (...path: readonly string[]): string | undefined => textsAt(record, ...path)[0];
   const audited = auditedName(record);
   const [name = '', source = ''] = [audited ?? text('eventName'), text('eventSource')];
-  const time = parseUtcMs(text('eventTime') ?? '');
+  const timeMs = parseUtcMs(text('eventTime') ?? '');
   const isServiceEvent = text('eventType') === 'AwsServiceEvent';
   // A failed sign-in has no error code, only a message or an outcome keyed by the event name.
   // Source: CloudTrail User Guide, "AWS Management Console sign-in events".
@@ -122,10 +122,10 @@ export function parseTrailEvent(record: JsonMembers): TrailEvent {
   const errorMessage = text('errorMessage');
   const rejection = text('errorCode') ?? errorMessage ?? outcomes.find((one) => one === 'Failure');
   const parameters = flattenValue(valuesAt(record, 'requestParameters')[0]).slice(0, maxParameters);
-  const keyStore = source === kmsEventSource ? parseKeyStoreCall(name, record, time) : undefined;
+  const keyStore = source === kmsEventSource ? parseKeyStoreCall(name, record, timeMs) : undefined;
   const user = (...path: readonly string[]): string | undefined => text('userIdentity', ...path);
   const event: TrailEvent = {
-    time,
+    timeMs,
     name,
     source,
     isServiceEvent,
@@ -160,7 +160,7 @@ function withAuditDetails(call: TrailEvent, record: JsonMembers): TrailEvent {
   const change = isUnclear ? undefined : parseClusterChange(call.name, record);
   return {
     ...call,
-    isPartial: (lacksParameters && !call.keyStore) || Number.isNaN(call.time),
+    isPartial: (lacksParameters && !call.keyStore) || Number.isNaN(call.timeMs),
     ...(change && { change, stream: isDone ? streamOf(change) : undefined }),
   };
 }

@@ -33,7 +33,7 @@ export function renderTrailText(
   events: readonly TrailEvent[],
   notes: readonly string[] = [],
 ): TrailText {
-  const sorted = [...events].sort((one, other) => order(one.time) - order(other.time));
+  const sorted = [...events].sort((one, other) => order(one.timeMs) - order(other.timeMs));
   const rows = [header(), ...sorted.map(cells)];
   const widths = trailColumns.map((column) =>
     Math.min(
@@ -110,8 +110,8 @@ function meaning(event: TrailEvent): string {
 }
 
 /** `2026-03-26T06:47:52Z` */
-export function formatTrailTime({ time }: Pick<TrailEvent, 'time'>): string {
-  return Number.isNaN(time) ? none : isoTime(time);
+export function formatTrailTime({ timeMs }: Pick<TrailEvent, 'timeMs'>): string {
+  return Number.isNaN(timeMs) ? none : isoTime(timeMs);
 }
 
 /** Collapses spaces, because two in a row separate columns. */

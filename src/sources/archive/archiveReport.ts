@@ -1,5 +1,5 @@
 import type { DirectoryOptions } from '../cache/cacheDirectory';
-import { endOfTime } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 import { type Deletion, readDeletion } from './deletions';
 import type { ArchivedStream } from './eventArchive';
 import { findLapses, type Lapse } from './lapses';
@@ -29,7 +29,7 @@ export class ArchiveReport {
   ): Promise<boolean> {
     const deletion = await readDeletion(files, cache.folder);
     if (deletion === undefined) return false;
-    const lastEventTime = (await cache.lastTime(endOfTime)) ?? 0;
+    const lastEventTime = (await cache.lastTimeMs(endOfTimeMs)) ?? 0;
     this.deleted.push({ stream: stream.name, folder: cache.folder, lastEventTime, ...deletion });
     return true;
   }

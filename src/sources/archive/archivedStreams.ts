@@ -9,7 +9,7 @@ import { identityOf, type LabelledFolder, StreamFolders } from '../fetch/streamF
 import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
 import { type DirectoryOptions, diskDirectory } from '../cache/cacheDirectory';
 import { durableCacheFiles, type CacheFiles } from '../cache/cacheFiles';
-import { allTime, endOfTime } from '../model/timeRange';
+import { allTime, endOfTimeMs } from '../model/timeRange';
 import { ArchiveReport } from './archiveReport';
 import { forgetDeletion, recordDeletion, forgetListedEnd, recordListedEnd } from './deletions';
 import { type ArchivedStream, EventArchive, explainArchiveError } from './eventArchive';
@@ -117,7 +117,7 @@ export class ArchivedStreams {
 
   /** By the service's clock, Unix ms. */
   private get now(): number {
-    return this.options.clock.now() + (this.options.source.clockAhead ?? 0);
+    return this.options.clock.nowMs() + (this.options.source.clockAhead ?? 0);
   }
 
   private async renewExpiry(folders: StreamFolders): Promise<Expiry> {
@@ -127,12 +127,12 @@ export class ArchivedStreams {
     const findFirstReading = async (): Promise<number> => {
       let first = Infinity;
       for (const name of names)
-        for (const { readAt } of (await this.archive.peek(name)).listSegments())
-          first = Math.min(first, readAt);
+        for (const { readAtMs } of (await this.archive.peek(name)).listSegments())
+          first = Math.min(first, readAtMs);
       return first;
     };
     const file = path.join(folder, `retention-${id}.json`);
-    return renewExpiry(files, file, { now: this.now, retentionMs, findFirstReading });
+    return renewExpiry(files, file, { nowMs: this.now, retentionMs, findFirstReading });
   }
 
   /** Reports all deleted streams, and returns those that are to be read. */
@@ -174,16 +174,21 @@ export class ArchivedStreams {
     const { source, listed, signal } = this.options;
     let { expiredBefore } = expiry;
     if (expiry.retentionMs === undefined) {
-      const unreadFrom = targets
+      const unreadFromMs = targets
         .flatMap(findUnreadTimes)
         .map(({ from }) => (from === 0 ? expiry.firstKept : from))
         .reduce((least, time) => Math.min(least, time), Infinity);
-      const oldest = await findOldestKept(source, listed, { now: this.now, unreadFrom }, signal);
+      const oldest = await findOldestKept(
+        source,
+        listed,
+        { nowMs: this.now, unreadFromMs },
+        signal,
+      );
       // An idle stream returns nothing too. Only a cached event that has vanished disproves the last known period.
       const byLastKnown = Math.floor(this.now - (expiry.lastKnownMs ?? 0));
       let isShorter = expiry.lastKnownMs === undefined;
       for (const { cache } of targets)
-        isShorter ||= ((await cache.lastTime(oldest)) ?? -Infinity) >= byLastKnown;
+        isShorter ||= ((await cache.lastTimeMs(oldest)) ?? -Infinity) >= byLastKnown;
       expiredBefore = Math.max(expiredBefore, isShorter ? oldest : byLastKnown);
     }
     // A stream that is named but not listed has no folder.
@@ -206,7 +211,7 @@ export class ArchivedStreams {
     const unexplained: FetchTarget[] = [];
     for (const [target, before] of countsBefore) {
       if ((await countTopUps(target)) > before) continue;
-      unexplained.push({ ...target, finalBefore: 0, topUps: [{ ...allTime, eventBefore: 0 }] });
+      unexplained.push({ ...target, finalBeforeMs: 0, topUps: [{ ...allTime, eventBeforeMs: 0 }] });
     }
     if (unexplained.length > 0 && this.unread.length === 0) await this.fetch(unexplained);
   }
@@ -223,7 +228,7 @@ export class ArchivedStreams {
 
 /** Whether the list of streams shows a delivery since a cached stream was last read. */
 function hasNewDelivery({ stream, cache, topUps }: FetchTarget): boolean {
-  const lastReadAt = cache.readAt({ from: endOfTime - 1, to: endOfTime });
+  const lastReadAt = cache.readAtMs({ from: endOfTimeMs - 1, to: endOfTimeMs });
   return topUps !== undefined && (stream.lastIngestionTime ?? 0) > lastReadAt;
 }
 

@@ -1,7 +1,7 @@
 /** Records that a cached stream was deleted. That is judged once, because sooner or later all its events have expired. */
 import * as path from 'node:path';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
-import { endOfTime } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 import type { ArchivedStream } from './eventArchive';
 import type { Expiry } from './expiry';
 import { recordLapses } from './lapses';
@@ -9,7 +9,7 @@ import { findLoss } from './losses';
 
 export interface Deletion {
   /** When a run first saw it, Unix ms. */
-  readonly seenAt: number;
+  readonly seenAtMs: number;
   /** Whether all known events of the stream had expired by then. */
   readonly hasExpired: boolean;
 }
@@ -26,17 +26,16 @@ export async function readDeletion(
   const [, seenAt, state] = markerName.exec(first) ?? [];
   return state === undefined
     ? undefined
-    : { seenAt: Number(seenAt), hasExpired: state === 'expired' };
+    : { seenAtMs: Number(seenAt), hasExpired: state === 'expired' };
 }
 
-/** @param now Unix ms */
 export async function recordDeletion(
   files: CacheFiles,
   archived: ArchivedStream,
   expiry: Expiry,
-  now: number,
+  nowMs: number,
 ): Promise<void> {
-  const { cache, countedBefore } = archived;
+  const { cache, countedBeforeMs } = archived;
   if ((await readDeletion(files, cache.folder)) !== undefined) return;
   await recordLapses(files, archived, expiry);
   const listed = (await files.list(cache.folder)).map((name) =>
@@ -44,12 +43,12 @@ export async function recordDeletion(
   );
   const last = listed.reduce(
     (one, other) => Math.max(one, other),
-    Math.max((await cache.lastTime(endOfTime)) ?? -1, countedBefore - 1),
+    Math.max((await cache.lastTimeMs(endOfTimeMs)) ?? -1, countedBeforeMs - 1),
   );
   // Without a tally, nothing shows how recent the events of a damaged file were.
-  const isKnown = countedBefore > 0 || (await findLoss(files, cache)) === undefined;
+  const isKnown = countedBeforeMs > 0 || (await findLoss(files, cache)) === undefined;
   const state = isKnown && last < expiry.expiredBefore ? 'expired' : 'unexpired';
-  await createMarker(files, cache.folder, `deleted-${Math.floor(now)}-${state}`);
+  await createMarker(files, cache.folder, `deleted-${Math.floor(nowMs)}-${state}`);
 }
 
 /** For a stream that is listed. Another run may have listed the streams just before this one was created. */
@@ -63,7 +62,7 @@ export async function recordListedEnd(
   { stream, cache }: ArchivedStream,
 ): Promise<void> {
   const { lastEventTime = -1 } = stream;
-  if (lastEventTime > ((await cache.lastTime(endOfTime)) ?? -1))
+  if (lastEventTime > ((await cache.lastTimeMs(endOfTimeMs)) ?? -1))
     await createMarker(files, cache.folder, `listed-${Math.floor(lastEventTime)}`);
 }
 

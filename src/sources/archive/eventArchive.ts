@@ -67,7 +67,7 @@ export class EventArchive extends CacheDirectory {
     await cache.restoreSuperseded();
     try {
       await cache.compact();
-      await cache.sweep(this.options.clock.now() - inUseMs);
+      await cache.sweep(this.options.clock.nowMs() - inUseMs);
     } catch {
       // Compacting only saves space, so ignore a full disk or a concurrent run.
     }

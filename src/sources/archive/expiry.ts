@@ -5,7 +5,7 @@ import { type CacheFiles, ifMissing, readWholeText } from '../cache/cacheFiles';
 import { HumanError } from '../humanError';
 import type { KnownStream } from '../model/logGroup';
 import { type LogSource, readFirstPage } from '../model/logSource';
-import { endOfTime } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 
 /** What the latest reading of a log group knew. Times are Unix ms. */
 export interface Expiry {
@@ -13,14 +13,14 @@ export interface Expiry {
   readonly firstKept: number;
   /** It never goes back, because a longer retention period brings no event back. */
   readonly expiredBefore: number;
-  /** `endOfTime` if events never expire, and undefined if the setting could not be read. */
+  /** `endOfTimeMs` if events never expire, and undefined if the setting could not be read. */
   readonly retentionMs?: number | undefined;
   /** That setting, as of the latest reading that could read it. */
   readonly lastKnownMs?: number | undefined;
 }
 
 interface Reading extends Pick<Expiry, 'retentionMs'> {
-  readonly now: number;
+  readonly nowMs: number;
   /** Finds when the log group was first read, for a cache that has not stored its expiry. */
   readonly findFirstReading: () => Promise<number>;
 }
@@ -29,13 +29,13 @@ interface Reading extends Pick<Expiry, 'retentionMs'> {
 export async function renewExpiry(
   files: CacheFiles,
   file: string,
-  { now, retentionMs, findFirstReading }: Reading,
+  { nowMs, retentionMs, findFirstReading }: Reading,
 ): Promise<Expiry> {
   const previous = parseExpiry(await readWholeText(files, file).catch(ifMissing('')));
   const shorterMs = Math.min(retentionMs ?? Infinity, previous?.retentionMs ?? Infinity);
   const firstKept =
-    previous?.firstKept ?? Math.min(now, await findFirstReading()) - (retentionMs ?? 0);
-  const expiredBefore = Math.max(previous?.expiredBefore ?? 0, Math.floor(now - shorterMs));
+    previous?.firstKept ?? Math.min(nowMs, await findFirstReading()) - (retentionMs ?? 0);
+  const expiredBefore = Math.max(previous?.expiredBefore ?? 0, Math.floor(nowMs - shorterMs));
   const lastKnownMs = retentionMs ?? previous?.lastKnownMs;
   const expiry = {
     firstKept: Math.max(0, Math.floor(firstKept)),
@@ -52,7 +52,12 @@ export async function renewExpiry(
 function parseExpiry(text: string): Expiry | undefined {
   try {
     const expiry = JSON.parse(text) as Expiry;
-    const { firstKept, expiredBefore, retentionMs = endOfTime, lastKnownMs = endOfTime } = expiry;
+    const {
+      firstKept,
+      expiredBefore,
+      retentionMs = endOfTimeMs,
+      lastKnownMs = endOfTimeMs,
+    } = expiry;
     return [firstKept, expiredBefore, retentionMs, lastKnownMs].every(Number.isSafeInteger)
       ? expiry
       : undefined;
@@ -64,19 +69,19 @@ function parseExpiry(text: string): Expiry | undefined {
 /**
  * Stands in for a retention period that cannot be read: what is older than every event that the service still returns
  * counts as expired. Returns 0 if no stream can be read.
- * @param unreadFrom the search ends at an event before this time, since then nothing has lapsed
+ * @param unreadFromMs the search ends at an event before this time, since then nothing has lapsed
  */
 export async function findOldestKept(
   source: LogSource,
   streams: readonly KnownStream[],
-  { now, unreadFrom }: { readonly now: number; readonly unreadFrom: number },
+  { nowMs, unreadFromMs }: { readonly nowMs: number; readonly unreadFromMs: number },
   signal: AbortSignal | undefined,
 ): Promise<number> {
   // No retention period is shorter than a day. Source: CloudWatch Logs API Reference, PutRetentionPolicy.
-  let oldest = Math.floor(now - dayMs);
+  let oldest = Math.floor(nowMs - dayMs);
   let failures = 0;
   for (const stream of streams) {
-    if (oldest <= unreadFrom) break;
+    if (oldest <= unreadFromMs) break;
     const options = { direction: 'newer', range: { from: 0, to: oldest }, pageEvents: 1 } as const;
     try {
       oldest = (await readFirstPage(source, stream, signal, options))[0]?.timestamp ?? oldest;

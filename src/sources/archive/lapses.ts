@@ -7,7 +7,7 @@ import { rebootCounterOf, sequenceOf } from '../model/storedEvents';
 import type { StoredEvent } from '../model/logGroup';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
 import { settleMs, type StreamCache } from '../cache/streamCache';
-import { allTime, endOfTime, subtractRanges } from '../model/timeRange';
+import { allTime, endOfTimeMs, subtractRanges } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import type { ArchivedStream } from './eventArchive';
 import type { Expiry } from './expiry';
@@ -26,9 +26,9 @@ const markerName = /^lapse-(\d{1,15})-(\d{1,15})$/;
 const formerMarkerName = /^expired-(\d+)$/;
 
 /** The times that no reading has covered, oldest first. What a tally has counted was read, even if its file is lost. */
-export function findUnreadTimes({ cache, countedBefore }: ArchivedStream): readonly MsRange[] {
+export function findUnreadTimes({ cache, countedBeforeMs }: ArchivedStream): readonly MsRange[] {
   const unread = cache.rangesToFetch(allTime, () => 0);
-  return unread.flatMap((part) => subtractRanges(part, [{ from: 0, to: countedBefore }]));
+  return unread.flatMap((part) => subtractRanges(part, [{ from: 0, to: countedBeforeMs }]));
 }
 
 export async function recordLapses(
@@ -40,7 +40,7 @@ export async function recordLapses(
   // If a failed first run is repeated at once, the log only begins a little later.
   const start = Math.max(firstKept + settleMs, stream.creationTime ?? 0);
   for (const unread of findUnreadTimes(archived)) {
-    const isBeginning = (await cache.lastTime(unread.from)) === undefined;
+    const isBeginning = (await cache.lastTimeMs(unread.from)) === undefined;
     const from = isBeginning ? Math.max(unread.from, start) : unread.from;
     const to = Math.min(unread.to, expiredBefore);
     if (from >= to) continue;
@@ -95,9 +95,9 @@ async function findEventsAround(
   cache: StreamCache,
   time: number,
 ): Promise<{ readonly last: StoredEvent | undefined; readonly next?: StoredEvent | undefined }> {
-  const from = (await cache.lastTime(time)) ?? time;
+  const from = (await cache.lastTimeMs(time)) ?? time;
   const last = (await cache.collect({ from, to: time })).at(-1);
-  for await (const [next] of cache.events({ from: time, to: endOfTime })) return { last, next };
+  for await (const [next] of cache.events({ from: time, to: endOfTimeMs })) return { last, next };
   return { last };
 }
 

@@ -80,7 +80,7 @@ async function countLost(
   }
   if (counts.length > 0) return Math.min(...counts);
   // Only the name is left, which says how many events the range had when it was read.
-  const to = Math.min(segment.to, segment.readAt + 1);
+  const to = Math.min(segment.to, segment.readAtMs + 1);
   return segment.events - (await cache.count({ from: segment.from, to }));
 }
 
@@ -95,7 +95,7 @@ export async function checkLeftovers(
   const unique: string[] = [];
   for (const name of uncommittedFiles(await files.list(cache.folder))) {
     const file = path.join(cache.folder, name);
-    const ageMs = clock.now() - (await files.touched(file));
+    const ageMs = clock.nowMs() - (await files.touchedMs(file));
     if (ageMs < inUseMs) continue;
     const text = name.endsWith('.text')
       ? await readWholeText(files, file).catch(ifMissing(''))

@@ -32,8 +32,8 @@ export class OfflineArchive {
   ) {}
 
   /** When each stream was last read, Unix ms. Deleted streams are left out. */
-  get filledUntil(): readonly { readonly stream: string; readonly time: number }[] {
-    return Array.from(this.lastReadings, ([stream, time]) => ({ stream, time }));
+  get filledUntil(): readonly { readonly stream: string; readonly timeMs: number }[] {
+    return Array.from(this.lastReadings, ([stream, timeMs]) => ({ stream, timeMs }));
   }
 
   /** Sorts the folders of streams by their log group. One without a label, as 0.1.0 wrote it, stands alone. */

@@ -47,7 +47,7 @@ export function createOverlayFiles(): CacheFiles {
     },
     write: (file, bytes) => set(file, Buffer.from(bytes)),
     remove: (file) => set(file, undefined),
-    touched: (file) => disk.touched(file),
+    touchedMs: (file) => disk.touchedMs(file),
     makeFolder: ignore,
     truncate: ignore,
     touch: ignore,

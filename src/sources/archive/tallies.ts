@@ -8,7 +8,7 @@ import * as path from 'node:path';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
 import { setAsideSuffix } from '../cache/segment';
 import type { StreamCache } from '../cache/streamCache';
-import { allTime, endOfTime } from '../model/timeRange';
+import { allTime, endOfTimeMs } from '../model/timeRange';
 
 const tallyName = /^held-(\d+)-before-(\d+)/;
 
@@ -16,7 +16,7 @@ export interface Tallies {
   /** The names of those that have not shown a loss. */
   readonly tallies: readonly string[];
   /** All events before this time were counted once, Unix ms. 0 without a tally. */
-  readonly countedBefore: number;
+  readonly countedBeforeMs: number;
 }
 
 /** Call before the segments are listed, or the tally of a concurrent run could count some that this one has not seen. */
@@ -24,7 +24,7 @@ export async function readTallies(files: CacheFiles, folder: string): Promise<Ta
   const names = (await files.list(folder)).filter((name) => tallyName.test(name));
   return {
     tallies: names.filter((name) => !name.endsWith(setAsideSuffix)),
-    countedBefore: Math.max(0, ...names.map((name) => Number(tallyName.exec(name)?.[2]))),
+    countedBeforeMs: Math.max(0, ...names.map((name) => Number(tallyName.exec(name)?.[2]))),
   };
 }
 
@@ -42,7 +42,7 @@ export async function renewTally(
   earlier: readonly string[],
 ): Promise<void> {
   const create = (name: string) => createMarker(files, cache.folder, name);
-  const last = await cache.lastTime(endOfTime);
+  const last = await cache.lastTimeMs(endOfTimeMs);
   const current = `held-${await cache.count(allTime)}-before-${(last ?? 0) + 1}`;
   if (last !== undefined && !earlier.includes(current)) await create(current);
   for (const name of earlier.filter((one) => one !== current)) {

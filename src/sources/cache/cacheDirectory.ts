@@ -54,7 +54,7 @@ export class CacheDirectory<Options extends DirectoryOptions = DirectoryOptions>
 
   protected createStreamCache(name: string): StreamCache {
     const { folder, files, clock, newId } = this.options;
-    return new StreamCache(files, path.join(folder, name), newId, () => clock.now());
+    return new StreamCache(files, path.join(folder, name), newId, () => clock.nowMs());
   }
 }
 

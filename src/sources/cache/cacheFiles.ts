@@ -32,9 +32,9 @@ export interface CacheFiles {
   /** In bytes. Rejects if the file does not exist. */
   size(file: string): Promise<number>;
   /** Returns the modification time in Unix ms, or 0 if the file does not exist. */
-  touched(file: string): Promise<number>;
+  touchedMs(file: string): Promise<number>;
   /** Sets the modification time (Unix ms), creating the file if needed. */
-  touch(file: string, time: number): Promise<void>;
+  touch(file: string, timeMs: number): Promise<void>;
   /** Removes a file or folder, if it exists. */
   remove(path: string): Promise<void>;
 }
@@ -62,7 +62,7 @@ export const nodeCacheFiles: CacheFiles = {
     }
   },
   size: async (file) => (await stat(file)).size,
-  touched: async (file) => {
+  touchedMs: async (file) => {
     const found = await stat(file).catch(ifMissing(undefined));
     return found?.mtimeMs ?? 0;
   },

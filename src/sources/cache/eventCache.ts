@@ -103,7 +103,7 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
     ranges.splice(ranges.indexOf(range) >>> 0, 1);
     if (ranges.length > 0) return;
     this.streams.delete(name);
-    if (cache.usedAt !== undefined) this.releasedAt.set(name, cache.usedAt);
+    if (cache.usedAtMs !== undefined) this.releasedAt.set(name, cache.usedAtMs);
   }
 
   /** Removes superseded segments, unless someone else may be reading them. */
@@ -111,7 +111,7 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
     const { ranges = [] } = this.streams.get(path.basename(cache.folder)) ?? {};
     if (ranges.length !== 1) return;
     await cache.compact();
-    await cache.sweep(this.options.clock.now() - inUseMs);
+    await cache.sweep(this.options.clock.nowMs() - inUseMs);
   }
 
   /**
@@ -170,7 +170,7 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
 
   /** Returns the streams that no window is using, least recently used first. */
   private idle(streams: readonly MeasuredStream[]): readonly MeasuredStream[] {
-    const since = this.options.clock.now() - inUseMs;
+    const since = this.options.clock.nowMs() - inUseMs;
     return streams
       .filter(({ name, isWritten }) => !isWritten && !this.streams.has(name))
       .filter(({ name, used }) => used < since || this.wasReleasedHere(name, used))
@@ -189,11 +189,11 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
       const inside = path.join(folder, name);
       const names = await files.list(inside);
       const written = await this.sweepLeftovers(inside, names);
-      const isWritten = written > this.options.clock.now() - inUseMs;
+      const isWritten = written > this.options.clock.nowMs() - inUseMs;
       const bytes = names
         .flatMap((file) => parseIndexFileName(file) ?? [])
         .reduce((sum, segment) => sum + segmentSize(segment), 0);
-      const used = await files.touched(path.join(inside, usedFile));
+      const used = await files.touchedMs(path.join(inside, usedFile));
       return { name, bytes, used, isWritten };
     });
   }
@@ -207,8 +207,8 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
     let written = 0;
     for (const name of uncommittedFiles(names)) {
       const file = path.join(folder, name);
-      const touched = await files.touched(file);
-      if (touched < clock.now() - abandonedAfterMs) await files.remove(file);
+      const touched = await files.touchedMs(file);
+      if (touched < clock.nowMs() - abandonedAfterMs) await files.remove(file);
       else written = Math.max(written, touched);
     }
     return written;

@@ -8,7 +8,7 @@ import { FileTooShort, ifMissing, isFileGone, type CacheFiles } from './cacheFil
 /** Metadata encoded in a segment's file name. Segments are immutable. */
 export interface SegmentName extends MsRange {
   /** When the first request was sent, in Unix ms. Events ingested later may be missing. */
-  readonly readAt: number;
+  readonly readAtMs: number;
   readonly events: number;
   /** Size of the text file. */
   readonly bytes: number;
@@ -19,8 +19,8 @@ export interface SegmentName extends MsRange {
 const pattern = /^(\d+)_(\d+)_(\d+)_(\d+)_(\d+)_([\w-]+)\.index$/;
 
 /** `1513717276962_1513717299999_1750000000000_3012_991004_k3f9.index`; the texts are in `<id>.text`. */
-export function indexFileName({ from, to, readAt, events, bytes, id }: SegmentName): string {
-  return `${from}_${to}_${readAt}_${events}_${bytes}_${id}.index`;
+export function indexFileName({ from, to, readAtMs, events, bytes, id }: SegmentName): string {
+  return `${from}_${to}_${readAtMs}_${events}_${bytes}_${id}.index`;
 }
 
 export function textFileName({ id }: Pick<SegmentName, 'id'>): string {
@@ -34,8 +34,8 @@ export const setAsideSuffix = '.damaged';
 export function parseIndexFileName(name: string): SegmentName | undefined {
   const parts = pattern.exec(name);
   if (parts === null) return undefined;
-  const [from = 0, to = 0, readAt = 0, events = 0, bytes = 0] = parts.slice(1, 6).map(Number);
-  return { from, to, readAt, events, bytes, id: parts[6] ?? '' };
+  const [from = 0, to = 0, readAtMs = 0, events = 0, bytes = 0] = parts.slice(1, 6).map(Number);
+  return { from, to, readAtMs, events, bytes, id: parts[6] ?? '' };
 }
 
 /** Locates each event of a segment. Parallel arrays, in log order. */

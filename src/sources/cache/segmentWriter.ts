@@ -30,12 +30,12 @@ export class SegmentWriter {
   bytes = 0;
   private count = 0;
 
-  /** @param readAt when the first request was sent, Unix ms */
+  /** @param readAtMs when the first request was sent, Unix ms */
   constructor(
     private readonly files: CacheFiles,
     private readonly folder: string,
     readonly id: string,
-    private readonly readAt: number,
+    private readonly readAtMs: number,
   ) {}
 
   /**
@@ -69,7 +69,7 @@ export class SegmentWriter {
     if (this.covered === undefined) return undefined;
     const name: SegmentName = {
       ...this.covered,
-      readAt: Math.floor(this.readAt), // file names hold integers
+      readAtMs: Math.floor(this.readAtMs), // file names hold integers
       events: this.count,
       bytes: this.bytes,
       id: this.id,

@@ -61,25 +61,22 @@ export class StreamCache {
   /** IDs of removed segments, which a concurrent `refresh` may still have listed. */
   private readonly removed = new Set<string>();
   /** When this window used it last, Unix ms. */
-  usedAt: number | undefined;
+  usedAtMs: number | undefined;
   /** Whether the folder has segments that cannot be read. */
   hasDamage = false;
 
-  /**
-   * @param newId returns an ID that is unique across windows
-   * @param now returns Unix ms
-   */
+  /** @param newId returns an ID that is unique across windows */
   constructor(
     private readonly files: CacheFiles,
     readonly folder: string,
     private readonly newId: () => string,
-    private readonly now: () => number,
+    private readonly nowMs: () => number,
   ) {}
 
   /** Marks the stream as in use. */
   touch(): Promise<void> {
-    this.usedAt = this.now();
-    return this.files.touch(path.join(this.folder, usedFile), this.usedAt);
+    this.usedAtMs = this.nowMs();
+    return this.files.touch(path.join(this.folder, usedFile), this.usedAtMs);
   }
 
   /** Rescans the folder for other windows' changes. Keeps segments committed during the scan. */
@@ -105,11 +102,11 @@ export class StreamCache {
 
   /**
    * Returns the cached parts of a range, merged and oldest first.
-   * @param currentIds the segments of the current fetch, by default all. Others count only up to their `readAt`.
+   * @param currentIds the segments of the current fetch, by default all. Others count only up to their `readAtMs`.
    */
   cachedRanges(range: MsRange, currentIds?: ReadonlySet<string>): readonly MsRange[] {
-    const parts = this.until(({ id, readAt }) =>
-      currentIds?.has(id) === false ? readAt : Infinity,
+    const parts = this.until(({ id, readAtMs }) =>
+      currentIds?.has(id) === false ? readAtMs : Infinity,
     );
     return subtractRanges(range, subtractRanges(range, parts));
   }
@@ -120,11 +117,11 @@ export class StreamCache {
    */
   rangesToFetch(
     range: MsRange,
-    lateness: (readAt: number) => number = () => settleMs,
+    lateness: (readAtMs: number) => number = () => settleMs,
   ): readonly MsRange[] {
     return subtractRanges(
       range,
-      this.until(({ readAt }) => readAt - lateness(readAt)),
+      this.until(({ readAtMs }) => readAtMs - lateness(readAtMs)),
     );
   }
 
@@ -134,11 +131,11 @@ export class StreamCache {
   }
 
   /** The time of the last, or `nth` last, cached event before a time. Both are Unix ms. */
-  async lastTime(before: number, nth = 1): Promise<number | undefined> {
+  async lastTimeMs(beforeMs: number, nth = 1): Promise<number | undefined> {
     let left = nth;
-    for (const piece of this.pieces({ from: 0, to: before }).toReversed()) {
+    for (const piece of this.pieces({ from: 0, to: beforeMs }).toReversed()) {
       const times = await this.readTimes(piece);
-      if (times === undefined) return this.lastTime(before, nth);
+      if (times === undefined) return this.lastTimeMs(beforeMs, nth);
       if (times.length >= left) return times.at(-left);
       left -= times.length;
     }
@@ -146,8 +143,8 @@ export class StreamCache {
   }
 
   /** When the least recently read part of a range was read, in Unix ms; 0 if none is cached. */
-  readAt(range: MsRange): number {
-    const times = this.pieces(range).map(({ segment }) => segment.readAt);
+  readAtMs(range: MsRange): number {
+    const times = this.pieces(range).map(({ segment }) => segment.readAtMs);
     return times.length === 0 ? 0 : Math.min(...times);
   }
 
@@ -175,7 +172,7 @@ export class StreamCache {
         const rest = { from: held[0]?.timestamp ?? from, to };
         this.removed.add(segment.id);
         await this.refresh();
-        const replacements = this.segments.filter(({ readAt }) => readAt >= segment.readAt);
+        const replacements = this.segments.filter(({ readAtMs }) => readAtMs >= segment.readAtMs);
         if (subtractRanges(rest, replacements).length > 0) throw error;
         held = [];
         yield* this.events(rest);
@@ -219,7 +216,7 @@ export class StreamCache {
         const visible = await this.collect(range);
         const missing = findVanishedEvents(visible, hidden);
         if (missing.length === 0) continue;
-        await this.add(sortStoredEvents([...missing, ...visible]), range, successor.readAt + 1);
+        await this.add(sortStoredEvents([...missing, ...visible]), range, successor.readAtMs + 1);
       }
     }
   }
@@ -228,21 +225,21 @@ export class StreamCache {
   segmentsOutside(ranges: readonly MsRange[]): readonly SegmentName[] {
     return this.segments
       .filter((segment) => ranges.every((range) => intersectRanges(segment, range) === undefined))
-      .sort((one, other) => one.readAt - other.readAt);
+      .sort((one, other) => one.readAtMs - other.readAtMs);
   }
 
-  /** @param readAt when the first request is sent, by the service's clock, Unix ms */
-  createWriter(readAt: number): SegmentWriter {
-    return new SegmentWriter(this.files, this.folder, this.newId(), readAt);
+  /** @param readAtMs when the first request is sent, by the service's clock, Unix ms */
+  createWriter(readAtMs: number): SegmentWriter {
+    return new SegmentWriter(this.files, this.folder, this.newId(), readAtMs);
   }
 
   /**
    * Writes and commits one segment.
    * @param events all events in the range, in order
-   * @param readAt request time by the service's clock, in Unix ms
+   * @param readAtMs request time by the service's clock, in Unix ms
    */
-  async add(events: readonly StoredEvent[], range: MsRange, readAt: number): Promise<void> {
-    const writer = this.createWriter(readAt);
+  async add(events: readonly StoredEvent[], range: MsRange, readAtMs: number): Promise<void> {
+    const writer = this.createWriter(readAtMs);
     await writer.add(events, range);
     await this.commit(writer);
   }
@@ -258,11 +255,13 @@ export class StreamCache {
 
   /**
    * Removes fully superseded segments.
-   * @param before spares segments read after this time (Unix ms), which another window may be using
+   * @param beforeMs spares segments read after this time (Unix ms), which another window may be using
    */
-  async sweep(before = Infinity): Promise<void> {
+  async sweep(beforeMs = Infinity): Promise<void> {
     const used = new Set(this.pieces(allTime).map(({ segment }) => segment.id));
-    const replaced = this.segments.filter(({ id, readAt }) => !used.has(id) && readAt < before);
+    const replaced = this.segments.filter(
+      ({ id, readAtMs }) => !used.has(id) && readAtMs < beforeMs,
+    );
     for (const segment of replaced) await this.remove(segment);
   }
 
@@ -274,14 +273,16 @@ export class StreamCache {
     const isPart = ({ segment, from, to }: Piece): boolean =>
       from > segment.from || to < segment.to;
     const settled = this.pieces(allTime).filter(
-      ({ segment, to }) => to <= segment.readAt - settleMs,
+      ({ segment, to }) => to <= segment.readAtMs - settleMs,
     );
     if (settled.filter(isPart).length < maxRemnants) return;
     const left = settled.filter((piece) => isPart(piece) || piece.segment.bytes < smallBytes);
     for (const run of groupAdjacent(left)) {
       if (run.length < 2) continue;
-      // Use the latest `readAt`, so that the new segment supersedes its sources.
-      const writer = this.createWriter(Math.max(...run.map(({ segment: { readAt } }) => readAt)));
+      // Use the latest `readAtMs`, so that the new segment supersedes its sources.
+      const writer = this.createWriter(
+        Math.max(...run.map(({ segment: { readAtMs } }) => readAtMs)),
+      );
       for (const piece of run) await writer.add(await this.readPiece(piece), piece);
       await this.commit(writer);
     }
@@ -321,7 +322,9 @@ export class StreamCache {
     const taken: MsRange[] = [];
     const pieces: Piece[] = [];
     // On a tie, the segment written last wins.
-    const newestFirst = this.segments.toReversed().sort((one, other) => other.readAt - one.readAt);
+    const newestFirst = this.segments
+      .toReversed()
+      .sort((one, other) => other.readAtMs - one.readAtMs);
     for (const segment of newestFirst) {
       const inside = intersectRanges(segment, range);
       if (inside === undefined) continue;

@@ -46,13 +46,12 @@ const sdkApis = {
 export interface HealthOptions extends ServiceClientOptions {
   /** Each defaults to the AWS SDK. */
   readonly apis?: Partial<typeof sdkApis>;
-  /** Unix ms. */
-  readonly clock?: () => number;
+  readonly nowMs?: () => number;
   readonly rates: ApiRates;
   /** Lists the HSMs, including deleted ones, that have logged since a time (Unix ms). */
   readonly hsms: (
     cluster: Cluster,
-    since: number,
+    sinceMs: number,
     signal?: AbortSignal,
   ) => Promise<readonly string[]>;
 }
@@ -79,8 +78,8 @@ export class CloudWatchHealth implements HealthSource {
     this.iam = new ServiceClient(connection, 'iam', roles, options);
   }
 
-  now(): number {
-    return this.options.clock?.() ?? Date.now();
+  nowMs(): number {
+    return this.options.nowMs?.() ?? Date.now();
   }
 
   async metrics(cluster: Cluster, range: MsRange, signal?: AbortSignal): Promise<ClusterMetrics> {
@@ -89,7 +88,7 @@ export class CloudWatchHealth implements HealthSource {
       this.options.hsms(cluster, range.from, signal).catch(() => []), // optional: live HSMs are listed anyway
     ]);
     const ids = selectMetrics(listed, clusterId(cluster), hsms);
-    const periodMs = choosePeriodMs(range, Math.min(ids.length, maxQueries), this.now());
+    const periodMs = choosePeriodMs(range, Math.min(ids.length, maxQueries), this.nowMs());
     const parts: MetricPoints[] = [];
     for (let start = 0; start < ids.length; start += maxQueries) {
       const part = ids.slice(start, start + maxQueries);
@@ -153,7 +152,7 @@ export class CloudWatchHealth implements HealthSource {
   }
 
   async *trail({ range, name, keepsTrying, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
-    const now = this.now();
+    const now = this.nowMs();
     const from = Math.max(range?.from ?? 0, now - trailDays * dayMs);
     if (range !== undefined && range.to <= from) {
       throw new HumanError(

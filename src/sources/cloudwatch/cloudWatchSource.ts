@@ -7,7 +7,7 @@ import {
   type LiveUpdate,
   type LogSource,
   maxStreamNames,
-  newestFirstSince,
+  newestFirstSinceMs,
   type ReadingPace,
   type StreamReadOptions,
   type SearchOptions,
@@ -16,7 +16,7 @@ import {
 import { type RetryListener, Retries } from '../retries';
 import { collectPages, type ListPage } from '../model/listPage';
 import type { Cluster, GroupSettings, KnownStream, LogStream } from '../model/logGroup';
-import { endOfTime } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 import { accountOf } from '../model/arn';
 import type { HealthSource } from '../model/healthSource';
 import type { InsightsSource } from '../model/insightsSource';
@@ -157,7 +157,7 @@ export class CloudWatchSource implements LogSource {
       startFromHead: !older,
       ...(pageEvents !== undefined && { limit: pageEvents }),
       ...(range !== undefined && range.from > 0 && { startTime: range.from }),
-      ...(range !== undefined && range.to < endOfTime && { endTime: range.to }),
+      ...(range !== undefined && range.to < endOfTimeMs && { endTime: range.to }),
       ...(token !== undefined && { nextToken: token }),
     };
     const target = { operation: 'GetLogEvents', logGroup, logStream: name } as const;
@@ -215,8 +215,8 @@ export class CloudWatchSource implements LogSource {
       ...(await this.lists.groupParameter(logGroup, signal)),
       // The service's range is inclusive at both ends.
       startTime: range.from,
-      ...(range.to < endOfTime && { endTime: range.to - 1 }),
-      ...(range.from >= newestFirstSince && !isOldestFirst && { startFromHead: false }),
+      ...(range.to < endOfTimeMs && { endTime: range.to - 1 }),
+      ...(range.from >= newestFirstSinceMs && !isOldestFirst && { startFromHead: false }),
       ...(pageEvents !== undefined && { limit: pageEvents }),
       ...(pattern !== '' && { filterPattern: pattern }),
       ...(named !== undefined && { logStreamNames: [...named] }),
@@ -276,7 +276,7 @@ export class CloudWatchSource implements LogSource {
     );
     return new CloudWatchHealth(this.connection, {
       ...this.options,
-      clock: () => Date.now() + this.clockAhead,
+      nowMs: () => Date.now() + this.clockAhead,
       rates: this.rates,
       hsms: (cluster, since, signal) => this.hsms(cluster, since, signal),
     });

@@ -21,11 +21,8 @@ export type LogsApi = Awaited<ReturnType<typeof openLogsApi>>;
 
 /** Observes response metadata. */
 export interface LogsApiListener {
-  /**
-   * Called for every throttled attempt, including those the SDK retries.
-   * @param sentAt Unix ms
-   */
-  onThrottled(operation: string, sentAt: number): void;
+  /** Called for every throttled attempt, including those the SDK retries. */
+  onThrottled(operation: string, sentAtMs: number): void;
   /** @param ahead service clock minus local clock, in ms, accurate to about a second */
   onClock(ahead: number): void;
 }

@@ -36,7 +36,7 @@ interface PagePosition {
   /** The range to request. A token is valid only with the range for which it was issued. */
   range: MsRange;
   token?: string | undefined;
-  /** The furthest timestamp received, and how many events had it. The next page may have more of them. */
+  /** The furthest timestamp received (Unix ms), and how many events had it. The next page may have more of them. */
   edge?: { readonly time: number; readonly events: number } | undefined;
   /** Pages since the edge last moved. */
   stalePages: number;

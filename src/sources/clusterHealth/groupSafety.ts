@@ -36,7 +36,7 @@ export interface GroupSafety {
   readonly settings: CallResult<GroupSettings | undefined>;
   readonly streams: CallResult<readonly LogStream[]>;
   /** Where CloudTrail's event history begins, Unix ms. */
-  readonly historyFrom: number;
+  readonly historyFromMs: number;
   /** Calls on this log group in CloudTrail's event history. */
   readonly deletions: CallResult<readonly TrailEvent[]>;
   readonly retentionChanges: CallResult<readonly TrailEvent[]>;
@@ -83,12 +83,12 @@ export async function readGroupSafety(
   const { retentionChanges, clusterCalls } = calls;
   // Otherwise a missing permission would hide a deleted cluster, or a copy that was cut off.
   const mayBeGone =
-    clusterCalls.isOwnerUnchecked && !areEventsArriving(streams.value, health.now());
+    clusterCalls.isOwnerUnchecked && !areEventsArriving(streams.value, health.nowMs());
   return {
     logGroup,
     settings,
     streams,
-    historyFrom: health.now() - trailDays * dayMs,
+    historyFromMs: health.nowMs() - trailDays * dayMs,
     ...calls,
     clusterCalls: { ...clusterCalls, ...(mayBeGone && { mayBeCopy: true }) },
     retentionChanges: {
@@ -153,7 +153,7 @@ async function lookUpCalls(
     })) {
       const events = records.flatMap((record) => parseTrailEvents(record).events);
       into.push(...events.filter((event) => event.change !== undefined || isOwn(event)));
-      oldest = events.findLast(({ time }) => time > 0)?.time ?? oldest;
+      oldest = events.findLast(({ timeMs }) => timeMs > 0)?.timeMs ?? oldest;
       if (hasMore && ++pages >= maxPages)
         return l10n.t(
           'CloudTrail has too many {0} calls in this region. Those before {1} were not read.',

@@ -35,7 +35,7 @@ export interface HsmReading {
   /** Undefined if there is no point within `lookBackMs`. */
   readonly value: number | undefined;
   /** Unix ms. Undefined if `value` is. */
-  readonly at: number | undefined;
+  readonly atMs: number | undefined;
   readonly state: HealthState;
   /** The HSM's state in CloudHSM, if known: `ACTIVE`, `DEGRADED`. */
   readonly hsmState: string | undefined;
@@ -45,7 +45,7 @@ export interface HsmReading {
 
 interface HsmPoint extends HsmReading {
   readonly value: number;
-  readonly at: number;
+  readonly atMs: number;
 }
 
 /** The current state of one cluster metric. */
@@ -69,8 +69,7 @@ export interface HealthParts {
 
 /** A cluster's health, with an error for each part that could not be read. */
 export interface ClusterHealth extends HealthParts {
-  /** Unix ms. */
-  readonly now: number;
+  readonly nowMs: number;
   readonly errors: readonly HumanError[];
   /** The original errors. */
   readonly causes: readonly unknown[];
@@ -93,9 +92,9 @@ export async function readHealth(
   cluster: Cluster,
   signal?: AbortSignal,
 ): Promise<ClusterHealth> {
-  const now = health.now();
+  const nowMs = health.nowMs();
   const [points, alarms, facts] = await Promise.all([
-    settleRequest(health.metrics(cluster, { from: now - lookBackMs, to: now }, signal)),
+    settleRequest(health.metrics(cluster, { from: nowMs - lookBackMs, to: nowMs }, signal)),
     settleRequest(health.alarms(cluster, signal)),
     settleRequest(health.facts(cluster, signal)),
   ]);
@@ -103,7 +102,7 @@ export async function readHealth(
   const causes = [...points.causes, ...alarms.causes, ...facts.causes];
   const notes = points.value?.notes ?? [];
   return {
-    now,
+    nowMs,
     metrics: points.value,
     alarms: alarms.value,
     facts,
@@ -120,11 +119,10 @@ function distinct(errors: readonly HumanError[]): readonly HumanError[] {
   return [...new Map(errors.map((error) => [error.message, error])).values()];
 }
 
-/** @param now Unix ms */
 export function buildMetricReadings(
   { series, unread }: Pick<ClusterMetrics, 'series' | 'unread'>,
   facts: Pick<ClusterFacts, 'hsmType' | 'hsms'> | undefined,
-  now: number,
+  nowMs: number,
 ): readonly MetricReading[] {
   const hsmType = facts?.hsmType;
   const hsmStates = facts && new Map(facts.hsms.map(({ id, state }) => [id, state]));
@@ -139,7 +137,7 @@ export function buildMetricReadings(
     ): HealthState => {
       if (point !== undefined && isConcerning(threshold, point.value + more)) return 'concern';
       if (name === 'HsmUnhealthy' && hsmState === 'DEGRADED') return 'concern';
-      return point === undefined || now - point.at > freshMs ? 'unknown' : 'fine';
+      return point === undefined || nowMs - point.atMs > freshMs ? 'unknown' : 'fine';
     };
     const reading = (hsm: string | undefined, point: Point | undefined, more = 0): HsmReading => {
       const hsmState = hsm === undefined ? undefined : hsmStates?.get(hsm);
@@ -147,11 +145,11 @@ export function buildMetricReadings(
       const isGone =
         hsm !== undefined &&
         hsmStates?.has(hsm) === false &&
-        (hsmStates.size > 0 || point === undefined || now - point.at > freshMs);
+        (hsmStates.size > 0 || point === undefined || nowMs - point.atMs > freshMs);
       return {
         hsm,
         value: point?.value,
-        at: point?.at,
+        atMs: point?.atMs,
         hsmState,
         isUnread: missed.some((one) => one.hsm === hsm),
         // A replaced HSM's data does not affect cluster health.
@@ -173,7 +171,7 @@ export function buildMetricReadings(
       metric,
       hsms: [...here, ...all.filter(({ state }) => state === 'gone')],
       worst: worstOf(metric, here.filter(hasPoint)),
-      silent: here.flatMap((one) => (isSilent(one, now) ? (one.hsm ?? []) : [])),
+      silent: here.flatMap((one) => (isSilent(one, nowMs) ? (one.hsm ?? []) : [])),
       limit: metricLimitOf(metric, hsmType),
     };
   });
@@ -183,26 +181,24 @@ function isSilent(reading: HsmReading, now: number): boolean {
   return isInService(reading.hsmState) && !reading.isUnread && !hasRecentPoint(reading, now);
 }
 
-/** @param now Unix ms */
-export function hasRecentPoint({ at }: HsmReading, now: number): boolean {
-  return at !== undefined && now - at <= freshMs;
+export function hasRecentPoint({ atMs }: HsmReading, nowMs: number): boolean {
+  return atMs !== undefined && nowMs - atMs <= freshMs;
 }
 
 function hasPoint(reading: HsmReading): reading is HsmPoint {
-  return reading.value !== undefined && reading.at !== undefined;
+  return reading.value !== undefined && reading.atMs !== undefined;
 }
 
 interface Point {
   readonly value: number;
-  /** Unix ms. */
-  readonly at: number;
+  readonly atMs: number;
 }
 
 function newestPoint(metric: Metric, series: MetricSeries): Point | undefined {
-  const { times, values } = metric.isCounter ? computeRates(series) : series;
-  const at = times.at(-1);
+  const { timesMs, values } = metric.isCounter ? computeRates(series) : series;
+  const atMs = timesMs.at(-1);
   const value = values.at(-1);
-  return at === undefined || value === undefined ? undefined : { value, at };
+  return atMs === undefined || value === undefined ? undefined : { value, atMs };
 }
 
 /** Returns the latest count of the other kind of key, or 0: session and token keys share one limit. */

@@ -13,8 +13,8 @@ export interface TrailReading {
    * Before this time (Unix ms), only the newest mutating events were read. Undefined if everything
    * was read.
    */
-  readonly cutAt: number | undefined;
-  /** Event names that were not fully searched before `cutAt`. All of them if none was requested. */
+  readonly cutAtMs: number | undefined;
+  /** Event names that were not fully searched before `cutAtMs`. All of them if none was requested. */
   readonly partNames: readonly string[];
   /** The error that interrupted the read, if any. */
   readonly cause: unknown;
@@ -33,7 +33,7 @@ export async function lookUpTrailEvents(
   maxPages: number,
 ): Promise<TrailReading> {
   const events: TrailEvent[] = [];
-  let cutAt: number | undefined;
+  let cutAtMs: number | undefined;
   const part = { ...(range && { range }), ...(signal && { signal }) };
   try {
     let pages = 0;
@@ -41,26 +41,26 @@ export async function lookUpTrailEvents(
       events.push(...records.flatMap((record) => parseTrailEvents(record).events));
       pages += 1;
       if (pages < maxPages || !hasMore) continue;
-      cutAt = oldest(events);
+      cutAtMs = oldest(events);
       break;
     }
   } catch (cause) {
     signal?.throwIfAborted();
-    return { events, cutAt: oldest(events), partNames: changeNames, cause };
+    return { events, cutAtMs: oldest(events), partNames: changeNames, cause };
   }
-  if (cutAt === undefined) return { events, cutAt, partNames: [], cause: undefined };
-  const before = { from: range?.from ?? 0, to: cutAt + 1 };
+  if (cutAtMs === undefined) return { events, cutAtMs, partNames: [], cause: undefined };
+  const before = { from: range?.from ?? 0, to: cutAtMs + 1 };
   const changes = await lookUpChanges(health, before, signal, new Set(events.map(({ id }) => id)));
-  return { ...changes, events: [...events, ...changes.events], cutAt };
+  return { ...changes, events: [...events, ...changes.events], cutAtMs };
 }
 
-/** Returns a warning if not even one kind of mutating event was fully read before `cutAt`. */
+/** Returns a warning if not even one kind of mutating event was fully read before `cutAtMs`. */
 export function unreadTrailWarning({
-  cutAt,
+  cutAtMs,
   partNames,
-}: Pick<TrailReading, 'cutAt' | 'partNames'>): string | undefined {
-  return cutAt !== undefined && partNames.length === changeNames.length
-    ? l10n.t('Not all that CloudTrail has before {0} was read.', isoTime(cutAt))
+}: Pick<TrailReading, 'cutAtMs' | 'partNames'>): string | undefined {
+  return cutAtMs !== undefined && partNames.length === changeNames.length
+    ? l10n.t('Not all that CloudTrail has before {0} was read.', isoTime(cutAtMs))
     : undefined;
 }
 
@@ -104,12 +104,14 @@ async function lookUpChanges(
     cause = error;
   }
   return {
-    events: events.filter(({ id }) => !known.has(id)).sort((one, other) => other.time - one.time),
+    events: events
+      .filter(({ id }) => !known.has(id))
+      .sort((one, other) => other.timeMs - one.timeMs),
     partNames: [...partNames],
     cause,
   };
 }
 
 function oldest(events: readonly TrailEvent[]): number | undefined {
-  return events.findLast(({ time }) => !Number.isNaN(time))?.time;
+  return events.findLast(({ timeMs }) => !Number.isNaN(timeMs))?.timeMs;
 }

@@ -93,10 +93,10 @@ export class CachingFetcher {
     });
   }
 
-  /** @param readAt request time by the service's clock, in Unix ms */
-  keep(stream: KnownStream, { events, range }: CoveredRange, readAt: number): Promise<void> {
+  /** @param readAtMs request time by the service's clock, in Unix ms */
+  keep(stream: KnownStream, { events, range }: CoveredRange, readAtMs: number): Promise<void> {
     return this.withPinned([stream], range, async ([target]) => {
-      await target?.cache.add(sortStoredEvents(events), range, readAt);
+      await target?.cache.add(sortStoredEvents(events), range, readAtMs);
       await this.options.cache.makeRoom();
     });
   }

@@ -19,9 +19,8 @@ export class CatchUpDetector {
   private readonly startedAtMs: number;
   private before: { readonly newest: number; readonly at: number } | undefined;
 
-  /** @param clock Unix ms */
-  constructor(private readonly clock: () => number) {
-    this.startedAtMs = clock();
+  constructor(private readonly nowMs: () => number) {
+    this.startedAtMs = nowMs();
   }
 
   /**
@@ -33,7 +32,7 @@ export class CatchUpDetector {
     const { before } = this;
     const newest = page.at(-1)?.timestamp;
     if (newest === undefined) return false;
-    const at = this.clock();
+    const at = this.nowMs();
     this.before = { newest, at };
     if (before === undefined || fresh === 0) return false;
     // Strictly newer: more events may share the millisecond.

@@ -41,7 +41,7 @@ export interface TopUp extends MsRange {
    * The time of a cached event before the part, or 0. Requests reach back to it: a page that has it
    * needs no second request to confirm that it was the last.
    */
-  readonly eventBefore: number;
+  readonly eventBeforeMs: number;
 }
 
 /** Margin when splitting, in pages: a part that is slightly too long costs an extra request. */
@@ -57,8 +57,8 @@ export function createGap(within: MsRange): FetchGap {
   return { ...within, within, low: idleEnd(undefined), high: idleEnd(undefined) };
 }
 
-export function gapOfTopUp({ from, to, eventBefore }: TopUp): FetchGap {
-  return { ...createGap({ from: eventBefore, to }), from };
+export function gapOfTopUp({ from, to, eventBeforeMs }: TopUp): FetchGap {
+  return { ...createGap({ from: eventBeforeMs, to }), from };
 }
 
 export function isGapClosed({ from, to }: FetchGap): boolean {

@@ -35,7 +35,7 @@ export interface FetchTarget {
    */
   readonly topUps?: readonly TopUp[] | undefined;
   /** When the stream was cached, AWS no longer accepted events from before this time (Unix ms). */
-  readonly finalBefore?: number;
+  readonly finalBeforeMs?: number;
   /** An earlier failure, after which the stream is not asked again. */
   readonly failure?: HumanError | undefined;
 }
@@ -54,7 +54,7 @@ export interface Lane {
   readonly side: GapSide;
   writer: SegmentWriter | undefined;
   /** When the current request was sent, in Unix ms. */
-  askedAt: number;
+  askedAtMs: number;
 }
 
 /** Tracks the gaps of all streams and assigns lanes to them. Does no I/O. */
@@ -146,7 +146,7 @@ export class LanePlan {
   }
 
   private startLane(fetch: StreamFetch, gap: FetchGap, side: GapSide): Lane {
-    const lane = { fetch, gap, side, writer: undefined, askedAt: this.clock.now() };
+    const lane = { fetch, gap, side, writer: undefined, askedAtMs: this.clock.nowMs() };
     gap[side].active = true;
     this.lanes.add(lane);
     return lane;

@@ -42,7 +42,7 @@ export class OrderedFetch {
     };
     yield* last === undefined
       ? this.read(streams, range)
-      : await readNewestEvents(range, last, reader, systemClock.now());
+      : await readNewestEvents(range, last, reader, systemClock.nowMs());
   }
 
   private async *read(

@@ -9,7 +9,7 @@ import type { StoredEvent, StreamName } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
 import { ifMissing, isDiskFull, mapFiles } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
-import { endOfTime, intersectRanges, enclosingRange, subtractRanges } from '../model/timeRange';
+import { endOfTimeMs, intersectRanges, enclosingRange, subtractRanges } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import { fewStreams } from './fetchPlan';
 import { type CoveredRange, createGap, isGapClosed } from './gap';
@@ -136,7 +136,7 @@ export class RangeFetch {
   }
 
   /** All streams are complete before this time (Unix ms). */
-  get frontier(): number {
+  get frontierMs(): number {
     const { streams, range } = this.options;
     return Math.min(...streams.map(({ cache }) => this.missing(cache)[0]?.from ?? range.to));
   }
@@ -162,20 +162,20 @@ export class RangeFetch {
   /** Closes the gaps of small and idle streams, which then need no lanes. */
   private async readTogether(fetches: readonly StreamFetch[]): Promise<void> {
     const all = fetches.flatMap((fetch) => {
-      const { stream, gaps, finalBefore = 0 } = fetch;
-      const range = intersectRanges(enclosingRange(gaps), { from: finalBefore, to: endOfTime });
+      const { stream, gaps, finalBeforeMs = 0 } = fetch;
+      const range = intersectRanges(enclosingRange(gaps), { from: finalBeforeMs, to: endOfTimeMs });
       if (range === undefined) gaps.length = 0;
-      return range === undefined ? [] : { fetch, stream, range, isCached: finalBefore > 0 };
+      return range === undefined ? [] : { fetch, stream, range, isCached: finalBeforeMs > 0 };
     });
     for await (const batch of readSmallStreams(all, { ...this.options, signal: this.signal })) {
       this.pages++;
-      await mapFiles(batch, async ({ wanted: { fetch, range }, events, askedAt }) => {
+      await mapFiles(batch, async ({ wanted: { fetch, range }, events, askedAtMs }) => {
         const lane: Lane = {
           fetch,
           gap: createGap(range),
           side: 'low',
           writer: undefined,
-          askedAt,
+          askedAtMs,
         };
         fetch.gaps.length = 0;
         await this.keep(lane, { events, range });
@@ -230,14 +230,14 @@ export class RangeFetch {
     while (!this.isOver() && !isGapClosed(lane.gap) && lane.fetch.failure === undefined) {
       try {
         const direction = lane.side === 'low' ? 'newer' : 'older';
-        lane.askedAt = clock.now();
+        lane.askedAtMs = clock.nowMs();
         const size = newest === undefined ? {} : { pageEvents: newest };
         const pages = source.read(lane.fetch.stream, { direction, range, signal, from, ...size });
         await eachPage(pages, async (page) => {
           retries.succeeded();
           from = page.next;
           await this.accept(lane, page);
-          lane.askedAt = clock.now();
+          lane.askedAtMs = clock.nowMs();
           if (from === undefined || this.isOver() || isGapClosed(lane.gap)) return false;
           return !this.plan.isDone(lane);
         });
@@ -289,7 +289,7 @@ export class RangeFetch {
     await this.guardWrite(async () => {
       // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
-      lane.writer ??= lane.fetch.cache.createWriter(lane.askedAt + clockAhead);
+      lane.writer ??= lane.fetch.cache.createWriter(lane.askedAtMs + clockAhead);
       await lane.writer.add(sortStoredEvents(expired.concat(events)), range);
     });
     if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.guardWrite(() => this.commit(lane));

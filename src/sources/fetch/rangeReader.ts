@@ -18,7 +18,7 @@ export type RangeReadOptions = OneStream & Omit<GroupRequest, 'streams'>;
 /** A page read elsewhere, with all events of its range. */
 export interface KeptPage extends OneStream, CoveredRange {
   /** Request time by the service's clock, in Unix ms. */
-  readonly readAt: number;
+  readonly readAtMs: number;
 }
 
 export interface RangeRead extends Omit<GroupRead, 'events'> {
@@ -45,8 +45,8 @@ export class RangeReader {
   async keep(page: KeptPage): Promise<void> {
     const stream = await lookUpStream(page.source, page.stream);
     // The stream was replaced after the page had been read.
-    if (page.readAt < (stream.creationTime ?? 0)) return;
-    await (await this.openGroupOfStream(page)).keep(stream, page, page.readAt);
+    if (page.readAtMs < (stream.creationTime ?? 0)) return;
+    await (await this.openGroupOfStream(page)).keep(stream, page, page.readAtMs);
   }
 
   /** Throws only cache errors. Fetch errors are reported in `unread`. */

@@ -3,7 +3,7 @@ import { dayMs, type MsRange } from '../../log/time/units';
 import { sequenceOf } from '../model/storedEvents';
 import type { LogStream } from '../model/logGroup';
 import { settleMs, type StreamCache } from '../cache/streamCache';
-import { endOfTime, mergeRanges, intersectRanges, subtractRanges } from '../model/timeRange';
+import { endOfTimeMs, mergeRanges, intersectRanges, subtractRanges } from '../model/timeRange';
 import type { TopUp } from './gap';
 import type { FetchTarget } from './lanePlan';
 
@@ -35,16 +35,16 @@ export async function planRefetch(
   cache: StreamCache,
   range: MsRange,
   { refetchMs = maxLateMs, isThorough = false, written = new Set(), again }: RefetchOptions,
-): Promise<Pick<FetchTarget, 'topUps' | 'finalBefore'>> {
-  if (cache.readAt(range) === 0) return {};
+): Promise<Pick<FetchTarget, 'topUps' | 'finalBeforeMs'>> {
+  if (cache.readAtMs(range) === 0) return {};
   const current = cache.listSegments(written);
   if (again === undefined && subtractRanges(range, current).length === 0) return { topUps: [] };
   const hasReceived = (readAt: number): boolean => lastIngestionTime >= readAt;
   const { ranges, isNumbered } = await findSequenceGaps(cache, range, (gap) => {
-    const readAt = cache.readAt(gap);
+    const readAt = cache.readAtMs(gap);
     return hasReceived(readAt) || gap.to > readAt - maxLateMs;
   });
-  const lastPage = (await cache.lastTime(endOfTime, typicalPageEvents)) ?? 0;
+  const lastPage = (await cache.lastTimeMs(endOfTimeMs, typicalPageEvents)) ?? 0;
   const recent = cache.rangesToFetch(range, (readAt) => {
     const back = (isThorough && hasReceived(readAt)) || !isNumbered ? Infinity : readAt - lastPage;
     return Math.max(settleMs, Math.min(back, settleMs + refetchMs));
@@ -54,12 +54,15 @@ export async function planRefetch(
   for (const part of mergeRanges(
     parts.concat(again ?? []).flatMap((one) => intersectRanges(one, range) ?? []),
   )) {
-    const before = (await cache.lastTime(part.from)) ?? 0;
+    const before = (await cache.lastTimeMs(part.from)) ?? 0;
     const unknown = subtractRanges({ from: before, to: part.from }, cache.listSegments());
-    topUps.push({ ...part, eventBefore: unknown.length === 0 ? before : part.from });
+    topUps.push({ ...part, eventBeforeMs: unknown.length === 0 ? before : part.from });
   }
-  if (hasReceived(cache.readAt(topUps.at(-1) ?? range))) return { topUps };
-  return { topUps, finalBefore: cache.rangesToFetch(range, () => maxLateMs)[0]?.from ?? range.to };
+  if (hasReceived(cache.readAtMs(topUps.at(-1) ?? range))) return { topUps };
+  return {
+    topUps,
+    finalBeforeMs: cache.rangesToFetch(range, () => maxLateMs)[0]?.from ?? range.to,
+  };
 }
 
 /** Finds where late events could fit in and around a range: at gaps in the sequence numbers, and at the end. */
@@ -78,8 +81,8 @@ async function findSequenceGaps(
   let last = 0;
   let sequence = -1n;
   let isNumbered = true;
-  const from = (await cache.lastTime(range.from)) ?? 0;
-  for await (const events of cache.events({ from, to: endOfTime })) {
+  const from = (await cache.lastTimeMs(range.from)) ?? 0;
+  for await (const events of cache.events({ from, to: endOfTimeMs })) {
     for (const event of events) {
       const next = sequenceOf(event);
       const gap = { from: last, to: event.timestamp + 1 };

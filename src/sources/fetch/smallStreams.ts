@@ -24,7 +24,7 @@ export interface SmallStream<Wanted> {
   readonly wanted: Wanted;
   readonly events: readonly StoredEvent[];
   /** When the first request was sent, in Unix ms. */
-  readonly askedAt: number;
+  readonly askedAtMs: number;
 }
 
 /**
@@ -56,7 +56,7 @@ async function readBatch<Wanted extends WantedRange>(
   const cluster = batch[0]?.stream.cluster;
   if (cluster === undefined || source.search === undefined) return [];
   if (source.isSearchDenied === true || budget.requests <= 0) return [];
-  const askedAt = clock.now();
+  const askedAtMs = clock.nowMs();
   const found = new Map<string, StoredEvent[]>();
   const foundIn = ({ stream }: Wanted): readonly StoredEvent[] => found.get(stream.name) ?? [];
   const pages = source.search(cluster, {
@@ -86,6 +86,6 @@ async function readBatch<Wanted extends WantedRange>(
     const events = sortStoredEvents(
       eventsInRange(foundIn(wanted), wanted.range.from, wanted.range.to),
     );
-    return { wanted, events, askedAt };
+    return { wanted, events, askedAtMs };
   });
 }

@@ -8,7 +8,7 @@ import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
 import type { LogSource } from '../model/logSource';
 import { folderName, type CacheDirectory } from '../cache/cacheDirectory';
 import { groupKey, type StreamLabel } from '../cache/streamLabel';
-import { allTime, endOfTime } from '../model/timeRange';
+import { allTime, endOfTimeMs } from '../model/timeRange';
 
 export interface FolderOptions {
   readonly source: LogSource;
@@ -72,7 +72,7 @@ export class StreamFolders {
     if (own.includes(alias)) return alias;
     // An unlabelled folder that is older than the stream belongs to a deleted stream of the same name.
     const isUnlabelled = this.labels.has(alias) && this.labels.get(alias) === undefined;
-    if (isUnlabelled && (await this.directory.peek(alias)).readAt(allTime) >= creationTime)
+    if (isUnlabelled && (await this.directory.peek(alias)).readAtMs(allTime) >= creationTime)
       return alias;
     return own[0] ?? folderOfIdentity(this.group, stream);
   }
@@ -121,15 +121,15 @@ export class StreamFolders {
     });
   }
 
-  /**
-   * For the window, which leaves the unlisted streams out.
-   * @param now Unix ms
-   */
-  async findDeleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
+  /** For the window, which leaves the unlisted streams out. */
+  async findDeleted(
+    listed: readonly LogStream[],
+    nowMs: number,
+  ): Promise<readonly DeletedStream[]> {
     const unlisted = this.findUnlisted(listed);
     if (unlisted.length === 0) return [];
     const retentionMs = (await this.readRetentionMs()) ?? Infinity;
-    const keptSince = now + (this.options.source.clockAhead ?? 0) - retentionMs;
+    const keptSince = nowMs + (this.options.source.clockAhead ?? 0) - retentionMs;
     const deleted: DeletedStream[] = [];
     for (const [folder, label] of unlisted) {
       const cache = await this.directory.peek(folder);
@@ -139,21 +139,21 @@ export class StreamFolders {
         printable(cache.folder, 1024),
       );
       // A damaged folder cannot prove that its events had expired. It is evidence, so it is not repaired.
-      const last = await cache.lastTime(endOfTime).catch(() => Infinity);
+      const last = await cache.lastTimeMs(endOfTimeMs).catch(() => Infinity);
       const hasExpired = !cache.hasDamage && (last === undefined || last < keptSince);
       deleted.push({ stream: label.name, sentence, hasExpired });
     }
     return deleted;
   }
 
-  /** Returns `endOfTime` if events never expire, and undefined if the setting cannot be read. */
+  /** Returns `endOfTimeMs` if events never expire, and undefined if the setting cannot be read. */
   async readRetentionMs(): Promise<number | undefined> {
     const { source, cluster } = this.options;
     const settings = await source.settings?.(cluster).catch((error: unknown) => {
       if (!(error instanceof HumanError)) throw error;
       return undefined;
     });
-    return settings && Math.min(endOfTime, (settings.retentionDays ?? Infinity) * dayMs);
+    return settings && Math.min(endOfTimeMs, (settings.retentionDays ?? Infinity) * dayMs);
   }
 
   private listFoldersOfGroup(listed: readonly LogStream[]): readonly LabelledFolder[] {

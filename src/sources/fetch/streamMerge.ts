@@ -87,14 +87,14 @@ export async function* fetchInOrder(
     onProgress(progress);
     if (progress.pages < checkedPages + pagesPerCheck) continue;
     checkedPages = progress.pages;
-    const to = fetch.frontier;
+    const to = fetch.frontierMs;
     if (to <= from) continue;
     yield* mergeCachedStreams(streams, { from, to });
     from = to;
   }
-  const { frontier, unread } = fetch;
-  if (from < frontier) yield* mergeCachedStreams(streams, { from, to: frontier });
+  const { frontierMs, unread } = fetch;
+  if (from < frontierMs) yield* mergeCachedStreams(streams, { from, to: frontierMs });
   if (unread.length === 0) return;
   onUnread?.(unread);
-  yield* mergeCachedStreams(streams, { from: Math.max(from, frontier), to: range.to });
+  yield* mergeCachedStreams(streams, { from: Math.max(from, frontierMs), to: range.to });
 }

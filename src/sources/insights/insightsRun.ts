@@ -61,7 +61,7 @@ export async function* runInsights(
 ): AsyncGenerator<InsightsProgress, InsightsTable> {
   const rangeQuery = new RangeQuery(query.text);
   // Events can be dated in the future. Use the local clock until the skew is known.
-  const latest = context.clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
+  const latest = context.clock.nowMs() + (source.clockAhead ?? 0) + maxFutureMs;
   const range = { from: query.range.from, to: Math.min(query.range.to, latest) };
   const run = new RunningQuery(
     source,
@@ -151,13 +151,13 @@ class RunningQuery {
    */
   private async *readPage(id: string, from?: string): AsyncGenerator<InsightsProgress, ResultPage> {
     const { clock, signal, loginTimeout = defaultLoginTimeoutMs } = this.context;
-    const deadline = clock.now() + loginTimeout;
+    const deadline = clock.nowMs() + loginTimeout;
     for (;;) {
       try {
         return await this.retries.run(() => this.source.results(id, from, signal), signal);
       } catch (error) {
         const isLogin = error instanceof HumanError && error.nature === 'signIn';
-        if (signal.aborted || !isLogin || clock.now() >= deadline) throw error;
+        if (signal.aborted || !isLogin || clock.nowMs() >= deadline) throw error;
         yield this.progress(error);
         await clock.sleep(loginPauseMs, signal);
       }

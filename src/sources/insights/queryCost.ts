@@ -33,18 +33,17 @@ const compression = 0.15;
 /**
  * Estimates an upper bound on the bytes scanned: everything stored, or the range's share of the
  * retention period if there is one.
- * @param now Unix ms
  * @returns undefined if a log group's size is unknown
  */
 export function estimateBytes(
   logs: readonly StoredLogs[],
   range: MsRange,
-  now: number,
+  nowMs: number,
 ): number | undefined {
   let bytes = 0;
   for (const { storedBytes, retentionDays } of logs) {
     if (storedBytes === undefined) return undefined;
-    bytes += (storedBytes / compression) * shareOf(range, retentionDays, now);
+    bytes += (storedBytes / compression) * shareOf(range, retentionDays, nowMs);
   }
   return Math.ceil(bytes);
 }

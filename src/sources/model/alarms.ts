@@ -4,8 +4,7 @@ import type { MsRange } from '../../log/time/units';
 import type { ClusterAlarm, MetricSeries, AlarmTime } from './healthSource';
 
 export interface AlarmChange {
-  /** Unix ms. */
-  readonly time: number;
+  readonly timeMs: number;
   /** `OK`, `ALARM`, `INSUFFICIENT_DATA`. */
   readonly from: string;
   readonly to: string;
@@ -20,15 +19,15 @@ export function alarmTimesFromHistory(
   changes: readonly AlarmChange[],
   range: MsRange,
 ): readonly AlarmTime[] {
-  const ordered = [...changes].sort((one, other) => one.time - other.time);
+  const ordered = [...changes].sort((one, other) => one.timeMs - other.timeMs);
   const times: AlarmTime[] = [];
   let isOn = (ordered[0]?.from ?? alarm.state) === 'ALARM';
   // Without history, the current state has held since the last change.
-  let since = ordered.length > 0 ? range.from : Math.max(range.from, alarm.changed ?? range.from);
-  for (const { time, to } of ordered) {
-    if (isOn) times.push({ alarm: alarm.name, from: since, to: time });
+  let since = ordered.length > 0 ? range.from : Math.max(range.from, alarm.changedMs ?? range.from);
+  for (const { timeMs, to } of ordered) {
+    if (isOn) times.push({ alarm: alarm.name, from: since, to: timeMs });
     isOn = to === 'ALARM';
-    since = time;
+    since = timeMs;
   }
   if (isOn) times.push({ alarm: alarm.name, from: since, to: range.to });
   return times;
@@ -54,15 +53,15 @@ const comparisons: Readonly<Record<string, Comparison>> = {
  */
 export function estimateAlarmTimes(
   alarm: ClusterAlarm,
-  own: readonly Pick<MetricSeries, 'hsm' | 'times' | 'values'>[],
+  own: readonly Pick<MetricSeries, 'hsm' | 'timesMs' | 'values'>[],
   periodMs: number,
   range: MsRange,
 ): readonly AlarmTime[] {
-  const { threshold, changed, state, name, expression, compares } = alarm;
+  const { threshold, changedMs, state, name, expression, compares } = alarm;
   const isBeyond = comparisons[alarm.comparison]?.isBeyond;
   const spans: MsRange[] = [];
-  if (state === 'ALARM' && changed !== undefined && changed < range.to) {
-    spans.push({ from: Math.max(changed, range.from), to: range.to });
+  if (state === 'ALARM' && changedMs !== undefined && changedMs < range.to) {
+    spans.push({ from: Math.max(changedMs, range.from), to: range.to });
   }
   // Expressions, sums and sample counts cannot be derived from the points.
   if (isBeyond !== undefined && threshold !== undefined && compares === 'value' && !expression) {
@@ -76,12 +75,12 @@ export function estimateAlarmTimes(
 /** Returns the points of the alarm's HSM, or the worst across the cluster. */
 function watchedPoints(
   { hsm, statistic }: ClusterAlarm,
-  own: readonly Pick<MetricSeries, 'hsm' | 'times' | 'values'>[],
+  own: readonly Pick<MetricSeries, 'hsm' | 'timesMs' | 'values'>[],
 ): ReadonlyMap<number, number> {
   const points = new Map<number, number>();
   for (const one of own) {
     if (hsm !== undefined && hsm !== one.hsm) continue;
-    for (const [index, time] of one.times.entries()) {
+    for (const [index, time] of one.timesMs.entries()) {
       const value = one.values[index];
       if (value === undefined) continue;
       const known = points.get(time) ?? value;

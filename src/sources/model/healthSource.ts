@@ -14,7 +14,7 @@ export interface MetricSeries {
   /** Undefined for a cluster-wide metric. */
   readonly hsm: string | undefined;
   /** Unix ms: the start of each point's period. */
-  readonly times: readonly number[];
+  readonly timesMs: readonly number[];
   /** As published: counters are not converted to rates. */
   readonly values: readonly number[];
 }
@@ -45,7 +45,7 @@ export interface ClusterAlarm {
   readonly hsm: string | undefined;
   readonly state: 'OK' | 'ALARM' | 'INSUFFICIENT_DATA';
   /** Time of the last state change, in Unix ms. */
-  readonly changed: number | undefined;
+  readonly changedMs: number | undefined;
   /** As CloudWatch names it: `GreaterThanOrEqualToThreshold`. */
   readonly comparison: string;
   readonly threshold: number | undefined;
@@ -88,8 +88,8 @@ const recentMs = hourMs;
  * A cluster or HSM that logged recently is alive even if CloudHSM does not list it: the list may be
  * empty or from another account. Times are Unix ms.
  */
-export function loggedRecently(lastEventTime: number | undefined, now: number): boolean {
-  return lastEventTime !== undefined && now - lastEventTime < recentMs;
+export function loggedRecently(lastEventMs: number | undefined, nowMs: number): boolean {
+  return lastEventMs !== undefined && nowMs - lastEventMs < recentMs;
 }
 
 /** A cluster as CloudHSM describes it. */
@@ -102,12 +102,11 @@ export interface ClusterFacts {
   readonly hsmType: string | undefined;
   /** `FIPS`, `NON_FIPS`. */
   readonly mode: string | undefined;
-  /** Unix ms. */
-  readonly created: number | undefined;
+  readonly createdMs: number | undefined;
   /** `IPV4`, `DUALSTACK`. */
   readonly networkType?: string | undefined;
   /** Deadline for rolling back to the previous HSM type, in Unix ms. */
-  readonly typeRollbackUntil?: number | undefined;
+  readonly typeRollbackUntilMs?: number | undefined;
   readonly hsms: readonly HsmFacts[];
 }
 
@@ -130,7 +129,7 @@ export interface TrailOptions {
 /** Methods throw `HumanError` for problems that a user can fix, naming any denied action. */
 export interface HealthSource {
   /** The current time in Unix ms. Fixed for the sample. */
-  now(): number;
+  nowMs(): number;
   /** Reads the metrics of a cluster and its HSMs, in one data request if they fit. */
   metrics(cluster: Cluster, range: MsRange, signal?: AbortSignal): Promise<ClusterMetrics>;
   /** Lists the metrics with data in the last two weeks. CloudWatch lists no others. */

@@ -71,7 +71,7 @@ export interface FoundPage {
  * Ranges that start at or after this time can be searched newest first. Source: CloudWatch Logs API
  * Reference, FilterLogEvents.
  */
-export const newestFirstSince = Date.UTC(2024, 0, 1);
+export const newestFirstSinceMs = Date.UTC(2024, 0, 1);
 
 /** Stream names per request. Source: the service model, InputLogStreamNames. */
 export const maxStreamNames = 100;
@@ -145,7 +145,7 @@ export interface LogSource {
    */
   liveTail?(cluster: Cluster, options: LiveOptions): AsyncIterable<LiveUpdate>;
   /**
-   * Yields matching events, newest first for ranges from `newestFirstSince` on. Emulators may use
+   * Yields matching events, newest first for ranges from `newestFirstSinceMs` on. Emulators may use
    * any order. Omitted if the source does not support filter patterns.
    */
   search?(cluster: Cluster, options: SearchOptions): AsyncIterable<FoundPage>;
@@ -191,9 +191,9 @@ const metadataLagMs = dayMs;
  */
 export function seemsActiveSince(
   { lastEventTime }: Pick<LogStream, 'lastEventTime'>,
-  since: number,
+  sinceMs: number,
 ): boolean {
-  return lastEventTime === undefined || lastEventTime + metadataLagMs >= since;
+  return lastEventTime === undefined || lastEventTime + metadataLagMs >= sinceMs;
 }
 
 export async function openHealthSource(source: LogSource): Promise<HealthSource> {

@@ -19,10 +19,9 @@ export interface RangePreset {
 
 /** Reference times for relative ranges. */
 export interface ReferenceTimes {
-  /** Unix ms. */
-  readonly now: number;
+  readonly nowMs: number;
   /** Time of the newest event in Unix ms, if known. */
-  readonly newest: number | undefined;
+  readonly newestMs: number | undefined;
   /** See `TimeContext`. */
   readonly offsetMinutes?: (ms: number) => number;
 }
@@ -34,13 +33,13 @@ const idleAfterMs = dayMs;
  * Returns the default end of a range in Unix ms, rounded up to a second: now, or the end of an idle
  * log. The newest event may be ahead of the local clock.
  */
-export function defaultRangeEnd({ now, newest = now }: ReferenceTimes): number {
-  const ended = newest + idleAfterMs < now;
-  return secondsToMs(Math.ceil(msToSeconds((ended ? newest : Math.max(now, newest)) + 1)));
+export function defaultRangeEndMs({ nowMs, newestMs = nowMs }: ReferenceTimes): number {
+  const ended = newestMs + idleAfterMs < nowMs;
+  return secondsToMs(Math.ceil(msToSeconds((ended ? newestMs : Math.max(nowMs, newestMs)) + 1)));
 }
 
 export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
-  const to = defaultRangeEnd(moments);
+  const to = defaultRangeEndMs(moments);
   const last = (label: string, length: number): RangePreset => ({
     label,
     range: { from: to - length, to },
@@ -61,13 +60,13 @@ export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
  * @returns undefined if the text is invalid
  */
 export function parseTypedRange(text: string, moments: ReferenceTimes): MsRange | undefined {
-  const end = msToUsecs(defaultRangeEnd(moments));
-  const { now, offsetMinutes } = moments;
+  const end = msToUsecs(defaultRangeEndMs(moments));
+  const { nowMs, offsetMinutes } = moments;
   const span = parseTimeRange(text, {
-    near: end,
-    first: 0,
-    last: end - 1,
-    now: msToUsecs(now),
+    nearUsecs: end,
+    firstUsecs: 0,
+    lastUsecs: end - 1,
+    nowUsecs: msToUsecs(nowMs),
     ...(offsetMinutes && { offsetMinutes }),
   });
   if (span === undefined || span.from < 0) return undefined;

@@ -57,10 +57,10 @@ export function sortStoredEvents<Event extends StoredEvent>(
 /** Selects the events in [from, to), in Unix ms. */
 export function eventsInRange(
   events: readonly StoredEvent[],
-  from: number,
-  to: number,
+  fromMs: number,
+  toMs: number,
 ): StoredEvent[] {
-  return events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+  return events.filter(({ timestamp }) => timestamp >= fromMs && timestamp < toMs);
 }
 
 /** VS Code does not expose documents over 50 MB to extensions. */

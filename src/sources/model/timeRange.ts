@@ -9,31 +9,31 @@ import {
 } from '../../log/time/units';
 
 /** The end of an open-ended range. */
-export const endOfTime = 8_640_000_000_000_000;
+export const endOfTimeMs = 8_640_000_000_000_000;
 
 /** How far in the future the service accepts events, in ms. Source: PutLogEvents. */
 export const maxFutureMs = 2 * hourMs;
 
-export const allTime: MsRange = { from: 0, to: endOfTime };
+export const allTime: MsRange = { from: 0, to: endOfTimeMs };
 
 /** Context shown on each side of an event. */
 const aroundMs = 15 * minuteMs;
 
-/** Returns the context range for an event at `time` (Unix ms). */
-export function rangeAround(time: number): MsRange {
-  return { from: Math.max(0, time - aroundMs), to: time + aroundMs };
+/** Returns the context range for an event at `timeMs` (Unix ms). */
+export function rangeAround(timeMs: number): MsRange {
+  return { from: Math.max(0, timeMs - aroundMs), to: timeMs + aroundMs };
 }
 
 /** Converts to a search range, in µs. */
 export function toUsecsRange({ from, to }: MsRange): UsecsRange {
-  return { from: msToUsecs(from), to: to === endOfTime ? Infinity : msToUsecs(to) };
+  return { from: msToUsecs(from), to: to === endOfTimeMs ? Infinity : msToUsecs(to) };
 }
 
 /** Converts a search range to ms, rounding outwards. */
 export function toMsRange({ from, to }: UsecsRange): MsRange {
   return {
     from: Math.max(0, Math.floor(usecsToMs(from))),
-    to: Math.min(endOfTime, Math.ceil(usecsToMs(to))),
+    to: Math.min(endOfTimeMs, Math.ceil(usecsToMs(to))),
   };
 }
 
@@ -93,6 +93,6 @@ export function splitRangeEvenly({ from, to }: MsRange, count: number): MsRange[
 export function formatIsoRange({ from, to }: MsRange): string {
   const iso = (ms: number): string => new Date(ms).toISOString();
   const start = from === 0 ? l10n.t('the start') : iso(from);
-  const end = to === endOfTime ? l10n.t('the end') : iso(to);
+  const end = to === endOfTimeMs ? l10n.t('the end') : iso(to);
   return l10n.t('{0} to {1}', start, end);
 }

@@ -23,8 +23,7 @@ export interface CheckedCluster {
   readonly source: LogSource;
   readonly region: string | undefined;
   readonly profile: string | undefined;
-  /** Unix ms. */
-  readonly now: number;
+  readonly nowMs: number;
 }
 
 /** Streams to inspect. The most recently active are listed first. */
@@ -37,7 +36,7 @@ const searchedMs = 60_000;
 
 /** Runs every step, even after a failure. Throws only on cancellation. */
 export async function runLogChecks(
-  { cluster, source, region, profile, now }: CheckedCluster,
+  { cluster, source, region, profile, nowMs }: CheckedCluster,
   signal?: AbortSignal,
 ): Promise<readonly CheckStep[]> {
   const where = [
@@ -72,8 +71,8 @@ export async function runLogChecks(
       : await attempt(() =>
           readNewestEvents(source, streamsInService(facts, streams.value), signal),
         );
-  const times = 'error' in living ? [] : living.value.asked.map(({ newestTime }) => newestTime);
-  const isLogging = [newest?.lastEventTime, ...times].some((time) => loggedRecently(time, now));
+  const times = 'error' in living ? [] : living.value.asked.map(({ newestMs }) => newestMs);
+  const isLogging = [newest?.lastEventTime, ...times].some((time) => loggedRecently(time, nowMs));
   const read = newest && (await attempt(() => readFirstPage(source, newest, signal)));
   const steps: [title: string, StepResult][] = [
     [
@@ -84,12 +83,12 @@ export async function runLogChecks(
     [l10n.t('CloudHSM may write logs (service-linked role)'), roleStep(role, hasGroup, aws)],
     [l10n.t('Each HSM has a log stream'), streamStep(facts, streams, hasGroup)],
     [l10n.t('Events are kept'), retentionStep(cluster, group, hasGroup, aws)],
-    [l10n.t('There are events'), newestStep(facts, living, group, now)],
+    [l10n.t('There are events'), newestStep(facts, living, group, nowMs)],
     [l10n.t('You may read the events'), readStep(newest, read)],
   ];
   // Without filter patterns, searching needs only read access.
   if (source.search !== undefined) {
-    const found = newest && (await attempt(() => trySearch(source, newest, now, signal)));
+    const found = newest && (await attempt(() => trySearch(source, newest, nowMs, signal)));
     steps.push([l10n.t('You may search the events'), searchStep(found)]);
   }
   return steps.map(([title, result]) => ({ title, ...result }));
@@ -135,7 +134,7 @@ async function readNewestEvents(
 ): Promise<NewestEvents> {
   const asked = streams.slice(0, maxAsked).map(async (stream) => {
     const events = await readFirstPage(source, stream, signal, { pageEvents: 1 });
-    return { ...stream, newestTime: events.at(-1)?.timestamp };
+    return { ...stream, newestMs: events.at(-1)?.timestamp };
   });
   return { asked: await Promise.all(asked), isAll: streams.length <= maxAsked };
 }

@@ -64,8 +64,8 @@ export function streamsInService(
 }
 
 export interface NewestEvents {
-  /** `newestTime` is that of an event that was read, in Unix ms; undefined if there is none. */
-  readonly asked: readonly (LogStream & { readonly newestTime: number | undefined })[];
+  /** `newestMs` is the time of an event that was read; undefined if there is none. */
+  readonly asked: readonly (LogStream & { readonly newestMs: number | undefined })[];
   /** Whether every stream that may be in use was asked. */
   readonly isAll: boolean;
 }
@@ -74,13 +74,13 @@ export function newestStep(
   facts: Attempt<ClusterFacts | undefined>,
   streams: Attempt<NewestEvents>,
   group: Attempt<Cluster | undefined>,
-  now: number,
+  nowMs: number,
 ): StepResult {
   if ('error' in streams) return blockedStep(streams.error);
   const { asked: living, isAll } = streams.value;
-  const times = living.flatMap(({ newestTime }) => newestTime ?? []);
+  const times = living.flatMap(({ newestMs }) => newestMs ?? []);
   const quiet = living.filter(
-    ({ newestTime }) => now - (newestTime ?? -Infinity) > (quietDays + 1) * dayMs,
+    ({ newestMs }) => nowMs - (newestMs ?? -Infinity) > (quietDays + 1) * dayMs,
   );
   if (!isAll) {
     const sentence = 'Only {0} of the streams were asked. Those with recent events: {1}.';
@@ -103,7 +103,7 @@ export function newestStep(
   }
   const newest = Math.max(...times);
   const time = formatUtc(msToUsecs(newest));
-  const days = Math.floor((now - newest) / dayMs);
+  const days = Math.floor((nowMs - newest) / dayMs);
   const retention = 'error' in group ? undefined : group.value?.retentionDays;
   if (retention !== undefined && days >= retention) {
     return {

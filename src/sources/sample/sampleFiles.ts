@@ -54,7 +54,7 @@ export function readSampleStreams(): readonly SampleStream[] {
       const name = path.basename(file, logExtension);
       const log = AuditLog.of(readGzipped(path.join(sampleLogFolder, file)));
       const events = Array.from({ length: log.length }, (_, row) => ({
-        timestamp: Math.floor(usecsToMs(log.table.time(row))),
+        timestamp: Math.floor(usecsToMs(log.table.timeUsecs(row))),
         message: log.eventText(row).trimEnd(),
       }));
       return { name, kind: name === sampleClusterName ? 'certificates' : 'hsm', events };

@@ -37,9 +37,9 @@ const facts: ClusterFacts = {
   stateMessage: undefined,
   hsmType: 'hsm1.medium',
   mode: 'FIPS',
-  created: Date.UTC(2026, 2, 2, 8, 36, 50),
+  createdMs: Date.UTC(2026, 2, 2, 8, 36, 50),
   networkType: 'IPV4',
-  typeRollbackUntil: undefined,
+  typeRollbackUntilMs: undefined,
   hsms: [
     hsm('hsm-a4tzqk7wnme', 'eu-central-1a', '10.0.1.17'),
     hsm('hsm-c2pmvg5lsoa', 'eu-central-1b', '10.0.2.31'),
@@ -65,7 +65,7 @@ function alarm(
   name: string,
   metric: HsmMetricName,
   threshold: number,
-  changed: number,
+  changedMs: number,
 ): ClusterAlarm {
   return {
     name,
@@ -73,7 +73,7 @@ function alarm(
     metricName: metric,
     hsm: undefined,
     state: 'OK',
-    changed,
+    changedMs,
     comparison: 'GreaterThanOrEqualToThreshold',
     threshold,
     compares: 'value',
@@ -85,7 +85,7 @@ function alarm(
 export class SampleHealth implements HealthSource {
   private series: readonly StoredSeries[] | undefined;
 
-  now(): number {
+  nowMs(): number {
     return sampleNow;
   }
 
@@ -163,7 +163,7 @@ export class SampleHealth implements HealthSource {
   private read(range: MsRange, periodMs: number): ClusterMetrics {
     const series = (this.series ??= readSampleSeries())
       .map((one) => seriesIn(one, range, periodMs))
-      .filter(({ times }) => times.length > 0);
+      .filter(({ timesMs }) => timesMs.length > 0);
     return { range, periodMs, series, unread: [], notes: [] };
   }
 }
@@ -172,12 +172,14 @@ const alarmPeriodMs = 5 * minuteMs;
 
 /** Extends a resolved alarm's last period to its last state change. */
 function endOf(
-  { state, changed }: ClusterAlarm,
+  { state, changedMs }: ClusterAlarm,
   time: AlarmTime,
   all: readonly AlarmTime[],
 ): number {
   const isLast = time === all.at(-1);
-  return isLast && state === 'OK' && changed !== undefined ? Math.max(changed, time.to) : time.to;
+  return isLast && state === 'OK' && changedMs !== undefined
+    ? Math.max(changedMs, time.to)
+    : time.to;
 }
 
 function samplePeriod({ from, to }: MsRange): number {
@@ -199,7 +201,7 @@ function seriesIn(
   const start = Math.floor(range.from / periodMs) * periodMs;
   // Long periods use the same sampling interval as the alarms.
   const step = Math.min(periodMs, 5 * minuteMs);
-  const times: number[] = [];
+  const timesMs: number[] = [];
   const values: number[] = [];
   let sum = 0;
   let time = Date.parse(from);
@@ -208,12 +210,12 @@ function seriesIn(
     if (time < start || time % step !== 0 || changes[at] === null) continue;
     const value = Math.round(sum * 10) / 10;
     const period = time - (time % periodMs);
-    if (times.at(-1) === period) {
+    if (timesMs.at(-1) === period) {
       values.push(worst(values.pop() ?? value, value));
     } else {
-      times.push(period);
+      timesMs.push(period);
       values.push(value);
     }
   }
-  return { metric, hsm, times, values };
+  return { metric, hsm, timesMs, values };
 }

@@ -12,13 +12,13 @@ import {
   type FoundEvent,
   type FoundPage,
   type LogSource,
-  newestFirstSince,
+  newestFirstSinceMs,
 } from '../model/logSource';
 import { PageGuard } from '../pageGuard';
 import { collectPages } from '../model/listPage';
 import type { Cluster } from '../model/logGroup';
 import {
-  endOfTime,
+  endOfTimeMs,
   splitRangeEvenly,
   mergeRanges,
   maxFutureMs,
@@ -44,7 +44,7 @@ const firstLogs = Date.UTC(2018, 7, 1);
  * An open end stays open, as the local clock may be behind.
  */
 export function searchableRange(range: MsRange): MsRange {
-  return intersectRanges(range, { from: firstLogs, to: endOfTime }) ?? range;
+  return intersectRanges(range, { from: firstLogs, to: endOfTimeMs }) ?? range;
 }
 
 export interface LogSearchRequest {
@@ -129,11 +129,11 @@ class SearchRun {
     const { range, parts = [range] } = search;
     const { clock, signal } = context;
     this.signal = AbortSignal.any([signal, this.stop.signal]);
-    this.usualEnd = clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
+    this.usualEnd = clock.nowMs() + (source.clockAhead ?? 0) + maxFutureMs;
     this.totalMs = parts.reduce((sum, part) => sum + this.lengthOf(part), 0);
     const ages = [
-      { from: 0, to: newestFirstSince },
-      { from: newestFirstSince, to: endOfTime },
+      { from: 0, to: newestFirstSinceMs },
+      { from: newestFirstSinceMs, to: endOfTimeMs },
     ];
     this.queue = new SliceQueue(
       ages.flatMap((age) => parts.flatMap((part) => intersectRanges(part, age) ?? [])),

@@ -3,7 +3,7 @@ import type { MsRange } from '../../log/time/units';
 import { type LastEvents, readNewestEvents, type WindowReader } from '../fetch/newestEvents';
 import type { StreamEvent } from '../fetch/streamMerge';
 import { HumanError } from '../humanError';
-import { type LogSource, newestFirstSince } from '../model/logSource';
+import { type LogSource, newestFirstSinceMs } from '../model/logSource';
 import {
   type LogSearchContext,
   type LogSearchRequest,
@@ -44,7 +44,7 @@ export async function searchEntries(
     },
     hasFailed: () => window.unread.length > 0,
   };
-  const batches = await readNewestEvents(search.range, last, reader, context.clock.now());
+  const batches = await readNewestEvents(search.range, last, reader, context.clock.nowMs());
   return { ...window, entries: batches.flat() };
 }
 
@@ -55,7 +55,7 @@ async function sampleMatches(
   pageEvents: number,
   signal: AbortSignal,
 ): Promise<readonly number[] | undefined> {
-  const range: MsRange = { ...whole, from: Math.max(whole.from, newestFirstSince) };
+  const range: MsRange = { ...whole, from: Math.max(whole.from, newestFirstSinceMs) };
   if (source.search === undefined || range.from >= range.to) return undefined;
   const options = { pattern: buildFilterPattern(query), range, streams, pageEvents, signal };
   let pages = 0;

@@ -20,12 +20,12 @@ export class LivePolicy {
     private readonly clock: Clock,
     private readonly isLookedAt: () => boolean,
   ) {
-    this.seenAt = clock.now();
+    this.seenAt = clock.nowMs();
   }
 
   /** A message if the tail must poll, otherwise undefined. */
   get whyNotLive(): string | undefined {
-    const now = this.clock.now();
+    const now = this.clock.nowMs();
     if (this.isLookedAt()) this.seenAt = now;
     if (!this.isAsked) {
       return l10n.t(
@@ -46,9 +46,9 @@ const sessionMs = 3 * hourMs;
  * length, so that a forgotten tail stops incurring charges.
  */
 export function liveForOneSession(clock: Clock): () => string | undefined {
-  const end = clock.now() + sessionMs;
+  const end = clock.nowMs() + sessionMs;
   return () =>
-    clock.now() < end
+    clock.nowMs() < end
       ? undefined
       : l10n.t('Live Tail switches to polling after three hours. {0}', liveCost());
 }

@@ -30,30 +30,30 @@ export class SeenEvents {
   private occurrences = new Map<string, number>();
   private sweptAt = -Infinity;
 
-  /** @param since the start time, in Unix ms */
-  constructor(private since: number) {
-    this.confirmed = since;
+  /** @param sinceMs the start time, in Unix ms */
+  constructor(private sinceMs: number) {
+    this.confirmed = sinceMs;
   }
 
   /** All events seen from this time on are remembered (Unix ms). */
-  get start(): number {
-    return this.since;
+  get startMs(): number {
+    return this.sinceMs;
   }
 
   /** Where to resume reading, in Unix ms. */
-  get resumeAt(): number {
+  get resumeAtMs(): number {
     return this.confirmed;
   }
 
   /** Where to resume (Unix ms) to find events up to `back` ms late. */
-  horizon(back: number): number {
-    return Math.max(this.since, this.confirmed - back);
+  horizonMs(back: number): number {
+    return Math.max(this.sinceMs, this.confirmed - back);
   }
 
   /** Moves the start time (Unix ms). Valid only before the first page. Live events stay known. */
-  beginAt(since: number): void {
-    this.since = since;
-    this.confirmed = since;
+  beginAt(sinceMs: number): void {
+    this.sinceMs = sinceMs;
+    this.confirmed = sinceMs;
   }
 
   /** Call before each pass over the pages. */
@@ -63,12 +63,12 @@ export class SeenEvents {
 
   /**
    * Returns a page's new events.
-   * @param now Unix ms; keeps future-dated events from advancing the read position
+   * @param nowMs Unix ms; keeps future-dated events from advancing the read position
    */
-  takeNew(events: readonly StoredEvent[], now: number): readonly StoredEvent[] {
+  takeNew(events: readonly StoredEvent[], nowMs: number): readonly StoredEvent[] {
     const fresh = events.filter((event) => this.isFresh(event));
     for (const { timestamp } of events) {
-      this.confirmed = Math.max(this.confirmed, Math.min(timestamp, now));
+      this.confirmed = Math.max(this.confirmed, Math.min(timestamp, nowMs));
     }
     this.sweep();
     return fresh;
@@ -76,16 +76,16 @@ export class SeenEvents {
 
   /**
    * Records events that predate the tail, newest page first.
-   * @param from the page is complete from this time on (Unix ms)
+   * @param fromMs the page is complete from this time on (Unix ms)
    * @returns whether there is room for more
    */
-  learn(events: readonly StoredEvent[], from: number): boolean {
+  learn(events: readonly StoredEvent[], fromMs: number): boolean {
     for (const event of events) {
       if (!this.isFresh(event)) continue;
       const known = this.known.get(eventKey(event));
       if (known?.count === 1) known.isLearned = true;
     }
-    this.since = Math.min(this.since, from);
+    this.sinceMs = Math.min(this.sinceMs, fromMs);
     return this.known.size < maxKnown;
   }
 
@@ -124,7 +124,7 @@ export class SeenEvents {
       if (!isOld && !isTooMuch) continue;
       this.known.delete(key);
       this.occurrences.delete(key);
-      this.since = Math.max(this.since, timestamp + 1);
+      this.sinceMs = Math.max(this.sinceMs, timestamp + 1);
     }
   }
 }

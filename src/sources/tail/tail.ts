@@ -129,7 +129,7 @@ class Tail {
   /** Whether to stop retrying. After the end time, a sign-in error is final, and others get `lastRetriesMs`. */
   private isOutOfTime({ nature }: HumanError): boolean {
     if (!this.streams.hasEnded()) return false;
-    const now = this.options.clock.now();
+    const now = this.options.clock.nowMs();
     this.giveUpAt ??= now + lastRetriesMs;
     return nature === 'signIn' || now >= this.giveUpAt;
   }
@@ -152,9 +152,9 @@ class Tail {
 
   private async pause(): Promise<void> {
     const { clock, interval, signal } = this.options;
-    const begun = clock.now();
+    const begun = clock.nowMs();
     do await clock.sleep(defaultIntervalMs, signal);
-    while (clock.now() - begun < (interval?.() ?? defaultIntervalMs));
+    while (clock.nowMs() - begun < (interval?.() ?? defaultIntervalMs));
   }
 
   /** Runs one session, or reads once if it fails to start. */
@@ -196,15 +196,15 @@ class Tail {
       const isFirst = which === 'all';
       yield* this.read({ which, lookBack: true, isFirst, isThorough: isFirst, session });
     }
-    let confirmedAt = clock.now();
+    let confirmedAt = clock.nowMs();
     for (let next = await session.next(); next !== undefined; next = await session.next()) {
       yield* this.emitLive([next]);
       if (this.whyNotLive !== undefined || this.streams.hasEnded()) return;
-      if (clock.now() - confirmedAt < confirmEveryMs) continue;
+      if (clock.nowMs() - confirmedAt < confirmEveryMs) continue;
       const which = this.wasSampled ? 'all' : 'unconfirmed';
       this.wasSampled = false;
       yield* this.read({ which, lookBack: true, session });
-      confirmedAt = clock.now();
+      confirmedAt = clock.nowMs();
       this.reportCurrent();
       if (this.state.isSampled && !next.isSampled) this.updateState({ isSampled: false });
     }
@@ -246,11 +246,11 @@ class Tail {
 
   private freshLive({ events }: LiveUpdate): readonly TailedEvent[] {
     const { clock, source, streams } = this.options;
-    const now = clock.now() + (source.clockAhead ?? 0);
-    const { end } = this.streams;
+    const now = clock.nowMs() + (source.clockAhead ?? 0);
+    const { endMs } = this.streams;
     const fresh = events
       .filter(({ streamName }) => streams?.includes(streamName) ?? true)
-      .filter(({ event }) => event.timestamp < end)
+      .filter(({ event }) => event.timestamp < endMs)
       .flatMap(
         ({ streamName, event }) =>
           this.streams.getOrCreate(streamName).acceptLive(event, now) ?? [],
@@ -279,13 +279,13 @@ class Tail {
     const { which = 'all', isThorough = false, session, ...how } = options;
     const { source, signal } = this.options;
     const due = which === 'all' ? await this.streams.findDue(isThorough) : this.streams.unconfirmed;
-    const to = this.streams.end;
+    const toMs = this.streams.endMs;
     this.reportUnasked();
     const isBacklog = this.backlog !== undefined;
     const readable = due.filter((stream) => !this.streams.isSuspended(stream));
     const open = readable.map((stream) => ({
       stream,
-      pages: stream.read(source, signal, { ...how, isBacklog, to }),
+      pages: stream.read(source, signal, { ...how, isBacklog, toMs }),
     }));
     try {
       for (let next = open.shift(); next !== undefined; next = open.shift()) {
@@ -297,8 +297,8 @@ class Tail {
           yield* this.emitOrHold(this.applyQuery(events));
         }
         if (session !== undefined) yield* this.emitLive(session.drain());
-        if (isBacklog) open.sort((one, other) => one.stream.last - other.stream.last);
-        yield* this.releaseBacklog(open[0]?.stream.last ?? 0);
+        if (isBacklog) open.sort((one, other) => one.stream.lastMs - other.stream.lastMs);
+        yield* this.releaseBacklog(open[0]?.stream.lastMs ?? 0);
       }
       yield* this.releaseBacklog(Infinity);
       this.backlog = undefined;

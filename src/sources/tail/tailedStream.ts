@@ -5,7 +5,7 @@ import { CatchUpDetector } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/streamMerge';
 import type { EventPage, LogSource, StreamReadOptions } from '../model/logSource';
 import type { StoredEvent, StreamName } from '../model/logGroup';
-import { endOfTime } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 import { maxDelayMs, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {
@@ -29,7 +29,7 @@ export interface TailPassOptions {
   /** Reads up to the present even if that blocks other streams. */
   readonly isBacklog?: boolean;
   /** The end time, exclusive, in Unix ms. */
-  readonly to?: number;
+  readonly toMs?: number;
 }
 
 type PagesOf = (
@@ -74,16 +74,16 @@ export class TailedStream {
   /** Prefetched events, from `maxDelayMs` before the start on. The next read uses them instead of a request. */
   preloaded: readonly StoredEvent[] | undefined;
   /** The time of the newest event in any page, in Unix ms. */
-  last = 0;
+  lastMs = 0;
 
-  /** @param begin returns the start time in Unix ms, corrected for any known clock skew */
+  /** @param beginMs returns the start time in Unix ms, corrected for any known clock skew */
   constructor(
     readonly stream: StreamName,
-    private readonly begin: () => number,
+    private readonly beginMs: () => number,
     private readonly clock: Clock,
   ) {
-    this.seen = new SeenEvents(begin());
-    const soon = clock.now() + lookBackEveryMs;
+    this.seen = new SeenEvents(beginMs());
+    const soon = clock.nowMs() + lookBackEveryMs;
     this.lookBackDueMs = { minute: soon, hour: soon };
   }
 
@@ -108,7 +108,7 @@ export class TailedStream {
     const { clock, seen } = this;
     const pagesOf = this.takePageReader(source, signal);
     const pass = this.beginPass(options);
-    const catchingUp = new CatchUpDetector(() => clock.now());
+    const catchingUp = new CatchUpDetector(() => clock.nowMs());
     try {
       for await (const { events } of pagesOf('newer', pass.range)) {
         if (this.correctStart()) {
@@ -117,9 +117,9 @@ export class TailedStream {
         }
         const { clockAhead = 0 } = source;
         pass.pageCount++;
-        this.last = Math.max(this.last, events.at(-1)?.timestamp ?? 0);
-        const fresh = sortStoredEvents(seen.takeNew(events, clock.now() + clockAhead));
-        const hasBacklog = options.isBacklog === true && this.last < pass.begunMs + clockAhead;
+        this.lastMs = Math.max(this.lastMs, events.at(-1)?.timestamp ?? 0);
+        const fresh = sortStoredEvents(seen.takeNew(events, clock.nowMs() + clockAhead));
+        const hasBacklog = options.isBacklog === true && this.lastMs < pass.begunMs + clockAhead;
         if (catchingUp.isDone(events, fresh.length, clockAhead) && !hasBacklog)
           pass.state = 'caughtUp';
         yield fresh.map((event) => this.toTailedEvent(event, this.readUntil));
@@ -147,14 +147,14 @@ export class TailedStream {
         : [{ events: eventsInRange(preloaded, range.from, range.to), next: undefined }];
   }
 
-  private beginPass({ lookBack: isForced = false, to = endOfTime }: TailPassOptions): Pass {
+  private beginPass({ lookBack: isForced = false, toMs = endOfTimeMs }: TailPassOptions): Pass {
     const { seen } = this;
-    const begunMs = this.clock.now();
+    const begunMs = this.clock.nowMs();
     const lookBack = this.chooseLookBack(begunMs, isForced);
-    const from = lookBack === 'none' ? seen.resumeAt : seen.horizon(lookBackMs[lookBack]);
+    const from = lookBack === 'none' ? seen.resumeAtMs : seen.horizonMs(lookBackMs[lookBack]);
     seen.beginReading();
     this.isUnconfirmed = false;
-    return { state: 'unfinished', begunMs, lookBack, range: { from, to }, pageCount: 0 };
+    return { state: 'unfinished', begunMs, lookBack, range: { from, to: toMs }, pageCount: 0 };
   }
 
   private chooseLookBack(nowMs: number, isForced: boolean): LookBack {
@@ -179,7 +179,7 @@ export class TailedStream {
   /** Records the events that predate the tail. Any found in that period afterwards are late. */
   private async recordEarlierEvents(pagesOf: PagesOf): Promise<void> {
     const { seen } = this;
-    const range = { from: Math.min(seen.start, seen.resumeAt - maxDelayMs), to: seen.start };
+    const range = { from: Math.min(seen.startMs, seen.resumeAtMs - maxDelayMs), to: seen.startMs };
     seen.beginReading();
     if (range.from < range.to) {
       for await (const { events, next } of pagesOf('older', range)) {
@@ -198,21 +198,22 @@ export class TailedStream {
   private correctStart(): boolean {
     if (this.startup !== 'awaitingResponse') return false;
     this.startup = 'recordingEarlier';
-    const begin = this.begin();
-    if (begin >= this.seen.start) return false;
+    const begin = this.beginMs();
+    if (begin >= this.seen.startMs) return false;
     this.seen.beginAt(begin);
     return true;
   }
 
   /**
    * Returns a live event unless it was already emitted or a page will include it.
-   * @param now by the service's clock, in Unix ms
+   * @param nowMs by the service's clock, in Unix ms
    */
-  acceptLive(event: StoredEvent, now: number): TailedEvent | undefined {
+  acceptLive(event: StoredEvent, nowMs: number): TailedEvent | undefined {
     this.isUnconfirmed = true;
     this.preloaded = undefined;
-    if (this.position === 'behindSession' && event.timestamp > this.seen.resumeAt) return undefined;
-    return this.seen.isNewLive(event) ? this.toTailedEvent(event, now) : undefined;
+    if (this.position === 'behindSession' && event.timestamp > this.seen.resumeAtMs)
+      return undefined;
+    return this.seen.isNewLive(event) ? this.toTailedEvent(event, nowMs) : undefined;
   }
 
   /** @param known the time to measure lateness against, in Unix ms */

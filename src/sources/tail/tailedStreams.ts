@@ -8,7 +8,7 @@ import { HumanError } from '../humanError';
 import type { Cluster, LogStream } from '../model/logGroup';
 import { listAllStreams, type LogSource } from '../model/logSource';
 import { EndlessPagesError } from '../pageGuard';
-import { endOfTime } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 import { maxDelayMs } from './seenEvents';
 import { TailedStream } from './tailedStream';
 
@@ -20,11 +20,11 @@ export interface TailScope {
   readonly streams?: readonly string[] | undefined;
   /**
    * Returns the start time in Unix ms.
-   * @param now when the tail started, by the service's clock
+   * @param nowMs when the tail started, by the service's clock
    */
-  readonly since: (now: number) => number;
+  readonly sinceMs: (nowMs: number) => number;
   /** Likewise the end time, exclusive. By default there is none. */
-  readonly until?: (now: number) => number;
+  readonly untilMs?: (nowMs: number) => number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }
@@ -52,7 +52,7 @@ export class TailedStreams {
   private idleUntil = 0;
 
   constructor(private readonly scope: TailScope) {
-    this.startedAtMs = scope.clock.now();
+    this.startedAtMs = scope.clock.nowMs();
     this.active = scope.streams ?? [];
   }
 
@@ -71,13 +71,12 @@ export class TailedStreams {
     return [...this.streams.values()].filter(({ isUnconfirmed }) => isUnconfirmed);
   }
 
-  /** Unix ms. */
-  get end(): number {
-    return this.scope.until?.(this.toServiceTime(this.startedAtMs)) ?? endOfTime;
+  get endMs(): number {
+    return this.scope.untilMs?.(this.toServiceTime(this.startedAtMs)) ?? endOfTimeMs;
   }
 
   hasEnded(): boolean {
-    return this.toServiceTime(this.scope.clock.now()) >= this.end + deliveryMs;
+    return this.toServiceTime(this.scope.clock.nowMs()) >= this.endMs + deliveryMs;
   }
 
   /**
@@ -87,7 +86,7 @@ export class TailedStreams {
   async findDue(isThorough: boolean): Promise<readonly TailedStream[]> {
     const { clock, streams } = this.scope;
     try {
-      if (streams === undefined && (isThorough || clock.now() >= this.next.check))
+      if (streams === undefined && (isThorough || clock.nowMs() >= this.next.check))
         await this.refreshActive(isThorough);
     } catch (error) {
       const passes = error instanceof HumanError && error.nature === 'passing';
@@ -103,18 +102,18 @@ export class TailedStreams {
    * A tail with an end time fails instead, because its output must be complete.
    */
   suspendIfEndless(tailed: TailedStream, error: unknown): boolean {
-    if (!(error instanceof EndlessPagesError) || this.end < endOfTime) return false;
+    if (!(error instanceof EndlessPagesError) || this.endMs < endOfTimeMs) return false;
     const note = l10n.t(
       'Events of {0} may be missing. It is read again every five minutes. {1}',
       tailed.stream.name,
       error.message,
     );
-    this.suspended.set(tailed, { untilMs: this.scope.clock.now() + suspensionMs, note });
+    this.suspended.set(tailed, { untilMs: this.scope.clock.nowMs() + suspensionMs, note });
     return true;
   }
 
   isSuspended(tailed: TailedStream): boolean {
-    return this.scope.clock.now() < (this.suspended.get(tailed)?.untilMs ?? -Infinity);
+    return this.scope.clock.nowMs() < (this.suspended.get(tailed)?.untilMs ?? -Infinity);
   }
 
   /** Call when a stream has been read to its end. */
@@ -145,14 +144,14 @@ export class TailedStreams {
 
   private async refreshActive(mustList: boolean): Promise<void> {
     const { cluster, clock, signal, source } = this.scope;
-    const now = clock.now();
+    const now = clock.nowMs();
     if (mustList || now >= this.next.list) {
       this.listed = await listAllStreams(source, cluster, signal);
       this.next.list = now + listEveryMs;
     }
     // This must follow the list request, whose response gives the clock skew.
-    const from = Math.min(Math.max(this.begin - maxDelayMs, this.idleUntil), this.end - 1);
-    const range = { from, to: this.end };
+    const from = Math.min(Math.max(this.begin - maxDelayMs, this.idleUntil), this.endMs - 1);
+    const range = { from, to: this.endMs };
     const { active, unknown, unasked } = await findActiveStreams(this.listed, range, this.scope);
     const added = active.filter(({ name }) => !this.streams.has(name));
     if (this.idleUntil === 0) await this.preload(added);
@@ -163,7 +162,7 @@ export class TailedStreams {
     if (unasked === undefined) this.idleUntil = recent;
     const awake = [...active, ...unknown].filter(
       ({ name, lastEventTime = 0 }) =>
-        Math.max(lastEventTime, this.getOrCreate(name).last) >= recent,
+        Math.max(lastEventTime, this.getOrCreate(name).lastMs) >= recent,
     );
     this.active = [...active.slice(0, fewStreams), ...awake].map(({ name }) => name).sort();
     this.idleNote = unasked;
@@ -172,7 +171,7 @@ export class TailedStreams {
 
   /** Fetches the backlogs of many small streams together. */
   private async preload(streams: readonly LogStream[]): Promise<void> {
-    const range = { from: Math.max(0, this.begin - maxDelayMs), to: this.end };
+    const range = { from: Math.max(0, this.begin - maxDelayMs), to: this.endMs };
     const all = streams.map((stream) => ({ stream, range }));
     for await (const batch of readSmallStreams(all, this.scope))
       for (const { wanted, events } of batch)
@@ -182,7 +181,7 @@ export class TailedStreams {
   /** Unix ms. Capped at the service's current time, as a future start would show nothing. */
   private get begin(): number {
     const now = this.toServiceTime(this.startedAtMs);
-    return Math.min(this.scope.since(now), now);
+    return Math.min(this.scope.sinceMs(now), now);
   }
 
   private toServiceTime(time: number): number {

@@ -56,16 +56,13 @@ export function sourceUrisOf(tab: vscode.Uri): readonly vscode.Uri[] {
   return parseDecodedUri(tab)?.sources ?? [tab];
 }
 
-/**
- * The events that an address selects from its logs.
- * @param now Unix ms
- */
+/** The events that an address selects from its logs. */
 export function timelineOptionsOf(
   { sources, search }: DecodedAddress,
-  now: number,
+  nowMs: number,
   withIncidents?: IncidentLookup,
 ): TimelineOptions {
-  const parsed = parseSearch(search, clockOfNow(msToUsecs(now)));
+  const parsed = parseSearch(search, clockOfNow(msToUsecs(nowMs)));
   return {
     duplicates: sources.some(({ scheme }) => scheme === explorerScheme) ? 'drop' : 'keep',
     ...(search !== '' && { search: withIncidents?.(parsed, sources) ?? parsed }),

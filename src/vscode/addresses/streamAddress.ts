@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { unprintable } from '../../log/text/printable';
 import { formatTimeForFileName } from '../../log/time/moments';
-import { endOfTime } from '../../sources/model/timeRange';
+import { endOfTimeMs } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import type { LogSource } from '../../sources/model/logSource';
 import { findInPages } from '../../sources/model/listPage';
@@ -61,7 +61,7 @@ export function splitOwner(segments: readonly string[]): [arnStart: string, ...r
  */
 function rangeName({ from, to }: MsRange): string {
   const first = from === 0 ? '' : formatTimeForFileName(from, 'minutes');
-  const last = to === endOfTime ? '' : formatTimeForFileName(to, 'minutes');
+  const last = to === endOfTimeMs ? '' : formatTimeForFileName(to, 'minutes');
   const day = first.slice(0, first.indexOf(' ') + 1);
   return `${first}–${last.startsWith(day) ? last.slice(day.length) : last}`;
 }

@@ -45,8 +45,7 @@ export interface CommandContext {
   readonly askAboveBytes: () => number;
   /** A stream's ARN, if known. */
   readonly arnOf: (address: StreamAddress, signal?: AbortSignal) => Promise<string | undefined>;
-  /** Unix ms. */
-  readonly clock: () => number;
+  readonly nowMs: () => number;
   readonly version: string;
   readonly extensionUri: vscode.Uri;
   /** Loaded on first use. */

@@ -28,7 +28,7 @@ import {
 } from '../../sources/insights/queryDocument';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { rangePresets, parseTypedRange } from '../../sources/model/rangeChoice';
-import { allTime, endOfTime } from '../../sources/model/timeRange';
+import { allTime, endOfTimeMs } from '../../sources/model/timeRange';
 import { offerRemedy } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';
@@ -54,7 +54,7 @@ export const queryInsights: CommandFactory =
         : { connection: connectionNodeOf(node).name, cluster: node.cluster };
     if (picked === undefined) return;
     const { connection, cluster } = picked;
-    const now = context.clock();
+    const now = context.nowMs();
     const range = { from: now - defaultRange.length, to: now };
     const bytes = estimateBytes([cluster], range, now);
     const query = await pickQuery(
@@ -102,7 +102,7 @@ function itemOf({ title, description, ...query }: LibraryQuery): QueryItem {
 /** Runs the active query and opens the result. Queries cost money: only this command runs one. */
 export const runQuery: CommandFactory = (context) => async () => {
   const document = requireActiveQuery();
-  const asked = context.clock();
+  const asked = context.nowMs();
   const typed = parseRunnable(context, document);
   const { version } = document;
   const { insights } = context.sourceOf(typed.connection);
@@ -273,9 +273,9 @@ export const estimateQuery: CommandFactory = (context) => async () => {
 export const chooseQueryRange: CommandFactory = (context) => async () => {
   const document = requireActiveQuery();
   const title = vscode.l10n.t('The range of the query');
-  const picked = await pickRange(title, context.clock());
+  const picked = await pickRange(title, context.nowMs());
   if (picked === undefined) return;
-  const text = rangeText(picked, context.clock());
+  const text = rangeText(picked, context.nowMs());
   const span = parseQueryDocument(document.getText()).header.get('range')?.span;
   const edit = new vscode.WorkspaceEdit();
   if (span === undefined) {
@@ -301,7 +301,7 @@ const nowToleranceMs = 120_000;
 
 /** Formats a range for `parseTypedRange` to parse. */
 function rangeText({ from, to }: MsRange, now: number): string {
-  if (from === 0 && to === endOfTime) return 'start to end';
+  if (from === 0 && to === endOfTimeMs) return 'start to end';
   const recent = Math.abs(now - to) < nowToleranceMs ? relativeRanges.get(to - from) : undefined;
   // `parseTypedRange` treats the end as inclusive.
   return recent ?? `${isoTime(from)} to ${isoTime(to - 1)}`;
@@ -309,11 +309,10 @@ function rangeText({ from, to }: MsRange, now: number): string {
 
 /**
  * Asks for a preset or typed time range.
- * @param now Unix ms
  * @returns undefined on Escape
  */
-async function pickRange(title: string, now: number): Promise<MsRange | undefined> {
-  const moments = { now, newest: undefined };
+async function pickRange(title: string, nowMs: number): Promise<MsRange | undefined> {
+  const moments = { nowMs, newestMs: undefined };
   const presets = rangePresets(moments);
   const read = new Map(presets.map(({ label, range }) => [label, range]));
   const answer = await pickOrType({

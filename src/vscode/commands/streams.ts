@@ -85,14 +85,14 @@ export const openNewerEvents: CommandFactory =
     let missing: string | undefined;
     const load = async (uri: vscode.Uri, signal: AbortSignal): Promise<void> => {
       const stream = await streams.open(uri, signal);
-      const before = stream.changed;
+      const before = stream.changedMs;
       try {
         const added = await stream.loadNewer(signal);
         count += added;
         missing ??= stream.missing;
       } finally {
         // Show what arrived, even if the rest failed.
-        if (stream.changed !== before) await showAddedEvents({ decoded, streams }, uri);
+        if (stream.changedMs !== before) await showAddedEvents({ decoded, streams }, uri);
       }
     };
     await withCancellableProgress(
@@ -174,9 +174,9 @@ export const fetchGap: CommandFactory =
       vscode.l10n.t('Refetching the gap'),
       async (signal) => {
         const stream = await streams.open(uri, signal);
-        const before = stream.changed;
+        const before = stream.changedMs;
         const found = await stream.fetchAgain(part, signal);
-        return { count: found, isChanged: stream.changed !== before };
+        return { count: found, isChanged: stream.changedMs !== before };
       },
     );
     if (isChanged) await showAddedEvents({ decoded, streams }, uri);

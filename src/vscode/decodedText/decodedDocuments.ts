@@ -96,13 +96,12 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
   readonly onDidChange = this.changes.event;
 
-  /** @param clock Unix ms */
   constructor(
     private readonly streams: StreamDocuments,
     private readonly sources: SourceLogs,
     private readonly explored: ExploredSources,
     private readonly columns: ColumnSetting,
-    private readonly clock: () => number,
+    private readonly nowMs: () => number,
     private readonly logError: (error: unknown) => void,
     private readonly listings?: Pick<LogListings, 'of' | 'onDidChange'>,
   ) {
@@ -192,7 +191,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const address = parseDecodedUri(uri);
     if (address === undefined) return undefined;
     const key = uri.toString();
-    const since = this.clock();
+    const since = this.nowMs();
     const logs = await this.openSources(uri, address);
     const columns = this.columns.value;
     const known = this.documents.get(key);
@@ -257,7 +256,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     address: DecodedAddress,
     logs: readonly SourceLog[],
     columns: readonly EventColumn[],
-    since: number,
+    sinceMs: number,
   ): PendingBuild {
     const key = uri.toString();
     const abort = new AbortController();
@@ -265,7 +264,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
     const steps = buildDecodedView(
       {
-        ...timelineOptionsOf(address, since, this.withIncidents),
+        ...timelineOptionsOf(address, sinceMs, this.withIncidents),
         logs,
         newest,
         columns,
@@ -276,9 +275,9 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const build = async (): Promise<DecodedDocument> => {
       try {
         const view = await inSlices(steps, hostSlicing, abort.signal);
-        const buildTime = { since, until: this.clock() };
-        const changed = Math.max(buildTime.until, (known?.changed ?? 0) + 1);
-        const document = { view, logs, columns, text: view.text, changed, buildTime };
+        const buildTime = { sinceMs, untilMs: this.nowMs() };
+        const changedMs = Math.max(buildTime.untilMs, (known?.changedMs ?? 0) + 1);
+        const document = { view, logs, columns, text: view.text, changedMs, buildTime };
         this.documents.set(key, document);
         if (known !== undefined) this.cursors.replace(uri, known.view, view);
         this.watchSources();
@@ -324,14 +323,14 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const views = this.viewsOf(source);
     if (views.length === 0 || this.refreshTimers.has(key)) return;
     const buildTimes = views.flatMap((uri) => this.documents.get(uri.toString())?.buildTime ?? []);
-    this.refreshIn(source, reloadDelayMs(buildTimes, this.refreshedAt.get(key), this.clock()));
+    this.refreshIn(source, reloadDelayMs(buildTimes, this.refreshedAt.get(key), this.nowMs()));
   }
 
   private refreshIn(source: vscode.Uri, ms: number): void {
     const key = source.toString();
     const onTimeout = (): void => {
       this.refreshTimers.delete(key);
-      this.refreshedAt.set(key, this.clock());
+      this.refreshedAt.set(key, this.nowMs());
       this.refresh(source);
     };
     this.refreshTimers.set(key, setTimeout(onTimeout, ms));

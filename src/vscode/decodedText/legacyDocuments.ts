@@ -48,7 +48,7 @@ export class LegacyDocuments implements VirtualFileSource {
     const { mtime, size } = await vscode.workspace.fs.stat(range.source);
     return this.readCached(`${uri.query} ${mtime} ${size}`, async () => {
       const log = await indexVerbatim(range.source.fsPath);
-      return { text: extractRange(log, range.span), changed: mtime };
+      return { text: extractRange(log, range.span), changedMs: mtime };
     });
   }
 
@@ -64,7 +64,7 @@ export class LegacyDocuments implements VirtualFileSource {
       return undefined;
     });
     const { events, missing } = stored ?? (await this.search(address));
-    return { text: joinMessages(events), changed: address.range.from, missing };
+    return { text: joinMessages(events), changedMs: address.range.from, missing };
   }
 
   private async search({
@@ -93,7 +93,7 @@ function extractRange({ table, content }: AuditLog, { from, to }: InclusiveUsecs
   let size = 0;
   let first: number | undefined;
   for (let row = 0; row <= table.length; row++) {
-    const time = table.time(row);
+    const time = table.timeUsecs(row);
     const isIn =
       row < table.length && (isNaN(time) ? first !== undefined : time >= from && time <= to);
     if (isIn) first ??= row;

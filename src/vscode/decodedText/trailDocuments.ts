@@ -19,16 +19,13 @@ const maxPages = 20;
 
 export type TrailDocuments = LoadedDocuments<TrailAddress, TrailText & VirtualFile>;
 
-/**
- * Serves decoded CloudTrail events as `cloudhsm-trail` files.
- * @param clock Unix ms
- */
-export function createTrailDocuments(findSource: FindSource, clock: () => number): TrailDocuments {
+/** Serves decoded CloudTrail events as `cloudhsm-trail` files. */
+export function createTrailDocuments(findSource: FindSource, nowMs: () => number): TrailDocuments {
   return new LoadedDocuments(parseTrailUri, async (address, signal) => {
     const text = await (address.kind === 'file'
       ? readTrailFile(address.file)
-      : fetchTrailText(findSource(address.connection), address, clock, signal));
-    return { ...text, changed: clock() };
+      : fetchTrailText(findSource(address.connection), address, nowMs, signal));
+    return { ...text, changedMs: nowMs() };
   });
 }
 
@@ -44,7 +41,7 @@ async function fetchTrailText(
     { ...(range !== undefined && { range }), ...(signal !== undefined && { signal }) },
     maxPages,
   );
-  const { events, cutAt, partNames, cause } = reading;
+  const { events, cutAtMs, partNames, cause } = reading;
   if (cause !== undefined && events.length === 0) throw cause as Error;
   const notes: string[] = [
     l10n.t(
@@ -64,11 +61,11 @@ async function fetchTrailText(
   if (cause !== undefined) notes.push(asHumanError(cause).message);
   const nothing = unreadTrailWarning(reading);
   if (nothing !== undefined) notes.push(nothing);
-  else if (cutAt !== undefined) {
+  else if (cutAtMs !== undefined) {
     notes.push(
       l10n.t(
         'Before {0} only calls that change more than tags are shown: CloudTrail returns 50 events at a time, twice a second.',
-        isoTime(cutAt),
+        isoTime(cutAtMs),
       ),
       ...(partNames.length === 0
         ? []
@@ -85,10 +82,10 @@ async function fetchTrailText(
     (event) =>
       (id === undefined || mayConcern(event, id)) &&
       // CloudTrail's end time is inclusive, to the second.
-      (range === undefined || (event.time >= range.from && event.time < range.to)),
+      (range === undefined || (event.timeMs >= range.from && event.timeMs < range.to)),
   );
   // Only a complete read proves that there are no events.
-  if (own.length === 0 && cause === undefined && cutAt === undefined) {
+  if (own.length === 0 && cause === undefined && cutAtMs === undefined) {
     notes.push(noEventsMessage(id, range !== undefined));
   }
   return renderTrailText(own, notes);

@@ -64,7 +64,7 @@ function* eventHints(
   for (const field of log.event(row).fields) {
     const { line, column, length } = field.valueSpan;
     const handle = keyHandleOfField(field);
-    const label = handle === undefined ? undefined : names?.label(handle, log.table.time(row));
+    const label = handle === undefined ? undefined : names?.label(handle, log.table.timeUsecs(row));
     const parts = [
       textPart(field.id === 'time' ? formatElapsed(log, row) : undefined),
       textPart(describeFieldBriefly(field)),
@@ -106,7 +106,7 @@ function senderHint(
 /** Undefined for the first event or if time goes backwards. */
 function formatElapsed({ table }: AuditLog, row: number): string | undefined {
   if (row === 0) return undefined;
-  const elapsed = table.time(row) - table.time(row - 1);
+  const elapsed = table.timeUsecs(row) - table.timeUsecs(row - 1);
   return elapsed >= 0 ? `+${formatDuration(BigInt(Math.round(elapsed)))}` : undefined;
 }
 

@@ -101,8 +101,8 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Keeps the logs of an address open for a text view. */
   async hold({ source, search: text, isTail, isWhole, changed }: HoldRequest): Promise<HeldLogs> {
     const document = await this.openCustomDocument(source);
-    const { loading, now, sourceLog } = document.source;
-    const search = parseSearch(text, clockOfNow(msToUsecs(now())));
+    const { loading, nowMs, sourceLog } = document.source;
+    const search = parseSearch(text, clockOfNow(msToUsecs(nowMs())));
     const viewer: TailViewer = { wantsLive: () => false, isVisible: () => true };
     const closed = new AbortController();
     if (isWhole === true) loading.loader.request(ReadAction.rest, search);

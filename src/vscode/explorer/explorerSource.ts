@@ -40,7 +40,7 @@ import { clusterFromLogGroup } from '../../sources/model/logGroup';
 export interface ExplorerSource {
   readonly loading: TabLoading;
   /** The current time, Unix ms. It is fixed for the sample cluster. */
-  readonly now: () => number;
+  readonly nowMs: () => number;
   /** Only for a cluster. */
   readonly safety?: WatchedSafety;
   /** Adds a log's document URI, for exports and text views. */
@@ -85,7 +85,7 @@ async function openClusterSource(
   const { sourceOf, createFetcher, globalState, logError } = host;
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
-  const now = (): number => (sample ?? systemClock).now();
+  const nowMs = (): number => (sample ?? systemClock).nowMs();
   const key = `cluster ${encodeFully(clusterUri(connection, logGroup).path)}`;
   const listed = clusterFromLogGroup(logGroup);
   const cluster = listed.name;
@@ -106,7 +106,7 @@ async function openClusterSource(
     source,
     createFetcher: () => createFetcher(connection, { source: source(), cluster: listed }),
     memory: { get: remembered, update: (change) => remember({ ...remembered(), ...change }) },
-    clock: { ...systemClock, now },
+    clock: { ...systemClock, nowMs },
     isActive: () => vscode.window.state.active,
   });
   const lifetime = new AbortController();
@@ -122,11 +122,11 @@ async function openClusterSource(
   );
   const readSafety = async (hasKeyStore: boolean, signal: AbortSignal) =>
     readGroupSafety(sourceOf(connection), listed, hasKeyStore, signal);
-  const safety = new WatchedSafety(readSafety, now, logError);
+  const safety = new WatchedSafety(readSafety, nowMs, logError);
   return {
     loading,
     safety,
-    now,
+    nowMs,
     sourceLog: (log, search) => {
       const isPatchy = loader.unread().length > 0;
       const range = isPatchy ? toMsRange(search.time) : allTime;
@@ -162,7 +162,7 @@ function openFilesSource(sources: readonly vscode.Uri[], host: ExplorerSourceHos
   const { loading, watch } = startLoading(loader, { files: sources, listed: sources }, host);
   return {
     loading,
-    now: () => systemClock.now(),
+    nowMs: () => systemClock.nowMs(),
     sourceLog: (log) => ({ ...log, source: vscode.Uri.parse(log.origin), isExplored: true }),
     dispose: () => void vscode.Disposable.from(watch, loading).dispose(),
   };
@@ -210,16 +210,16 @@ function reloadOnChange(sources: readonly vscode.Uri[], loading: TabLoading): vs
   let builds: readonly BuildTime[] = [];
   const reload = async (): Promise<void> => {
     timer = undefined;
-    const since = systemClock.now();
-    const search = parseSearch('', clockOfNow(msToUsecs(since)));
+    const sinceMs = systemClock.nowMs();
+    const search = parseSearch('', clockOfNow(msToUsecs(sinceMs)));
     loading.loader.request(ReadAction.reloadFiles, search);
     await loading.loadFor(search);
-    builds = [{ since, until: systemClock.now() }];
+    builds = [{ sinceMs, untilMs: systemClock.nowMs() }];
   };
   const changed = (): void => {
     timer ??= setTimeout(
       () => void reload(),
-      reloadDelayMs(builds, systemClock.now(), systemClock.now()),
+      reloadDelayMs(builds, systemClock.nowMs(), systemClock.nowMs()),
     );
   };
   const addresses = new Set(sources.map(String));

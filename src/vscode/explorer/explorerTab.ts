@@ -9,7 +9,7 @@ import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search, usesField } from '../../log/search/search';
-import { timeOfEventId } from '../../answers/explorerModel/columns/eventIds';
+import { usecsOfEventId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
 import { sameUri } from '../platform/openTexts';
 import type { SourceLog } from '../decodedText/sourceLogs';
@@ -77,7 +77,7 @@ export class ExplorerTab implements vscode.Disposable {
     private readonly replaceWith: (uri: vscode.Uri, request: TabRequest) => Promise<void>,
   ) {
     const { uri, source } = document;
-    const { loading, now } = source;
+    const { loading, nowMs } = source;
     const scope = parseStreamScope(uri);
     const live = (this.live = new LiveSwitch(document, panel, scope));
     const state = (): ExplorerState => ({
@@ -94,7 +94,7 @@ export class ExplorerTab implements vscode.Disposable {
     this.searchText = uri.scheme === explorerScheme && scope === undefined ? uri.query : '';
     this.model = new ExplorerModel(
       {
-        now,
+        nowMs,
         locale: vscode.env.language,
         zone: host.globalState.get(zoneKey),
       },
@@ -191,7 +191,7 @@ export class ExplorerTab implements vscode.Disposable {
    */
   get fixedSearch(): string {
     const { search, live } = this;
-    const to = Math.min(search.time.to, live.pausedAt + 1);
+    const to = Math.min(search.time.to, live.pausedAtUsecs + 1);
     return withFixedTimes({ ...search, time: { ...search.time, to } });
   }
 
@@ -284,7 +284,7 @@ export class ExplorerTab implements vscode.Disposable {
     if (isLinked === true && event !== undefined) {
       this.notes.linked = event;
       void this.loading.loadFor(
-        this.model.parse(searchAround(timeOfEventId(event))),
+        this.model.parse(searchAround(usecsOfEventId(event))),
         undefined,
         this.isShown,
       );

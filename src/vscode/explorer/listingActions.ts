@@ -38,7 +38,7 @@ async function offerActions(path: string, context: ListingContext): Promise<void
 }
 
 async function setTime(path: string, { document, host }: ListingContext): Promise<void> {
-  const now = document.source.now();
+  const now = document.source.nowMs();
   const hint = vscode.l10n.t('Type a day such as 2026-04-17, or a time (UTC).');
   const typed = await askText({
     title: titleOf(path),

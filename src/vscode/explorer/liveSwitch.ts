@@ -61,11 +61,13 @@ export class LiveSwitch {
   }
 
   /** While paused, the time of the last event shown, Unix µs; otherwise Infinity. */
-  get pausedAt(): number {
+  get pausedAtUsecs(): number {
     if (this.state !== 'paused') return Infinity;
     return Math.max(
       0,
-      ...this.logs.logs.map(({ log }) => log.table.time(log.length - 1)).filter(Number.isFinite),
+      ...this.logs.logs
+        .map(({ log }) => log.table.timeUsecs(log.length - 1))
+        .filter(Number.isFinite),
     );
   }
 
@@ -110,7 +112,10 @@ export class LiveSwitch {
   set(mode = this.mode): void {
     if (mode === 'paused' && this.mode === 'off') return;
     if (this.mode === 'off' && mode !== 'off') {
-      this.tracker = new ArrivalTracker(msToUsecs(this.document.source.now()), this.scope?.streams);
+      this.tracker = new ArrivalTracker(
+        msToUsecs(this.document.source.nowMs()),
+        this.scope?.streams,
+      );
       this.update();
     }
     this.frozen = mode === 'paused' ? this.logs : undefined;

@@ -218,7 +218,7 @@ export class ModelScheduler {
     const isEarly =
       isReading &&
       !canFetch &&
-      this.slicing.foreground.now() < this.appliedAt + minUpdateIntervalMs;
+      this.slicing.foreground.nowMs() < this.appliedAt + minUpdateIntervalMs;
     if (due.update) return isEarly ? undefined : () => this.applyLogs();
     if (this.typing !== undefined || !model.needsDiagnosis) return undefined;
     return async () => {
@@ -241,7 +241,7 @@ export class ModelScheduler {
         this.slicing.foreground,
       );
       if (read.logs.length > 0 || read.clients?.length)
-        this.appliedAt = this.slicing.foreground.now();
+        this.appliedAt = this.slicing.foreground.nowMs();
       due.replay = true;
     }
     // What counts as missing depends on what was read.

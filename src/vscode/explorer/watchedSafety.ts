@@ -21,15 +21,15 @@ export class WatchedSafety implements vscode.Disposable {
       hasKeyStore: boolean,
       signal: AbortSignal,
     ) => Promise<GroupSafety | undefined>,
-    private readonly now: () => number,
+    private readonly nowMs: () => number,
     private readonly logError: (error: unknown) => void,
   ) {}
 
   /** Returns the cached result. Refreshes it in the background if it is stale, or once the log shows a key store. */
   current(hasKeyStore: boolean): GroupSafety | undefined {
-    if (this.now() - this.askedAt > freshMs || (hasKeyStore && !this.hasKeyStore)) {
+    if (this.nowMs() - this.askedAt > freshMs || (hasKeyStore && !this.hasKeyStore)) {
       this.hasKeyStore ||= hasKeyStore;
-      this.askedAt = this.now();
+      this.askedAt = this.nowMs();
       void this.refresh();
     }
     return this.known;

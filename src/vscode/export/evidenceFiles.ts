@@ -40,8 +40,7 @@ export interface EvidenceRequest {
   /** The search that selected the events; '' for none. Its time range is the report's period. */
   readonly search: string;
   readonly isSelection: boolean;
-  /** Unix ms. */
-  readonly now: number;
+  readonly nowMs: number;
   readonly version: string;
   /** The rules for the report. Defaults to the bundled rules. */
   readonly rules?: LoadedRules;
@@ -74,7 +73,7 @@ export async function buildEvidenceFiles(
   request: EvidenceRequest,
   { slicing, signal, progress }: EvidenceRun,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
-  const { list, raw, search, isSelection, now, version } = request;
+  const { list, raw, search, isSelection, nowMs, version } = request;
   const run = <Result>(steps: Generator<unknown, Result, undefined>) =>
     inSlices(steps, slicing, signal);
   const encoder = new TextEncoder();
@@ -118,18 +117,18 @@ export async function buildEvidenceFiles(
   const decoded = await add(fileNames.decoded, await exportAs('ndjson', 0));
   const table = await add(fileNames.table, await exportAs('csv', 0.5));
   const { rules = defaultRules, safety } = request;
-  const period = parseSearch(search, clockOfNow(msToUsecs(now))).time;
+  const period = parseSearch(search, clockOfNow(msToUsecs(nowMs))).time;
   const paths = raw.map(({ uri }) => (isStoredFile(uri) ? uri.fsPath : null));
   const options = { ...rules, safety, period, paths, version };
-  const report = Number.isFinite(record?.first)
+  const report = Number.isFinite(record?.firstUsecs)
     ? await add(fileNames.report, await renderEvidenceReport(set, sourceByLog, options, run))
     : undefined;
-  const hashes = record && (await run(checkpointLogSet(set, now)));
+  const hashes = record && (await run(checkpointLogSet(set, nowMs)));
   const checkpoint =
     hashes && (await add(fileNames.checkpoint, encoder.encode(formatCheckpoint(hashes))));
   const manifest: EvidenceManifest = {
     format: 'cloudhsm-evidence/1',
-    made: new Date(now).toISOString(),
+    made: new Date(nowMs).toISOString(),
     tool: { name: 'CloudHSM Log Explorer', version },
     sources,
     decoded: { ...decoded, ...countEvidenceEvents(list.logs, list.events) },

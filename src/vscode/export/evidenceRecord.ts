@@ -36,7 +36,9 @@ export function assessCompleteness(
   const isPart = range !== undefined || excerpt !== undefined || complete !== true;
   const gaps = (record?.gaps ?? []).filter((gap) => {
     // Events before the start of an excerpt were not requested, so they are not a gap.
-    const isBefore = record?.hsms.some(({ name, first }) => name === gap.hsm && first === gap.to);
+    const isBefore = record?.hsms.some(
+      ({ name, firstUsecs }) => name === gap.hsm && firstUsecs === gap.to,
+    );
     return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
   });
   return {

@@ -89,8 +89,8 @@ export function countEvidenceEvents(
   logs: readonly NamedLog[],
   events: Iterable<LogRow>,
 ): EventCounts {
-  const { first, last, ...counts } = tallyEvents(logs, events);
-  return { ...counts, first: isoMicroseconds(first), last: isoMicroseconds(last) };
+  const { firstUsecs, lastUsecs, ...counts } = tallyEvents(logs, events);
+  return { ...counts, first: isoMicroseconds(firstUsecs), last: isoMicroseconds(lastUsecs) };
 }
 
 /**

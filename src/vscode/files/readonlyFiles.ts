@@ -13,7 +13,7 @@ export interface VirtualFileSource {
 export interface VirtualFile {
   readonly text: string;
   /** Unix ms; must increase with every change. */
-  readonly changed: number;
+  readonly changedMs: number;
 }
 
 /** VS Code hides documents over 50 MB from extensions, which would break hovers and Go to Raw Event. */
@@ -54,7 +54,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     return {
       type: vscode.FileType.File,
       ctime: 0,
-      mtime: content.changed,
+      mtime: content.changedMs,
       size: this.size(content),
       permissions: vscode.FilePermission.Readonly,
     };
@@ -87,11 +87,11 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
 
   /** The size in bytes. Cached because texts are long and `stat` is frequent. */
   private size(content: VirtualFile): number {
-    const { changed } = content;
+    const { changedMs } = content;
     const known = this.sizes.get(content);
-    if (known?.changed === changed) return known.size;
+    if (known?.changed === changedMs) return known.size;
     const size = Buffer.byteLength(content.text);
-    this.sizes.set(content, { changed, size });
+    this.sizes.set(content, { changed: changedMs, size });
     return size;
   }
 

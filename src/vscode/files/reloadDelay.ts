@@ -9,24 +9,24 @@ const maxDelayMs = 30_000;
 
 /** The start and end of a view's build, including reading its logs, in Unix ms. */
 export interface BuildTime {
-  readonly since: number;
-  readonly until: number;
+  readonly sinceMs: number;
+  readonly untilMs: number;
 }
 
 /**
  * The delay in ms before the views of a changed file are rebuilt.
  * @param builds the last completed build of each view
- * @param begun the start of a later build, which may still be running, in Unix ms
- * @param now Unix ms
+ * @param begunMs the start of a later build, which may still be running, in Unix ms
  */
 export function reloadDelayMs(
   builds: readonly BuildTime[],
-  begun: number | undefined,
-  now: number,
+  begunMs: number | undefined,
+  nowMs: number,
 ): number {
   const delays = builds.map(
-    ({ since, until }) =>
-      Math.min(delayFactor * (until - since), maxDelayMs) - (now - Math.max(since, begun ?? since)),
+    ({ sinceMs, untilMs }) =>
+      Math.min(delayFactor * (untilMs - sinceMs), maxDelayMs) -
+      (nowMs - Math.max(sinceMs, begunMs ?? sinceMs)),
   );
   return Math.min(Math.max(minReloadDelayMs, ...delays), maxDelayMs);
 }

@@ -16,9 +16,9 @@ const stateNames = { ALARM: 'in alarm', OK: 'OK', INSUFFICIENT_DATA: 'not enough
 
 /** `Alarm hot: OK since 2026-03-26 06:50 UTC. Condition: HsmTemperature ≥ 90` */
 export function describeAlarm(entries: AlarmEntries): string {
-  const [{ name, state, changed }] = entries;
+  const [{ name, state, changedMs }] = entries;
   const stateName = l10n.t(stateNames[state]);
-  const since = changed === undefined ? undefined : new Date(changed).toISOString();
+  const since = changedMs === undefined ? undefined : new Date(changedMs).toISOString();
   return l10n.t(
     'Alarm {0}: {1}. Condition: {2}',
     printable(name),

@@ -5,9 +5,9 @@ import type { HealthPage } from '../../webview/health/messages';
 /** The charts' data points as CSV, one per line. */
 export function formatHealthCsv({ charts }: HealthPage): string {
   const lines = ['metric,hsm,time,value,unit'];
-  for (const { metric, format, times, series } of charts) {
+  for (const { metric, format, timesSeconds, series } of charts) {
     for (const { name, values } of series) {
-      for (const [index, seconds] of times.entries()) {
+      for (const [index, seconds] of timesSeconds.entries()) {
         const value = values[index];
         if (value === null || value === undefined) continue;
         const time = new Date(secondsToMs(seconds)).toISOString();

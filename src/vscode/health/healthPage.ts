@@ -93,7 +93,7 @@ function buildChart(
   const own = all
     .filter((one) => one.metric === metric.name)
     .map((one) => ({ name: seriesName(one), ...(metric.isCounter ? computeRates(one) : one) }));
-  const times = [...new Set(own.flatMap((one) => one.times))].sort((one, other) => one - other);
+  const times = [...new Set(own.flatMap((one) => one.timesMs))].sort((one, other) => one - other);
   const withGaps = insertGaps(times, read?.periodMs ?? hourMs);
   const isUnread = read?.unread.some((one) => one.metric === metric.name) !== false;
   const message = emptyChartMessage(metric, own.length === 0, isUnread, hsmType);
@@ -103,7 +103,7 @@ function buildChart(
     meaning: l10n.t(metric.meaning),
     format: formatOf(metric),
     ...(message !== undefined && { message }),
-    times: withGaps.map(msToSeconds),
+    timesSeconds: withGaps.map(msToSeconds),
     // Include every HSM so that its colour is the same in all charts.
     series: own.length === 0 ? [] : hsms.map((hsm) => alignSeries(hsm, own, withGaps)),
     ...buildChartMarks(metric, hsmType, alarms),
@@ -144,11 +144,11 @@ function insertGaps(times: readonly number[], periodMs: number): readonly number
 
 function alignSeries(
   hsm: string,
-  own: readonly (Pick<MetricSeries, 'times' | 'values'> & { readonly name: string })[],
+  own: readonly (Pick<MetricSeries, 'timesMs' | 'values'> & { readonly name: string })[],
   times: readonly number[],
 ): ChartSeries {
   const one = own.find(({ name }) => name === hsm);
-  const values = new Map(one?.times.map((time, index) => [time, one.values[index] ?? null]));
+  const values = new Map(one?.timesMs.map((time, index) => [time, one.values[index] ?? null]));
   return { name: printable(hsm), values: times.map((time) => values.get(time) ?? null) };
 }
 
@@ -163,8 +163,8 @@ function shadesOf(
     alarmTimes?.filter((time) => time.alarm === alarm.name) ??
     estimateAlarmTimes(alarm, own, read?.periodMs ?? hourMs, range);
   return times.map(({ from, to }) => ({
-    from: msToSeconds(from),
-    to: msToSeconds(to),
+    fromSeconds: msToSeconds(from),
+    toSeconds: msToSeconds(to),
     alarm: printable(alarm.name),
   }));
 }

@@ -147,7 +147,7 @@ export class HealthView implements vscode.Disposable {
     try {
       const source = this.source();
       const health = await openHealthSource(source);
-      const range = { from: health.now() - spanLengthMs[span], to: health.now() };
+      const range = { from: health.nowMs() - spanLengthMs[span], to: health.nowMs() };
       const { cluster } = this.viewed;
       let page: HealthPage | undefined;
       let loaded:
@@ -163,8 +163,8 @@ export class HealthView implements vscode.Disposable {
         this.showEach(
           loadTimelineEvents(source, health, cluster, range, signal, timeout),
           (read) => {
-            const { streams, trail, trailCutAt, notes } = read;
-            loaded = { events: buildTimelineEvents(streams, trail, trailCutAt), notes };
+            const { streams, trail, trailCutAtMs, notes } = read;
+            loaded = { events: buildTimelineEvents(streams, trail, trailCutAtMs), notes };
             showEvents();
           },
         ),

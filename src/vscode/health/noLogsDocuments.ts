@@ -19,17 +19,16 @@ export type NoLogsDocuments = LoadedDocuments<ClusterAddress, VirtualFile>;
 /**
  * Serves the "Why Are There No Logs?" reports as `cloudhsm-no-logs` Markdown files.
  * @param findConnection returns undefined for the sample
- * @param clock Unix ms
  */
 export function createNoLogsDocuments(
   findSource: FindSource,
   findConnection: (name: string) => AwsConnection | undefined,
-  clock: () => number,
+  nowMs: () => number,
 ): NoLogsDocuments {
   return new LoadedDocuments(parseNoLogsUri, async ({ connection, logGroup }, signal) => {
     const cluster = clusterFromLogGroup(logGroup);
     const aws = findConnection(connection);
-    const now = clock();
+    const now = nowMs();
     const source = findSource(connection);
     const steps = await runLogChecks(
       {
@@ -37,13 +36,13 @@ export function createNoLogsDocuments(
         source,
         region: aws?.region,
         profile: aws?.profile,
-        now: (await readSourceTime(source)) ?? now,
+        nowMs: (await readSourceTime(source)) ?? now,
       },
       signal,
     );
     return {
       text: renderNoLogsReport(clusterLabel(cluster), connection, now, steps),
-      changed: now,
+      changedMs: now,
     };
   });
 }
@@ -54,7 +53,7 @@ export function createNoLogsDocuments(
  */
 async function readSourceTime(source: LogSource): Promise<number | undefined> {
   try {
-    return (await source.health?.())?.now();
+    return (await source.health?.())?.nowMs();
   } catch {
     return undefined;
   }
@@ -64,10 +63,10 @@ async function readSourceTime(source: LogSource): Promise<number | undefined> {
 export function renderNoLogsReport(
   name: string,
   connection: string,
-  now: number,
+  nowMs: number,
   steps: readonly CheckStep[],
 ): string {
-  const time = formatUtc(msToUsecs(now));
+  const time = formatUtc(msToUsecs(nowMs));
   const head = [
     `# ${escapeCopiedMarkdown(l10n.t('Logs of {0}', name))}`,
     escapeCopiedMarkdown(

@@ -32,7 +32,7 @@ export interface StreamLog {
   readonly stream: string;
   readonly log: AuditLog;
   /** Events before this time (Unix ms) were not loaded; undefined if complete. */
-  readonly cutAt?: number | undefined;
+  readonly cutAtMs?: number | undefined;
 }
 
 /** Locates a timeline event in a stream or in CloudTrail. */
@@ -40,15 +40,13 @@ export type TimelineEventLocation =
   | {
       readonly kind: 'audit';
       readonly stream: string;
-      /** Unix µs. */
-      readonly time: number;
+      readonly timeUsecs: number;
       readonly sequence: bigint | undefined;
     }
   | {
       readonly kind: 'trail';
       readonly id: string | undefined;
-      /** Unix ms. */
-      readonly time: number;
+      readonly timeMs: number;
     };
 
 export interface TimelineEvents {
@@ -77,19 +75,19 @@ interface Entry {
 
 /**
  * Assigns stream and CloudTrail events to lanes, sorted by time.
- * @param trailCutAt CloudTrail is incomplete before this time (Unix ms); undefined if complete
+ * @param trailCutAtMs CloudTrail is incomplete before this time (Unix ms); undefined if complete
  */
 export function buildTimelineEvents(
   streams: readonly StreamLog[],
   trail: readonly TrailEvent[],
-  trailCutAt?: number,
+  trailCutAtMs?: number,
 ): TimelineEvents {
   const entries: Entry[] = [];
   for (const [source, { log }] of streams.entries()) addLog(entries, log, source);
   for (const [row, event] of trail.entries()) {
-    if (Number.isNaN(event.time)) continue;
+    if (Number.isNaN(event.timeMs)) continue;
     entries.push({
-      time: event.time,
+      time: event.timeMs,
       lane: lanes.indexOf('trail'),
       failed: event.rejection !== undefined,
       kind: event.name,
@@ -105,20 +103,21 @@ export function buildTimelineEvents(
       const entry = entries[row];
       if (entry === undefined) return undefined;
       const own = streams[entry.source];
-      if (own === undefined) return { kind: 'trail', id: trail[entry.row]?.id, time: entry.time };
+      if (own === undefined) return { kind: 'trail', id: trail[entry.row]?.id, timeMs: entry.time };
       const { table } = own.log;
       return {
         kind: 'audit',
         stream: own.stream,
-        time: table.time(entry.row),
+        timeUsecs: table.timeUsecs(entry.row),
         sequence: table.sequence(entry.row),
       };
     },
     sourcesWithin: ({ from, to }) => ({
       streams: streams
-        .filter(({ log, cutAt = from }) => cutAt > from || hasEvent(log, from, to))
+        .filter(({ log, cutAtMs = from }) => cutAtMs > from || hasEvent(log, from, to))
         .map(({ stream }) => stream),
-      hasTrail: (trailCutAt ?? from) > from || trail.some(({ time }) => time >= from && time < to),
+      hasTrail:
+        (trailCutAtMs ?? from) > from || trail.some(({ timeMs }) => timeMs >= from && timeMs < to),
     }),
   };
 }
@@ -126,7 +125,7 @@ export function buildTimelineEvents(
 /** The range is [from, to) in Unix ms. */
 function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
   for (let row = 0; row < table.length; row++) {
-    const time = usecsToMs(table.time(row));
+    const time = usecsToMs(table.timeUsecs(row));
     if (time >= from && time < to) return true;
   }
   return false;
@@ -139,7 +138,7 @@ function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
 function addLog(entries: Entry[], { table }: AuditLog, source: number): void {
   for (let row = 0; row < table.length; row++) {
     const opcode = table.opcode(row);
-    const time = usecsToMs(table.time(row));
+    const time = usecsToMs(table.timeUsecs(row));
     if (opcode === undefined || Number.isNaN(time)) continue;
     const category = categoryOf(opcode);
     const lane = category === undefined ? undefined : laneOfCategory[category];

@@ -31,7 +31,7 @@ export interface LoadedEvents {
   readonly streams: readonly StreamLog[];
   readonly trail: readonly TrailEvent[];
   /** CloudTrail is incomplete before this time (Unix ms); undefined if complete. */
-  readonly trailCutAt: number | undefined;
+  readonly trailCutAtMs: number | undefined;
   readonly notes: readonly string[];
   readonly causes: readonly unknown[];
 }
@@ -59,7 +59,7 @@ export async function* loadTimelineEvents(
     yield {
       streams: streams.value?.logs ?? [],
       trail: (trail?.events ?? []).filter((event) => mayConcern(event, clusterId(cluster))),
-      trailCutAt: read === undefined ? range.to : trail?.cutAt,
+      trailCutAtMs: read === undefined ? range.to : trail?.cutAtMs,
       notes: [
         ...new Set(causes.map((cause) => asHumanError(cause).message)),
         ...(streams.value?.isCut === true ? [cutNote()] : []),
@@ -86,14 +86,14 @@ function cutNote(): string {
 }
 
 function trailNotes(reading: TrailReading): readonly string[] {
-  const { cutAt, partNames } = reading;
-  if (cutAt === undefined) return [];
+  const { cutAtMs, partNames } = reading;
+  if (cutAtMs === undefined) return [];
   const nothing = unreadTrailWarning(reading);
   if (nothing !== undefined) return [nothing];
   return [
     l10n.t(
       'Before {0}, only CloudTrail calls that change more than tags are shown. Mark a time and open its events for the rest.',
-      isoTime(cutAt),
+      isoTime(cutAtMs),
     ),
     ...(partNames.length === 0
       ? []
@@ -122,7 +122,7 @@ async function fetchStreamLogs(
     let share = Math.floor(left / (streams.length - index));
     const texts: string[] = [];
     let oldest = range.to;
-    let cutAt: number | undefined;
+    let cutAtMs: number | undefined;
     try {
       for await (const { events } of source.read(stream, { direction: 'older', range, signal })) {
         const taken = events.slice(-share);
@@ -132,22 +132,22 @@ async function fetchStreamLogs(
         oldest = taken[0]?.timestamp ?? oldest;
         if (share > 0) continue;
         isCut = true;
-        cutAt = oldest;
+        cutAtMs = oldest;
         break;
       }
     } catch (error) {
       causes.push(error); // keep what was read and continue with the other streams
-      cutAt = oldest;
+      cutAtMs = oldest;
     }
     signal.throwIfAborted();
-    if (texts.length === 0 && cutAt === undefined && unknown.includes(stream)) continue;
-    logs.push({ stream: stream.name, log: AuditLog.of(texts.join('')), cutAt });
+    if (texts.length === 0 && cutAtMs === undefined && unknown.includes(stream)) continue;
+    logs.push({ stream: stream.name, log: AuditLog.of(texts.join('')), cutAtMs });
   }
   // Streams over the limit count as unread.
   const others = wanted.slice(maxStreams).map(({ name }) => ({
     stream: name,
     log: AuditLog.of(''),
-    cutAt: range.to,
+    cutAtMs: range.to,
   }));
   logs.push(...others);
   return { logs, causes, isCut };

@@ -57,7 +57,7 @@ export class DocumentLabels implements vscode.Disposable {
     const isCurrent =
       known !== undefined &&
       isSameList(known.listings, listings) &&
-      (known.version === version || systemClock.now() < known.throttledUntil);
+      (known.version === version || systemClock.nowMs() < known.throttledUntil);
     if (isCurrent) return known.names;
     known?.run.abort();
     const run = new AbortController();
@@ -85,7 +85,7 @@ export class DocumentLabels implements vscode.Disposable {
 
   private async run(join: Join, uri: vscode.Uri, log: AuditLog): Promise<void> {
     const { listings, run } = join;
-    const since = systemClock.now();
+    const since = systemClock.nowMs();
     try {
       const logs = await this.loadSiblingLogs(uri, log, run.signal);
       const set = new LogSet(logs.map((one) => ({ ...one, listings })));
@@ -95,7 +95,7 @@ export class DocumentLabels implements vscode.Disposable {
     } catch (error) {
       if (!run.signal.aborted) this.logError(error);
     }
-    join.throttledUntil = since + (systemClock.now() - since) * throttleFactor;
+    join.throttledUntil = since + (systemClock.nowMs() - since) * throttleFactor;
   }
 
   private async loadSiblingLogs(

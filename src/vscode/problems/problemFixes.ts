@@ -75,7 +75,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     const log = this.documents.readSync(document);
     const times = [before, problem.range].map(({ start }) => {
       const row = log.rowAt(document.offsetAt(start));
-      return row === undefined ? NaN : usecsToMs(log.table.time(row));
+      return row === undefined ? NaN : usecsToMs(log.table.timeUsecs(row));
     });
     const part = { from: Math.floor(Math.min(...times)), to: Math.floor(Math.max(...times)) + 1 };
     if (isNaN(part.from)) return undefined;

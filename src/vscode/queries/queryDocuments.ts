@@ -21,10 +21,9 @@ export class QueryDocuments implements vscode.Disposable {
   readonly onDidChange = this.changes.event;
   private readonly subscription: vscode.Disposable;
 
-  /** @param clock Unix ms */
   constructor(
     private readonly findSource: FindSource,
-    private readonly clock: () => number,
+    private readonly nowMs: () => number,
   ) {
     this.subscription = vscode.Disposable.from(
       this.diagnostics,
@@ -44,8 +43,8 @@ export class QueryDocuments implements vscode.Disposable {
    */
   parse(document: vscode.TextDocument, clockAhead = 0): RunnableQuery | readonly HeaderError[] {
     return buildRunnableQuery(parseQueryDocument(document.getText()), {
-      now: this.clock() + clockAhead,
-      newest: undefined,
+      nowMs: this.nowMs() + clockAhead,
+      newestMs: undefined,
     });
   }
 
@@ -69,7 +68,7 @@ export class QueryDocuments implements vscode.Disposable {
   estimate({ connection, logGroups, range }: RunnableQuery): number | undefined {
     const logs = logGroups.flatMap((group) => this.stored.get(keyOf(connection, group)) ?? []);
     if (logs.length < logGroups.length) return undefined;
-    return estimateBytes(logs, range, this.clock());
+    return estimateBytes(logs, range, this.nowMs());
   }
 
   /** Fetches the sizes of the query's log groups that are not cached. */

@@ -68,7 +68,7 @@ export class ResultDocuments implements VirtualFileSource {
   async read(uri: vscode.Uri): Promise<VirtualFile | undefined> {
     if (resultId(uri) === undefined) return undefined;
     const found = await this.find(uri);
-    if (found !== undefined) return { text: found.rendered.text, changed: found.result.asked };
+    if (found !== undefined) return { text: found.rendered.text, changedMs: found.result.asked };
     throw new HumanError(
       l10n.t('This result is no longer kept. Run its query again. AWS charges for each run.'),
     );

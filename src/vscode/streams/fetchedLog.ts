@@ -16,21 +16,18 @@ export abstract class FetchedLog {
   /** A sentence describing what could not be fetched. */
   missing: string | undefined;
   /** When the text last changed, in Unix ms. */
-  changed = 0;
+  changedMs = 0;
   /** Where the text came from; undefined before the first fetch. */
   protected origin: LogSource | undefined;
   private loading: Promise<unknown> = Promise.resolve();
   private loaded = false;
 
-  /**
-   * @param source resolves the connection on demand
-   * @param clock Unix ms
-   */
+  /** @param source resolves the connection on demand */
   constructor(
     readonly address: StreamAddress,
     protected readonly source: () => LogSource,
     protected readonly store: StreamStore,
-    protected readonly clock: () => number,
+    protected readonly nowMs: () => number,
   ) {}
 
   /** Whether it is limited to a time range. */
@@ -112,7 +109,7 @@ export abstract class FetchedLog {
 
   protected touch(): void {
     // Two changes in one millisecond need different times.
-    this.changed = Math.max(this.clock(), this.changed + 1);
+    this.changedMs = Math.max(this.nowMs(), this.changedMs + 1);
   }
 }
 

@@ -16,7 +16,7 @@ import {
   firstPageEvents,
   type StreamReadOptions,
 } from '../../sources/model/logSource';
-import { allTime, endOfTime } from '../../sources/model/timeRange';
+import { allTime, endOfTimeMs } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import { FetchedLog } from './fetchedLog';
 import { StreamText } from './streamText';
@@ -47,7 +47,7 @@ export class FetchedStream extends FetchedLog {
 
   /** Fetches the newest page, or restores what the previous window showed plus newer events. */
   protected async loadFirst(signal: AbortSignal | undefined): Promise<void> {
-    const loadedFrom = this.store.extents.from(this.address);
+    const loadedFrom = this.store.extents.fromMs(this.address);
     const read = loadedFrom === undefined ? undefined : await this.restore(loadedFrom, signal);
     if (read === undefined || !canShow(read)) await this.addPage(signal);
   }
@@ -70,17 +70,17 @@ export class FetchedStream extends FetchedLog {
         await this.restore(this.loadedFrom, signal);
         return;
       }
-      const gap = createGap({ from: this.fetched.newerFrom, to: endOfTime });
+      const gap = createGap({ from: this.fetched.newerFromMs, to: endOfTimeMs });
       const add = this.fetched.startNewerRead();
       const options = { direction: 'newer' as const, range: { from: gap.from, to: gap.to } };
-      const catchingUp = new CatchUpDetector(this.clock);
-      let readAt = this.clock();
+      const catchingUp = new CatchUpDetector(this.nowMs);
+      let readAt = this.nowMs();
       for await (const page of this.pages(options, signal)) {
         const fresh = add(page.events);
         if (fresh > 0) this.touch();
         this.cachePage(gap, 'low', page, readAt);
         if (catchingUp.isDone(page.events, fresh, this.origin?.clockAhead)) break;
-        readAt = this.clock();
+        readAt = this.nowMs();
       }
     });
   }
@@ -110,7 +110,7 @@ export class FetchedStream extends FetchedLog {
     signal: AbortSignal | undefined,
     again?: MsRange,
   ): Promise<RangeRead> {
-    const read = await this.readRange({ from, to: endOfTime }, signal, again);
+    const read = await this.readRange({ from, to: endOfTimeMs }, signal, again);
     signal?.throwIfAborted();
     if (!canShow(read)) return read;
     const { events, unread } = read;
@@ -141,7 +141,7 @@ export class FetchedStream extends FetchedLog {
     const byTime = token === undefined;
     const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: token };
     const dropKnown = createKnownEventFilter(byTime ? gap.high.pending : []);
-    let readAt = this.clock();
+    let readAt = this.nowMs();
     const size = this.eventCount === 0 ? { pageEvents: firstPageEvents } : {};
     for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
       // A request by time returns the boundary millisecond again.
@@ -152,14 +152,14 @@ export class FetchedStream extends FetchedLog {
       this.fetched.addOlder(events, isGapClosed(gap));
       this.touch();
       if (events.length > 0) return;
-      readAt = this.clock();
+      readAt = this.nowMs();
     }
   }
 
   /** Marks a page as read and caches it. */
   private cachePage(gap: FetchGap, side: GapSide, page: EventPage, readAt: number): void {
     const taken = takePage(gap, side, page);
-    const kept = { stream: this.stream, ...taken, readAt: this.serviceTime(readAt) };
+    const kept = { stream: this.stream, ...taken, readAtMs: this.serviceTime(readAt) };
     this.store.cachePage(this.address.connection, {
       ...kept,
       source: this.origin ?? this.source(),

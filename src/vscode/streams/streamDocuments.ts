@@ -20,11 +20,10 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   /** Fires when a stream's text or fetch state changes. */
   readonly onDidChange = this.changes.event;
 
-  /** @param clock Unix ms */
   constructor(
     private readonly findSource: FindSource,
     private readonly store: StreamStore,
-    private readonly clock: () => number,
+    private readonly nowMs: () => number,
   ) {}
 
   /** The stream or range for a URI, fetched or not; undefined for other URIs. */
@@ -34,7 +33,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     return getOrAdd(this.streams, uri.toString(), () => {
       const source = (): LogSource => this.findSource(address.connection);
       const Fetched = address.range === undefined ? FetchedStream : FetchedTimeRange;
-      return new Fetched(address, source, this.store, this.clock);
+      return new Fetched(address, source, this.store, this.nowMs);
     });
   }
 

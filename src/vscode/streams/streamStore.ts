@@ -27,15 +27,15 @@ export class LoadedExtents {
   ) {}
 
   /** Undefined for a stream that no tab shows. */
-  from(address: StreamAddress): number | undefined {
+  fromMs(address: StreamAddress): number | undefined {
     const from = this.entries().find(([key]) => key === keyOf(address))?.[1];
     return typeof from === 'number' ? from : undefined;
   }
 
-  remember(address: StreamAddress, from: number): void {
+  remember(address: StreamAddress, fromMs: number): void {
     const key = keyOf(address);
     const others = this.entries().filter(([other]) => other !== key);
-    this.write([...others, [key, from]]);
+    this.write([...others, [key, fromMs]]);
   }
 
   forget(address: StreamAddress): void {

@@ -23,7 +23,7 @@ export class StreamText {
   }
 
   /** Where the next request for newer events starts, in Unix ms. It overlaps the known events. */
-  get newerFrom(): number {
+  get newerFromMs(): number {
     return this.recentFrom ?? 0;
   }
 
@@ -48,7 +48,7 @@ export class StreamText {
   }
 
   /**
-   * Starts a read from `newerFrom`.
+   * Starts a read from `newerFromMs`.
    * @returns a function that adds a page and returns its number of new events
    */
   startNewerRead(): (page: readonly StoredEvent[]) => number {
@@ -67,7 +67,7 @@ export class StreamText {
   /** Turns events older than the last minute into settled text. */
   private settle(): void {
     const newest = this.recent.at(-1)?.timestamp ?? 0;
-    const from = Math.max(this.newerFrom, newest - lookBackMs);
+    const from = Math.max(this.newerFromMs, newest - lookBackMs);
     const settled = this.recent.filter(({ timestamp }) => timestamp < from);
     if (settled.length > 0) this.texts.push(joinMessages(settled));
     this.recent = this.recent.filter(({ timestamp }) => timestamp >= from);

@@ -24,8 +24,7 @@ interface BranchRowsOptions {
   /** Called when a node or its children have changed. */
   readonly changed: (node: TreeNode) => void;
   readonly logError: (error: unknown) => void;
-  /** Unix ms. */
-  readonly now: () => number;
+  readonly nowMs: () => number;
 }
 
 /** Builds the children of each node, including the rows for empty or failed lists. */
@@ -104,10 +103,10 @@ export class BranchRows {
   }
 
   private async streamNodes(node: ClusterNode): Promise<TreeNode[]> {
-    const { now } = this.options;
+    const { nowMs } = this.options;
     const streams = node.hasLogGroup
       ? await this.list(node, node.streams)
-      : noLogsReasons(node, now()).map((reason): NoLogsNode => ({
+      : noLogsReasons(node, nowMs()).map((reason): NoLogsNode => ({
           kind: 'noLogs',
           parent: node,
           reason,

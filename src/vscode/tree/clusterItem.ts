@@ -11,14 +11,11 @@ import { commandLink } from '../platform/commandIds';
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
 
-/**
- * @param openLog the click command for a cluster that has logs
- * @param now Unix ms
- */
+/** @param openLog the click command for a cluster that has logs */
 export function clusterItem(
   node: ClusterNode,
   openLog: vscode.Command,
-  now: number,
+  nowMs: number,
 ): vscode.TreeItem {
   const isGone = clusterState(node) === 'gone';
   const { cluster, connection } = node;
@@ -40,7 +37,7 @@ export function clusterItem(
   item.iconPath = themeIcon('server-environment', colour);
   const short = descriptionParts(node, facts);
   if (short.length > 0) item.description = short.join(' · ');
-  item.tooltip = tooltip(node, facts, now).join('\n');
+  item.tooltip = tooltip(node, facts, nowMs).join('\n');
   item.accessibilityInformation = { label: [printable(cluster.name), ...short].join(', ') };
   return item;
 }
@@ -126,12 +123,12 @@ function tooltip(
     }
   } else lines.push(vscode.l10n.t('There is no log group {0}.', printable(cluster.logGroup)));
   if (facts !== undefined) {
-    const { state, stateMessage, hsmType, mode, hsms, networkType, typeRollbackUntil } = facts;
+    const { state, stateMessage, hsmType, mode, hsms, networkType, typeRollbackUntilMs } = facts;
     if (state !== undefined) lines.push(vscode.l10n.t('State: {0}', printable(state)));
     if (stateMessage !== undefined) lines.push(printable(stateMessage, 300));
     if (hsmType !== undefined) lines.push(vscode.l10n.t('Type: {0}', printable(hsmType)));
-    if (typeRollbackUntil !== undefined && typeRollbackUntil > now) {
-      const day = new Date(typeRollbackUntil).toISOString().slice(0, 10);
+    if (typeRollbackUntilMs !== undefined && typeRollbackUntilMs > now) {
+      const day = new Date(typeRollbackUntilMs).toISOString().slice(0, 10);
       lines.push(vscode.l10n.t('The type change can be rolled back until {0} (UTC).', day));
     }
     if (networkType !== undefined) {

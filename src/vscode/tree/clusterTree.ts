@@ -54,7 +54,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       favourites,
       changed: (node) => this.changes.fire(node),
       logError,
-      now: time.now,
+      nowMs: time.nowMs,
     });
     this.setExpanded(sampleConnectionName, connections.all().length === 0);
   }

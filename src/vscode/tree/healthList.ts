@@ -37,8 +37,8 @@ export class HealthList {
   async expire(): Promise<boolean> {
     const { last } = this;
     if (last === undefined) return false;
-    const now = (await this.source()).now();
-    if (last !== this.last || now - last.now < freshMs) return false;
+    const now = (await this.source()).nowMs();
+    if (last !== this.last || now - last.nowMs < freshMs) return false;
     this.reset();
     return true;
   }

@@ -9,25 +9,22 @@ export class TreeTimeFormat {
   private dayFormat: Intl.DateTimeFormat | undefined;
   private minuteFormat: Intl.DateTimeFormat | undefined;
 
-  /**
-   * @param now Unix ms
-   * @param locale a BCP 47 tag
-   */
+  /** @param locale a BCP 47 tag */
   constructor(
-    readonly now: () => number,
+    readonly nowMs: () => number,
     private readonly locale: string,
   ) {}
 
   /** Unix ms as `Apr 17, 18:12`, or `Apr 17, 2024` for other years. */
-  short(time: number): string {
-    const year = new Date(time).getUTCFullYear();
-    const format = year === new Date(this.now()).getUTCFullYear() ? this.minute : this.day;
-    return format.format(time);
+  short(timeMs: number): string {
+    const year = new Date(timeMs).getUTCFullYear();
+    const format = year === new Date(this.nowMs()).getUTCFullYear() ? this.minute : this.day;
+    return format.format(timeMs);
   }
 
   /** Unix ms as `2026-04-17 18:12:07 UTC`. */
-  long(time: number): string {
-    return `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+  long(timeMs: number): string {
+    return `${new Date(timeMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
   }
 
   private get day(): Intl.DateTimeFormat {

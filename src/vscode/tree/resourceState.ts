@@ -26,13 +26,10 @@ export function clusterState({ cluster, connection }: ClusterNode): ResourceStat
   return /^cluster-[\da-z]+$/.test(clusterId(cluster)) ? 'unlisted' : 'unknown';
 }
 
-/**
- * Whether the HSM that wrote a stream still exists; `unknown` for other streams.
- * @param now Unix ms
- */
-export function streamState({ stream, parent }: StreamNode, now: number): ResourceState {
+/** Whether the HSM that wrote a stream still exists; `unknown` for other streams. */
+export function streamState({ stream, parent }: StreamNode, nowMs: number): ResourceState {
   if (stream.kind !== 'hsm') return 'unknown';
-  if (loggedRecently(stream.lastEventTime, now)) return 'exists';
+  if (loggedRecently(stream.lastEventTime, nowMs)) return 'exists';
   const state = clusterState(parent);
   const facts = parent.connection.facts.of(parent.cluster);
   if (state !== 'exists' || facts === undefined) return state;
@@ -96,12 +93,12 @@ export function hsmsWithoutStreams({
 /** Possible reasons for a missing log group, likeliest first, followed by the check. */
 export function noLogsReasons(
   { cluster, connection }: ClusterNode,
-  now: number,
+  nowMs: number,
 ): readonly NoLogsNode['reason'][] {
   const facts = connection.facts.of(cluster);
   if (facts?.hsms.length === 0) return ['noHsm', 'check'];
-  const created = facts?.created;
-  if (created !== undefined && now - created < dayMs) return ['new', 'role', 'check'];
+  const created = facts?.createdMs;
+  if (created !== undefined && nowMs - created < dayMs) return ['new', 'role', 'check'];
   if (created !== undefined && created < automaticRoleSince) return ['role', 'region', 'check'];
   return ['new', 'role', 'region', 'check'];
 }

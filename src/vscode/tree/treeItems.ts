@@ -33,7 +33,7 @@ function itemOf(node: TreeNode, openLog: vscode.Command, time: TreeTimeFormat): 
     case 'connection':
       return connectionItem(node);
     case 'cluster':
-      return clusterItem(node, openLog, time.now());
+      return clusterItem(node, openLog, time.nowMs());
     case 'stream':
       return streamItem(node, openLog, time);
     case 'health':
@@ -148,7 +148,7 @@ function streamItem(
   const item = new vscode.TreeItem(printable(stream.name, 520));
   item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
   item.command = openLog;
-  const isEnded = streamState(node, time.now()) === 'gone';
+  const isEnded = streamState(node, time.nowMs()) === 'gone';
   item.iconPath = themeIcon(
     streamKinds[stream.kind].icon,
     isEnded ? 'disabledForeground' : undefined,

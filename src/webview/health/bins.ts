@@ -12,23 +12,22 @@ export interface Bins {
 /**
  * Counts the events of [from, to) into columns in one pass, fast enough for 100,000 events per
  * frame.
- * @param from Unix ms
  * @param width in pixels
  */
 export function binEvents(
   timeline: Pick<HealthTimeline, 'times' | 'lane' | 'failed' | 'lanes'>,
-  from: number,
-  to: number,
+  fromMs: number,
+  toMs: number,
   width: number,
 ): Bins {
   const size = timeline.lanes.length * width;
   const counts = new Uint32Array(size);
   const failed = new Uint32Array(size);
   const { times, lane, failed: ended } = timeline;
-  const scale = width / (to - from);
-  const last = firstAtLeast(times, to);
-  for (let row = firstAtLeast(times, from); row < last; row++) {
-    const column = Math.min(width - 1, Math.floor(((times[row] ?? 0) - from) * scale));
+  const scale = width / (toMs - fromMs);
+  const last = firstAtLeast(times, toMs);
+  for (let row = firstAtLeast(times, fromMs); row < last; row++) {
+    const column = Math.min(width - 1, Math.floor(((times[row] ?? 0) - fromMs) * scale));
     const bin = (lane[row] ?? 0) * width + column;
     counts[bin] = (counts[bin] ?? 0) + 1;
     if (ended[row] === 1) failed[bin] = (failed[bin] ?? 0) + 1;
@@ -40,15 +39,15 @@ export function binEvents(
 export function findNearestRow(
   timeline: Pick<HealthTimeline, 'times' | 'lane'>,
   lane: number,
-  time: number,
+  timeMs: number,
   reachMs: number,
 ): number | undefined {
   const { times } = timeline;
-  const start = firstAtLeast(times, time);
+  const start = firstAtLeast(times, timeMs);
   let best: number | undefined;
   let distance = reachMs;
   const look = (row: number): boolean => {
-    const away = Math.abs((times[row] ?? 0) - time);
+    const away = Math.abs((times[row] ?? 0) - timeMs);
     if (away > distance) return false;
     if (timeline.lane[row] === lane) {
       best = row;
@@ -66,7 +65,7 @@ export function zoomRange(
   range: MsRange,
   whole: MsRange,
   factor: number,
-  at: number,
+  atMs: number,
   shift = 0,
 ): MsRange {
   const shortest = Math.min(secondMs, whole.to - whole.from);
@@ -74,8 +73,8 @@ export function zoomRange(
     whole.to - whole.from,
     Math.max(shortest, (range.to - range.from) * factor),
   );
-  const share = (at - range.from) / (range.to - range.from);
-  const start = at - share * length + shift;
+  const share = (atMs - range.from) / (range.to - range.from);
+  const start = atMs - share * length + shift;
   const from = Math.min(Math.max(start, whole.from), whole.to - length);
   return { from, to: from + length };
 }

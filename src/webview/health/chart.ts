@@ -19,9 +19,9 @@ const wholeSteps = Array.from({ length: 15 }, (_, power) =>
 
 export interface MetricChartHost extends PlotContext {
   /** Called when a range is selected, in Unix ms. */
-  choose(from: number, to: number): void;
+  choose(fromMs: number, toMs: number): void;
   /** Called with the hovered time in Unix ms, or undefined on leave. */
-  point(chart: MetricChartView, time: number | undefined): void;
+  point(chart: MetricChartView, timeMs: number | undefined): void;
 }
 
 /** A metric's uPlot chart: one line per HSM, threshold lines and shaded alarm periods. */
@@ -51,7 +51,7 @@ export class MetricChartView {
       return;
     }
     makeSlider(this.box, this.label(), host.strings.chartHelp);
-    this.setAriaValue(chart.times.length - 1);
+    this.setAriaValue(chart.timesSeconds.length - 1);
     this.box.addEventListener('keydown', (event) => this.handleKey(event));
     this.box.addEventListener('blur', () => {
       this.index = undefined;
@@ -62,19 +62,22 @@ export class MetricChartView {
   }
 
   /** Rebuilds the plot at its current size. */
-  draw(from: number, to: number): void {
+  draw(fromMs: number, toMs: number): void {
     this.plot?.destroy();
     this.plot = undefined;
     const { clientWidth: width, clientHeight: height } = this.box;
     if (this.chart.message !== undefined || width === 0) return;
-    const { times, series } = this.chart;
-    const data = [times, ...series.map(({ values }) => values)] as unknown as uPlot.AlignedData;
-    this.plot = new uPlot(this.options({ width, height }, from, to), data, this.box);
+    const { timesSeconds, series } = this.chart;
+    const data = [
+      timesSeconds,
+      ...series.map(({ values }) => values),
+    ] as unknown as uPlot.AlignedData;
+    this.plot = new uPlot(this.options({ width, height }, fromMs, toMs), data, this.box);
   }
 
   /** Sets the visible range, in Unix ms. */
-  show(from: number, to: number): void {
-    this.plot?.setScale('x', { min: msToSeconds(from), max: msToSeconds(to) });
+  show(fromMs: number, toMs: number): void {
+    this.plot?.setScale('x', { min: msToSeconds(fromMs), max: msToSeconds(toMs) });
   }
 
   dispose(): void {
@@ -87,10 +90,10 @@ export class MetricChartView {
   }
 
   /** Mirrors the cursor of another view, in Unix ms; undefined hides it. */
-  pointAt(time: number | undefined): void {
+  pointAt(timeMs: number | undefined): void {
     const { plot } = this;
     if (plot === undefined) return;
-    const x = time === undefined ? -10 : plot.valToPos(msToSeconds(time), 'x');
+    const x = timeMs === undefined ? -10 : plot.valToPos(msToSeconds(timeMs), 'x');
     const isInside = x >= 0 && x <= plot.over.clientWidth;
     plot.setCursor({ left: isInside ? x : -10, top: isInside ? 0 : -10 }, false);
   }
@@ -121,7 +124,7 @@ export class MetricChartView {
 
   /** Exposes a point's values to screen readers. */
   private setAriaValue(index: number): void {
-    setSlider(this.box, index, this.chart.times.length, this.tooltipLines(index).join(', '));
+    setSlider(this.box, index, this.chart.timesSeconds.length, this.tooltipLines(index).join(', '));
   }
 
   private options(
@@ -159,7 +162,7 @@ export class MetricChartView {
         {
           ...axis,
           size: 24,
-          splits: (plot) => ticks(plot).map(({ time }) => msToSeconds(time)),
+          splits: (plot) => ticks(plot).map(({ timeMs }) => msToSeconds(timeMs)),
           values: (plot) => ticks(plot).map(({ label }) => label),
         },
         {
@@ -212,9 +215,9 @@ export class MetricChartView {
     ctx.save();
     ctx.fillStyle = failure;
     ctx.globalAlpha = 0.16;
-    for (const { from, to } of this.chart.shades) {
-      const left = Math.max(bbox.left, plot.valToPos(from, 'x', true));
-      const right = Math.min(bbox.left + bbox.width, plot.valToPos(to, 'x', true));
+    for (const { fromSeconds, toSeconds } of this.chart.shades) {
+      const left = Math.max(bbox.left, plot.valToPos(fromSeconds, 'x', true));
+      const right = Math.min(bbox.left + bbox.width, plot.valToPos(toSeconds, 'x', true));
       if (right > left) ctx.fillRect(left, bbox.top, Math.max(2, right - left), bbox.height);
     }
     ctx.restore();
@@ -240,14 +243,14 @@ export class MetricChartView {
     this.host.point(this, secondsToMs(plot.posToVal(x, 'x')));
     this.tip.replaceChildren(...this.tooltipLines(idx).map((line) => element('div', {}, line)));
     this.tip.hidden = false;
-    const at = plot.valToPos(this.chart.times[idx] ?? 0, 'x') + plot.over.offsetLeft;
+    const at = plot.valToPos(this.chart.timesSeconds[idx] ?? 0, 'x') + plot.over.offsetLeft;
     placeTip(this.tip, at, this.box.clientWidth);
   }
 
   private tooltipLines(index: number): readonly string[] {
-    const { times, series, format } = this.chart;
+    const { timesSeconds, series, format } = this.chart;
     const { strings } = this.host;
-    const seconds = times[index] ?? 0;
+    const seconds = timesSeconds[index] ?? 0;
     const values = series
       .flatMap(({ name, values: own }) => {
         const value = own[index];
@@ -255,7 +258,9 @@ export class MetricChartView {
       })
       .sort((one, other) => other.value - one.value);
     const more = values.length - maxTipLines;
-    const shades = this.chart.shades.filter(({ from, to }) => from <= seconds && seconds < to);
+    const shades = this.chart.shades.filter(
+      ({ fromSeconds, toSeconds }) => fromSeconds <= seconds && seconds < toSeconds,
+    );
     return [
       formatChartTime(this.host.formatter(), secondsToMs(seconds)),
       ...values
@@ -267,7 +272,7 @@ export class MetricChartView {
   }
 
   private handleKey(event: KeyboardEvent): void {
-    const last = this.chart.times.length - 1;
+    const last = this.chart.timesSeconds.length - 1;
     const at = this.index ?? last;
     const steps: Readonly<Record<string, number>> = {
       ArrowLeft: at - 1,
@@ -281,7 +286,7 @@ export class MetricChartView {
     if (next === undefined || this.plot === undefined) return;
     event.preventDefault();
     this.index = Math.min(last, Math.max(0, next));
-    const seconds = this.chart.times[this.index] ?? 0;
+    const seconds = this.chart.timesSeconds[this.index] ?? 0;
     this.plot.setCursor({ left: this.plot.valToPos(seconds, 'x'), top: 10 });
     this.setAriaValue(this.index);
   }

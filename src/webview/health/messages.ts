@@ -17,8 +17,8 @@ export interface ThresholdMark {
 
 /** A period in which an alarm was active, in Unix seconds. */
 export interface AlarmShade {
-  readonly from: number;
-  readonly to: number;
+  readonly fromSeconds: number;
+  readonly toSeconds: number;
   /** Never set: see `MsRange`. */
   readonly unit?: 'seconds';
   /** The alarm's name. */
@@ -51,7 +51,7 @@ export interface MetricChart {
   /** Shown instead of the chart if there is no data. */
   readonly message?: string;
   /** Unix seconds, ascending. */
-  readonly times: readonly number[];
+  readonly timesSeconds: readonly number[];
   readonly series: readonly ChartSeries[];
   readonly marks: readonly ThresholdMark[];
   readonly alarms: readonly ChartAlarm[];

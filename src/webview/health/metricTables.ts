@@ -53,10 +53,10 @@ function alarmTimes(
   strings: HealthStrings,
   formatter: TimeFormatter,
 ): HTMLElement {
-  const rows = shades.map(({ alarm, from, to }) => [
+  const rows = shades.map(({ alarm, fromSeconds, toSeconds }) => [
     alarm,
-    formatChartTime(formatter, secondsToMs(from)),
-    formatChartTime(formatter, secondsToMs(to)),
+    formatChartTime(formatter, secondsToMs(fromSeconds)),
+    formatChartTime(formatter, secondsToMs(toSeconds)),
   ]);
   return renderHtmlTable(strings.alarmTimes, [strings.alarmName, strings.from, strings.to], rows);
 }
@@ -67,8 +67,8 @@ function allPoints(
   strings: HealthStrings,
   formatter: TimeFormatter,
 ): HTMLElement {
-  const { title, times, series, format } = chart;
-  const rows = [...times.keys()].filter((at) =>
+  const { title, timesSeconds, series, format } = chart;
+  const rows = [...timesSeconds.keys()].filter((at) =>
     series.some(({ values }) => typeof values[at] === 'number'),
   );
   const name = fillPlaceholders(strings.allPoints, formatPageCount(rows.length));
@@ -77,7 +77,7 @@ function allPoints(
     if (details.querySelector('table') !== null) return;
     const head = [strings.time, ...series.map((one) => one.name)];
     const cells = rows.reverse().map((at) => [
-      formatChartTime(formatter, secondsToMs(times[at] ?? 0)),
+      formatChartTime(formatter, secondsToMs(timesSeconds[at] ?? 0)),
       ...series.map(({ values }) => {
         const value = values[at];
         return typeof value === 'number' ? formatChartValue(format, value, strings) : '';

@@ -120,8 +120,8 @@ class Page {
 
   /** “Today” is the day on which the metrics were read, which is fixed for the sample. */
   private createFormatter(zone: string | undefined): TimeFormatter {
-    const now = (): number => this.page?.to ?? Date.now();
-    return new TimeFormatter({ now, locale: document.documentElement.lang, zone });
+    const nowMs = (): number => this.page?.to ?? Date.now();
+    return new TimeFormatter({ nowMs, locale: document.documentElement.lang, zone });
   }
 
   private setZone(zone: string | undefined): void {

@@ -96,8 +96,8 @@ export class TimelinePainting {
     const { context, theme, scale } = this;
     context.fillStyle = theme.muted;
     context.textAlign = 'center';
-    for (const { time, label } of ticks) {
-      const x = Math.round(scale.xOf(time));
+    for (const { timeMs, label } of ticks) {
+      const x = Math.round(scale.xOf(timeMs));
       context.fillRect(x, this.height - axisHeight, 1, 4);
       context.fillText(label, x, this.height - axisHeight / 2 + 2);
     }

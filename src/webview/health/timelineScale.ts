@@ -31,18 +31,18 @@ export class TimelineScale {
   ticks(format: TimeFormatter, maxTicks = 8): readonly TimeTick[] {
     const ticks = chooseTimeTicks(this.range.from, this.range.to, format, maxTicks);
     const widthOf = ({ label }: TimeTick): number => (label.length + 1) * characterWidth;
-    const [first = 0, second = Infinity] = ticks.map(({ time }) => this.xOf(time));
+    const [first = 0, second = Infinity] = ticks.map(({ timeMs }) => this.xOf(timeMs));
     if (maxTicks > 1 && ticks.some((tick) => widthOf(tick) > second - first))
       return this.ticks(format, maxTicks - 1);
-    return ticks.filter((tick) => this.xOf(tick.time) + widthOf(tick) / 2 <= this.width);
+    return ticks.filter((tick) => this.xOf(tick.timeMs) + widthOf(tick) / 2 <= this.width);
   }
 
-  xOf(time: number): number {
+  xOf(timeMs: number): number {
     const { from, to } = this.range;
-    return leftMargin + ((time - from) / (to - from)) * this.plotWidth;
+    return leftMargin + ((timeMs - from) / (to - from)) * this.plotWidth;
   }
 
-  timeAt(x: number): number {
+  msAt(x: number): number {
     return this.range.from + (x - leftMargin) * this.msPerPixel;
   }
 }

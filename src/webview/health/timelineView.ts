@@ -25,7 +25,7 @@ export interface TimelineHost extends PlotContext {
   onSelect(range: MsRange | undefined): void;
   open(row: number): void;
   /** Called with the hovered time in Unix ms, or undefined on leave. */
-  point(time: number | undefined): void;
+  point(timeMs: number | undefined): void;
 }
 
 /** The timeline canvas, with zoom, pan and selection by mouse and keyboard. */
@@ -80,10 +80,10 @@ export class TimelineView implements TimelineMarks {
   }
 
   /** Marks the time hovered in any view, in Unix ms; undefined hides it. */
-  pointAt(time: number | undefined): void {
-    const isVisible = time !== undefined && time >= this.range.from && time <= this.range.to;
+  pointAt(timeMs: number | undefined): void {
+    const isVisible = timeMs !== undefined && timeMs >= this.range.from && timeMs <= this.range.to;
     this.pointer.hidden = !isVisible;
-    if (isVisible) this.pointer.style.transform = `translateX(${this.scale.xOf(time)}px)`;
+    if (isVisible) this.pointer.style.transform = `translateX(${this.scale.xOf(timeMs)}px)`;
   }
 
   paint(): void {
@@ -119,7 +119,7 @@ export class TimelineView implements TimelineMarks {
     return findNearestRow(
       this.timeline,
       lane,
-      scale.timeAt(event.offsetX),
+      scale.msAt(event.offsetX),
       reachPixels * scale.msPerPixel,
     );
   }
@@ -134,7 +134,7 @@ export class TimelineView implements TimelineMarks {
       return;
     }
     const factor = Math.exp(event.deltaY * 0.002);
-    this.show(zoomRange(this.range, this.whole, factor, this.scale.timeAt(event.offsetX)));
+    this.show(zoomRange(this.range, this.whole, factor, this.scale.msAt(event.offsetX)));
   }
 
   private press(event: PointerEvent): void {
@@ -153,7 +153,7 @@ export class TimelineView implements TimelineMarks {
       const { msPerPixel } = new TimelineScale(this.root.clientWidth, range);
       this.show(zoomRange(range, this.whole, 1, range.from, (x - event.offsetX) * msPerPixel));
     } else if (Math.abs(event.offsetX - x) > 3) {
-      const [one, other] = [this.scale.timeAt(x), this.scale.timeAt(event.offsetX)];
+      const [one, other] = [this.scale.msAt(x), this.scale.msAt(event.offsetX)];
       this.selection = { from: Math.min(one, other), to: Math.max(one, other) };
       this.draw();
     }
@@ -184,7 +184,7 @@ export class TimelineView implements TimelineMarks {
 
   private hover(event: PointerEvent): void {
     const row = this.rowAt(event);
-    const time = this.scale.timeAt(event.offsetX);
+    const time = this.scale.msAt(event.offsetX);
     this.pointTo(time < this.range.from || time > this.range.to ? undefined : time);
     this.canvas.style.cursor = row === undefined ? 'crosshair' : 'pointer';
     this.showTip(row);

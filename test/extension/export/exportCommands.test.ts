@@ -282,7 +282,7 @@ describe('exporting', () => {
     const fetched = { hasOlder: false, missing: undefined as string | undefined, text: 'text' };
     const context = (of = fetched): Parameters<typeof readRawSource>[0] => ({
       streams: { open: () => Promise.resolve(of as never) },
-      legacyDocuments: { read: () => Promise.resolve({ ...of, changed: 0 }) },
+      legacyDocuments: { read: () => Promise.resolve({ ...of, changedMs: 0 }) },
       arnOf: () => Promise.resolve('arn'),
     });
     const whole = streamUri({ connection, logGroup, stream });

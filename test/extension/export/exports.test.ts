@@ -61,7 +61,7 @@ function exportText(format: ExportFormat, of = list()): string {
   return Buffer.from(atOnce(exportSteps(of, format, () => undefined))).toString();
 }
 
-const slicing = { now: () => 0, pause: () => Promise.resolve(), sliceMs: 1 };
+const slicing = { nowMs: () => 0, pause: () => Promise.resolve(), sliceMs: 1 };
 
 describe('copying an event', () => {
   before(activateExtension);
@@ -198,7 +198,7 @@ describe('evidence', () => {
         ],
         search: 'failed',
         isSelection: false,
-        now: Date.UTC(2026, 2, 12),
+        nowMs: Date.UTC(2026, 2, 12),
         version: '1.2.3',
       },
       { slicing, signal: new AbortController().signal, progress: (part) => parts.push(part) },

@@ -21,7 +21,7 @@ describe('a read-only file', () => {
   afterEach(closeEditors);
 
   it('shows its newest text even if an older read was still in progress', async () => {
-    let content: VirtualFile = { text: 'first\n', changed: 1 };
+    let content: VirtualFile = { text: 'first\n', changedMs: 1 };
     const changes = new vscode.EventEmitter<vscode.Uri>();
     const contents = { read: () => Promise.resolve(content), onDidChange: changes.event };
     const held = new HeldFile(
@@ -34,11 +34,11 @@ describe('a read-only file', () => {
       const uri = vscode.Uri.from({ scheme, path: `/${Date.now()}.txt` });
       const document = await vscode.workspace.openTextDocument(uri);
       held.isHeld = true;
-      content = { text: 'second\n', changed: 2 };
+      content = { text: 'second\n', changedMs: 2 };
       // Revealing a file starts a read in parallel with the one for the change.
       await vscode.window.showTextDocument(document);
       await until('it is read for the screen', () => held.reads.length === 1);
-      content = { text: 'third\n', changed: 3 };
+      content = { text: 'third\n', changedMs: 3 };
       changes.fire(uri);
       await until('it is read for the change', () => held.reads.length === 2);
       held.isHeld = false;

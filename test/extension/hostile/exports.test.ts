@@ -110,11 +110,11 @@ const surfaces: Readonly<Record<string, Surface>> = {
           ],
           search: hostileTexts.map(({ text }) => formatTerm('user', text)).join(' '),
           isSelection: false,
-          now: 0,
+          nowMs: 0,
           version: '1.2.3',
         },
         {
-          slicing: { now: () => 0, pause: () => Promise.resolve(), sliceMs: 1 },
+          slicing: { nowMs: () => 0, pause: () => Promise.resolve(), sliceMs: 1 },
           signal: new AbortController().signal,
           progress: () => undefined,
         },

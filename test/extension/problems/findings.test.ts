@@ -165,7 +165,7 @@ describe('the audit of open logs', () => {
     const rules = await writeWorkspaceFile('findings/family.json', '{}');
     await setSetting('cloudhsm.rulesFile', rules.fsPath);
     const rule = bundledRules.find(({ id }) => id === 'key-deleted')!;
-    const narrow = { rule, where: { by: 'tenant_1' }, since: 0 };
+    const narrow = { rule, where: { by: 'tenant_1' }, sinceUsecs: 0 };
     const family = { label: 'tenant_*', strangers: ['tenant_admin'] };
     const offer: ExceptionOffer = {
       findings: [{ headline: '', narrow, wide: { ...narrow, where: { by: 'tenant_*' }, family } }],
@@ -197,7 +197,7 @@ describe('the audit of open logs', () => {
   async function undoAfter(name: string, change: (text: string) => string) {
     const rules = await writeWorkspaceFile(`findings/${name}.json`, '{}');
     await setSetting('cloudhsm.rulesFile', rules.fsPath);
-    const narrow = { rule: bundledRules.find(({ id }) => id === attack), where: {}, since: 0 };
+    const narrow = { rule: bundledRules.find(({ id }) => id === attack), where: {}, sinceUsecs: 0 };
     let click!: (button: string) => void;
     stubPrompt('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
     stubPrompt('showInformationMessage', () => new Promise((resolve) => (click = resolve)));
@@ -230,7 +230,7 @@ describe('the audit of open logs', () => {
       stubPrompt('showErrorMessage', (message: string) => void (error = message));
       stubPrompt('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
       const rule = bundledRules.find(({ id }) => id === 'key-deleted');
-      const narrow = { rule, where: { by: 'Ł' }, since: 0 };
+      const narrow = { rule, where: { by: 'Ł' }, sinceUsecs: 0 };
       await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
       await executeCommand('workbench.action.files.revert');
       const outcome = (await readFile(rules.fsPath, 'latin1')) + error;

@@ -92,7 +92,7 @@ describe('a query with Logs Insights', () => {
       cluster,
       connection: { kind: 'connection', name: 'a' },
     };
-    const context = { clock: Date.now, queries: { cacheSize: () => undefined } };
+    const context = { nowMs: Date.now, queries: { cacheSize: () => undefined } };
     const command = queryInsights(context as never) as (node: unknown) => Promise<void>;
     const ranges: (string | undefined)[] = [];
     const { openTextDocument } = vscode.workspace;
@@ -158,7 +158,7 @@ describe('a query with Logs Insights', () => {
     await show(documentOf('fields @timestamp\n', { connection: sampleConnectionName }));
     const sourceOf = (): SampleSource => new SampleSource();
     const queries = new QueryDocuments(sourceOf, () => Date.now());
-    const context = { queries, sourceOf, clock: () => Date.now() } as unknown as CommandContext;
+    const context = { queries, sourceOf, nowMs: () => Date.now() } as unknown as CommandContext;
     try {
       await assert.rejects(Promise.resolve(runQuery(context)()), {
         name: 'HumanError',

@@ -266,7 +266,7 @@ async function loadExplorer(
   const source = new FileLoader(() => [folder.fsPath]);
   let read: LoadedLogs | undefined;
   await source.read(toSearch(''), (now) => (read = now), new AbortController().signal);
-  const model = new ExplorerModel({ now: Date.now, locale: 'en' });
+  const model = new ExplorerModel({ nowMs: Date.now, locale: 'en' });
   atOnce(model.setLogs(read!.logs.map(toExploredLog)));
   atOnce(model.replay());
   return { model, notes: source.notes(undefined, true).map(({ content }) => textOf(content)) };

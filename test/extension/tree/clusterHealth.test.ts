@@ -238,10 +238,10 @@ describe('the health of a cluster in the tree', () => {
   it('shows when it was read, and reloads if it is expanded again after five minutes', async () => {
     const sample = new SampleSource();
     const sampleHealth = await sample.health();
-    let now = sampleHealth.now();
+    let now = sampleHealth.nowMs();
     let metricRequests = 0;
     const health = Object.assign(Object.create(sampleHealth) as typeof sampleHealth, {
-      now: () => now,
+      nowMs: () => now,
       metrics: (...of: Parameters<typeof sampleHealth.metrics>) => {
         metricRequests += 1;
         return sampleHealth.metrics(...of);

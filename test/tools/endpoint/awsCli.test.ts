@@ -82,7 +82,7 @@ describe('the endpoint, called by the AWS CLI @slow', () => {
       eventSource: 'cloudhsm.amazonaws.com',
       eventTime: new Date().toISOString(),
     });
-    const end = (await source.health()).now();
+    const end = (await source.health()).nowMs();
     const query = {
       Id: 'm0',
       MetricStat: {

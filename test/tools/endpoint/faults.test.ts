@@ -25,7 +25,7 @@ describe('faults of the endpoint', () => {
     waits = [];
     fixture = await startEndpointClient({
       clock: {
-        now: () => NOW_MS,
+        nowMs: () => NOW_MS,
         sleep: (milliseconds) => {
           waits.push(milliseconds);
           return Promise.resolve();

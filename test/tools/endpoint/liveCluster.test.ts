@@ -16,7 +16,7 @@ describe('the live cluster of npm start @slow', () => {
   before(async () => {
     files = await makeAwsFiles();
     await files.writeCredentials('[a]\naws_access_key_id = a\naws_secret_access_key = a\n');
-    endpoint = await startEndpoint({ clock: { ...systemClock, now: () => nowMs } });
+    endpoint = await startEndpoint({ clock: { ...systemClock, nowMs: () => nowMs } });
     cluster = new LiveCluster(endpoint, nowMs);
   });
   after(async () => {

@@ -13,7 +13,7 @@ describe('log groups of the endpoint', () => {
 
   beforeEach(async () => {
     fixture = await startEndpointClient({
-      clock: { now: () => 1_700_000_000_000, sleep: failOnSleep },
+      clock: { nowMs: () => 1_700_000_000_000, sleep: failOnSleep },
     });
   });
   afterEach(() => fixture.stop());

@@ -18,7 +18,7 @@ describe('PutLogEvents of the endpoint', () => {
 
   beforeEach(async () => {
     fixture = await startEndpointClient({
-      clock: { now: () => NOW_MS, sleep: () => Promise.reject(new Error('Nothing here waits.')) },
+      clock: { nowMs: () => NOW_MS, sleep: () => Promise.reject(new Error('Nothing here waits.')) },
     });
     fixture.endpoint.store.seed('group', 'stream', []);
   });

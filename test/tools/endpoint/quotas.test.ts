@@ -12,7 +12,7 @@ describe('quotas of the endpoint', () => {
   const start = async (burst?: number) => {
     nowMs = NOW_MS;
     fixture = await startEndpointClient({
-      clock: { now: () => nowMs, sleep: () => Promise.resolve() },
+      clock: { nowMs: () => nowMs, sleep: () => Promise.resolve() },
       quotas: { GetLogEvents: { perSecond: 4, ...(burst !== undefined && { burst }) } },
     });
     fixture.endpoint.store.seed('group', 'stream', []);

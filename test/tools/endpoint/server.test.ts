@@ -47,7 +47,7 @@ describe('the endpoint', () => {
   it('delays every response by latencyMs, in addition to any latency fault', async () => {
     const waits: number[] = [];
     const clock = {
-      now: () => 1_750_000_000_000,
+      nowMs: () => 1_750_000_000_000,
       sleep: (milliseconds: number) => {
         waits.push(milliseconds);
         return Promise.resolve();
@@ -126,7 +126,7 @@ describe('the endpoint', () => {
     let signal: AbortSignal | undefined;
     const { endpoint, client, stop } = await startEndpointClient({
       clock: {
-        now: () => 0,
+        nowMs: () => 0,
         sleep: (_, aborting) => {
           signal = aborting;
           return once(aborting, 'abort').then(() => Promise.reject(new Error('aborted')));
@@ -162,7 +162,7 @@ describe('the endpoint', () => {
     const endpoint = await startEndpoint({
       idleMs: 1000,
       clock: {
-        now: () => 0,
+        nowMs: () => 0,
         sleep: (milliseconds, signal) =>
           new Promise((resolve, reject) => {
             assert.equal(milliseconds, 1000);

@@ -89,13 +89,13 @@ export async function runCommand(
 /** Runs a command over files on the disk. */
 export function runOnDisk(
   args: readonly string[],
-  now?: () => number,
+  nowMs?: () => number,
   ioOverrides: Partial<Io> = {},
 ): Promise<Outcome> {
   return runAndCapture(args, {
     ...processIo(process, { onInterrupt: () => () => undefined }),
     isFile: false,
-    now,
+    nowMs,
     ...ioOverrides,
   });
 }

@@ -79,7 +79,7 @@ describe('a sentence about commands', () => {
   const wordingFor = (...commands: Partial<CommandDetails>[]) =>
     describeActions(
       commands.map(({ handles = [], ...more }, index) => ({
-        time: atHour(index),
+        timeUsecs: atHour(index),
         isActivation: false,
         sharing: { operation: undefined, users: [] },
         createsAdmin: more.opcode === 'CN_CREATE_CO',

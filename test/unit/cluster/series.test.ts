@@ -40,7 +40,10 @@ describe('a series of times', () => {
 
   it('measures a pause from the end of an entry that has a duration', () => {
     assert.equal(
-      splitRuns([{ time: atHour(0), last: atHour(5) }, { time: atHour(6) }], hourUsecs).length,
+      splitRuns(
+        [{ timeUsecs: atHour(0), lastUsecs: atHour(5) }, { timeUsecs: atHour(6) }],
+        hourUsecs,
+      ).length,
       1,
     );
   });
@@ -70,7 +73,7 @@ describe('a series of times', () => {
     const acts = actsAt([0, 23.9, 24, 72]);
     assert.equal(acts.countBetween(atHour(0), atHour(24)), 2);
     assert.deepEqual(
-      acts.perDay.map((one) => [one.day, one.count]),
+      acts.perDay.map((one) => [one.dayStartUsecs, one.count]),
       [
         [atHour(0), 2],
         [atHour(24), 1],
@@ -111,7 +114,7 @@ describe('routine work', () => {
   });
 
   it('may predate the log if it begins in the log’s first fourteen days', () => {
-    const end = quietContext().facts.first + 14 * dayUsecs;
+    const end = quietContext().facts.firstUsecs + 14 * dayUsecs;
     assert.deepEqual(
       [end - 1, end].map((time) => quietContext().isEarly(time)),
       [true, false],
@@ -135,15 +138,15 @@ describe('routine work', () => {
 describe('the time up to which the absence of events is judged', () => {
   it('is the end of the log, an hour before a log group was read, or the end of the period', () => {
     const { events } = play(() => undefined);
-    const { end } = auditEvents(events).facts;
+    const { endUsecs } = auditEvents(events).facts;
     const scopes = [
       {},
-      { readAt: end + hourUsecs / 2 },
-      { readAt: end + 5 * hourUsecs },
-      { readAt: end + 5 * hourUsecs, to: end + 2 * hourUsecs },
+      { readAtUsecs: endUsecs + hourUsecs / 2 },
+      { readAtUsecs: endUsecs + 5 * hourUsecs },
+      { readAtUsecs: endUsecs + 5 * hourUsecs, to: endUsecs + 2 * hourUsecs },
     ];
     assert.deepEqual(
-      scopes.map((scope) => auditEvents(events, {}, scope).context.horizon - end),
+      scopes.map((scope) => auditEvents(events, {}, scope).context.horizonUsecs - endUsecs),
       [0, 0, 4 * hourUsecs, 2 * hourUsecs - 1],
     );
   });

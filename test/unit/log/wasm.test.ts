@@ -16,7 +16,7 @@ function* auditLog(seed: number): ReadSteps {
     seed % 2 ? text : text.replace(/^Time/gm, `${prefix}$&`),
   );
   assert.equal(table.length, 7000);
-  const columns = ['start', 'end', 'time', 'opcode', 'user', 'bootKey'] as const;
+  const columns = ['start', 'end', 'timeUsecs', 'opcode', 'user', 'bootKey'] as const;
   return Array.from({ length: table.length }, (_, row) =>
     columns.map((name) => table[name](row)),
   ).join();

@@ -41,7 +41,7 @@ const ofWalkthrough = Object.entries(JSON.parse(read('package.nls.json')) as Rec
 async function exploredSample(): Promise<ExplorerModel> {
   const source = new SampleSource();
   const health = await source.health();
-  const model = new ExplorerModel({ now: () => health.now(), locale: 'en-GB' });
+  const model = new ExplorerModel({ nowMs: () => health.nowMs(), locale: 'en-GB' });
   const [cluster] = await collectPages(source.clusters());
   assert.ok(cluster);
   const logs: ExploredLog[] = [];

@@ -60,7 +60,7 @@ async function run(command: string, folder: string): Promise<string> {
       ...createNodeDisk(),
       isTerminal: true,
       width: 120,
-      now: () => readingTimeMs,
+      nowMs: () => readingTimeMs,
       write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
       complain: (text) => (stderr += text),
       onInterrupt: () => () => undefined,

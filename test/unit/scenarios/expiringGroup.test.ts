@@ -141,7 +141,7 @@ async function auditCache(folder: string) {
   const { findings } = atOnce(auditLogs(new LogSet([log!]), defaultRules.rules));
   const gaps = findings
     .filter(({ rule }) => rule.id === 'events-missing')
-    .flatMap(({ plain }) => plain.rows.map(({ time }) => time / 1000));
+    .flatMap(({ plain }) => plain.rows.map(({ timeUsecs }) => timeUsecs / 1000));
   spill.close();
   const otherNotes = notes.all.filter(({ sentence }) => !sentence.includes('was filled up to'));
   return { gaps, notes: otherNotes.map(({ sentence }) => sentence), faults: notes.faults };
@@ -194,7 +194,7 @@ describe('a log group whose events expire between runs', () => {
       const folder = await temporaryFolder('expiring');
       const model: Model = new Model(
         await startEndpoint({
-          clock: { now: () => model.clock.now(), sleep: () => Promise.resolve() },
+          clock: { nowMs: () => model.clock.nowMs(), sleep: () => Promise.resolve() },
           pageLimits: { events: 4 },
         }),
       );

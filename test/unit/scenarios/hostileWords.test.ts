@@ -55,7 +55,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the rows, overview and details of the explorer': {
     holds: 'all',
     texts: () => {
-      const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
+      const model = new ExplorerModel({ nowMs: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
       const logs = [hostileLog, ...texts.map(() => auditLog(loginOf('bob')))].map((text, index) => {
         const log = AuditLog.of(text);
         return { log, table: log.table, name: index === 0 ? 'hsm-a' : (texts[index - 1] ?? '') };
@@ -78,7 +78,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the Findings view, with a finding for every login': {
     holds: 'all',
     texts: () => {
-      const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
+      const model = new ExplorerModel({ nowMs: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
       const log = AuditLog.of(hostileLog);
       atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
       atOnce(model.replay());
@@ -117,7 +117,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
           }),
         );
         const log = AuditLog.of(auditLog(...refusals));
-        const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
+        const model = new ExplorerModel({ nowMs: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
         atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
         atOnce(model.replay());
         const { findings } = atOnce(model.checkRules());

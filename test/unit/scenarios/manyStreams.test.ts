@@ -45,13 +45,13 @@ describe('a log group with several streams @slow', () => {
 
   /** The number of events that a minute of polling brings. */
   async function pollForAMinute(
-    options: Pick<TailOptions, 'since' | 'onCurrent'>,
+    options: Pick<TailOptions, 'sinceMs' | 'onCurrent'>,
   ): Promise<number> {
     const batches = tailEvents({
       ...options,
       source,
       cluster,
-      until: () => nowMs + minuteMs,
+      untilMs: () => nowMs + minuteMs,
       whyNotLive: () => 'It costs money.',
       clock: new EagerClock(nowMs),
       signal: new AbortController().signal,
@@ -95,7 +95,7 @@ describe('a log group with several streams @slow', () => {
     it('shows the gap of a retired HSM, although the other streams are not read that far back', async () => {
       const tab = await tabOf(retired, { allowance: 100_000 }).read();
       assert.match(tab.notes, /^Not read in the other streams: before [\d :-]+\.$/);
-      const model = new ExplorerModel({ now: () => nowMs, locale: 'en', zone: undefined });
+      const model = new ExplorerModel({ nowMs: () => nowMs, locale: 'en', zone: undefined });
       atOnce(model.setLogs(tab.loaded.logs.map(toExploredLog), true, tab.loaded));
       model.setState({ ...model.facts.state, isReading: false, unread: tab.loaded.unread ?? [] });
       atOnce(model.replay());
@@ -125,7 +125,7 @@ describe('a log group with several streams @slow', () => {
     it('is still tailed after the retired one is deleted', async () => {
       const onCurrent = (): void =>
         void endpoint.store.group(cluster.logGroup).streams.delete(labHsm(0));
-      assert.equal(await pollForAMinute({ since: () => nowMs - 2 * minuteMs, onCurrent }), 2);
+      assert.equal(await pollForAMinute({ sinceMs: () => nowMs - 2 * minuteMs, onCurrent }), 2);
     });
 
     it('is tailed in time order, over several pages', async () => {
@@ -189,7 +189,7 @@ describe('a log group with several streams @slow', () => {
 
     it('is polled for a minute without a request for each stream in each round', async () => {
       assert.equal(
-        await pollForAMinute({ since: () => 0, onCurrent: deliverOnce(nowMs) }),
+        await pollForAMinute({ sinceMs: () => 0, onCurrent: deliverOnce(nowMs) }),
         3 * count + 1,
       );
       assertRequests(count + 60);
@@ -198,7 +198,10 @@ describe('a log group with several streams @slow', () => {
     it('is polled for a late event from before the start, despite empty pages', async () => {
       endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents', next: 12 });
       assert.equal(
-        await pollForAMinute({ since: () => nowMs, onCurrent: deliverOnce(nowMs - 20 * minuteMs) }),
+        await pollForAMinute({
+          sinceMs: () => nowMs,
+          onCurrent: deliverOnce(nowMs - 20 * minuteMs),
+        }),
         1,
       );
     });

@@ -68,7 +68,7 @@ describe('when a login expires and is renewed', () => {
         address,
         () => source,
         kept,
-        () => clock.now(),
+        () => clock.nowMs(),
       );
       await stream.load();
       assert.equal(stream.eventCount, 100);
@@ -91,7 +91,7 @@ describe('when a login expires and is renewed', () => {
     const events = tailEvents({
       source,
       cluster,
-      since: () => startMs,
+      sinceMs: () => startMs,
       clock,
       signal: stop.signal,
       onState: ({ trouble }) => {
@@ -105,7 +105,7 @@ describe('when a login expires and is renewed', () => {
       seen.push(...batch.map(({ event }) => event.message));
       if (seen.length === stored.length) {
         expire();
-        const late = { timestamp: clock.now(), message: 'late' };
+        const late = { timestamp: clock.nowMs(), message: 'late' };
         endpoint.store.seed(cluster.logGroup, 'hsm-a', [late]);
       }
       if (seen.includes('late')) stop.abort();

@@ -91,7 +91,7 @@ class User {
   private async attempt(step: UserStep): Promise<void> {
     switch (step.user) {
       case 'fetch':
-        return this.fetch(this.options.clock.now() - step.back);
+        return this.fetch(this.options.clock.nowMs() - step.back);
       case '--cache':
         return this.cache.play(step);
       case 'open':
@@ -178,7 +178,7 @@ describe('a log group that changes', () => {
     const clock = new StoryClock(Date.UTC(2024, 5, 1));
     const endpoint = await startEndpoint({
       clock: {
-        now: () => clock.now(),
+        nowMs: () => clock.nowMs(),
         sleep: (ms, signal) => delay(2).then(() => clock.sleep(ms, signal)),
       },
       listLagMs: service.listLagMs,

@@ -38,7 +38,7 @@ describe('a reader whose requests fail', () => {
       new Retries(clock, () => 0).run(() => Promise.reject(busy)),
       busy,
     );
-    assert.ok(clock.now() >= 60_000);
+    assert.ok(clock.nowMs() >= 60_000);
   });
 
   it('gives up after 100 expired page tokens, even if pages succeed between them', async () => {

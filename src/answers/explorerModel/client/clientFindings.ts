@@ -24,7 +24,7 @@ export interface ClientFinding {
   /** `HSM 10.0.1.10 cannot be reached` */
   readonly headline: string;
   /** The time of the first row, Unix µs; not finite if it has none. */
-  readonly since: number;
+  readonly sinceUsecs: number;
   /** `120 attempts to connect since 08:35.` */
   readonly sentence: string;
   /** Each may be empty. */
@@ -53,14 +53,14 @@ export function listClientFindings(
       if (count === 0) return [];
       const isOver = group.failures.every(({ connected }) => connected !== undefined);
       const weight = isOver ? 0 : count;
-      const isOngoing = end - (group.repeatedUntil ?? NaN) <= maxAgeUsecs;
+      const isOngoing = end - (group.repeatedUntilUsecs ?? NaN) <= maxAgeUsecs;
       return { group, count, since, weight, isOngoing };
     })
     .sort(
       (one, other) => Number(other.isOngoing) - Number(one.isOngoing) || other.weight - one.weight,
     )
     .map(({ group, count, since, weight, isOngoing }) => ({
-      ...{ id: group.id, isOngoing, since },
+      ...{ id: group.id, isOngoing, sinceUsecs: since },
       group: isOngoing ? 'now' : 'attention',
       level: (['low', 'medium'] as const)[weight] ?? 'high',
       headline: formatHeadline(group, isOngoing && findLogsEnd(facts) === 'now'),
@@ -117,7 +117,7 @@ function explainFailures(
 ): Pick<ClientFinding, 'meaning' | 'cause' | 'advice'> {
   const only = (meaning: string) => ({ meaning, cause: '', advice: '' });
   const end = failures.reduce(
-    (last, { connected }) => Math.max(last, connected?.line.time ?? NaN),
+    (last, { connected }) => Math.max(last, connected?.line.timeMs ?? NaN),
     0,
   );
   if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', format.at(msToUsecs(end))));

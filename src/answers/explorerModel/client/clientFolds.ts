@@ -6,7 +6,7 @@ import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
 import type { TimeFormatter } from '../timeFormatter';
 import type { ClientTimeline } from './clientTimeline';
-import { findFoldLimit } from '../table/arrivals';
+import { findFoldLimitUsecs } from '../table/arrivals';
 import type { FoldOptions } from '../table/eventFolds';
 
 /** A failure that comes back within this many µs joins its line. */
@@ -51,7 +51,7 @@ export class ClientFolds {
 
     const joinsFold = (position: number, kind: number, time: number): boolean => {
       if (Number.isFinite(time) && !(time >= day.from && time < day.to)) {
-        day = { from: format.dayStart(time), to: findFoldLimit(time, format, arrivals) };
+        day = { from: format.dayStartUsecs(time), to: findFoldLimitUsecs(time, format, arrivals) };
         open.clear();
       }
       const fold = open.get(kind);
@@ -85,8 +85,7 @@ export class ClientFolds {
     return this.repeated.get(representative) ?? { representative, end: representative, count: 1 };
   }
 
-  /** Unix µs. */
-  timeOf(fold: number): number {
+  usecsOf(fold: number): number {
     return this.rows.times[this.representatives[fold] ?? 0] ?? NaN;
   }
 

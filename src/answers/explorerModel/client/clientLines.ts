@@ -146,7 +146,7 @@ function describeLinks(
 ): readonly RichText[] {
   if (links === undefined) return [];
   const ahead = links.offsetOf(log.mentions)?.ms ?? 0;
-  const time = msToUsecs((line.time ?? NaN) - ahead);
+  const time = msToUsecs((line.timeMs ?? NaN) - ahead);
   const mentions = new ClientMentions();
   mentions.add(line, 0);
   return links.findLinksAtOffset(mentions, ahead).map(({ kind, subject, sentence }) => {

@@ -99,14 +99,14 @@ export function countClientValues(
 export function countClientRows(
   rows: ClientTimeline,
   found: Uint8Array,
-  from: number,
-  to: number,
+  fromUsecs: number,
+  toUsecs: number,
 ): readonly [count: number, failed: number] {
   const { isFailed, kinds } = rows;
   let count = 0;
   let failed = 0;
   for (
-    let position = rows.positionAt(from), end = rows.positionAt(to);
+    let position = rows.positionAt(fromUsecs), end = rows.positionAt(toUsecs);
     position < end;
     position++
   ) {

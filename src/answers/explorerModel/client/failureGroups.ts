@@ -19,7 +19,7 @@ export interface FailureGroup extends UsecsRange {
   /** Its rows have one of these kinds and lie in its range. */
   readonly kinds: readonly number[];
   /** When it last occurred, Unix µs, if it was still repeating at the end of a log. */
-  readonly repeatedUntil: number | undefined;
+  readonly repeatedUntilUsecs: number | undefined;
 }
 
 /** A failure has ended once it has been missing for a minute, and for three of its usual pauses. */
@@ -48,7 +48,10 @@ export function groupClientFailures(
       const group = getOrAdd(groups, title, () => ({ line, failures: [], kinds: [] }));
       group.failures.push(failure);
       if (isStillRepeating(end, failure))
-        group.repeatedUntil = Math.max(group.repeatedUntil ?? 0, msToUsecs(failure.last.time ?? 0));
+        group.repeatedUntil = Math.max(
+          group.repeatedUntil ?? 0,
+          msToUsecs(failure.last.timeMs ?? 0),
+        );
     }
   }
   if (groups.size === 0) return [];
@@ -57,10 +60,17 @@ export function groupClientFailures(
   return Array.from(groups, ([title, { line, failures, kinds, repeatedUntil }]) => {
     // Limit the group to the time of the retries: other attempts to connect are normal start-ups.
     const retries = isConnecting(line) ? failures : [];
-    const firsts = retries.map(({ first }) => first.line.time ?? -Infinity);
-    const lasts = retries.map(({ last }) => last.time ?? Infinity);
+    const firsts = retries.map(({ first }) => first.line.timeMs ?? -Infinity);
+    const lasts = retries.map(({ last }) => last.timeMs ?? Infinity);
     return {
-      ...{ id: `client-${hashOf(title)}`, title, line, failures, kinds, repeatedUntil },
+      ...{
+        id: `client-${hashOf(title)}`,
+        title,
+        line,
+        failures,
+        kinds,
+        repeatedUntilUsecs: repeatedUntil,
+      },
       from: retries.length === 0 ? -Infinity : msToUsecs(Math.min(...firsts)),
       to: retries.length === 0 ? Infinity : msToUsecs(Math.max(...lasts) + 1),
     };
@@ -69,7 +79,7 @@ export function groupClientFailures(
 
 /** @param end the time of its log's last line, Unix ms */
 function isStillRepeating(end: number, { first, last, count, connected }: ClientFailure): boolean {
-  const [from = NaN, to = NaN] = [first.line.time, last.time];
+  const [from = NaN, to = NaN] = [first.line.timeMs, last.timeMs];
   const allowed = Math.max(minPauseMs, (pausesMissed * (to - from)) / (count - 1));
   return connected === undefined && count > 1 && end - to <= allowed;
 }

@@ -154,7 +154,7 @@ export class EventActions {
     if (original !== undefined) {
       const first = this.findPosition(logOf(original), rowOf(original), position);
       if (first !== undefined) this.join(first, position, position);
-      else if (record.tableOf(original).time(rowOf(original)) >= log.table.time(row))
+      else if (record.tableOf(original).timeUsecs(rowOf(original)) >= log.table.timeUsecs(row))
         addTo(this.earlyCopies, original, position);
     } else if (this.earlyCopies.size > 0) {
       const own = toEventRef(logIndex, row);

@@ -113,7 +113,9 @@ export class EventColumns {
   isPrefixOf(logs: readonly ExploredLog[]): boolean {
     return this.readByLog.every(({ rows, last }, log) => {
       const table = logs[log]?.table;
-      return table !== undefined && table.length >= rows && Object.is(table.time(rows - 1), last);
+      return (
+        table !== undefined && table.length >= rows && Object.is(table.timeUsecs(rows - 1), last)
+      );
     });
   }
 
@@ -126,26 +128,26 @@ export class EventColumns {
   }
 
   /** The time to show for an event, Unix µs; NaN if it has none of its own. */
-  timeAt(position: number): number {
+  usecsAt(position: number): number {
     return this.kindAt(position)?.isTimed === true ? (this.columns.times[position] ?? NaN) : NaN;
   }
 
   /** The first position at or after a time, Unix µs. */
-  positionAt(time: number): number {
+  positionAt(timeUsecs: number): number {
     const { times } = this.columns;
-    return partitionPoint(this.length, (position) => (times[position] ?? 0) < time);
+    return partitionPoint(this.length, (position) => (times[position] ?? 0) < timeUsecs);
   }
 
   /** The positions of events of the wanted kinds from a time on, Unix µs. */
   *findByKind(
     isWanted: (kind: EventKind) => boolean,
-    from = -Infinity,
+    fromUsecs = -Infinity,
   ): Generator<number, undefined, undefined> {
     const wanted = Uint8Array.from(this.kinds.all, (kind) => Number(isWanted(kind)));
     if (!wanted.includes(1)) return;
     const { kinds } = this.columns;
     const end = this.length;
-    let position = nextWanted(kinds, wanted, this.positionAt(from), end);
+    let position = nextWanted(kinds, wanted, this.positionAt(fromUsecs), end);
     for (; position < end; position = nextWanted(kinds, wanted, position + 1, end)) yield position;
   }
 
@@ -157,7 +159,7 @@ export class EventColumns {
       const { table } = explored;
       const from = this.readByLog[log]?.rows ?? 0;
       const to = table.length;
-      this.readByLog[log] = { rows: to, last: table.time(to - 1) };
+      this.readByLog[log] = { rows: to, last: table.timeUsecs(to - 1) };
       if (to > from) waiting.push({ explored, log, from, to, start: rows });
       rows += to - from;
       // A merge may move every event, so small logs are merged together.

@@ -16,7 +16,7 @@ export function eventIdAt(
 /** The event id of a log row. An event without a time inherits the previous one's. */
 export function eventIdOfRow(table: EventTable, row: number): string {
   const timed = table.timedRow(row);
-  return formatId(timed < 0 ? -Infinity : table.time(timed), table, row);
+  return formatId(timed < 0 ? -Infinity : table.timeUsecs(timed), table, row);
 }
 
 function formatId(time: number, table: EventTable | undefined, row: number): string {
@@ -24,7 +24,7 @@ function formatId(time: number, table: EventTable | undefined, row: number): str
 }
 
 /** The time in an event id, Unix µs; not finite if it has none. */
-export function timeOfEventId(id: string): number {
+export function usecsOfEventId(id: string): number {
   return Number(id.split(' ', 1)[0]);
 }
 
@@ -38,7 +38,7 @@ export function findRowPosition(
   const table = logs[log]?.table;
   if (table === undefined) return undefined;
   const { times, rows } = events.columns;
-  const time = table.time(row);
+  const time = table.timeUsecs(row);
   for (
     let position = events.positionAt(time);
     position < events.length && times[position] === time;
@@ -56,7 +56,7 @@ export function findEventById(
   events: EventColumns,
 ): number | undefined {
   const { times } = events.columns;
-  const time = timeOfEventId(id);
+  const time = usecsOfEventId(id);
   let position = lastNotAbove(events.length, (one) => times[one] ?? 0, time);
   for (; position >= 0 && times[position] === time; position--) {
     if (eventIdAt(logs, events, position) === id) return position;

@@ -96,9 +96,9 @@ export class KeyHandles {
   }
 
   /** The key that had the handle at a time, Unix µs. HSMs reuse handles. */
-  entryAt(number: number, time: number): KeyEntry | undefined {
+  entryAt(number: number, timeUsecs: number): KeyEntry | undefined {
     const [handle, second] = this.handles(number);
     if (handle === undefined || second !== undefined) return undefined;
-    return this.entries?.withHandleAt(handle, time);
+    return this.entries?.withHandleAt(handle, timeUsecs);
   }
 }

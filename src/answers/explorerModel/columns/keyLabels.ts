@@ -4,7 +4,7 @@ import type { KnownValue } from '../../../log/search/suggestions';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { knownLabels } from '../../logSet/labelSearch';
 import type { ExplorerFacts } from '../explorerFacts';
-import { isLabelledEntry, lastSeen } from '../../../cluster/record/names/listedKeys';
+import { isLabelledEntry, lastSeenUsecs } from '../../../cluster/record/names/listedKeys';
 
 type Labelled = Pick<ExplorerFacts, 'events' | 'names'>;
 
@@ -20,7 +20,7 @@ export function keysWithHandle(
 
 /** The label of a key as of its last event. */
 export function lastLabelOf({ names }: Labelled, key: KeyEntry): string | undefined {
-  return names?.label(key.handle, lastSeen(key));
+  return names?.label(key.handle, lastSeenUsecs(key));
 }
 
 /** The label of a handle; undefined if the HSM has reused the handle for a key with another label. */
@@ -39,7 +39,7 @@ export function countLabels({ events, names }: Labelled): readonly KnownValue[] 
   for (let position = 0; position < length; position++) {
     const keys = columns.keys[position] ?? 0;
     if (isLabelled[keys] !== 1) continue;
-    const time = events.timeAt(position);
+    const time = events.usecsAt(position);
     for (const label of new Set(keyHandles.handles(keys).map((key) => names.label(key, time))))
       counts.set(label, (counts.get(label) ?? 0) + 1);
   }

@@ -25,7 +25,7 @@ export function whyNoVerdict(
   { events, clients, state, record, logs }: ExplorerFacts,
   refusal?: string,
 ): PageNote | undefined {
-  const isEmpty = events.length > 0 && record?.first === Infinity && !state.isReading;
+  const isEmpty = events.length > 0 && record?.firstUsecs === Infinity && !state.isReading;
   const why = refusal ?? (isEmpty ? whyNoRecord(logs) : undefined);
   if (why !== undefined) return warningNote(l10n.t('Nothing was tested. {0}', why));
   if (events.length > 0) return undefined;

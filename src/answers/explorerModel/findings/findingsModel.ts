@@ -128,7 +128,7 @@ export function buildFindingsBadge(
   { findingsFilter: { search, found, clientRows } }: Pick<SearchSelection, 'findingsFilter'>,
 ): { readonly count: string; readonly label: string; readonly isAlert: boolean } | undefined {
   const { verdict, incidents, events, record, format } = facts;
-  const isJudged = verdict !== undefined && events.length > 0 && record?.first !== Infinity;
+  const isJudged = verdict !== undefined && events.length > 0 && record?.firstUsecs !== Infinity;
   const failures = listClientFindings(facts, clientRows, search.text);
   if (!isJudged && failures.length === 0) return undefined;
   const { length } = incidents.filter((one) => matchesFinding(search, found, one));
@@ -223,7 +223,7 @@ function describeAllClear(
           : isPart
             ? l10n.t('No open incidents in the loaded part')
             : l10n.t('No open incidents');
-  const [all, span] = [rules.rules.length, format.span(record.first, record.last)];
+  const [all, span] = [rules.rules.length, format.span(record.firstUsecs, record.lastUsecs)];
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {
     title,

@@ -43,7 +43,7 @@ export function buildIncidentView(
 
 /** Builds the same card for a failure in a client log. */
 export function buildFailureView(finding: ClientFinding, format: TimeFormatter): IncidentView {
-  const { id, level, headline, isOngoing, since, sentence, meaning, search, link } = finding;
+  const { id, level, headline, isOngoing, sinceUsecs, sentence, meaning, search, link } = finding;
   const explanations = [
     [l10n.t('What to do'), finding.advice],
     [l10n.t('Possible causes'), finding.cause],
@@ -52,10 +52,17 @@ export function buildFailureView(finding: ClientFinding, format: TimeFormatter):
     ...{ id, level, headline, group: finding.group, isOfVerdict: false },
     ...{ reason: undefined, chart: undefined, remarks: [] },
     levelName: capitalised(formatLevel(level)),
-    when: Number.isFinite(since) ? formatWhen({ time: since, last: since, isOngoing }, format) : '',
+    when: Number.isFinite(sinceUsecs)
+      ? formatWhen({ timeUsecs: sinceUsecs, lastUsecs: sinceUsecs, isOngoing }, format)
+      : '',
     steps: [
       {
-        ...{ time: format.time(since), day: '', fullTime: format.full(since), isInferred: false },
+        ...{
+          time: format.time(sinceUsecs),
+          day: '',
+          fullTime: format.full(sinceUsecs),
+          isInferred: false,
+        },
         content: [{ text: sentence }],
         why: meaning === '' ? [] : [{ text: meaning }],
       },
@@ -68,13 +75,14 @@ export function buildFailureView(finding: ClientFinding, format: TimeFormatter):
 }
 
 function formatWhen(
-  { time, last, isOngoing }: Pick<Incident, 'time' | 'last' | 'isOngoing'>,
+  { timeUsecs, lastUsecs, isOngoing }: Pick<Incident, 'timeUsecs' | 'lastUsecs' | 'isOngoing'>,
   format: TimeFormatter,
 ): string {
-  if (isOngoing) return l10n.t('Since {0}', format.moment(time));
-  const span = format.span(time, last);
+  if (isOngoing) return l10n.t('Since {0}', format.moment(timeUsecs));
+  const span = format.span(timeUsecs, lastUsecs);
   // Among other dates, a time alone does not read as today.
-  const isToday = format.dayStart(time) === format.dayStart(msToUsecs(format.now()));
+  const isToday =
+    format.dayStartUsecs(timeUsecs) === format.dayStartUsecs(msToUsecs(format.nowMs()));
   return isToday ? l10n.t('Today {0}', span) : capitalised(span);
 }
 
@@ -83,12 +91,12 @@ function buildSteps(
   addLinks: ReturnType<typeof createLinker>,
   format: TimeFormatter,
 ): readonly StepView[] {
-  const days = steps.map(({ time }) => format.date(time));
+  const days = steps.map(({ timeUsecs }) => format.date(timeUsecs));
   const isOneDay = distinct(days).length === 1;
-  return steps.map(({ time, sentence, why = '', sure }, index) => ({
-    time: format.time(time),
+  return steps.map(({ timeUsecs, sentence, why = '', sure }, index) => ({
+    time: format.time(timeUsecs),
     day: isOneDay || days[index] === days[index - 1] ? '' : (days[index] ?? ''),
-    fullTime: format.full(time),
+    fullTime: format.full(timeUsecs),
     content: addLinks(sentence, sure === 'inferred'),
     isInferred: sure === 'inferred',
     why: addLinks(why),

@@ -56,8 +56,8 @@ export class LocatedVerdict {
       matchesFinding(search, found, {
         incident: finding,
         positions: this.positions.get(finding) ?? [],
-        from: finding.time,
-        to: finding.last,
+        fromUsecs: finding.timeUsecs,
+        toUsecs: finding.lastUsecs,
       });
     return {
       open: whole.open.filter(isTouched),

@@ -26,15 +26,15 @@ export function buildChangeRow(
   count: number,
   format: TimeFormatter,
 ): ChangeView {
-  const { time, last, sentence, sure, exception, events } = finding;
+  const { timeUsecs, lastUsecs, sentence, sure, exception, events } = finding;
   const remark =
     exception === undefined
       ? count > 1 && l10n.t('({0} more like it)', format.count(count - 1))
       : l10n.t('Reason: {0}', ruleText(exception.reason));
   return {
-    day: format.date(time),
-    fullTime: format.full(time),
-    search: events.length === 0 ? undefined : timeTerms(time, last).join(' '),
+    day: format.date(timeUsecs),
+    fullTime: format.full(timeUsecs),
+    search: events.length === 0 ? undefined : timeTerms(timeUsecs, lastUsecs).join(' '),
     content: [
       ...createLinker(finding)(sentence, sure === 'inferred'),
       ...(remark === false ? [] : [{ text: ` ${remark}`, look: 'quiet' } as const]),
@@ -45,16 +45,16 @@ export function buildChangeRow(
 
 /** @param log the times of the log's first and last event, Unix µs, so that all charts share an axis */
 export function buildRoutineRow(
-  { user, who, what, howOften, count, first, last, perDay }: Routine,
-  log: { readonly first: number; readonly last: number },
+  { user, who, what, howOften, count, firstUsecs, lastUsecs, perDay }: Routine,
+  log: { readonly firstUsecs: number; readonly lastUsecs: number },
   format: TimeFormatter,
 ): RoutineView {
-  const start = dayOf(Math.min(log.first, first));
-  const days = dayOf(Math.max(log.last, last)) - start + 1;
+  const start = dayOf(Math.min(log.firstUsecs, firstUsecs));
+  const days = dayOf(Math.max(log.lastUsecs, lastUsecs)) - start + 1;
   const daysPerBar = Math.ceil(days / maxBars);
   const bars = Array.from({ length: Math.ceil(days / daysPerBar) }, () => 0);
   for (const one of perDay) {
-    const bar = Math.floor((dayOf(one.day) - start) / daysPerBar);
+    const bar = Math.floor((dayOf(one.dayStartUsecs) - start) / daysPerBar);
     bars[bar] = (bars[bar] ?? 0) + one.count;
   }
   return {
@@ -62,14 +62,14 @@ export function buildRoutineRow(
     what: capitalised(what),
     howOften: capitalised(howOften),
     // A narrow column breaks between the dates, not within one.
-    when: format.span(first, last).replace(/(?<!–) /g, '\u00a0'),
+    when: format.span(firstUsecs, lastUsecs).replace(/(?<!–) /g, '\u00a0'),
     perDay: bars,
     perDayText: l10n.t(
       '{0} times on {1} days, at most {2} a day, last on {3}',
       format.count(count),
       format.count(perDay.length),
       format.count(perDay.reduce((most, one) => Math.max(most, one.count), 0)),
-      format.date(last),
+      format.date(lastUsecs),
     ),
   };
 }

@@ -111,7 +111,7 @@ export function indexIncidentLinks(
     if (review !== undefined || level === 'low' || level === 'informational') continue;
     const label = l10n.t('In an incident ({0}): {1}', formatLevel(level), headline);
     for (const finding of findings) {
-      if (finding.time > state.at) continue;
+      if (finding.timeUsecs > state.at) continue;
       const involvement = { level, rank, label, finding };
       for (const name of finding[of]) addTo(all, name, involvement);
     }
@@ -122,9 +122,9 @@ export function indexIncidentLinks(
 /** The first involvement of a user or key, skipping those of a deleted one with the same name or handle. */
 export function findIncidentLink(
   all: readonly IncidentLink[] | undefined,
-  created: number | null,
+  createdUsecs: number | null,
 ): IncidentLink | undefined {
-  return all?.find(({ finding }) => finding.last >= (created ?? -Infinity));
+  return all?.find(({ finding }) => finding.lastUsecs >= (createdUsecs ?? -Infinity));
 }
 
 export interface ItemColumnLayout<Own> extends Omit<ColumnView, 'id' | 'title'> {

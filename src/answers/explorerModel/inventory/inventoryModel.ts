@@ -127,7 +127,7 @@ export class InventoryModel {
   /** The logs, if they are replayed, are of one cluster and have an event with a time. */
   private get set(): LogSet | undefined {
     const { logSet, facts } = this.source;
-    return logSet?.refusal === undefined && Number.isFinite(facts.record?.first)
+    return logSet?.refusal === undefined && Number.isFinite(facts.record?.firstUsecs)
       ? logSet
       : undefined;
   }
@@ -146,7 +146,7 @@ export class InventoryModel {
     const { to } = this.source.selection.search.time;
     return this.state.get([set, to], function* () {
       const record = yield* set.record();
-      return buildNamedState(record, to === Infinity ? record.last : to - 1);
+      return buildNamedState(record, to === Infinity ? record.lastUsecs : to - 1);
     });
   }
 
@@ -332,7 +332,7 @@ function whyNoState(
   if (state.isReading) return undefined;
   if (events.length === 0)
     return plainNote(l10n.t('There are no audit events, so no users or keys are known.'));
-  return record?.first === Infinity ? warningNote(whyNoRecord(logs)) : undefined;
+  return record?.firstUsecs === Infinity ? warningNote(whyNoRecord(logs)) : undefined;
 }
 
 function nothingFound(kind: InventoryKind, search: Search, all: number): PageNote {

@@ -155,7 +155,7 @@ export function inventoryLimitNotes(
     );
   }
   if (!facts.record.isFromStart && !hasListing) {
-    const first = format.date(facts.first);
+    const first = format.date(facts.firstUsecs);
     const older =
       kind === 'keys'
         ? l10n.t('Older keys are here only if an event names them.')

@@ -45,8 +45,12 @@ export function* buildKeyInventory(known: InventoryFacts): Steps<InventoryConten
   yield* visitInSteps(known.state.keys.filter(mayBePersistent), (key) => {
     const { handle, label, owner, madeBy, made, sharedWith, type, origin, lastExport } = key;
     const users = [owner ?? [], madeBy ?? [], key.inferredSharedWith ?? sharedWith ?? []].flat();
-    const isExport = ({ finding }: { finding: { time: number; last: number } }): boolean =>
-      lastExport !== null && finding.time <= lastExport && lastExport <= finding.last;
+    const isExport = ({
+      finding,
+    }: {
+      finding: { timeUsecs: number; lastUsecs: number };
+    }): boolean =>
+      lastExport !== null && finding.timeUsecs <= lastExport && lastExport <= finding.lastUsecs;
     items.push({
       term: `key:${handle}`,
       text: toSearchText(label, label && formatKeyLabel(label), handle, type, origin, ...users),
@@ -127,18 +131,18 @@ function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): St
   yield* eachInSteps(nonSessionKeys.length, (index) => {
     const key = nonSessionKeys.at(index);
     const { ended } = key;
-    if (ended === undefined || ended.time > at || key.endedUnlogged) return;
+    if (ended === undefined || ended.timeUsecs > at || key.endedUnlogged) return;
     if (existsAt(key, record.hsms, at)) return;
-    const { time } = ended;
-    const label = record.names.keyOf(key, time)?.label;
+    const { timeUsecs } = ended;
+    const label = record.names.keyOf(key, timeUsecs)?.label;
     const handle = String(key.handle);
     const by = record.senderOf(ended.event).name;
     const users = [by ?? [], describeCreation(record, key.created).madeBy ?? []].flat();
     const term = formatTerm('key', handle);
     const sentence = (): string =>
       by === undefined
-        ? l10n.t('Deleted on {0}.', format.date(time))
-        : l10n.t('Deleted on {0} by {1}.', format.date(time), formatName(by));
+        ? l10n.t('Deleted on {0}.', format.date(timeUsecs))
+        : l10n.t('Deleted on {0} by {1}.', format.date(timeUsecs), formatName(by));
     members.push({
       term,
       text: toSearchText(label, handle, ...users),
@@ -146,9 +150,9 @@ function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): St
       keys: [{ handle, label: label ?? null }],
       hsms: [],
       count: 1,
-      time,
+      time: timeUsecs,
       describe: () => [
-        { text: record.names.text(key.handle, time), search: term },
+        { text: record.names.text(key.handle, timeUsecs), search: term },
         quietText(` ${sentence()}`),
       ],
     });

@@ -1,7 +1,7 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
 import { formatName, formatHsm } from '../../../cluster/phrases';
-import { itemTimes } from '../../../cluster/series';
+import { itemTimesUsecs } from '../../../cluster/series';
 import { roleOfUserType } from '../../../cluster/record/clusterState';
 import { userKey } from '../../../log/table/sender';
 import { termName } from '../../../log/reference/terms';
@@ -40,18 +40,18 @@ function groupDeletedUsers({ facts: { record }, state, format }: InventoryFacts)
   const members = record.users.toReversed().flatMap(({ name, type, created, ended }) => {
     if (
       ended === undefined ||
-      ended.time > state.at ||
-      current.get(name) === (created?.time ?? null)
+      ended.timeUsecs > state.at ||
+      current.get(name) === (created?.timeUsecs ?? null)
     )
       return [];
     const role = roleOfUserType(type);
     const by = record.senderOf(ended.event).name;
     const sentences = () => [
       role === null ? [] : `${printable(capitalised(termName(role)), 64)}.`,
-      created === undefined ? [] : l10n.t('Created on {0}.', format.date(created.time)),
+      created === undefined ? [] : l10n.t('Created on {0}.', format.date(created.timeUsecs)),
       by === undefined
-        ? l10n.t('Deleted on {0}.', format.date(ended.time))
-        : l10n.t('Deleted on {0} by {1}.', format.date(ended.time), formatName(by)),
+        ? l10n.t('Deleted on {0}.', format.date(ended.timeUsecs))
+        : l10n.t('Deleted on {0} by {1}.', format.date(ended.timeUsecs), formatName(by)),
     ];
     return member(name, () => ` ${sentences().flat().join(' ')}`);
   });
@@ -66,12 +66,12 @@ function groupDeletedUsers({ facts: { record }, state, format }: InventoryFacts)
 
 function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGroup {
   const older = facts.record.users.filter(
-    ({ created }) => (created?.time ?? -Infinity) <= state.at,
+    ({ created }) => (created?.timeUsecs ?? -Infinity) <= state.at,
   );
   const users = new Set([...older, ...state.users].map(({ name }) => userKey(name)));
   const spans = new Map<SummaryMember, readonly number[]>();
   for (const [name, refusals] of facts.refusedLogins.byUser) {
-    const times = itemTimes(refusals);
+    const times = itemTimesUsecs(refusals);
     const count = (): string => (times.length === 1 ? '' : ` ${format.count(times.length)}×`);
     if (!users.has(userKey(name))) spans.set(member(name, count, times.length), times);
   }

@@ -60,7 +60,7 @@ export function* buildUserInventory(known: InventoryFacts): Steps<InventoryConte
       involvement: findIncidentLink(involved.get(name), made),
       state: user,
       owned: own.length,
-      refused: refusals.filter(({ time }) => time > since).length,
+      refused: refusals.filter(({ timeUsecs }) => timeUsecs > since).length,
       usual: usual(user),
     });
   });
@@ -74,7 +74,7 @@ function describeUsualWork({
   history,
   state,
 }: InventoryFacts): (user: InventoryUser) => string {
-  const begun = verdict?.routine.filter(({ first }) => first <= state.at) ?? [];
+  const begun = verdict?.routine.filter(({ firstUsecs }) => firstUsecs <= state.at) ?? [];
   const routines = groupBy(begun, ({ user }) => user);
   return ({ name, role }) => {
     if (role === applianceUser) return l10n.t('Used by AWS to keep the HSMs in sync');
@@ -158,6 +158,6 @@ function usualCell({ usual, involvement, state }: UserItem, { format }: Inventor
   const { finding, level } = involvement;
   const { who, action = finding.headline } = finding.wording;
   const headline = who === formatName(state.name) ? action : finding.headline;
-  const below = [{ text: `${format.shortDate(finding.time)}: ${headline}` }];
+  const below = [{ text: `${format.shortDate(finding.timeUsecs)}: ${headline}` }];
   return { content: [{ text: usual }], below, tone: level };
 }

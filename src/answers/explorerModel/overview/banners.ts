@@ -68,8 +68,8 @@ function isInScope(located: LocatedIncident, { scope, events }: ExplorerFacts): 
 function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner {
   const { format } = facts;
   const { incident, search } = located;
-  const { level, headline, time, isOngoing } = incident;
-  const start = format.dayAndTime(time);
+  const { level, headline, timeUsecs, isOngoing } = incident;
+  const start = format.dayAndTime(timeUsecs);
   return {
     incident: {
       badge: formatLevel(level),

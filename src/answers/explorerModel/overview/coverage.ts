@@ -170,7 +170,7 @@ function formatHsms(
   );
   const hsms = [...all].filter(isSearched);
   const replayed = record?.hsms.filter(({ name }) => isSearched(name)) ?? [];
-  const deleted = replayed.filter(({ ended }) => ended !== undefined).length;
+  const deleted = replayed.filter(({ endedUsecs }) => endedUsecs !== undefined).length;
   let which = l10n.t('All {0} HSMs', format.count(hsms.length));
   if (replayed.length > 1 && replayed.some(({ name }) => record?.isGuessed(name)))
     which = l10n.t('Probably {0} HSMs', format.count(replayed.length));

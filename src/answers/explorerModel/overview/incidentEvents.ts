@@ -19,23 +19,23 @@ export interface IncidentEvents {
   /** The positions of its own events and their copies on other HSMs, without earlier evidence. */
   readonly events: readonly number[];
   /** The time of its first step, Unix µs. */
-  readonly from: number;
+  readonly fromUsecs: number;
 }
 
 /** About a millisecond of work. */
 const eventsPerStep = 1024;
 
 export function* locateIncidentEvents(
-  { steps, findings, time }: Incident,
+  { steps, findings, timeUsecs }: Incident,
   { logs, events }: MergedLogs,
 ): Steps<IncidentEvents> {
   const { times } = events.columns;
   const positionOf = (event: EventRef | undefined): number | undefined =>
     event === undefined ? undefined : findRowPosition(logOf(event), rowOf(event), logs, events);
   // A finding about state is dated at the end of the log, long after its event.
-  const from = steps
+  const fromUsecs = steps
     .flatMap(({ event }) => times[positionOf(event) ?? -1] ?? [])
-    .reduce((least, own) => (own > -Infinity ? Math.min(least, own) : least), time);
+    .reduce((least, own) => (own > -Infinity ? Math.min(least, own) : least), timeUsecs);
   const positions: number[] = [];
   const own = new Set<number>();
   /** The events on either side of a gap or a silence, whose copies say nothing about it. */
@@ -47,12 +47,12 @@ export function* locateIncidentEvents(
       if (position === undefined) return;
       positions.push(position);
       // Keep earlier evidence only for a finding about a silence or a state, which has no other events.
-      if (finding.isState || !(events.timeAt(position) < from)) kept.add(position);
+      if (finding.isState || !(events.usecsAt(position) < fromUsecs)) kept.add(position);
     };
     yield* visitInSteps(finding.allEvents, cite, eventsPerStep);
   }
   yield* addCopies(own, events);
-  return { positions, events: distinct([...own, ...edges]), from };
+  return { positions, events: distinct([...own, ...edges]), fromUsecs };
 }
 
 /** Adds the other events of each event's action, except for the connections that precede a login. */

@@ -33,19 +33,21 @@ export function buildHsmLanes(
   const { missing, state, format } = facts;
   const { currentHsms } = state;
   // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
-  const endOf = ({ name, ended, last }: Hsm): number =>
-    ended ?? (record.isGuessed(name) || currentHsms?.includes(name) === false ? last : Infinity);
+  const endOf = ({ name, endedUsecs, lastUsecs }: Hsm): number =>
+    endedUsecs ??
+    (record.isGuessed(name) || currentHsms?.includes(name) === false ? lastUsecs : Infinity);
   const inSpan = (usecs: number): number =>
     Math.min(Math.max(usecsToMs(usecs), span.from), span.to);
   const isIn = (usecs: number): boolean =>
     usecsToMs(usecs) >= span.from && usecsToMs(usecs) < span.to;
-  const isBeforeSearched = ({ last }: Hsm): boolean => last < (searched?.ends[0] ?? -Infinity);
+  const isBeforeSearched = ({ lastUsecs }: Hsm): boolean =>
+    lastUsecs < (searched?.ends[0] ?? -Infinity);
   return record.hsms
     .filter((hsm) => !isBeforeSearched(hsm))
-    .filter((hsm) => usecsToMs(endOf(hsm)) >= span.from && usecsToMs(hsm.first) <= span.to)
+    .filter((hsm) => usecsToMs(endOf(hsm)) >= span.from && usecsToMs(hsm.firstUsecs) <= span.to)
     .map((hsm) => {
       const spans: [number, number][] = [];
-      let from = hsm.first;
+      let from = hsm.firstUsecs;
       const breaks = [
         ...missing.filter((gap) => gap.hsm === hsm.name),
         ...unreadTimesOfHsm(facts, hsm.name),
@@ -56,16 +58,16 @@ export function buildHsmLanes(
         from = Math.max(from, gap.to);
       }
       spans.push([inSpan(from), inSpan(endOf(hsm))]);
-      const restarts = hsm.restarts.filter(isIn).map((time) => ({
-        time: usecsToMs(time),
+      const restarts = hsm.restartsUsecs.filter(isIn).map((time) => ({
+        timeMs: usecsToMs(time),
         title: l10n.t('Restarted at {0}', format.moment(time)),
         isWarning: false,
       }));
-      const end = hsm.ended;
+      const end = hsm.endedUsecs;
       const ended =
         end === undefined || !isIn(end)
           ? []
-          : [{ time: usecsToMs(end), title: l10n.t('Its log ended'), isWarning: false }];
+          : [{ timeMs: usecsToMs(end), title: l10n.t('Its log ended'), isWarning: false }];
       return {
         hsm: hsm.name,
         name: shortHsm(hsm.name),
@@ -134,8 +136,8 @@ export function* buildHistoryLanes(
     const time = columns.times[position] ?? NaN;
     const what = toPlainText(describeKind(kind, formatEventKeys(events, names, position)));
     const mark = {
-      time: usecsToMs(time),
-      title: l10n.t('{0}: {1}', format.moment(events.timeAt(position)), what),
+      timeMs: usecsToMs(time),
+      title: l10n.t('{0}: {1}', format.moment(events.usecsAt(position)), what),
       label: labelOf(kind),
       isWarning: kind.facts.ended === OutcomeCode.failure || isExport(kind),
     };
@@ -143,12 +145,13 @@ export function* buildHistoryLanes(
   }
   return record.hsms.flatMap((hsm) => {
     const isGone = state.currentHsms?.includes(hsm.name) === false;
-    const to = isGone ? Math.min(span.to, usecsToMs(hsm.last)) : span.to;
+    const to = isGone ? Math.min(span.to, usecsToMs(hsm.lastUsecs)) : span.to;
     const spans = entries.flatMap((entry) => findHeldRanges(entry, hsm, { ...span, to }));
     const own = marks.get(hsm.name) ?? [];
     if (spans.length === 0 && own.length === 0) return [];
-    const isRestored = hsm.restores.some(({ at }) => usecsToMs(at) === spans[0]?.[0]);
-    const hasEnded = hsm.ended !== undefined && usecsToMs(hsm.ended) === spans.at(-1)?.[1];
+    const isRestored = hsm.restores.some(({ atUsecs }) => usecsToMs(atUsecs) === spans[0]?.[0]);
+    const hasEnded =
+      hsm.endedUsecs !== undefined && usecsToMs(hsm.endedUsecs) === spans.at(-1)?.[1];
     return {
       hsm: hsm.name,
       name: shortHsm(hsm.name),
@@ -172,7 +175,7 @@ export function buildKeyNotes(
   if (record === undefined || entry === undefined || others.length > 0 || spanSeveralClusters(logs))
     return [];
   const note = (at: number, text: string): InsertedLine => ({
-    time: at,
+    timeUsecs: at,
     line: () => ({
       kind: 'note',
       time: format.time(at),
@@ -186,10 +189,10 @@ export function buildKeyNotes(
     const restored = l10n.t('{0} was restored from a backup, most likely with the key', name);
     const deleted = l10n.t('Its copy was deleted with HSM {0}', name);
     return findHeldRanges(entry, hsm, span).flatMap(([from, to]) => [
-      ...(hsm.restores.some(({ at }) => usecsToMs(at) === from)
+      ...(hsm.restores.some(({ atUsecs }) => usecsToMs(atUsecs) === from)
         ? [note(msToUsecs(from), restored)]
         : []),
-      ...(usecsToMs(hsm.ended ?? NaN) === to ? [note(msToUsecs(to), deleted)] : []),
+      ...(usecsToMs(hsm.endedUsecs ?? NaN) === to ? [note(msToUsecs(to), deleted)] : []),
     ]);
   });
 }
@@ -201,12 +204,12 @@ function findHeldRanges(
   { from, to }: MsRange,
 ): readonly (readonly [number, number])[] {
   const changes = [
-    hsm.first,
-    entry.created?.time,
-    entry.ended?.time,
-    hsm.ended,
-    ...hsm.restores.map(({ at }) => at),
-    ...entry.marks.flatMap((mark) => (mark.hsm === hsm ? mark.time : [])),
+    hsm.firstUsecs,
+    entry.created?.timeUsecs,
+    entry.ended?.timeUsecs,
+    hsm.endedUsecs,
+    ...hsm.restores.map(({ atUsecs }) => atUsecs),
+    ...entry.marks.flatMap((mark) => (mark.hsm === hsm ? mark.timeUsecs : [])),
   ].flatMap((time) => (time !== undefined && Number.isFinite(time) ? time : []));
   const times = [...new Set([msToUsecs(from), ...changes, msToUsecs(to)])].sort(
     (one, other) => one - other,
@@ -215,7 +218,7 @@ function findHeldRanges(
   times.forEach((time, index) => {
     const next = times[index + 1];
     if (next === undefined || usecsToMs(next) <= from || usecsToMs(time) >= to) return;
-    if (entry.created !== undefined && time < entry.created.time) return;
+    if (entry.created !== undefined && time < entry.created.timeUsecs) return;
     if (!isOnHsm(entry, hsm, time)) return;
     const last = spans.at(-1);
     if (last?.[1] === usecsToMs(time)) last[1] = Math.min(usecsToMs(next), to);

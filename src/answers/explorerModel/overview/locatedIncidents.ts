@@ -14,7 +14,7 @@ import { asksForTerm } from '../../../log/search/searchEdits';
 export interface LocatedIncident extends IncidentEvents {
   readonly incident: Incident;
   /** The time of its last step, Unix µs. */
-  readonly to: number;
+  readonly toUsecs: number;
   /** The search for its events. If it has none, like a call in CloudTrail, for those around its time. */
   readonly search: string;
 }
@@ -33,9 +33,9 @@ export function* locateIncidents(
   const all: LocatedIncident[] = [];
   for (const incident of incidents) {
     const own = yield* locateIncidentEvents(incident, facts);
-    const { id, last: to } = incident;
-    const search = own.events.length > 0 ? incidentTerm(id) : searchAround(own.from, to);
-    all.push({ ...own, incident, to, search });
+    const { id, lastUsecs: toUsecs } = incident;
+    const search = own.events.length > 0 ? incidentTerm(id) : searchAround(own.fromUsecs, toUsecs);
+    all.push({ ...own, incident, toUsecs, search });
   }
   return {
     incidents: all.filter(({ incident }) => incident.review === undefined),
@@ -53,7 +53,10 @@ export function showEventsLabel(
 }
 
 /** What a search needs to know of an incident or a finding. */
-export interface LocatedFinding extends Pick<LocatedIncident, 'positions' | 'from' | 'to'> {
+export interface LocatedFinding extends Pick<
+  LocatedIncident,
+  'positions' | 'fromUsecs' | 'toUsecs'
+> {
   readonly incident: Pick<Incident, 'users' | 'keys'>;
 }
 
@@ -64,9 +67,9 @@ export interface LocatedFinding extends Pick<LocatedIncident, 'positions' | 'fro
 export function matchesFinding(
   { text, terms, time }: Search,
   found: EventSet,
-  { incident, positions, from, to }: LocatedFinding,
+  { incident, positions, fromUsecs, toUsecs }: LocatedFinding,
 ): boolean {
-  const isInTime = to >= time.from && from < time.to;
+  const isInTime = toUsecs >= time.from && fromUsecs < time.to;
   if (decideTerms(terms, () => undefined) === true) return isInTime;
   if (positions.length > 0) return positions.some((position) => found.has(position));
   const named = [

@@ -77,9 +77,11 @@ export function buildSubjectBanner(
   const user = record.users.findLast(
     (one) => subject.user !== undefined && isSameUser(one.name, subject.user),
   );
-  const loss = user && findUserLoss(record, user, record.last);
+  const loss = user && findUserLoss(record, user, record.lastUsecs);
   if (loss !== undefined)
-    sentences.push([{ text: l10n.t('unknown on every HSM since {0}', format.date(loss.time)) }]);
+    sentences.push([
+      { text: l10n.t('unknown on every HSM since {0}', format.date(loss.timeUsecs)) },
+    ]);
   const name: RichTextPart = {
     text:
       subject.key === undefined
@@ -119,7 +121,7 @@ function findExportTimes(
         rootDistance[position] === 0 &&
         events.keyHandles.handles(keys[position] ?? 0).includes(key),
     )
-    .map((position) => events.timeAt(position))
+    .map((position) => events.usecsAt(position))
     .filter((time) => !(time >= end));
 }
 

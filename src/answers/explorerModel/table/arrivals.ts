@@ -9,12 +9,12 @@ export interface Arrivals {
 }
 
 /** The time at which every fold ends: the next midnight, or the start of the arrivals. Unix µs. */
-export function findFoldLimit(
+export function findFoldLimitUsecs(
   usecs: number,
   format: TimeFormatter,
   arrivals: Arrivals | undefined,
 ): number {
-  const midnight = format.nextDay(usecs);
+  const midnight = format.nextDayUsecs(usecs);
   return arrivals !== undefined && usecs < arrivals.fromUsecs
     ? Math.min(midnight, arrivals.fromUsecs)
     : midnight;

@@ -57,7 +57,7 @@ export function buildEventDetails(
   const log = logs[logIndex]?.log;
   if (kind === undefined || log === undefined) return undefined;
   const event = log.eventAlone(row);
-  const time = folds.events.timeAt(position);
+  const time = folds.events.usecsAt(position);
   const cause = verdict === undefined ? [] : explainOldPassword(kind, time, verdict);
   const explanation = outcomeOf(event) === 'failure' ? adviceOf(event) : meaningOf(event);
   const paragraphs: RichText[] = [
@@ -124,8 +124,8 @@ function explainOldPassword(
   const finding = findings.find(
     (one) =>
       one.rule.id === 'old-password' &&
-      one.time <= time &&
-      time <= one.last &&
+      one.timeUsecs <= time &&
+      time <= one.lastUsecs &&
       one.users.some((name) => isSameUser(name, user)),
   );
   if (finding === undefined) return [];
@@ -163,7 +163,7 @@ function explainSender(
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
   if (sender.login === undefined) return fillSentence(sentence, who, l10n.t('other events'));
   const [table, login] = [record.tableOf(sender.login), rowOf(sender.login)];
-  const time = table.time(login);
+  const time = table.timeUsecs(login);
   const sequence = formatTerm('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
     text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', format.time(time)),

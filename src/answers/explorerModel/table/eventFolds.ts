@@ -7,7 +7,7 @@ import { summariseFold, type FoldSummary } from './foldSummary';
 import type { EventSet } from '../columns/eventSet';
 import { inBatches } from '../../../log/collections/batches';
 import type { TimeFormatter } from '../timeFormatter';
-import { type Arrivals, findFoldLimit } from './arrivals';
+import { type Arrivals, findFoldLimitUsecs } from './arrivals';
 
 /** About a millisecond of work. */
 const eventsPerStep = 32_768;
@@ -44,7 +44,7 @@ export class EventFolds {
     { order, alone, arrivals }: FoldOptions,
   ): Steps<EventFolds> {
     const positions = yield* orderByAction(events, found);
-    const findLimit = (usecs: number): number => findFoldLimit(usecs, format, arrivals);
+    const findLimit = (usecs: number): number => findFoldLimitUsecs(usecs, format, arrivals);
     const builder = new FoldBuilder(events, positions, findLimit, alone);
     while (builder.next(eventsPerStep)) yield;
     const firsts = builder.firsts.subarray(0, builder.length);
@@ -82,7 +82,7 @@ export class EventFolds {
   }
 
   /** The time that a fold is sorted by, Unix µs. */
-  timeOf(fold: number): number {
+  usecsOf(fold: number): number {
     return this.events.columns.times[this.anchorOf(fold)] ?? NaN;
   }
 

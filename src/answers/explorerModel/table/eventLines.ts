@@ -76,7 +76,7 @@ function buildEventLine(
   hsms: readonly string[],
   repeated: EventLineView['repeated'],
 ): Omit<EventLineView, 'fold'> {
-  const time = folds.events.timeAt(position);
+  const time = folds.events.usecsAt(position);
   const { opcode } = kind.facts;
   const who = formatSenderCell(kind);
   const lock: RichTextPart = {
@@ -162,14 +162,14 @@ function findRegularPause(context: TableContext, line: FoldSummary): number | un
   const { rootDistance } = events.columns;
   const rootOf = (position = 0): number => position - (rootDistance[position] ?? 0);
   let previous = rootOf(counted[0]);
-  const span = events.timeAt(rootOf(counted.at(-1))) - events.timeAt(previous);
+  const span = events.usecsAt(rootOf(counted.at(-1))) - events.usecsAt(previous);
   const meanUsecs = span / (rounds - 1);
   if (rounds < 3 || !(meanUsecs >= secondUsecs)) return undefined;
   const tolerance = Math.max(secondUsecs, maxUnevenness * meanUsecs);
   for (const position of counted) {
     const root = rootOf(position);
     if (root === previous) continue;
-    const pause = events.timeAt(root) - events.timeAt(previous);
+    const pause = events.usecsAt(root) - events.usecsAt(previous);
     if (!(Math.abs(pause - meanUsecs) <= tolerance)) return undefined;
     previous = root;
   }

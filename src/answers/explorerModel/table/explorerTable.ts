@@ -65,9 +65,9 @@ export class ExplorerTable {
       missing.length > maxGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
-            { time: one.from, line: () => buildGapLine(one, false, format, state.canFetch) },
+            { timeUsecs: one.from, line: () => buildGapLine(one, false, format, state.canFetch) },
             {
-              time: one.to,
+              timeUsecs: one.to,
               id: gapId(one),
               line: () => buildGapLine(one, true, format, state.canFetch),
             },
@@ -106,7 +106,7 @@ export class ExplorerTable {
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
       if (at === undefined) continue;
-      if (at.kind === 'day') lines.push({ kind: 'day', content: format.heading(at.time) });
+      if (at.kind === 'day') lines.push({ kind: 'day', content: format.heading(at.timeUsecs) });
       else lines.push(at.kind === 'inserted' ? at.line() : this.buildLine(this.rowOf(at)));
     }
     return lines;
@@ -254,10 +254,10 @@ function buildArrivalsLine(
   { sinceUsecs, fromUsecs }: Arrivals,
   format: TimeFormatter,
 ): InsertedLine | undefined {
-  const first = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < fromUsecs);
+  const first = partitionPoint(folds.length, (fold) => folds.usecsOf(fold) < fromUsecs);
   if (first === folds.length) return undefined;
   return {
-    time: folds.timeOf(first),
+    timeUsecs: folds.usecsOf(first),
     line: () => ({
       kind: 'divider',
       content: [{ text: l10n.t('New since {0}', format.moment(sinceUsecs)) }],

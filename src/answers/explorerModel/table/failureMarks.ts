@@ -34,7 +34,7 @@ export function findFailureMarks(
   };
   const failsBetween = (ends: readonly SideFold[]): boolean => {
     const times = ends.map(({ side, fold }) =>
-      (side === 'audit' ? folds : clientFolds).timeOf(fold),
+      (side === 'audit' ? folds : clientFolds).usecsOf(fold),
     );
     const [from, to] = [Math.min(...times), Math.max(...times)];
     const timeOf = (at: number): number => events.columns.times[counts.failures[at] ?? -1] ?? NaN;

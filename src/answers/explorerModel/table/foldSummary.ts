@@ -72,8 +72,8 @@ export function summariseFold(
     // The HSM that executed the command comes first.
     hsms: [...new Set([kind.hsm, ...hsms])],
     mixed,
-    from: events.timeAt(whole[from] ?? 0),
-    to: events.timeAt(whole[to - 1] ?? 0),
+    from: events.usecsAt(whole[from] ?? 0),
+    to: events.usecsAt(whole[to - 1] ?? 0),
   };
 }
 

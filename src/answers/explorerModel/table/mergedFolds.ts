@@ -4,8 +4,7 @@ import type { EventFolds } from './eventFolds';
 /** Folds in order of time. */
 export interface TimedFolds {
   readonly length: number;
-  /** Unix µs. */
-  timeOf(fold: number): number;
+  usecsOf(fold: number): number;
 }
 
 /** Audit folds by the time of their last event, which is the one they show when the newest is first. */
@@ -13,11 +12,11 @@ export function byLastEvent(folds: EventFolds): TimedFolds {
   const { length, events, positions } = folds;
   return {
     length,
-    timeOf: (fold) => {
+    usecsOf: (fold) => {
       const last = events.columns.times[positions[folds.rangeOf(fold)[1] - 1] ?? 0] ?? NaN;
       // Copies of an action may overlap the next one, and these times have to ascend.
-      const next = fold + 1 < length ? folds.timeOf(fold + 1) : Infinity;
-      return Math.max(folds.timeOf(fold), Math.min(last, next));
+      const next = fold + 1 < length ? folds.usecsOf(fold + 1) : Infinity;
+      return Math.max(folds.usecsOf(fold), Math.min(last, next));
     },
   };
 }
@@ -51,15 +50,15 @@ export class MergedFolds implements TimedFolds {
   }
 
   positionOf({ side, fold }: SideFold): number {
-    const time = this[side].timeOf(fold);
+    const time = this[side].usecsOf(fold);
     const other = side === 'audit' ? this.client : this.audit;
     const comesFirst = (one: number): boolean =>
-      side === 'audit' ? other.timeOf(one) < time : other.timeOf(one) <= time;
+      side === 'audit' ? other.usecsOf(one) < time : other.usecsOf(one) <= time;
     return fold + partitionPoint(other.length, comesFirst);
   }
 
-  timeOf(position: number): number {
+  usecsOf(position: number): number {
     const { side, fold } = this.at(position);
-    return this[side].timeOf(fold);
+    return this[side].usecsOf(fold);
   }
 }

@@ -29,8 +29,8 @@ export function describeRawField(
   const indexed = decodeEvent(text, { kind: log.event(row).kind, start: 0, end: text.length });
   const locate = (number: number, other: number): PhrasePart => {
     const { table } = logs[number] ?? log;
-    const time = table.time(other);
-    const isSameDay = format.date(time) === format.date(log.table.time(row));
+    const time = table.timeUsecs(other);
+    const isSameDay = format.date(time) === format.date(log.table.timeUsecs(row));
     const when = isSameDay
       ? l10n.t('at {0}', format.time(time))
       : l10n.t('on {0}', format.date(time));
@@ -40,7 +40,7 @@ export function describeRawField(
       event: eventIdOfRow(table, other),
     };
   };
-  const locale = new Locale(format.now, language, format.zone);
+  const locale = new Locale(format.nowMs, language, format.zone);
   const event = trimRawEvent(indexed, text);
   const field = event?.fields[fieldNumber];
   if (event !== undefined && field !== undefined)

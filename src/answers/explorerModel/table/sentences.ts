@@ -68,7 +68,7 @@ export function describeKind(
   const parts = fillSubject(l10n.t(ofSessionKey ?? known.done), subject);
   const { created, ended } = keyEntry ?? {};
   if (kind.command !== 'destroy-key' || created === undefined || ended === undefined) return parts;
-  const after = kind.isTimed ? formatElapsed(created.time, ended.time) : [];
+  const after = kind.isTimed ? formatElapsed(created.timeUsecs, ended.timeUsecs) : [];
   return [
     ...parts,
     ...after.map((length): RichTextPart => ({
@@ -114,7 +114,7 @@ export function describeEventAt(
   const { log, row } = folds.events.eventAt(position);
   const table = logs[log]?.table;
   const part = (key: ExactNumber): RichTextPart =>
-    keyPart(key, names?.label(key, folds.events.timeAt(position)));
+    keyPart(key, names?.label(key, folds.events.usecsAt(position)));
   const first = formatEventKeys(folds.events, names, position);
   const other = table && readOtherKey(table, row) && table.exactHandle(row, 'key');
   const subject = other ? fillSentence(l10n.t('{0} or {1}'), first, part(other)) : first;
@@ -240,7 +240,7 @@ export function formatEventKeys(
     .handles(events.columns.keys[position] ?? 0)
     .flatMap((key, index) => [
       ...(index > 0 ? [{ text: ', ' }] : []),
-      keyPart(key, names?.label(key, events.timeAt(position))),
+      keyPart(key, names?.label(key, events.usecsAt(position))),
     ]);
 }
 

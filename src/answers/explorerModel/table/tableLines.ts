@@ -4,7 +4,7 @@ import type { TimedFolds } from './mergedFolds';
 import type { TableLine } from '../viewModel';
 
 export type LineSlot =
-  | { readonly kind: 'day'; readonly time: number }
+  | { readonly kind: 'day'; readonly timeUsecs: number }
   | ({ readonly kind: 'inserted' } & InsertedLine)
   /** A fold or a single event. */
   | { readonly kind: 'fold'; readonly fold: number }
@@ -13,8 +13,7 @@ export type LineSlot =
 
 /** A line between the events, such as the start of a gap. */
 export interface InsertedLine {
-  /** Unix µs. */
-  readonly time: number;
+  readonly timeUsecs: number;
   /** For `findLineById`. */
   readonly id?: string;
   readonly line: () => TableLine;
@@ -42,10 +41,11 @@ export class TableLines {
     private readonly open: ReadonlyMap<number, number>,
   ) {
     const days = this.days(format);
-    const dayOf = (time: number): number => (Number.isFinite(time) ? format.dayStart(time) : time);
+    const dayOf = (time: number): number =>
+      Number.isFinite(time) ? format.dayStartUsecs(time) : time;
     const gaps = edges
-      .toSorted((one, other) => one.time - other.time)
-      .map((edge) => ({ fold: this.firstFrom(edge.time), edge, day: dayOf(edge.time) }));
+      .toSorted((one, other) => one.timeUsecs - other.timeUsecs)
+      .map((edge) => ({ fold: this.firstFrom(edge.timeUsecs), edge, day: dayOf(edge.timeUsecs) }));
     // A gap may fall on a day without shown events.
     for (const { fold, day } of gaps) {
       if (!days.some(({ time }) => dayOf(time) === day))
@@ -58,7 +58,7 @@ export class TableLines {
     ].sort((one, other) => one.fold - other.fold);
     if (order === 'newest') days.reverse();
     for (const { from, to, time } of days) {
-      this.add(1, () => ({ kind: 'day', time }));
+      this.add(1, () => ({ kind: 'day', timeUsecs: time }));
       const parts: (() => void)[] = [];
       let next = from;
       for (const { fold, edge, day } of cuts) {
@@ -83,15 +83,17 @@ export class TableLines {
   /** The first fold at or after a time. */
   private firstFrom(time: number): number {
     const { folds } = this;
-    return partitionPoint(folds.length, (fold) => folds.timeOf(fold) < time);
+    return partitionPoint(folds.length, (fold) => folds.usecsOf(fold) < time);
   }
 
   private days(format: TimeFormatter): { from: number; to: number; time: number }[] {
     const { folds } = this;
     const days: { from: number; to: number; time: number }[] = [];
     for (let from = 0; from < folds.length;) {
-      const time = folds.timeOf(from);
-      const to = this.firstFrom(Number.isFinite(time) ? format.nextDay(time) : -Number.MAX_VALUE);
+      const time = folds.usecsOf(from);
+      const to = this.firstFrom(
+        Number.isFinite(time) ? format.nextDayUsecs(time) : -Number.MAX_VALUE,
+      );
       days.push({ from, to: Math.max(to, from + 1), time });
       from = Math.max(to, from + 1);
     }

@@ -39,12 +39,12 @@ export function* foldTableTop(
     if (edge === undefined || !Number.isFinite(edge)) return undefined;
     const part = isNewest ? new EventSet(cut, events.length, found) : new EventSet(0, cut, found);
     const folds = yield* EventFolds.build(facts, part, options);
-    const midnight = isNewest ? format.nextDay(edge) : format.dayStart(edge);
-    const earlier = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < midnight);
+    const midnight = isNewest ? format.nextDayUsecs(edge) : format.dayStartUsecs(edge);
+    const earlier = partitionPoint(folds.length, (fold) => folds.usecsOf(fold) < midnight);
     const [from, to] = isNewest ? [earlier, folds.length] : [0, earlier];
     // Each day adds a heading. They matter only if there are few folds.
     const days = Array.from({ length: Math.min(to - from, top.lines) }, (_, at) =>
-      format.dayStart(folds.timeOf(from + at)),
+      format.dayStartUsecs(folds.usecsOf(from + at)),
     );
     const topLines = to - from + new Set(days).size;
     if (topLines >= top.lines) return { folds, topLines };

@@ -74,10 +74,10 @@ export function isOnOwnNewKeys(
   rows: readonly ActionRow[],
   { facts, thresholds }: AuditContext,
 ): boolean {
-  return rows.every(({ key, sender, time }) => {
+  return rows.every(({ key, sender, timeUsecs }) => {
     if (key?.created === undefined || sender === undefined) return false;
     return (
-      time - key.created.time < thresholds.newKeyAge &&
+      timeUsecs - key.created.timeUsecs < thresholds.newKeyAge &&
       facts.senders.of(key.created.event) === sender
     );
   });

@@ -99,48 +99,48 @@ export class Activity implements Act {
   }
 
   /** @param login for a login, its index among the record's logins */
-  add(ref: EventRef, time: number, login = none): void {
+  add(ref: EventRef, timeUsecs: number, login = none): void {
     if (login !== none) this.logins.add(login);
     this.refs.add(ref);
-    this.timeList.add(time);
+    this.timeList.add(timeUsecs);
   }
 
   get count(): number {
     return this.timeList.length;
   }
 
-  get first(): number {
-    return this.timeAt(0);
+  get firstUsecs(): number {
+    return this.usecsAt(0);
   }
 
-  get last(): number {
-    return this.timeAt(this.count - 1);
+  get lastUsecs(): number {
+    return this.usecsAt(this.count - 1);
   }
 
   /** The index of the first act at or after a time, which is also how many came before it. */
-  indexAt(time: number): number {
-    return firstAtLeast(this.times, time);
+  indexAt(timeUsecs: number): number {
+    return firstAtLeast(this.times, timeUsecs);
   }
 
   /** How many acts are in [from, to). */
-  countBetween(from: number, to: number): number {
-    return this.indexAt(to) - this.indexAt(from);
+  countBetween(fromUsecs: number, toUsecs: number): number {
+    return this.indexAt(toUsecs) - this.indexAt(fromUsecs);
   }
 
   /** The UTC days that have acts, each by its start in Unix µs. */
-  get perDay(): readonly { readonly day: number; readonly count: number }[] {
+  get perDay(): readonly { readonly dayStartUsecs: number; readonly count: number }[] {
     const days = [];
     for (let from = 0; from < this.count;) {
-      const start = dayOf(this.timeAt(from)) * dayUsecs;
+      const start = dayOf(this.usecsAt(from)) * dayUsecs;
       const to = Math.max(from + 1, this.indexAt(start + dayUsecs));
-      days.push({ day: start, count: to - from });
+      days.push({ dayStartUsecs: start, count: to - from });
       from = to;
     }
     return days;
   }
 
   private copyAct(from: Activity, index: number): void {
-    this.add(from.refs.at(index), from.timeAt(index), from.logins.at(index));
+    this.add(from.refs.at(index), from.usecsAt(index), from.logins.at(index));
   }
 
   filter(isKept: (index: number) => boolean): Activity {
@@ -198,12 +198,12 @@ export class Activity implements Act {
     return this.timeList.values();
   }
 
-  timeAt(index: number): number {
+  usecsAt(index: number): number {
     return this.timeList.at(index);
   }
 
   rowAt(index: number): ActionRow {
-    return new ActionRow(this.facts, this.refs.at(index), this.timeAt(index));
+    return new ActionRow(this.facts, this.refs.at(index), this.usecsAt(index));
   }
 
   rows({ from, to }: ActRange = { from: 0, to: this.count }): ActionRow[] {
@@ -235,7 +235,7 @@ export class Activity implements Act {
       // If an event names two keys, the one that the previous event also named is the wrapping key.
       const handle = first === previous ? (facts.otherKeyOf(this.refs.at(at)) ?? first) : first;
       previous = first;
-      keys[at] = handle === undefined ? none : facts.record.keys.indexAt(handle, this.timeAt(at));
+      keys[at] = handle === undefined ? none : facts.record.keys.indexAt(handle, this.usecsAt(at));
     });
     return (this.knownKeys = keys);
   }
@@ -251,8 +251,8 @@ export class Activity implements Act {
   }
 
   /** The first login later than a time. */
-  loginAfter(time: number): LoginRow | undefined {
-    return this.loginRowAt(this.indexAt(time + 1));
+  loginAfter(timeUsecs: number): LoginRow | undefined {
+    return this.loginRowAt(this.indexAt(timeUsecs + 1));
   }
 }
 

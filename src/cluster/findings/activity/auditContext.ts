@@ -9,7 +9,7 @@ import {
   type RuleSet,
   type Thresholds,
 } from '../rules/rule';
-import { dayOf, countDays, endOf, splitRuns, startOf, type Timed } from '../../series';
+import { dayOf, countDays, endUsecsOf, splitRuns, startUsecsOf, type Timed } from '../../series';
 import type { Activity, AccountFamily, ActivitySubject } from './activity';
 import type { ActivityHistory } from './history';
 import type { RecordFacts } from './recordFacts';
@@ -23,7 +23,7 @@ export interface AuditInput {
   /** The family of each account that belongs to one. */
   readonly families: ReadonlyMap<string, AccountFamily>;
   /** When a log group was read, Unix µs. */
-  readonly readAt: number | undefined;
+  readonly readAtUsecs: number | undefined;
 }
 
 /** The members of a finding that `markIncidentActs` reads. */
@@ -65,7 +65,7 @@ export class AuditContext {
     [this.facts, this.history, this.thresholds] = [facts, history, resolveThresholds(rules)];
     this.rules = new Map(rules.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
     this.families = [...new Set(input.families.values())];
-    this.setUpEnd = findInitialisation(facts) + this.thresholds.setUpPeriod;
+    this.setUpEnd = findInitialisationUsecs(facts) + this.thresholds.setUpPeriod;
     this.bySubject = groupBy(activities, ({ subject }) => subject);
     this.byKind = groupBy(activities, ({ kind }) => kind);
   }
@@ -136,9 +136,12 @@ export class AuditContext {
       for (const own of [evidence, rows]) {
         const [first] = own;
         const login = first instanceof ActionRow ? first.login : undefined;
-        if (!login || startOf(own) - login.time > this.thresholds.occasionPause) continue;
-        const last = endOf(this.splitOccasions(own)[0] ?? []);
-        addTo(this.incidentLogins, this.subjectOf(login.user), { time: login.time, last });
+        if (!login || startUsecsOf(own) - login.timeUsecs > this.thresholds.occasionPause) continue;
+        const lastUsecs = endUsecsOf(this.splitOccasions(own)[0] ?? []);
+        addTo(this.incidentLogins, this.subjectOf(login.user), {
+          timeUsecs: login.timeUsecs,
+          lastUsecs,
+        });
       }
   }
 
@@ -156,52 +159,59 @@ export class AuditContext {
   withoutIncidentLogins(activity: Activity): Activity {
     const own = this.withoutIncidents(activity);
     const isApart = new Uint8Array(own.count);
-    for (const { time, last = time } of this.incidentLogins.get(activity.subject) ?? [])
-      isApart.fill(1, own.indexAt(time), own.indexAt(last + 1));
+    for (const { timeUsecs, lastUsecs = timeUsecs } of this.incidentLogins.get(activity.subject) ??
+      [])
+      isApart.fill(1, own.indexAt(timeUsecs), own.indexAt(lastUsecs + 1));
     return isApart.includes(1) ? own.filter((at) => isApart[at] === 0) : own;
   }
 
   /** Counts the days on which a subject had worked before a time, going by its most regular activity. */
-  countPastDays(subject: ActivitySubject, time: number, most = Infinity): number {
+  countPastDays(subject: ActivitySubject, timeUsecs: number, most = Infinity): number {
     const days = this.workOf(subject).map((own) =>
-      countDays(own.times.subarray(0, own.indexAt(time)), most),
+      countDays(own.times.subarray(0, own.indexAt(timeUsecs)), most),
     );
     return Math.max(0, ...days);
   }
 
   /** Whether a time is so early in the log that work which seems to begin then may be older than the log. */
-  isEarly(time: number): boolean {
-    return time - this.facts.first < this.thresholds.learningPeriod;
+  isEarly(timeUsecs: number): boolean {
+    return timeUsecs - this.facts.firstUsecs < this.thresholds.learningPeriod;
   }
 
-  isInSetUp(time: number): boolean {
-    return time < this.setUpEnd;
+  isInSetUp(timeUsecs: number): boolean {
+    return timeUsecs < this.setUpEnd;
   }
 
   /** The time that the log covers, up to the end of the audited period, in µs. */
   get length(): number {
-    return this.facts.end - this.facts.first;
+    return this.facts.endUsecs - this.facts.firstUsecs;
   }
 
   /**
    * The time up to which the absence of events means that nothing happened, Unix µs. A file ends with
    * its last event. A log group also shows that nothing has been delivered since.
    */
-  get horizon(): number {
+  get horizonUsecs(): number {
     const { facts, thresholds } = this;
-    const { readAt = -Infinity } = this.input;
-    return Math.max(facts.end, Math.min(facts.to - 1, readAt - thresholds.deliveryDelay));
+    const { readAtUsecs = -Infinity } = this.input;
+    return Math.max(
+      facts.endUsecs,
+      Math.min(facts.toUsecs - 1, readAtUsecs - thresholds.deliveryDelay),
+    );
   }
 
   /** The time up to which a silence that has not ended is measured, Unix µs. */
-  get now(): number {
-    return Math.max(this.horizon, Math.min(this.facts.to - 1, this.input.readAt ?? -Infinity));
+  get nowUsecs(): number {
+    return Math.max(
+      this.horizonUsecs,
+      Math.min(this.facts.toUsecs - 1, this.input.readAtUsecs ?? -Infinity),
+    );
   }
 
   /** The same context, as if no event could be late. */
   withoutDelay(): AuditContext {
-    const readAt = this.now + this.thresholds.deliveryDelay;
-    return new AuditContext({ ...this.input, readAt }, this.activities, this.routines);
+    const readAtUsecs = this.nowUsecs + this.thresholds.deliveryDelay;
+    return new AuditContext({ ...this.input, readAtUsecs }, this.activities, this.routines);
   }
 
   get isTooShort(): boolean {
@@ -217,15 +227,15 @@ export class AuditContext {
  * When the cluster was initialised, or -Infinity. An HSM that is initialised after a login, or
  * then restored from a backup, joins an older cluster.
  */
-export function findInitialisation(facts: RecordFacts): number {
+export function findInitialisationUsecs(facts: RecordFacts): number {
   const { record, events } = facts;
-  const firstLogin = record.logins.length > 0 ? record.logins.at(0).known : Infinity;
+  const firstLogin = record.logins.length > 0 ? record.logins.at(0).knownUsecs : Infinity;
   for (const event of events.ofCommand('initialise')) {
-    const time = record.timeOf(event);
+    const time = record.usecsOf(event);
     if (!(time <= firstLogin)) continue;
     const hsm = record.hsms.find(({ name }) => name === facts.hsmOf(event));
     const isRestored = hsm?.restores.some(
-      ({ at, backup }) => at <= firstLogin && backup !== 'nothing',
+      ({ atUsecs, backup }) => atUsecs <= firstLogin && backup !== 'nothing',
     );
     if (isRestored !== true) return time;
   }

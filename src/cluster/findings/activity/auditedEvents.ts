@@ -28,13 +28,13 @@ export class AuditedEvents {
     this.opcodes = record.events.opcodes;
   }
 
-  /** @param to the end of the audited period, Unix µs, exclusive */
-  static *read(record: ClusterRecord, to: number): Steps<AuditedEvents> {
+  /** @param toUsecs the end of the audited period, Unix µs, exclusive */
+  static *read(record: ClusterRecord, toUsecs: number): Steps<AuditedEvents> {
     const events = new AuditedEvents(record);
     for (const [name, list] of record.events.lists) {
-      const kept = to > record.last ? list : new NumberList<EventRef>();
+      const kept = toUsecs > record.lastUsecs ? list : new NumberList<EventRef>();
       const keep = (at: number): void => {
-        if (record.timeOf(list.at(at)) < to) kept.add(list.at(at));
+        if (record.usecsOf(list.at(at)) < toUsecs) kept.add(list.at(at));
       };
       if (kept !== list) yield* eachInSteps(list.length, keep);
       events.lists.set(name, kept.values());
@@ -74,7 +74,7 @@ export class AuditedEvents {
         const ref = list[at] ?? noEvent;
         if (record.originalOf(logOf(ref), rowOf(ref)) !== undefined) return;
         read.refs[count] = ref;
-        read.times[count++] = record.timeOf(ref);
+        read.times[count++] = record.usecsOf(ref);
       };
       yield* eachInSteps(list.length, add, rowsPerStep);
     }

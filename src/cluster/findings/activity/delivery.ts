@@ -13,16 +13,16 @@ export type Delivery = ReadonlyMap<Hsm, number>;
  */
 export function estimateDelivery(
   { hsms, logins, names }: ClusterRecord,
-  readAt: number,
+  readAtUsecs: number,
   delay: number,
 ): Delivery {
-  const loginAt = (at: number): number => logins.at(at).known;
-  const isSilent = ({ last }: Hsm): boolean => {
-    const missed = partitionPoint(logins.length, (at) => loginAt(at) <= last + copyDelayUsecs);
+  const loginAt = (at: number): number => logins.at(at).knownUsecs;
+  const isSilent = ({ lastUsecs }: Hsm): boolean => {
+    const missed = partitionPoint(logins.length, (at) => loginAt(at) <= lastUsecs + copyDelayUsecs);
     return missed < logins.length && loginAt(logins.length - 1) - loginAt(missed) > delay;
   };
   const isGone = (hsm: Hsm): boolean =>
-    hsm.ended !== undefined || names.calls?.findCall(hsm, 'DeleteHsm') !== undefined;
-  const expected = hsms.filter((hsm) => hsm.last > 0 && !isGone(hsm) && !isSilent(hsm));
-  return new Map(expected.map((hsm) => [hsm, Math.max(hsm.last, readAt - delay)]));
+    hsm.endedUsecs !== undefined || names.calls?.findCall(hsm, 'DeleteHsm') !== undefined;
+  const expected = hsms.filter((hsm) => hsm.lastUsecs > 0 && !isGone(hsm) && !isSilent(hsm));
+  return new Map(expected.map((hsm) => [hsm, Math.max(hsm.lastUsecs, readAtUsecs - delay)]));
 }

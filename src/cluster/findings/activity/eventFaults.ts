@@ -58,14 +58,15 @@ function findMissingLabel({
 export function* findEventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
   const faults = new Map<string, Fault & { count: number }>();
   const add = (fault: Fault): void => {
-    const { kind, label, hsm, opcode, time = NaN } = fault;
-    const key = [kind, label, hsm, opcode, dayOf(time)].join('\n');
+    const { kind, label, hsm, opcode, timeUsecs = NaN } = fault;
+    const key = [kind, label, hsm, opcode, dayOf(timeUsecs)].join('\n');
     getOrAdd(faults, key, () => ({ ...fault, count: 0 })).count++;
   };
   for (const [logIndex, log] of record.logs.entries())
     if (!log.isCopy) yield* scanLog(record, log, logIndex, add);
   for (const { name: hsm, renumbered, isMixed } of record.hsms) {
-    for (const { ref: event, time } of renumbered) add({ kind: 'renumbered', hsm, event, time });
+    for (const { ref: event, timeUsecs } of renumbered)
+      add({ kind: 'renumbered', hsm, event, timeUsecs });
     if (isMixed) add({ kind: hsmIdIn(hsm) === hsm ? 'renumbered' : 'mixed-hsms', hsm });
   }
   for (const hsm of findUnreadableHsms(record)) add({ kind: 'unknown-opcodes', hsm });
@@ -95,10 +96,10 @@ function* scanLog(
       if (isUntimed ? row === 0 && isCutHarmless(log, record) : !defects.get(shape)) continue;
       const defect = defects.get(shape) ?? { kind: 'no-time', label: 'Time' };
       const timed = table.timedRow(row);
-      const time = record.timeOf(toEventRef(logIndex, timed < 0 ? row + 1 : timed));
+      const time = record.usecsOf(toEventRef(logIndex, timed < 0 ? row + 1 : timed));
       const { opcode } = shape.facts;
       const event = toEventRef(logIndex, row);
-      add({ ...defect, hsm: hsmOfRow(log, row), opcode, event, time: time || undefined });
+      add({ ...defect, hsm: hsmOfRow(log, row), opcode, event, timeUsecs: time || undefined });
     }
     first += rows;
     yield;
@@ -108,12 +109,14 @@ function* scanLog(
 /** Whether a log's cut first event hides nothing: its HSM has no earlier event, or another log spans it. */
 function isCutHarmless(log: RecordLog, { hsms, logs }: ClusterRecord): boolean {
   if (log.table.length < 2) return false;
-  const [time, hsm] = [log.table.time(1), hsmOfRow(log, 1)];
+  const [time, hsm] = [log.table.timeUsecs(1), hsmOfRow(log, 1)];
   const spans = (other: RecordLog): boolean =>
-    other.table.time(0) < time &&
-    time <= other.table.time(other.table.length - 1) &&
+    other.table.timeUsecs(0) < time &&
+    time <= other.table.timeUsecs(other.table.length - 1) &&
     hsmOfRow(other, 0) === hsm;
-  return hsms.some(({ name, first }) => name === hsm && time <= first) || logs.some(spans);
+  return (
+    hsms.some(({ name, firstUsecs }) => name === hsm && time <= firstUsecs) || logs.some(spans)
+  );
 }
 
 /** Finds the HSMs with only unknown opcodes, to which no rule applies. Unknown ones among known ones are normal. */

@@ -20,7 +20,7 @@ export function isOfFamily(family: AccountFamily, name: unknown, context: AuditC
 /** A crypto user whose creation is in the log. */
 interface CreatedUser {
   readonly user: UserEntry;
-  readonly time: number;
+  readonly timeUsecs: number;
 }
 
 /** The part of a generated name that varies: everything from its first number or hexadecimal word. */
@@ -65,19 +65,20 @@ export function* findFamilies(
     facts.record.users,
     (user) => {
       const { name, created, type } = user;
-      if (created === undefined || created.time >= facts.to || type !== 'CN_CRYPTO_USER') return;
+      if (created === undefined || created.timeUsecs >= facts.toUsecs || type !== 'CN_CRYPTO_USER')
+        return;
       // A name that is used again is one account.
       if (facts.usersNamed(name).length > 1) return;
       const creator = facts.record.senderOf(created.event).name;
-      if (creator !== undefined) addTo(byCreator, creator, { user, time: created.time });
+      if (creator !== undefined) addTo(byCreator, creator, { user, timeUsecs: created.timeUsecs });
     },
     512,
   );
   const families = new Map<string, AccountFamily>();
-  const isBrief = ({ user, time }: CreatedUser): boolean =>
-    Math.min(user.ended?.time ?? Infinity, facts.end) - time < shortLife;
-  const isUsedLate = ({ user, time }: CreatedUser): boolean =>
-    (logins.get(user.name)?.last ?? time) - time >= shortLife;
+  const isBrief = ({ user, timeUsecs }: CreatedUser): boolean =>
+    Math.min(user.ended?.timeUsecs ?? Infinity, facts.endUsecs) - timeUsecs < shortLife;
+  const isUsedLate = ({ user, timeUsecs }: CreatedUser): boolean =>
+    (logins.get(user.name)?.lastUsecs ?? timeUsecs) - timeUsecs >= shortLife;
   for (const created of byCreator.values()) {
     for (const [stem, all] of groupByStem(created)) {
       if (stem === '' || splitRuns(all.sort(byTime), occasionPause).length <= habitOccasions)

@@ -34,7 +34,7 @@ export interface Fault {
   /** How many events or locations are affected; 1 by default. */
   readonly count?: number | undefined;
   /** When the first of them was, Unix µs. All are on that day. Without a time, it is in every period. */
-  readonly time?: number | undefined;
+  readonly timeUsecs?: number | undefined;
   readonly event?: EventRef | undefined;
   readonly opcode?: string | undefined;
   /** The line that the events lack, or that cannot be read. */

@@ -24,29 +24,29 @@ export interface ActivityHistory {
   readonly backups: Activity;
   readonly restores: Activity;
   /** When keys were copied to or from an HSM whose log is absent, Unix µs. */
-  readonly unseenCopies: readonly number[];
+  readonly unseenCopiesUsecs: readonly number[];
 }
 
 export function* readActivityHistory(facts: RecordFacts): Steps<ActivityHistory> {
   const logins = new Map<string, Activity>();
   const times = new NumberList();
   yield* eachInSteps(facts.record.logins.length, (number) => {
-    const { user, since, event } = facts.record.logins.at(number);
-    if (since === undefined || event === undefined || !(since < facts.to)) return;
+    const { user, sinceUsecs, event } = facts.record.logins.at(number);
+    if (sinceUsecs === undefined || event === undefined || !(sinceUsecs < facts.toUsecs)) return;
     const own = getOrAdd(
       logins,
       user,
       () => new Activity(facts, user, { verb: 'login', object: 'cluster' }),
     );
-    own.add(event, since, number);
-    times.add(since);
+    own.add(event, sinceUsecs, number);
+    times.add(sinceUsecs);
   });
   const backups = yield* readServiceActivity('backup-end', facts);
   const restores = yield* readServiceActivity('restore-end', facts);
   const activities = yield* readWork(facts);
-  const unseenCopies = yield* findUnseenCopies(facts);
+  const unseenCopiesUsecs = yield* findUnseenCopies(facts);
   const loginTimes = times.values().sort();
-  return { activities, logins, loginTimes, backups, restores, unseenCopies };
+  return { activities, logins, loginTimes, backups, restores, unseenCopiesUsecs };
 }
 
 function* readServiceActivity(command: ReplayCommand, facts: RecordFacts): Steps<Activity> {
@@ -69,14 +69,14 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   for (const [handle, count] of lasting)
     areAllLasting.set(handle, record.keys.withHandle(handle).length === count);
   const actsOf = memoize((verb: Verb) => memoize((object: ObjectClass) => ({ verb, object })));
-  const classify: Classifier = ({ facts: { verb }, key, otherKey, time }, ref) => {
+  const classify: Classifier = ({ facts: { verb }, key, otherKey, timeUsecs }, ref) => {
     if (verb === undefined) return undefined;
     const isSure = otherKey === 0 && areAllLasting.get(key);
     if (isSure !== false) return actsOf(verb)(isSure ? 'persistent keys' : 'session keys');
-    return actsOf(verb)(classifyObject(new ActionRow(facts, ref, time), verb, facts));
+    return actsOf(verb)(classifyObject(new ActionRow(facts, ref, timeUsecs), verb, facts));
   };
   const activities = yield* groupBySender(record.events.work.values(), classify, facts);
-  return activities.sort((one, other) => one.first - other.first);
+  return activities.sort((one, other) => one.firstUsecs - other.firstUsecs);
 }
 
 export function classifyObject(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
@@ -85,7 +85,7 @@ export function classifyObject(row: ActionRow, verb: Verb, facts: RecordFacts): 
     return row.keyKind === 'session' ? 'session keys' : 'persistent keys';
   if (verb === 'createUser') return row.createsAdmin ? 'admins' : 'users';
   if (row.isOwnAccount === true) return 'own password';
-  const type = facts.userAt(row.user ?? '', row.time)?.type;
+  const type = facts.userAt(row.user ?? '', row.timeUsecs)?.type;
   return type?.endsWith('OFFICER') === true ? 'admins' : 'users';
 }
 
@@ -131,9 +131,9 @@ function* groupBySender(
   yield* eachInSteps(refs.length, (at) => {
     const ref = refs[at] ?? noEvent;
     const event = facts.record.fieldsOf(ref);
-    const { time } = event;
-    const act = time < facts.to && facts.originalOf(ref) === ref && classify(event, ref);
-    if (act) activityOf(act)(facts.senders.of(ref)).add(ref, time);
+    const { timeUsecs } = event;
+    const act = timeUsecs < facts.toUsecs && facts.originalOf(ref) === ref && classify(event, ref);
+    if (act) activityOf(act)(facts.senders.of(ref)).add(ref, timeUsecs);
   });
   // The order of the replay can differ from that of the printed times.
   for (const [at, activity] of activities.entries()) activities[at] = yield* activity.sortByTime();

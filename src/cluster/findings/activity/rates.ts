@@ -65,12 +65,12 @@ export function formatRoutineRate({ times, count }: Activity, total: number): st
 export function formatUsualRate(
   activity: Activity,
   context: AuditContext,
-  until = Infinity,
+  untilUsecs = Infinity,
 ): string {
   const own = context.withoutIncidentLogins(activity);
-  const usual = own.times.subarray(0, own.indexAt(until));
+  const usual = own.times.subarray(0, own.indexAt(untilUsecs));
   if (countDays(usual, 2) > 1) return formatRate(usual);
-  return l10n.t('{0} so far', formatTimes(activity.indexAt(until)));
+  return l10n.t('{0} so far', formatTimes(activity.indexAt(untilUsecs)));
 }
 
 function isRound(rate: number): boolean {

@@ -52,22 +52,22 @@ export class RecordFacts {
   private readonly gapLists = new Map<string | undefined, GapList>();
   private usersByName: ReadonlyMap<string, readonly UserEntry[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
-  readonly end: number;
+  readonly endUsecs: number;
   /** The time up to which the events of all HSMs have arrived; Infinity for files. */
-  readonly caughtUp: number;
+  readonly caughtUpUsecs: number;
   /** The time of the first event of the logs. */
-  readonly first: number;
+  readonly firstUsecs: number;
   /** The indexes of all keys other than session keys, which are usually far more. */
   private readonly lasting = new IntegerList();
   /** How many session keys were created in the audited period. */
   sessionKeyCount = 0;
   /** When a quorum was first set; Infinity if none was. */
-  readonly firstQuorum: number;
+  readonly firstQuorumUsecs: number;
   readonly senders: SenderIds;
   /** What could hide a command from the rules, whatever the audited period. */
   faults: readonly Fault[] = [];
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
-  readonly expiredUntil: number;
+  readonly expiredUntilUsecs: number;
   /** Maps each failed command or refused login to its events on all HSMs. */
   private failures: ReadonlyMap<EventRef, readonly EventRef[]> | undefined;
   private cachedCompleteSince: number | undefined;
@@ -77,37 +77,50 @@ export class RecordFacts {
 
   private constructor(
     readonly record: ClusterRecord,
-    readonly from: number,
-    readonly to: number,
+    readonly fromUsecs: number,
+    readonly toUsecs: number,
     readonly events: AuditedEvents,
     readonly isPart: boolean,
     readonly refusedLogins: RefusedLogins,
     readonly delivery: Delivery,
   ) {
-    this.caughtUp = Math.min(...delivery.values());
-    this.first = record.first;
-    const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * dayUsecs);
-    this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
+    this.caughtUpUsecs = Math.min(...delivery.values());
+    this.firstUsecs = record.firstUsecs;
+    const lost = record.gaps.filter(
+      (gap) => gap.isBeginning && gap.to < this.firstUsecs + 3 * dayUsecs,
+    );
+    this.expiredUntilUsecs = Math.max(this.firstUsecs, ...lost.map((gap) => gap.to));
     this.senders = new SenderIds(record);
-    this.end = Math.min(to - 1, record.last);
-    this.firstQuorum = record.quorums.reduce((least, { time }) => Math.min(least, time), Infinity);
+    this.endUsecs = Math.min(toUsecs - 1, record.lastUsecs);
+    this.firstQuorumUsecs = record.quorums.reduce(
+      (least, { timeUsecs }) => Math.min(least, timeUsecs),
+      Infinity,
+    );
   }
 
   /**
-   * @param from the start of the audited period, Unix µs, inclusive
-   * @param to its end, exclusive
+   * @param fromUsecs the start of the audited period, Unix µs, inclusive
+   * @param toUsecs its end, exclusive
    * @param isPart true if only some of the cluster's logs, or only some of their time, were loaded
    */
   static *read(
     record: ClusterRecord,
-    from: number,
-    to: number,
+    fromUsecs: number,
+    toUsecs: number,
     isPart = false,
     delivery: Delivery = new Map(),
   ): Steps<RecordFacts> {
-    const events = yield* AuditedEvents.read(record, to);
+    const events = yield* AuditedEvents.read(record, toUsecs);
     const refusedLogins = yield* RefusedLogins.read(record, events);
-    const facts = new RecordFacts(record, from, to, events, isPart, refusedLogins, delivery);
+    const facts = new RecordFacts(
+      record,
+      fromUsecs,
+      toUsecs,
+      events,
+      isPart,
+      refusedLogins,
+      delivery,
+    );
     yield* facts.readCopies();
     yield* eachInSteps(record.keys.length, (at) => facts.readKey(at), 4096);
     return facts;
@@ -116,7 +129,7 @@ export class RecordFacts {
   private readKey(index: number): void {
     const key = this.record.keys.at(index);
     if (this.record.names.kindOf(key) !== 'session') this.lasting.add(index);
-    else if (this.isInPeriod(key.created?.time ?? NaN)) this.sessionKeyCount++;
+    else if (this.isInPeriod(key.created?.timeUsecs ?? NaN)) this.sessionKeyCount++;
   }
 
   /** All keys other than session keys. */
@@ -140,7 +153,7 @@ export class RecordFacts {
   /** The key of a command, if it had only just been created. */
   private newKeyOf(event: EventRef): KeyEntry | undefined {
     const key = this.findKey(event);
-    return this.record.timeOf(event) - (key?.created?.time ?? -Infinity) < copyDelayUsecs
+    return this.record.usecsOf(event) - (key?.created?.timeUsecs ?? -Infinity) < copyDelayUsecs
       ? key
       : undefined;
   }
@@ -158,14 +171,15 @@ export class RecordFacts {
 
   /** Lists the faults in the audited period, optionally only those from a given time on. */
   faultsSince(later = -Infinity): readonly Fault[] {
-    const since = Math.max(this.from, later);
+    const since = Math.max(this.fromUsecs, later);
     return this.faults.filter(
-      ({ time }) => time === undefined || (time >= since && time < this.to),
+      ({ timeUsecs }) =>
+        timeUsecs === undefined || (timeUsecs >= since && timeUsecs < this.toUsecs),
     );
   }
 
-  isInPeriod(time: number): boolean {
-    return time >= this.from && time < this.to;
+  isInPeriod(timeUsecs: number): boolean {
+    return timeUsecs >= this.fromUsecs && timeUsecs < this.toUsecs;
   }
 
   hsmOf(event: EventRef): string {
@@ -195,15 +209,17 @@ export class RecordFacts {
   }
 
   /** The HSMs that are in the cluster at a time. */
-  hsmsAt(time: number): readonly Hsm[] {
-    return this.record.hsms.filter((hsm) => hsm.first <= time && this.endOf(hsm) > time);
+  hsmsAt(timeUsecs: number): readonly Hsm[] {
+    return this.record.hsms.filter(
+      (hsm) => hsm.firstUsecs <= timeUsecs && this.endUsecsOf(hsm) > timeUsecs,
+    );
   }
 
   /** The time of an HSM's end marker, or else of its deletion in CloudTrail; Infinity without either. */
-  endOf(hsm: Hsm): number {
-    if (hsm.ended !== undefined) return hsm.ended;
+  endUsecsOf(hsm: Hsm): number {
+    if (hsm.endedUsecs !== undefined) return hsm.endedUsecs;
     const deletion = this.record.names.calls?.findCall(hsm, 'DeleteHsm');
-    return deletion === undefined ? Infinity : Math.max(deletion.time, hsm.last);
+    return deletion === undefined ? Infinity : Math.max(deletion.timeUsecs, hsm.lastUsecs);
   }
 
   /**
@@ -211,28 +227,32 @@ export class RecordFacts {
    * events that are lost just before one leave no gap. Only later events prove that the log is complete,
    * or, in a log group, that `deliveryDelay` has passed.
    */
-  wroteAfter(hsm: Hsm, time: number): boolean {
+  wroteAfter(hsm: Hsm, timeUsecs: number): boolean {
     const restart = hsm.transitions.find(
-      (transition) => transition.what === 'restart' && transition.time > time,
+      (transition) => transition.what === 'restart' && transition.timeUsecs > timeUsecs,
     );
-    return (restart?.before?.time ?? this.delivery.get(hsm) ?? hsm.last) > time + copyDelayUsecs;
+    return (
+      (restart?.before?.timeUsecs ?? this.delivery.get(hsm) ?? hsm.lastUsecs) >
+      timeUsecs + copyDelayUsecs
+    );
   }
 
   /** Whether the logs have every event of an inclusive time range, from every HSM. */
-  isComplete(from: number, to: number): boolean {
+  isComplete(fromUsecs: number, toUsecs: number): boolean {
     return (
-      !this.lacksOtherHsms(from) &&
-      this.gapsBetween(from, to).length === 0 &&
-      this.hsmsAt(from).every((hsm) => this.wroteAfter(hsm, to))
+      !this.lacksOtherHsms(fromUsecs) &&
+      this.gapsBetween(fromUsecs, toUsecs).length === 0 &&
+      this.hsmsAt(fromUsecs).every((hsm) => this.wroteAfter(hsm, toUsecs))
     );
   }
 
   /** Whether an HSM joined or restarted shortly before a time, so that running clients log in to it. */
-  isJoinTime(time: number, within = reconnectUsecs): boolean {
-    const isRecent = (began: number): boolean => time >= began && time - began < within;
+  isJoinTime(timeUsecs: number, within = reconnectUsecs): boolean {
+    const isRecent = (began: number): boolean => timeUsecs >= began && timeUsecs - began < within;
     return this.record.hsms.some(
-      ({ first, restarts }) =>
-        (first > this.first + within && isRecent(first)) || restarts.some(isRecent),
+      ({ firstUsecs, restartsUsecs }) =>
+        (firstUsecs > this.firstUsecs + within && isRecent(firstUsecs)) ||
+        restartsUsecs.some(isRecent),
     );
   }
 
@@ -242,20 +262,20 @@ export class RecordFacts {
   }
 
   /** The gaps that overlap an inclusive time range. */
-  gapsBetween(from: number, to: number, hsm?: string): readonly HsmGap[] {
+  gapsBetween(fromUsecs: number, toUsecs: number, hsm?: string): readonly HsmGap[] {
     const { gaps, earliest } = this.gapsOf(hsm);
     const found: HsmGap[] = [];
-    const first = partitionPoint(gaps.length, (at) => (gaps[at]?.to ?? 0) < from);
-    for (let at = first; (earliest[at] ?? Infinity) <= to && at < gaps.length; at++) {
+    const first = partitionPoint(gaps.length, (at) => (gaps[at]?.to ?? 0) < fromUsecs);
+    for (let at = first; (earliest[at] ?? Infinity) <= toUsecs && at < gaps.length; at++) {
       const gap = gaps[at];
-      if (gap !== undefined && gap.from <= to) found.push(gap);
+      if (gap !== undefined && gap.from <= toUsecs) found.push(gap);
     }
     return found;
   }
 
   /** Whether the log looks filtered between a time and the end of the period. */
-  looksFiltered(since = this.from): boolean {
-    return this.gapsBetween(since, this.end).some((gap) => gap.looksFiltered);
+  looksFiltered(since = this.fromUsecs): boolean {
+    return this.gapsBetween(since, this.endUsecs).some((gap) => gap.looksFiltered);
   }
 
   private gapsOf(hsm: string | undefined): GapList {
@@ -273,24 +293,26 @@ export class RecordFacts {
    * The time after which no login or user change can be missing, Unix µs. Every HSM records those,
    * so a gap hides none while another HSM's log is complete.
    */
-  get completeSince(): number {
+  get completeSinceUsecs(): number {
     if (this.cachedCompleteSince !== undefined) return this.cachedCompleteSince;
-    const { record, end } = this;
+    const { record, endUsecs } = this;
     const isCovered = ({ from, to }: HsmGap): boolean =>
       record.hsms.some(
         (hsm) =>
-          hsm.first <= Math.max(from, this.first) &&
-          hsm.last + copyDelayUsecs >= to &&
-          this.gapsBetween(from, Math.min(to, end), hsm.name).length === 0,
+          hsm.firstUsecs <= Math.max(from, this.firstUsecs) &&
+          hsm.lastUsecs + copyDelayUsecs >= to &&
+          this.gapsBetween(from, Math.min(to, endUsecs), hsm.name).length === 0,
       );
-    const last = record.gaps.findLast((gap) => gap.from <= end && !isCovered(gap));
-    return (this.cachedCompleteSince = record.isMixed ? end : Math.min(end, last?.to ?? -Infinity));
+    const last = record.gaps.findLast((gap) => gap.from <= endUsecs && !isCovered(gap));
+    return (this.cachedCompleteSince = record.isMixed
+      ? endUsecs
+      : Math.min(endUsecs, last?.to ?? -Infinity));
   }
 
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */
   get showsAllUsers(): boolean {
     const hasBeginning = this.record.users.some(({ isFirst }) => isFirst);
-    return !this.isPart && hasBeginning && this.completeSince === -Infinity;
+    return !this.isPart && hasBeginning && this.completeSinceUsecs === -Infinity;
   }
 
   /** The users that have had a name, oldest first. */
@@ -300,73 +322,85 @@ export class RecordFacts {
   }
 
   /** The user that had a name at a time, or else the first to get it later. */
-  userAt(name: string, time: number): UserEntry | undefined {
+  userAt(name: string, timeUsecs: number): UserEntry | undefined {
     const users = this.usersNamed(name);
     const begin = (at: number): number =>
-      (users[at]?.created ?? users[at]?.appeared)?.time ?? -Infinity;
-    return users[Math.max(0, lastNotAbove(users.length, begin, time))];
+      (users[at]?.created ?? users[at]?.appeared)?.timeUsecs ?? -Infinity;
+    return users[Math.max(0, lastNotAbove(users.length, begin, timeUsecs))];
   }
 
   /** The users that have a name at a time: at most one for each role, unless a deletion is missing. */
-  usersAt(name: string, time: number): readonly UserEntry[] {
+  usersAt(name: string, timeUsecs: number): readonly UserEntry[] {
     return this.usersNamed(name).filter(
       ({ created, ended }) =>
-        (created?.time ?? -Infinity) <= time && time <= (ended?.time ?? Infinity),
+        (created?.timeUsecs ?? -Infinity) <= timeUsecs &&
+        timeUsecs <= (ended?.timeUsecs ?? Infinity),
     );
   }
 
   /** When the account of a login was created; -Infinity if the log does not show it. */
-  creationOf({ user, time }: { readonly user: string; readonly time: number }): number {
-    const [oldest] = this.usersAt(user, time);
-    return oldest?.created?.time ?? -Infinity;
+  creationUsecsOf({
+    user,
+    timeUsecs,
+  }: {
+    readonly user: string;
+    readonly timeUsecs: number;
+  }): number {
+    const [oldest] = this.usersAt(user, timeUsecs);
+    return oldest?.created?.timeUsecs ?? -Infinity;
   }
 
-  failuresBefore(login: { readonly user: string; readonly time: number }): WrongPasswords {
-    return this.refusedLogins.before(login.user, login.time, () => this.creationOf(login));
+  failuresBefore(login: { readonly user: string; readonly timeUsecs: number }): WrongPasswords {
+    return this.refusedLogins.before(login.user, login.timeUsecs, () =>
+      this.creationUsecsOf(login),
+    );
   }
 
   /** The deletion of the user that last had a name, if no user has that name at the given time. */
-  deletionOf(name: string, time: number): Change | undefined {
-    const { ended } = this.userAt(name, time) ?? {};
-    return ended !== undefined && ended.time < time ? ended : undefined;
+  deletionOf(name: string, timeUsecs: number): Change | undefined {
+    const { ended } = this.userAt(name, timeUsecs) ?? {};
+    return ended !== undefined && ended.timeUsecs < timeUsecs ? ended : undefined;
   }
 
   /** Whether, at the end of the period, no HSM has this user although the log shows no deletion. */
   isLost(name: string): boolean {
-    const user = this.userAt(name, this.end);
-    return user !== undefined && findUserLoss(this.record, user, this.end) !== undefined;
+    const user = this.userAt(name, this.endUsecs);
+    return user !== undefined && findUserLoss(this.record, user, this.endUsecs) !== undefined;
   }
 
   /** Counts the known crypto officers at a time, optionally excluding one. */
-  countOfficers(time: number, without?: string): number {
+  countOfficers(timeUsecs: number, without?: string): number {
     this.officers ??= this.record.users.filter(({ type }) => type === officerType);
     const names = this.officers.flatMap((user) => {
       const { name, created, ended, activated, marks } = user;
       const isThere =
         name !== without &&
-        (activated?.time ?? created?.time ?? marks[0]?.time ?? Infinity) <= time &&
-        (ended?.time ?? Infinity) > time;
-      return isThere && findUserLoss(this.record, user, time) === undefined ? name : [];
+        (activated?.timeUsecs ?? created?.timeUsecs ?? marks[0]?.timeUsecs ?? Infinity) <=
+          timeUsecs &&
+        (ended?.timeUsecs ?? Infinity) > timeUsecs;
+      return isThere && findUserLoss(this.record, user, timeUsecs) === undefined ? name : [];
     });
     return new Set(names).size;
   }
 
   /** When a user was last logged in, as of the end of the audited period. */
   lastLoginOf(user: string): LastLogin | undefined {
-    const { end } = this;
-    const login = (this.lastLogins ??= this.record.logins.findLastOpen(end)).get(user);
-    const until = login?.until ?? Infinity;
-    return login && { until: Math.min(until, end), isOpen: until > end, event: login.event };
+    const { endUsecs } = this;
+    const login = (this.lastLogins ??= this.record.logins.findLastOpen(endUsecs)).get(user);
+    const until = login?.untilUsecs ?? Infinity;
+    return (
+      login && { until: Math.min(until, endUsecs), isOpen: until > endUsecs, event: login.event }
+    );
   }
 
   /** The time since a quorum was first set, in µs; undefined if none was set yet. */
-  quorumAge(time: number): number | undefined {
-    return this.firstQuorum <= time ? time - this.firstQuorum : undefined;
+  quorumAge(timeUsecs: number): number | undefined {
+    return this.firstQuorumUsecs <= timeUsecs ? timeUsecs - this.firstQuorumUsecs : undefined;
   }
 
   /** A key's age in µs; a lower bound if it predates the log. */
-  ageOf(key: KeyEntry, time: number): number {
-    return time - ((key.created ?? key.appeared)?.time ?? this.first);
+  ageOf(key: KeyEntry, timeUsecs: number): number {
+    return timeUsecs - ((key.created ?? key.appeared)?.timeUsecs ?? this.firstUsecs);
   }
 
   /**
@@ -376,7 +410,7 @@ export class RecordFacts {
   wasReceived(copy: EventRef): boolean | undefined {
     const { record } = this;
     if (this.receivedCopies.has(copy)) return true;
-    const time = record.timeOf(copy);
+    const time = record.usecsOf(copy);
     const own = this.hsmOf(copy);
     // A new key that another HSM has was received, whatever that HSM's clock says.
     if (this.newKeyOf(copy)?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
@@ -387,33 +421,33 @@ export class RecordFacts {
   }
 
   /** Whether the logs show only one HSM at that time although the cluster may have more. */
-  lacksOtherHsms(time: number): boolean {
-    if (this.hsmsAt(time).length > 1) return false;
+  lacksOtherHsms(timeUsecs: number): boolean {
+    if (this.hsmsAt(timeUsecs).length > 1) return false;
     const hasForeignCopies = this.record.hsms.length === 1 && this.receivedCopies.size > 0;
     return this.isPart || hasForeignCopies || this.newKeyExtractions.length > 0;
   }
 
   /** Whether the logs have only one HSM, although the cluster may have others. */
   get isOneOfSeveral(): boolean {
-    return this.record.hsms.length === 1 && this.lacksOtherHsms(this.end);
+    return this.record.hsms.length === 1 && this.lacksOtherHsms(this.endUsecs);
   }
 
   /** A handle, with its label at a time. */
-  mentionKey(handle: ExactNumber, time: number): MentionedKey {
-    const keyIndex = this.record.keys.indexAt(handle, time);
-    return { handle: String(handle), label: this.record.names.label(handle, time), keyIndex };
+  mentionKey(handle: ExactNumber, timeUsecs: number): MentionedKey {
+    const keyIndex = this.record.keys.indexAt(handle, timeUsecs);
+    return { handle: String(handle), label: this.record.names.label(handle, timeUsecs), keyIndex };
   }
 
   /** Finds the first key that a command was run on. If the event names two candidates, returns the older one. */
   findKey(event: EventRef): KeyEntry | undefined {
     const { keys, names } = this.record;
-    const time = this.record.timeOf(event);
+    const time = this.record.usecsOf(event);
     const key = keys.withHandleAt(this.keysOf(event)[0] ?? 0, time);
     const handle = this.otherKeyOf(event);
     if (handle === undefined || key?.ended?.event === event) return key;
     const other = keys.withHandleAt(handle, time);
     const since = (one?: KeyEntry): number =>
-      one && names.kindOf(one) === 'session' ? Infinity : (one?.created?.time ?? -Infinity);
+      one && names.kindOf(one) === 'session' ? Infinity : (one?.created?.timeUsecs ?? -Infinity);
     return key !== undefined && since(key) <= since(other) ? key : other;
   }
 

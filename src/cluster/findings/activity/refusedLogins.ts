@@ -7,7 +7,7 @@ import { wrongPasswordCode } from '../../record/lockouts';
 import { noEvent, type EventRef, rowOf, type TimedEvent } from '../../record/recordLog';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import type { EarlierEvents } from '../rules/values';
-import { eachInSteps, itemTimes } from '../../series';
+import { eachInSteps, itemTimesUsecs } from '../../series';
 import type { AuditedEvents } from './auditedEvents';
 
 /** Limits the evidence to the most recent attempts. */
@@ -18,12 +18,16 @@ export interface WrongPasswords {
   /** Counts those within a duration before the login, or else all. */
   readonly count: EarlierEvents;
   /** Unix µs; undefined if there are none. */
-  readonly first: number | undefined;
+  readonly firstUsecs: number | undefined;
   /** The most recent ones. */
   readonly events: readonly EventRef[];
 }
 
-export const noWrongPasswords: WrongPasswords = { count: () => 0, first: undefined, events: [] };
+export const noWrongPasswords: WrongPasswords = {
+  count: () => 0,
+  firstUsecs: undefined,
+  events: [],
+};
 
 /** The refused logins of each user name, in time order. Each is counted once across all HSMs. */
 export class RefusedLogins {
@@ -51,41 +55,41 @@ export class RefusedLogins {
     const logins = new Map<string, Float64Array>();
     for (const [user, own] of record.logins.timesOf(byUser.keys()))
       if (own.length > 0) logins.set(user, own.values());
-    for (const [user, own] of mixed) logins.set(user, Float64Array.from(itemTimes(own)));
+    for (const [user, own] of mixed) logins.set(user, Float64Array.from(itemTimesUsecs(own)));
     return new RefusedLogins(byUser, attempts, logins, total, second, mixed);
   }
 
   /** A user's refusals in an inclusive time range, Unix µs, as indexes [from, to) of all of them. */
-  during(user: string | undefined, start: number, end: number) {
+  during(user: string | undefined, startUsecs: number, endUsecs: number) {
     const all = this.byUser.get(user ?? '') ?? [];
-    return { all, from: indexAt(all, start), to: indexAt(all, end + 1) };
+    return { all, from: indexAt(all, startUsecs), to: indexAt(all, endUsecs + 1) };
   }
 
   /** A user's wrong passwords before a login, since the previous one or the account's creation. Unix µs. */
-  before(user: string, login: number, created: () => number): WrongPasswords {
+  before(user: string, loginUsecs: number, createdUsecs: () => number): WrongPasswords {
     const attempts = this.attempts.get(user);
     if (attempts === undefined) return noWrongPasswords;
-    const since = Math.max(this.loginBefore(user, login), created());
-    const [from, to] = [indexAt(attempts, since + 1), indexAt(attempts, login + 1)];
+    const since = Math.max(this.loginBefore(user, loginUsecs), createdUsecs());
+    const [from, to] = [indexAt(attempts, since + 1), indexAt(attempts, loginUsecs + 1)];
     if (from >= to) return noWrongPasswords;
     return {
-      count: (within = Infinity) => to - Math.max(from, indexAt(attempts, login - within)),
-      first: attempts[from]?.time,
+      count: (within = Infinity) => to - Math.max(from, indexAt(attempts, loginUsecs - within)),
+      firstUsecs: attempts[from]?.timeUsecs,
       events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ ref }) => ref),
     };
   }
 
   /** A user's wrong passwords between its last login and a time, inclusive, and its next login. Unix µs. */
-  sinceLastLogin(user: string, at: number) {
-    const [since, all] = [this.loginBefore(user, at + 1), this.attempts.get(user) ?? []];
+  sinceLastLogin(user: string, atUsecs: number) {
+    const [since, all] = [this.loginBefore(user, atUsecs + 1), this.attempts.get(user) ?? []];
     const logins = this.logins.get(user);
-    const attempts = all.filter(({ time }) => time > since && time <= at);
-    return { attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
+    const attempts = all.filter(({ timeUsecs }) => timeUsecs > since && timeUsecs <= atUsecs);
+    return { attempts, nextLogin: logins?.find((time) => time > atUsecs) ?? Infinity };
   }
 
   /** Lists a user's refusals of any cause between its last login and a time, Unix µs. */
-  unresolved(user: string, at: number): readonly TimedEvent[] {
-    const { all, from, to } = this.during(user, this.loginBefore(user, at + 1) + 1, at);
+  unresolved(user: string, atUsecs: number): readonly TimedEvent[] {
+    const { all, from, to } = this.during(user, this.loginBefore(user, atUsecs + 1) + 1, atUsecs);
     return all.slice(from, to);
   }
 
@@ -96,7 +100,7 @@ export class RefusedLogins {
 }
 
 function indexAt(events: readonly TimedEvent[], time: number): number {
-  return partitionPoint(events.length, (at) => (events[at]?.time ?? 0) < time);
+  return partitionPoint(events.length, (at) => (events[at]?.timeUsecs ?? 0) < time);
 }
 
 /** The events of some lists by user name, and their number. */
@@ -104,9 +108,10 @@ function* groupByUser(record: ClusterRecord, events: AuditedEvents, ...lists: (n
   const { refs, times } = yield* events.readOriginals(...lists);
   const byUser = new Map<string, TimedEvent[]>();
   yield* eachInSteps(refs.length, (at) => {
-    const [ref = noEvent, time = 0] = [refs[at], times[at]];
+    const [ref = noEvent, timeUsecs = 0] = [refs[at], times[at]];
     const user = record.tableOf(ref).user(rowOf(ref));
-    if (user !== undefined && !isMasked(user)) addTo(byUser, record.userName(user), { ref, time });
+    if (user !== undefined && !isMasked(user))
+      addTo(byUser, record.userName(user), { ref, timeUsecs });
   });
   return [byUser, refs.length] as const;
 }

@@ -24,10 +24,10 @@ export interface Routine {
   /** The number of commands since the start of the log, other than those in incidents. */
   readonly count: number;
   /** The times of the first and last of them, Unix µs. */
-  readonly first: number;
-  readonly last: number;
+  readonly firstUsecs: number;
+  readonly lastUsecs: number;
   /** The UTC days on which it happened, each by its start in Unix µs. */
-  readonly perDay: readonly { readonly day: number; readonly count: number }[];
+  readonly perDay: readonly { readonly dayStartUsecs: number; readonly count: number }[];
   /** The refs of the commands, in time order. */
   readonly events: EventRefs;
 }
@@ -48,7 +48,7 @@ export function listRoutines(context: AuditContext): readonly Routine[] {
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
     .flatMap((activity) => {
       const usual = context.withoutIncidentLogins(activity);
-      const { user, verb, object, count, first, last, perDay, refs } = usual;
+      const { user, verb, object, count, firstUsecs, lastUsecs, perDay, refs } = usual;
       // Incidents may leave too little of it to be a routine.
       if (count < activity.count && perDay.length < 2) return [];
       const phrases = {
@@ -60,6 +60,6 @@ export function listRoutines(context: AuditContext): readonly Routine[] {
       const events = refs.values();
       const isOf = (name: string | undefined): boolean =>
         context.subjectOf(name) === activity.subject;
-      return { user, isOf, verb, object, ...phrases, count, first, last, perDay, events };
+      return { user, isOf, verb, object, ...phrases, count, firstUsecs, lastUsecs, perDay, events };
     });
 }

@@ -25,21 +25,21 @@ export function warnOfSeveralClusters(facts: RecordFacts): readonly string[] {
   const between = (hsm: string, from: number, to: number): readonly EventRef[] => {
     const own = logins.get(hsm) ?? [];
     const indexAt = (time: number): number =>
-      partitionPoint(own.length, (at) => record.timeOf(own[at] ?? noEvent) < time);
+      partitionPoint(own.length, (at) => record.usecsOf(own[at] ?? noEvent) < time);
     return own.slice(indexAt(from), indexAt(to));
   };
   for (const one of record.hsms)
     for (const other of record.hsms) {
       // Running clients log in to an HSM that has just joined, and to no other.
       const [from, to] = [
-        Math.max(one.first, other.first) + hourUsecs,
-        Math.min(one.last, other.last),
+        Math.max(one.firstUsecs, other.firstUsecs) + hourUsecs,
+        Math.min(one.lastUsecs, other.lastUsecs),
       ];
       if (one === other || !(from < to)) continue;
       const own = between(one.name, from, to).slice(0, maxLogins);
       const last = own.at(-1);
       if (last === undefined) continue;
-      const others = between(other.name, from, record.timeOf(last) + 1);
+      const others = between(other.name, from, record.usecsOf(last) + 1);
       const least = Math.min(own.length, others.length);
       const originals = new Set(own.map((event) => facts.originalOf(event)));
       // Users of the same name may log in to both clusters at the same moment by chance.

@@ -5,7 +5,7 @@ import { weekUsecs } from '../../../log/time/units';
 import { inventoryAtEnd, type InventoryUser } from './inventory/inventory';
 import { lockoutThreshold } from '../../record/lockouts';
 import { joinNames } from '../../phrases';
-import { endOf, longestPause, itemTimes } from '../../series';
+import { endUsecsOf, longestPause, itemTimesUsecs } from '../../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
 
@@ -15,11 +15,13 @@ export function listLockedAtEnd(facts: RecordFacts): readonly InventoryUser[] {
 }
 
 function* readLocked(facts: RecordFacts): Steps<readonly InventoryUser[]> {
-  const { record, refusedLogins, end } = facts;
+  const { record, refusedLogins, endUsecs } = facts;
   // The state of a large cluster takes long to work out, and a lock is rare.
   const isPossible =
-    record.names.usersAt(end).some(({ isLocked }) => isLocked) ||
-    record.users.some(({ name }) => refusedLogins.unresolved(name, end).length >= lockoutThreshold);
+    record.names.usersAt(endUsecs).some(({ isLocked }) => isLocked) ||
+    record.users.some(
+      ({ name }) => refusedLogins.unresolved(name, endUsecs).length >= lockoutThreshold,
+    );
   const users = isPossible ? (yield* inventoryAtEnd(facts)).users : [];
   return users.filter(({ locked, lockedOut }) => locked === true || lockedOut !== null);
 }
@@ -33,15 +35,18 @@ export function formatLocked(users: readonly InventoryUser[]): string {
 
 /** The names whose latest logins were refused, and whose next attempt is not yet overdue. */
 export function listRefusedAtEnd({ facts, history, thresholds }: AuditContext): readonly string[] {
-  const { refusedLogins, end } = facts;
+  const { refusedLogins, endUsecs } = facts;
   return [...refusedLogins.byUser.keys()].filter((name) => {
-    const refusals = refusedLogins.unresolved(name, end);
+    const refusals = refusedLogins.unresolved(name, endUsecs);
     if (refusals.length === 0) return false;
     if (facts.isLost(name)) return true;
-    const last = endOf(refusals);
+    const last = endUsecsOf(refusals);
     const isMistyped = refusals.length === 1 && facts.usersNamed(name).length === 0;
     if (isMistyped && last < (history.loginTimes.at(-1) ?? last)) return false;
-    const due = Math.min(weekUsecs, thresholds.alikeFactor * longestPause(itemTimes(refusals)));
-    return end - last <= Math.max(thresholds.occasionPause, due);
+    const due = Math.min(
+      weekUsecs,
+      thresholds.alikeFactor * longestPause(itemTimesUsecs(refusals)),
+    );
+    return endUsecs - last <= Math.max(thresholds.occasionPause, due);
   });
 }

@@ -15,15 +15,15 @@ import type { ActionRow } from './tables/actionTable';
 /** A key that is destroyed this soon after a gap may be a session key from within it. */
 const sessionKeyLifeUsecs = hourUsecs;
 
-/** @param readAt when a log group was read, Unix µs */
+/** @param readAtUsecs when a log group was read, Unix µs */
 export function* readContext(
   facts: RecordFacts,
   rules: RuleSet,
-  readAt?: number,
+  readAtUsecs?: number,
 ): Steps<AuditContext> {
   const history = yield* readActivityHistory(facts);
   const families = yield* findFamilies(facts, history, resolveThresholds(rules));
-  const input = { facts, history, rules, families, readAt };
+  const input = { facts, history, rules, families, readAtUsecs };
   const context = new AuditContext(input);
   const work = yield* mergeBySubject(history.activities, context);
   const logins = yield* mergeBySubject([...history.logins.values()], context);
@@ -39,10 +39,10 @@ function dropCopies(activity: Activity): Activity {
   if (!activity.isOfUnknownCommand) return activity;
   let first = { time: -Infinity, hsms: new Set<string>() };
   return activity.filter((at) => {
-    const { time, hsm } = activity.rowAt(at);
-    const isCopy = time - first.time <= secondUsecs && !first.hsms.has(hsm);
+    const { timeUsecs, hsm } = activity.rowAt(at);
+    const isCopy = timeUsecs - first.time <= secondUsecs && !first.hsms.has(hsm);
     if (isCopy) first.hsms.add(hsm);
-    else first = { time, hsms: new Set([hsm]) };
+    else first = { time: timeUsecs, hsms: new Set([hsm]) };
     return !isCopy;
   });
 }
@@ -57,7 +57,7 @@ function* mergeBySubject(
     for (const alike of groupBy(own, ({ kind }) => kind).values())
       joined.push(yield* Activity.merge(alike, subject));
   }
-  return joined.sort((one, other) => one.first - other.first);
+  return joined.sort((one, other) => one.firstUsecs - other.firstUsecs);
 }
 
 /**
@@ -112,8 +112,15 @@ function findPools(
   context: AuditContext,
 ): ReadonlyMap<Activity, Activity | undefined> {
   const brief = alike
-    .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < dayUsecs)
-    .map((activity) => ({ activity, time: activity.first, last: activity.last }));
+    .filter(
+      ({ knownBy, firstUsecs, lastUsecs }) =>
+        knownBy === 'connection' && lastUsecs - firstUsecs < dayUsecs,
+    )
+    .map((activity) => ({
+      activity,
+      timeUsecs: activity.firstUsecs,
+      lastUsecs: activity.lastUsecs,
+    }));
   const pools = context.splitOccasions(brief).filter(({ length }) => length > 1);
   return new Map(
     pools.flatMap((pool) => pool.map(({ activity }) => [activity, pool[0]?.activity])),
@@ -128,10 +135,10 @@ function isStraySessionKey(row: ActionRow, { facts }: AuditContext): boolean {
   const { key } = row;
   if (key?.ended === undefined || row.keyKind !== undefined || key.created !== undefined)
     return false;
-  const { time } = key.ended;
-  const since = time - sessionKeyLifeUsecs;
-  if (time >= facts.to || (key.marks[0]?.time ?? time) < since) return false;
-  return facts.first >= since || facts.gapsBetween(since, time, row.hsm).length > 0;
+  const { timeUsecs } = key.ended;
+  const since = timeUsecs - sessionKeyLifeUsecs;
+  if (timeUsecs >= facts.toUsecs || (key.marks[0]?.timeUsecs ?? timeUsecs) < since) return false;
+  return facts.firstUsecs >= since || facts.gapsBetween(since, timeUsecs, row.hsm).length > 0;
 }
 
 /**
@@ -146,7 +153,7 @@ function findContinuedRoutine(
   context: AuditContext,
 ): Activity | undefined {
   const { facts, thresholds } = context;
-  const { first, last, refs } = unknown;
+  const { firstUsecs, lastUsecs, refs } = unknown;
   if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
   // A sender with a user id is none of the named users, or the replay would have named it.
   if (unknown.knownBy === 'id') return undefined;
@@ -157,10 +164,12 @@ function findContinuedRoutine(
     unknown.subject === undefined || facts.record.hsmLoginOf(refs.at(0)) !== undefined;
   return named.find((host) => {
     // An unnamed connection can continue a routine only just after the log's start or a gap.
-    const since = first - Math.max(pause, (host.last - host.first) / host.count);
-    const wasAtWork = mayBeNamed || facts.gapsBetween(since, first).length > 0;
-    if (host.first <= first) return wasAtWork && context.isRegular(host.times);
-    const takesOver = Math.abs(host.first - last) <= pause;
-    return takesOver && (isRoutine || (context.isEarly(first) && context.isRegular(host.times)));
+    const since = firstUsecs - Math.max(pause, (host.lastUsecs - host.firstUsecs) / host.count);
+    const wasAtWork = mayBeNamed || facts.gapsBetween(since, firstUsecs).length > 0;
+    if (host.firstUsecs <= firstUsecs) return wasAtWork && context.isRegular(host.times);
+    const takesOver = Math.abs(host.firstUsecs - lastUsecs) <= pause;
+    return (
+      takesOver && (isRoutine || (context.isEarly(firstUsecs) && context.isRegular(host.times)))
+    );
   });
 }

@@ -16,7 +16,7 @@ export function* findUnseenCopies(facts: RecordFacts): Steps<readonly number[]> 
     eachInSteps(events.length, (at) => visit(events[at] ?? noEvent));
   const found: EventRef[] = [];
   yield* each(facts.newKeyExtractions, (event) => {
-    if (!facts.receivedCopies.has(event) && facts.hsmsAt(record.timeOf(event)).length === 1)
+    if (!facts.receivedCopies.has(event) && facts.hsmsAt(record.usecsOf(event)).length === 1)
       found.push(event);
   });
   const inserted = new Set(facts.receivedCopies);
@@ -32,14 +32,14 @@ export function* findUnseenCopies(facts: RecordFacts): Steps<readonly number[]> 
       found.push(event);
   });
   return found
-    .map((event) => facts.record.timeOf(event))
-    .filter((time) => time <= facts.caughtUp)
+    .map((event) => facts.record.usecsOf(event))
+    .filter((time) => time <= facts.caughtUpUsecs)
     .filter((time) => facts.gapsBetween(time - copyDelayUsecs, time + copyDelayUsecs).length === 0)
     .sort((one, other) => one - other);
 }
 
-export function warnOfUnseenHsms(times: readonly number[]): readonly string[] {
-  const [first, last] = [times[0], times.at(-1)];
+export function warnOfUnseenHsms(timesUsecs: readonly number[]): readonly string[] {
+  const [first, last] = [timesUsecs[0], timesUsecs.at(-1)];
   if (first === undefined || last === undefined) return [];
   const [from = '', to = ''] = [first, last].map(formatUtcDay);
   return [

@@ -6,8 +6,7 @@ import { formatHsm } from '../../phrases';
 
 /** One line in the story of an incident. */
 export interface IncidentStep {
-  /** Unix µs. */
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly sentence: string;
   /** Why this step stands out, and what led up to it. */
   readonly why?: string | undefined;
@@ -19,8 +18,8 @@ export interface IncidentStep {
 }
 
 /** Copies the members of a step into a plain object, which unlike a class with getters can be spread. */
-export function toStep({ time, sentence, events, event, sure }: IncidentStep): IncidentStep {
-  return { time, sentence, events, event, sure };
+export function toStep({ timeUsecs, sentence, events, event, sure }: IncidentStep): IncidentStep {
+  return { timeUsecs, sentence, events, event, sure };
 }
 
 /** How a finding reads. The optional parts let two headlines be joined without cutting either. */

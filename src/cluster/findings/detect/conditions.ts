@@ -18,7 +18,7 @@ import { gradeFinding } from '../rules/levels';
 import { isRule, usesCondition, type Rule } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
 import { compileWhere, type Where } from '../rules/values';
-import { byTime, endOf, lengthOf, visitInSteps } from '../../series';
+import { byTime, endUsecsOf, lengthOf, visitInSteps } from '../../series';
 import type { DetectorRun } from './detector';
 import type { Finding, Reasons } from './finding';
 import type { NotTested } from './needs';
@@ -105,12 +105,12 @@ function* reportOccasions(
   const describe = (own: readonly FactRow[]): Wording => describeRows(rule, own);
   for (const [subject, own] of subjects) {
     for (const occasion of context.splitOccasions(own.sort(byTime))) {
-      const isSetUp = rule.isNormalInSetUp === true && context.isInSetUp(endOf(occasion));
+      const isSetUp = rule.isNormalInSetUp === true && context.isInSetUp(endUsecsOf(occasion));
       const [first] = occasion;
       yield {
         ...gradeFinding(rule, [isSetUp && 'set-up']),
         rows: occasion,
-        began: first?.since,
+        beganUsecs: first?.sinceUsecs,
         isByCondition: true,
         repeatKey: isSetUp ? undefined : subject,
         mergeKey: first instanceof ActionRow ? `${rule.id} ${kindOf(first)}` : undefined,

@@ -8,7 +8,7 @@ import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { gradeFinding } from '../rules/levels';
 import { atLeast } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
-import { endOf } from '../../series';
+import { endUsecsOf } from '../../series';
 import type { Detection, Detector } from './detector';
 import type { Finding } from './finding';
 import { findUnmetNeed } from './needs';
@@ -40,7 +40,7 @@ function toFinding(
   const ruleOfAct = activity && ruleForAct(activity);
   const isExport = ruleOfAct === 'key-exported';
   const isSetUp =
-    activity !== undefined && !isExport && !isOngoing && context.isInSetUp(endOf(found.rows));
+    activity !== undefined && !isExport && !isOngoing && context.isInSetUp(endUsecsOf(found.rows));
   const grade = gradeFinding(rule, [...lowered, isSetUp && 'set-up'], found.level);
   const isRaised = isOngoing && rule.isLevelSet !== true;
   return {
@@ -64,8 +64,8 @@ function toFinding(
  * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-attributes-table.
  */
 function describeExposure(rows: readonly ActionRow[], { record }: RecordFacts): string | undefined {
-  const exposed = rows.filter(({ key, time }) => {
-    const listed = key && record.names.key(key.handle, time);
+  const exposed = rows.filter(({ key, timeUsecs }) => {
+    const listed = key && record.names.key(key.handle, timeUsecs);
     return listed?.isExtractable === true && listed.needsTrustedWrap === false;
   });
   if (exposed.length === 0) return undefined;

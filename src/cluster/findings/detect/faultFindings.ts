@@ -68,7 +68,9 @@ function groupFaults(
   const { facts } = context;
   const rule = context.rule('not-audited');
   if (rule === undefined) return [];
-  const rows = faults.flatMap((one) => ((one.time ?? 0) < facts.to ? toFaultRow(one, facts) : []));
+  const rows = faults.flatMap((one) =>
+    (one.timeUsecs ?? 0) < facts.toUsecs ? toFaultRow(one, facts) : [],
+  );
   const groups = groupBy(rows.sort(byTime), ({ fault }) => groupKeyOf(fault));
   return [...groups].flatMap(([key, all]) => {
     const { kind, hsm = '' } = all[0].fault;
@@ -108,22 +110,26 @@ function fileOf({ hsm, file = hsm }: Fault): string | undefined {
   return file && lastPathPart(file);
 }
 
-function toFaultRow(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
-  const { kind, opcode, label, event, time = end } = fault;
+function toFaultRow(fault: Fault, { firstUsecs, endUsecs }: AuditContext['facts']): FaultRow {
+  const { kind, opcode, label, event, timeUsecs = endUsecs } = fault;
   const hsm = hsmOf(fault);
   const values = { kind, opcode, label, hsm, file: fault.file && fileOf(fault) };
   const events = distinct([event]);
   const involved = { hsms: distinct([hsm]) };
-  const row = { fault, time, event, events, involved, sure: 'recorded' } as const;
+  const row = { fault, timeUsecs, event, events, involved, sure: 'recorded' } as const;
   // `since` makes a review lapse once all events that it saw have expired, so its count cannot cover new faults.
-  return { ...row, since: Math.min(fault.time ?? 0, first), value: (name) => values[name] };
+  return {
+    ...row,
+    sinceUsecs: Math.min(fault.timeUsecs ?? 0, firstUsecs),
+    value: (name) => values[name],
+  };
 }
 
 /** Counts one fault for each day, so that a growing fault reopens a review or a baseline only once a day. */
 function addDailyCounts(rows: readonly FaultRow[]): readonly FaultRow[] {
   return rows.map((row, at) => {
-    const { time, count = 1 } = row.fault;
-    const isNewDay = dayOf(row.time) !== dayOf(rows[at - 1]?.fault.time ?? NaN);
-    return { ...row, amounts: { missing: time === undefined ? count : Number(isNewDay) } };
+    const { timeUsecs, count = 1 } = row.fault;
+    const isNewDay = dayOf(row.timeUsecs) !== dayOf(rows[at - 1]?.fault.timeUsecs ?? NaN);
+    return { ...row, amounts: { missing: timeUsecs === undefined ? count : Number(isNewDay) } };
   });
 }

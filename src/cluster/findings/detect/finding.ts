@@ -15,7 +15,7 @@ import {
   type RuleId,
 } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
-import { distinct, startOf } from '../../series';
+import { distinct, startUsecsOf } from '../../series';
 
 /** The ways in which an activity can depart from its past. */
 export type Departure =
@@ -45,7 +45,7 @@ export type Reasons = string | readonly (string | false | undefined)[] | undefin
 
 export interface FindingAlias {
   readonly rule: string;
-  readonly time: number;
+  readonly timeUsecs: number;
 }
 
 /** What a rule found on one occasion. A stage returns new findings instead of changing those that it is given. */
@@ -60,7 +60,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly question?: Departure | undefined;
   readonly measure?: Measure | undefined;
   /** When it began, if that is not the time of the first row. Unix µs. */
-  readonly began?: number | undefined;
+  readonly beganUsecs?: number | undefined;
   /** Whether it was still failing at the end of the period, which makes it high. */
   readonly isOngoing?: boolean | undefined;
   /** Whether it describes the circumstances of an incident, rather than what was done to keys and users. */
@@ -93,8 +93,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
    * - `none`: it covers too long a time to join others.
    */
   readonly joins?: 'hsm' | 'start' | 'none' | undefined;
-  /** Findings with the same cause are one incident, if each begins at most a pause after another's `until`. */
-  readonly cause?: { readonly key: string; readonly until: number } | undefined;
+  /** Findings with the same cause are one incident, if each begins at most a pause after another's `untilUsecs`. */
+  readonly cause?: { readonly key: string; readonly untilUsecs: number } | undefined;
   /** The earlier command that explains it, such as a deletion. It joins that command's findings, however late. */
   readonly causedBy?: EventRef | undefined;
   /** For a finding whose incident is named after a subject, not a time: that subject, and whether it has a time. */
@@ -114,7 +114,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly incident?: string | undefined;
   readonly review?: Review | undefined;
   /** In an incident, which may have happened several times: when its own occasion began, Unix µs. */
-  readonly occasion?: number | undefined;
+  readonly occasionUsecs?: number | undefined;
   /** If it began before the audited period: the finding with the earlier rows. */
   readonly whole?: Finding | undefined;
 
@@ -132,7 +132,7 @@ export function withRows(finding: Finding, rows: readonly FactRow[]): Finding {
   return {
     ...finding,
     rows,
-    ...(rows[0] !== finding.rows[0] && { began: undefined, occasions: undefined }),
+    ...(rows[0] !== finding.rows[0] && { beganUsecs: undefined, occasions: undefined }),
     ...(rows.at(-1) !== finding.rows.at(-1) && {
       isOngoing: false,
       level: lastingLevelOf(finding),
@@ -146,8 +146,8 @@ export function lastingLevelOf({ rule, level, lowered, isOngoing }: Finding): Le
 }
 
 /** When a finding began, Unix µs. For a state without a known start, the end of the period. */
-export function findingTime({ began, rows }: Finding): number {
-  return began ?? startOf(rows);
+export function findingStartUsecs({ beganUsecs, rows }: Finding): number {
+  return beganUsecs ?? startUsecsOf(rows);
 }
 
 /** Whether a finding is about how things stand at the end of the period, rather than about events. */
@@ -181,8 +181,8 @@ export function isNotable({ level, lowered }: Finding): boolean {
 /** Weighs a finding as `Rule.weight` describes. Deleting a key that is less than a day old counts as harmless. */
 export function weighHarm(finding: Finding): number {
   const { rule, lowered, activity } = finding;
-  const isNew = ({ key, time }: ActionRow): boolean =>
-    time - (key?.created?.time ?? -Infinity) < dayUsecs;
+  const isNew = ({ key, timeUsecs }: ActionRow): boolean =>
+    timeUsecs - (key?.created?.timeUsecs ?? -Infinity) < dayUsecs;
   const isTidying = activity?.verb === 'delete' && actsOf(finding).every(isNew);
   const { weight = Number(isUrgent(rule.level)) } = rule;
   return Math.min(weight, isTidying || lowered.includes('harmless') ? 0 : Infinity);

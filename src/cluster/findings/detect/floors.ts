@@ -14,7 +14,7 @@ import type { FactRow } from '../activity/tables/factRow';
 import { formatLength } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
 import { isSerious, rankOf } from '../rules/rule';
-import { byTime, distinct, eachInSteps, splitRuns, startOf, visitInSteps } from '../../series';
+import { byTime, distinct, eachInSteps, splitRuns, startUsecsOf, visitInSteps } from '../../series';
 import type { Detection } from './detector';
 import { describeSpray } from './events/refusalWording';
 import { Refusal, findRefusalSeries } from './events/refusals';
@@ -123,7 +123,8 @@ function* findOlderKeyExports(context: AuditContext, isUnreported: IsUnreported)
     return {
       ...{ activity, rows, describe, why, question: 'new' },
       measure: { unit: 'keys', measured: keys.length, limit: manyKeys },
-      occasions: () => occasionsOf(own.filter(({ time }) => time >= startOf(rows))).length,
+      occasions: () =>
+        occasionsOf(own.filter(({ timeUsecs }) => timeUsecs >= startUsecsOf(rows))).length,
       laterRows: () => later.flat(),
     };
   });
@@ -137,9 +138,9 @@ function* findSprayedNames(
 ): Found<Refusal> {
   const { facts, thresholds } = context;
   const limit = thresholds.sprayNames;
-  const isStrange = ({ user, time }: Refusal): boolean =>
+  const isStrange = ({ user, timeUsecs }: Refusal): boolean =>
     facts.lastLoginOf(user) === undefined &&
-    facts.usersNamed(user).every(({ created }) => !created || created.time < time);
+    facts.usersNamed(user).every(({ created }) => !created || created.timeUsecs < timeUsecs);
   const all = [...(yield* context.shared(findRefusalSeries)).values()]
     .flatMap((own) =>
       own.flatMap(({ rows }) => rows.filter((row) => isUnreported(row) && isStrange(row))),
@@ -152,7 +153,11 @@ function* findSprayedNames(
   let taken = 0;
   yield* visitInSteps(all, (row, at) => {
     names.set(row.user, row);
-    for (let old = all[start]; old && row.time - old.time > sprayWindowUsecs; old = all[++start])
+    for (
+      let old = all[start];
+      old && row.timeUsecs - old.timeUsecs > sprayWindowUsecs;
+      old = all[++start]
+    )
       if (names.get(old.user) === old) names.delete(old.user);
     if (names.size < limit) return;
     for (const one of all.slice(Math.max(start, taken), (taken = at + 1))) sprayed.push(one);
@@ -168,7 +173,7 @@ function* findSprayedNames(
   const lasting = runs.filter((rows) => rows.some(isUnreported) || isCutUp(rows));
   return lasting.map((rows) => ({
     rows,
-    aliases: partsOf(rows).map(({ time }) => ({ rule: 'password-spray', time })),
+    aliases: partsOf(rows).map(({ timeUsecs }) => ({ rule: 'password-spray', timeUsecs })),
     question: 'more',
     measure: { unit: 'users', measured: distinct(rows.map(({ user }) => user)).length, limit },
     describe: (own) => describeSpray(own, facts),

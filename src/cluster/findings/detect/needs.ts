@@ -45,8 +45,12 @@ export function findUnmetNeed(needs: readonly Need[], context: AuditContext): st
   const reasonOf = (need: Need): string | undefined => {
     if (typeof need === 'function') return lengthReason(need(thresholds), length);
     if (need !== 'all HSMs') return explainLack(facts, need);
-    const hadSeveral = facts.record.hsms.some(({ first }) => facts.hsmsAt(first).length > 1);
-    return hadSeveral || context.history.unseenCopies.length === 0 ? undefined : oneHsmReason();
+    const hadSeveral = facts.record.hsms.some(
+      ({ firstUsecs }) => facts.hsmsAt(firstUsecs).length > 1,
+    );
+    return hadSeveral || context.history.unseenCopiesUsecs.length === 0
+      ? undefined
+      : oneHsmReason();
   };
   return needs.map(reasonOf).find((reason) => reason !== undefined);
 }

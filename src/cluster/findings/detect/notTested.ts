@@ -37,7 +37,7 @@ function* explainLogLimit(rule: Rule, context: AuditContext): Steps<string | und
   if (reason === undefined || !facts.isPart) return reason;
   const commands = history.activities
     .filter((one) => one.object === 'persistent keys' && ruleForAct(one) === rule.id)
-    .reduce((sum, one) => sum + one.countBetween(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.countBetween(facts.fromUsecs, Infinity), 0);
   if (commands === 0) return reason;
   return l10n.t(
     'Only the whole log can show whether this is routine. Such commands in the loaded part: {0}.',
@@ -50,7 +50,7 @@ function explainColumn(
   column: string,
   facts: RecordFacts,
 ): string | undefined {
-  const { record, end } = facts;
+  const { record, endUsecs } = facts;
   const condition = where[column];
   const isRange = typeof condition === 'object' && !isList(condition);
   const least = isRange ? parseAmount(condition.atLeast ?? 0) : 0;
@@ -58,7 +58,7 @@ function explainColumn(
     case 'silence':
       return (
         explainLack(facts, 'separate HSMs', 'whole log') ??
-        lengthReason(least, end - Math.max(facts.first, facts.completeSince))
+        lengthReason(least, endUsecs - Math.max(facts.firstUsecs, facts.completeSinceUsecs))
       );
     case 'officers':
       return explainLack(facts, 'separate HSMs', 'whole log', 'first day');
@@ -71,16 +71,16 @@ function explainColumn(
     case 'takenIn':
       return (
         explainLack(facts, 'named HSMs', 'whole log') ??
-        (record.hsms.length < 2 && facts.lacksOtherHsms(end) ? oneHsmReason() : undefined)
+        (record.hsms.length < 2 && facts.lacksOtherHsms(endUsecs) ? oneHsmReason() : undefined)
       );
     case 'approvals':
       return explainLack(facts, 'separate HSMs');
     case 'quorumAge':
-      return facts.firstQuorum <= end
+      return facts.firstQuorumUsecs <= endUsecs
         ? undefined
         : l10n.t('The log does not show that a quorum was set.');
     case 'hsmAge':
-      return lengthReason(least, end - facts.first);
+      return lengthReason(least, endUsecs - facts.firstUsecs);
     default:
       return undefined;
   }
@@ -92,7 +92,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
   const expired = facts.record.hsms
     .filter((hsm) => facts.lacksBeginning(hsm) && !facts.record.isGuessed(hsm.name))
     .map(({ name }) => name);
-  const notes = [...warnOfUnseenHsms(context.history.unseenCopies)];
+  const notes = [...warnOfUnseenHsms(context.history.unseenCopiesUsecs)];
   const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
   if (notes.length === 0 && !facts.isPart && facts.isOneOfSeveral)
     note(
@@ -118,7 +118,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
     );
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
-    .reduce((sum, one) => sum + one.countBetween(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.countBetween(facts.fromUsecs, Infinity), 0);
   if (unnamed === 1) note('The log does not show who sent 1 command on a key or user.');
   if (unnamed > 1)
     note('The log does not show who sent {0} commands on keys and users.', formatInteger(unnamed));
@@ -129,16 +129,18 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
       formatLength(context.length),
     );
   }
-  const late = [...facts.delivery].flatMap(([{ name }, until]) => (until < facts.end ? name : []));
+  const late = [...facts.delivery].flatMap(([{ name }, until]) =>
+    until < facts.endUsecs ? name : [],
+  );
   if (late.length > 0)
     note(
       'From {0} UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of {1}, for at most {2}.',
-      formatUtc(facts.caughtUp),
+      formatUtc(facts.caughtUpUsecs),
       formatHsmNames(late),
       formatLength(thresholds.deliveryDelay),
     );
-  if (context.horizon > facts.end && !facts.isPart) {
-    const until = formatUtc(context.now).slice(0, 16);
+  if (context.horizonUsecs > facts.endUsecs && !facts.isPart) {
+    const until = formatUtc(context.nowUsecs).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
   return notes;

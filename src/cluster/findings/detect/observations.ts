@@ -12,14 +12,14 @@ import type { Finding } from './finding';
 import type { NotTested } from './needs';
 
 /** One of the things that an observation is about, such as a key or a user. */
-export interface ObservedItem extends Pick<FactRow, 'since' | 'amounts'> {
+export interface ObservedItem extends Pick<FactRow, 'sinceUsecs' | 'amounts'> {
   /**
    * A name that is the same on every run, which an exception can give as `subject`. Observations with the same
    * rule and subjects are one incident, whose id follows from them.
    */
   readonly subject: string;
   /** When it happened, Unix µs. Without a time it is a state, and belongs to every period. */
-  readonly time?: number | undefined;
+  readonly timeUsecs?: number | undefined;
   readonly user?: string | undefined;
   /** A key handle in decimal. */
   readonly key?: string | undefined;
@@ -73,8 +73,8 @@ export function reportObservations(
   found: readonly Finding[],
 ): readonly Finding[] {
   const rowOf = (one: ObservedItem, sure: FactRow['sure']): FactRow<ColumnOf<'observations'>> => ({
-    time: one.time ?? context.facts.end,
-    since: one.since,
+    timeUsecs: one.timeUsecs ?? context.facts.endUsecs,
+    sinceUsecs: one.sinceUsecs,
     amounts: one.amounts,
     involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
     value: (column) => one[column],
@@ -84,7 +84,9 @@ export function reportObservations(
   const all = observed.flatMap((one) => one.groups?.(found, context) ?? []);
   return all.flatMap((group): Finding | [] => {
     const rule = observingRule(rules, group.rule);
-    const members = group.members.filter(({ time = -Infinity }) => time < context.facts.to);
+    const members = group.members.filter(
+      ({ timeUsecs = -Infinity }) => timeUsecs < context.facts.toUsecs,
+    );
     const [first] = members;
     if (rule === undefined || first === undefined) return [];
     const byRow = new Map<FactRow, ObservedItem>(
@@ -98,7 +100,7 @@ export function reportObservations(
       describe: (rows) => group.describe(rows.flatMap((row) => byRow.get(row) ?? [])),
       why: () => group.why,
       joins: 'none',
-      anchor: { subject, isDated: first.time !== undefined, isGroup: members.length > 1 },
+      anchor: { subject, isDated: first.timeUsecs !== undefined, isGroup: members.length > 1 },
     };
   });
 }

@@ -72,9 +72,9 @@ function hasAllLists(
   listings: readonly ComparedListing[],
   { users }: ClusterInventory,
   { owner = '*' }: Where,
-  { first }: RecordFacts,
+  { firstUsecs }: RecordFacts,
 ): boolean {
-  const lists = listings.flatMap(({ time, lists: own }) => (time.at >= first ? own : []));
+  const lists = listings.flatMap(({ time, lists: own }) => (time.at >= firstUsecs ? own : []));
   const listed = new Set(lists.flatMap(({ isWhole, owners }) => (isWhole ? owners : [])));
   const isWanted = compileCondition(owner);
   return (
@@ -85,12 +85,12 @@ function hasAllLists(
 
 /** How old a key can be that no event names, in µs; negative if there can be none. */
 function maxUnseenAge(facts: RecordFacts): number {
-  const { record, end } = facts;
-  if (!record.isFromStart || facts.isPart || record.isMixed || facts.lacksOtherHsms(end))
+  const { record, endUsecs } = facts;
+  if (!record.isFromStart || facts.isPart || record.isMixed || facts.lacksOtherHsms(endUsecs))
     return Infinity;
   return facts
-    .gapsBetween(-Infinity, end)
-    .reduce((most, gap) => Math.max(most, end - gap.from), -1);
+    .gapsBetween(-Infinity, endUsecs)
+    .reduce((most, gap) => Math.max(most, endUsecs - gap.from), -1);
 }
 
 /**

@@ -1,17 +1,17 @@
 import type { AuditContext } from '../activity/auditContext';
-import { lastingLevelOf, findingTime, type Finding } from '../detect/finding';
-import { isSerious, rankOf, incidentIdTime, type ReviewCounts, type Level } from '../rules/rule';
-import { endOf } from '../../series';
-import { listRowEnds, isOfRefusals } from './coverage';
+import { lastingLevelOf, findingStartUsecs, type Finding } from '../detect/finding';
+import { isSerious, rankOf, incidentIdUsecs, type ReviewCounts, type Level } from '../rules/rule';
+import { endUsecsOf } from '../../series';
+import { listRowEndsUsecs, isOfRefusals } from './coverage';
 
 /** The state of a finding when a baseline reported it. */
 export interface BaselineEntry {
   readonly rule: string;
   readonly level: Level;
   /** The time of its last event, Unix µs. */
-  readonly last: number;
+  readonly lastUsecs: number;
   /** When the latest occasion of its incident began, Unix µs; undefined for a state or a mere change. */
-  readonly through: number | undefined;
+  readonly throughUsecs: number | undefined;
   /** The id of its incident, if any. */
   readonly incident: string | undefined;
   /** Its counts; undefined in a baseline of version 0.1.0. */
@@ -28,9 +28,9 @@ export type Novelty = 'new' | 'updated' | 'unchanged';
  */
 export function judgeNovelty(finding: Finding, now: BaselineEntry, before: BaselineEntry): Novelty {
   const hasRecurred =
-    now.last > before.last &&
+    now.lastUsecs > before.lastUsecs &&
     !isOfRefusals(finding) &&
-    (now.through ?? 0) > (before.through ?? Infinity);
+    (now.throughUsecs ?? 0) > (before.throughUsecs ?? Infinity);
   const hasRisen = rankOf(now.level) > rankOf(before.level);
   return hasRecurred || hasRisen ? 'updated' : 'unchanged';
 }
@@ -49,11 +49,11 @@ export function findExpiredEntry(
   const isAsHigh = ({ level }: BaselineEntry): boolean => rankOf(level) >= rankOf(finding.level);
   if (same !== undefined && (isAsHigh(same) || finding.isOngoing === true)) return undefined;
   const hasExpired = (one: BaselineEntry): boolean =>
-    incidentIdTime(one.incident ?? '') < facts.expiredUntil;
+    incidentIdUsecs(one.incident ?? '') < facts.expiredUntilUsecs;
   const isRepeat = finding.repeatOf !== undefined && !isSerious(finding.level);
   if (!isRepeat && !ofRule.some((one) => isAsHigh(one) && hasExpired(one))) return undefined;
-  const times = new Set(listRowEnds(finding));
-  const rest = ofRule.find(({ last }) => times.has(last));
+  const times = new Set(listRowEndsUsecs(finding));
+  const rest = ofRule.find(({ lastUsecs }) => times.has(lastUsecs));
   return rest && { ...rest, level: finding.level, covers: undefined };
 }
 
@@ -68,7 +68,7 @@ export function regradeEntry(
 ): BaselineEntry {
   if (before.isOfFirstVersion !== true || finding.rule.isLevelSet === true) return before;
   const level = finding.isOngoing === true ? lastingLevelOf(finding) : now.level;
-  const hasRisen = now.last > before.last && rankOf(level) > rankOf(before.level);
+  const hasRisen = now.lastUsecs > before.lastUsecs && rankOf(level) > rankOf(before.level);
   return hasRisen ? before : { ...before, level: now.level };
 }
 
@@ -78,7 +78,7 @@ export function regradeEntry(
  * @param reported what it has reported of that incident
  */
 export function isCovered(finding: Finding, reported: readonly BaselineEntry[]): boolean {
-  const last = reported.reduce((most, one) => Math.max(most, one.last), -Infinity);
-  if (finding.isCircumstantial === true) return findingTime(finding) <= last;
-  return finding.question === 'more' && endOf(finding.rows) <= last;
+  const last = reported.reduce((most, one) => Math.max(most, one.lastUsecs), -Infinity);
+  if (finding.isCircumstantial === true) return findingStartUsecs(finding) <= last;
+  return finding.question === 'more' && endUsecsOf(finding.rows) <= last;
 }

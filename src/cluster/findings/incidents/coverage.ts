@@ -60,7 +60,7 @@ export class Footprint {
       ['users', [this.userId(row.by), this.userId(row.user)]],
       ['roles', row.createsAdmin ? ['admin'] : []],
       // The log does not show the new value, so every change of the quorum is new.
-      ['quorum', verb === 'changeQuorum' ? [String(row.time)] : []],
+      ['quorum', verb === 'changeQuorum' ? [String(row.timeUsecs)] : []],
       ['wrappingKeys', [this.wrappingKeyId(row)]],
       ['keys', isOnKey ? [this.keyId(row, isHabit)] : []],
     ];
@@ -75,13 +75,13 @@ export class Footprint {
   private keyId(row: ActionRow, isHabit: boolean): string {
     if (isHabit && isOnOwnNewKeys([row], this.context)) return ownKey;
     // The event of a share may name no key.
-    return row.labelledKeys.map(mentionId)[0] ?? (isHabit ? ownKey : `at ${row.time}`);
+    return row.labelledKeys.map(mentionId)[0] ?? (isHabit ? ownKey : `at ${row.timeUsecs}`);
   }
 
   private wrappingKeyId(row: ActionRow): string | undefined {
     if (row.wrappingKey === undefined) return undefined;
     const { origin, created } = row.wrappingEntry ?? {};
-    const isNew = row.time - (created?.time ?? 0) < this.context.thresholds.newKeyAge;
+    const isNew = row.timeUsecs - (created?.timeUsecs ?? 0) < this.context.thresholds.newKeyAge;
     const isFamily = typeof this.context.subjectOf(row.by) === 'object';
     return isFamily && isNew && origin === 'generated' ? ownKey : String(row.wrappingKey);
   }
@@ -93,9 +93,9 @@ export function uncutRowsOf(finding: Finding): readonly FactRow[] {
 }
 
 /** When each row of a finding ended, with the repeats of its habit. Unix µs; none for a state. */
-export function listRowEnds(finding: Finding): readonly number[] {
+export function listRowEndsUsecs(finding: Finding): readonly number[] {
   const rows = isState(finding) ? [] : [...uncutRowsOf(finding), ...laterRowsOf(finding)];
-  return rows.map(({ time, last = time }) => last);
+  return rows.map(({ timeUsecs, lastUsecs = timeUsecs }) => lastUsecs);
 }
 
 /** What a row adds to the counts of a review. A command that failed counts as a refusal. */

@@ -4,10 +4,10 @@
  */
 import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
-import { listInvolved, findingTime, type Finding } from '../detect/finding';
-import { incidentIdTime, type Review } from '../rules/rule';
-import { distinct, endOf, startOf, itemTimes } from '../../series';
-import { countCovered, listRowEnds, isOfRefusals } from './coverage';
+import { listInvolved, findingStartUsecs, type Finding } from '../detect/finding';
+import { incidentIdUsecs, type Review } from '../rules/rule';
+import { distinct, endUsecsOf, startUsecsOf, itemTimesUsecs } from '../../series';
+import { countCovered, listRowEndsUsecs, isOfRefusals } from './coverage';
 import { idFromFinding, idFromTime } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
@@ -26,18 +26,18 @@ export function listPossibleIds(
       ? context.splitOccasions(rows).slice(0, maxNeighbours)
       : [rows];
     const times = [
-      ...parts.map(startOf),
-      ...(finding.aliases ?? []).map(({ time }) => time),
-      ...itemTimes(listInvolved(finding).logins.slice(0, maxNeighbours)),
+      ...parts.map(startUsecsOf),
+      ...(finding.aliases ?? []).map(({ timeUsecs }) => timeUsecs),
+      ...itemTimesUsecs(listInvolved(finding).logins.slice(0, maxNeighbours)),
     ];
     if (question === 'more' && activity !== undefined) {
-      const start = findingTime(finding);
+      const start = findingStartUsecs(finding);
       const at = activity.indexAt(start);
       const reach = measure?.unit === 'occasions' ? spreeWindow : burstWindow;
       for (let near = Math.max(0, at - maxNeighbours); near < at + maxNeighbours; near++) {
         const time = activity.times[near] ?? Infinity;
         if (Math.abs(time - start) <= reach)
-          times.push(time, activity.rowAt(near).login?.time ?? time);
+          times.push(time, activity.rowAt(near).login?.timeUsecs ?? time);
       }
     }
     const ids = [finding, { ...finding, content: '' }].map((one) => idFromFinding(one, context));
@@ -57,9 +57,9 @@ export function matchReviewsByEnd(
   context: AuditContext,
 ): readonly string[] {
   const silences = new Set(findings.flatMap((one) => listSilenceIds(one, context)));
-  const times = findings.map(listRowEnds);
+  const times = findings.map(listRowEndsUsecs);
   return reviews.flatMap(({ incident, covers, through = NaN }) => {
-    const hasExpired = incidentIdTime(incident) < context.facts.expiredUntil;
+    const hasExpired = incidentIdUsecs(incident) < context.facts.expiredUntilUsecs;
     if (!hasExpired && !silences.has(incident)) return [];
     const isLast = (time: number): boolean => time < through && time >= through - secondUsecs;
     const isAlike = (one: Finding): boolean =>
@@ -71,9 +71,9 @@ export function matchReviewsByEnd(
 
 /** A silence stops several kinds of a user's work, and may have been named after the last act of any. */
 function listSilenceIds({ joins, activity, rule, rows }: Finding, context: AuditContext): string[] {
-  const middle = (startOf(rows) + endOf(rows)) / 2;
+  const middle = (startUsecsOf(rows) + endUsecsOf(rows)) / 2;
   const work = joins === 'start' ? context.workOf(activity?.subject) : [];
   return work
-    .filter(({ first }) => first < middle)
-    .map((one) => idFromTime(one.timeAt(one.indexAt(middle) - 1), rule.id));
+    .filter(({ firstUsecs }) => firstUsecs < middle)
+    .map((one) => idFromTime(one.usecsAt(one.indexAt(middle) - 1), rule.id));
 }

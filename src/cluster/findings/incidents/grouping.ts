@@ -4,7 +4,7 @@ import type { Steps } from '../../../log/collections/slices';
 import { formatUtc } from '../../../log/time/moments';
 import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
-import { isOpen, findingTime, type Finding } from '../detect/finding';
+import { isOpen, findingStartUsecs, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
 import { distinct, flatMapInSteps, once } from '../../series';
 import { matchReviewsByEnd, listPossibleIds } from './formerIds';
@@ -72,7 +72,7 @@ export function* groupFindings(
   if (wide.length > 0) for (const part of nearby.flat()) mark(part);
   const incidents = yield* flatMapInSteps(recurring, (all): IncidentRecord[] => {
     const [id = ''] = all.flatMap((part) => own.get(part)?.id ?? []).sort();
-    for (const part of all) mark(part, { incident: id, occasion: findingTime(part[0]) });
+    for (const part of all) mark(part, { incident: id, occasionUsecs: findingStartUsecs(part[0]) });
     const records = distinct(all.flatMap(recordsOn));
     const left = all.filter((part) => reviewOf(part) === undefined);
     const last = distinct(all.map(reviewOf)).at(-1);
@@ -127,7 +127,7 @@ function* buildRecords(
     const given = formerIds.map((one) => reviewsOf.get(one) ?? []);
     const end = Math.max(...given.flat().map(({ through = Infinity }) => through));
     const seen = parts.filter(
-      ([one], at) => at === 0 || given.length === 0 || findingTime(one) < end,
+      ([one], at) => at === 0 || given.length === 0 || findingStartUsecs(one) < end,
     );
     const state = applyReviews(seen.flat().sort(byStart), given, context);
     const extent = once(() => measureExtent(members, context));
@@ -153,6 +153,6 @@ function formatRepeats(
   left: readonly IncidentPart[],
   all: readonly IncidentPart[],
 ): string {
-  const time = formatUtc(findingTime(first));
+  const time = formatUtc(findingStartUsecs(first));
   return l10n.t('{0} of its {1} occasions, from {2} UTC', left.length, all.length, time);
 }

@@ -7,12 +7,12 @@ import {
   actsOf,
   listInvolved,
   isState,
-  findingTime,
+  findingStartUsecs,
   type Finding,
   type InvolvedParties,
 } from '../detect/finding';
 import { isSerious, type Thresholds } from '../rules/rule';
-import { distinct, endOf, visitInSteps } from '../../series';
+import { distinct, endUsecsOf, visitInSteps } from '../../series';
 
 /**
  * How close a link must be. Each kind includes those before it.
@@ -63,13 +63,13 @@ class Linker {
   }
 
   add(finding: Finding): void {
-    const { anchor, joins, began, rows, rule, activity } = finding;
+    const { anchor, joins, beganUsecs, rows, rule, activity } = finding;
     const index = this.parents.length;
     const anchorKey = anchor && `${rule.id} ${anchor.subject}`;
     this.parents.push(anchorKey ? getOrAdd(this.firstByAnchor, anchorKey, () => index) : index);
-    if (joins === 'none' || (isState(finding) && began === undefined)) return;
-    const time = findingTime(finding);
-    const last = isState(finding) || joins === 'start' ? time : endOf(rows);
+    if (joins === 'none' || (isState(finding) && beganUsecs === undefined)) return;
+    const time = findingStartUsecs(finding);
+    const last = isState(finding) || joins === 'start' ? time : endUsecsOf(rows);
     this.current = { index, time, last };
     const involved = listInvolved(finding);
     const isNear = this.closeness === 'near';
@@ -83,7 +83,7 @@ class Linker {
 
   private linkByCause(finding: Finding, changes: ActionRow[]): void {
     const { cause, causedBy } = finding;
-    if (cause !== undefined) this.linkAndWait(`cause ${cause.key}`, cause.until + this.pause);
+    if (cause !== undefined) this.linkAndWait(`cause ${cause.key}`, cause.untilUsecs + this.pause);
     for (const event of [causedBy, ...[...actsOf(finding), ...changes].map((act) => act.event)])
       if (event !== undefined && this.causes.has(event))
         this.linkAndWait(`command ${event}`, Infinity);
@@ -167,7 +167,7 @@ export function areLinked(pair: readonly Finding[], thresholds: Thresholds): boo
 }
 
 export function byStart(one: Finding, other: Finding): number {
-  return findingTime(one) - findingTime(other);
+  return findingStartUsecs(one) - findingStartUsecs(other);
 }
 
 function keyIdsOf(rows: readonly ActionRow[]): string[] {

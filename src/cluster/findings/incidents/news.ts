@@ -11,7 +11,7 @@ import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../../phrases';
 import { isRule, type ReviewCounts } from '../rules/rule';
-import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimes } from '../../series';
+import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimesUsecs } from '../../series';
 import {
   amountsOf,
   countCovered,
@@ -26,10 +26,10 @@ const rateWindowUsecs = weekUsecs;
 
 export interface SeenExtent {
   /** The end of the time that was seen, Unix µs, exclusive. */
-  readonly through: number;
+  readonly throughUsecs: number;
   /** The counts at that time. They reveal events that arrived late, and findings without a time. */
   readonly covers?: ReviewCounts | undefined;
-  /** Whether `through` is only the start of the last occasion, as version 0.1.0 wrote it. */
+  /** Whether `throughUsecs` is only the start of the last occasion, as version 0.1.0 wrote it. */
   readonly isStart?: boolean | undefined;
   readonly isBaseline?: boolean;
 }
@@ -73,7 +73,9 @@ class Growth {
     this.after = new Footprint(context);
     for (const finding of findings) {
       const through =
-        seen.isStart === true ? findLegacyReviewEnd(finding, seen.through, context) : seen.through;
+        seen.isStart === true
+          ? findLegacyReviewEnd(finding, seen.throughUsecs, context)
+          : seen.throughUsecs;
       const hasRepeats = laterRowsOf(finding).length > 0;
       this.addOwnRows(finding, through, hasRepeats);
       if (hasRepeats) this.addRepeats(finding, through);
@@ -93,10 +95,10 @@ class Growth {
     }
   }
 
-  private addRepeats(habit: Finding, through: number): void {
-    const ignored = listIgnoredKinds(habit, { ...this.seen, through }, this.context);
+  private addRepeats(habit: Finding, throughUsecs: number): void {
+    const ignored = listIgnoredKinds(habit, { ...this.seen, throughUsecs }, this.context);
     for (const row of laterRowsOf(habit)) {
-      const isSeen = isBefore(row, through);
+      const isSeen = isBefore(row, throughUsecs);
       if (isSeen) this.before.add(habit, row, { isHabit: true });
       else this.after.add(habit, row, { isHabit: true, ignored });
       this.addAmount('missing', habit, row, isSeen);
@@ -181,8 +183,8 @@ class Growth {
 }
 
 /** A row without an event is a state, which dates from when it began. */
-function isBefore({ event, since = -Infinity, time }: FactRow, through: number): boolean {
-  return (event === undefined ? since : time) < through;
+function isBefore({ event, sinceUsecs = -Infinity, timeUsecs }: FactRow, through: number): boolean {
+  return (event === undefined ? sinceUsecs : timeUsecs) < through;
 }
 
 /** If a habit was routine when it was seen, new HSMs are ignored. So are new keys, unless exports change pace. */
@@ -192,7 +194,9 @@ function listIgnoredKinds(
   context: AuditContext,
 ): FootprintKind[] {
   const rows = [...uncutRowsOf(habit), ...laterRowsOf(habit)];
-  const seenTimes = itemTimes(rows.filter((row) => isBefore(row, seen.through)).sort(byTime));
+  const seenTimes = itemTimesUsecs(
+    rows.filter((row) => isBefore(row, seen.throughUsecs)).sort(byTime),
+  );
   if (seen.isStart !== true && !context.isRegular(seenTimes)) return [];
   const isExport = (habit.rule.amountsTo ?? actsOf(habit)[0]?.verb) === 'export';
   return isExport && !keepsItsPace(habit, seen, context) ? ['hsms'] : ['hsms', 'keys'];
@@ -205,25 +209,29 @@ function formatKeyIds(ids: readonly string[]): string {
 }
 
 /** Whether a habit's exports or refusals were seen to have a rate, and stay below `burstFactor` times that. */
-function keepsItsPace(habit: Finding, { through, isBaseline }: SeenExtent, context: AuditContext) {
+function keepsItsPace(
+  habit: Finding,
+  { throughUsecs, isBaseline }: SeenExtent,
+  context: AuditContext,
+) {
   const { burstFactor } = context.thresholds;
   const all = [...uncutRowsOf(habit), ...laterRowsOf(habit)];
   const exports = actionsIn(all).filter((row) => !row.isOnKeyOfLogin);
   const [rows, paced] = isOfRefusals(habit) ? [all, all] : [exports, firstPerKey(exports)];
   const holdsSince = (end: number): boolean | undefined => {
-    const seen = rows.filter(({ time }) => time < end);
-    const { length: count } = paced.filter(({ time }) => time < end);
+    const seen = rows.filter(({ timeUsecs }) => timeUsecs < end);
+    const { length: count } = paced.filter(({ timeUsecs }) => timeUsecs < end);
     const occasions = isOfRefusals(habit) ? count : context.splitOccasions(seen).length;
     if (count < manyKeys || occasions < 2) return undefined;
     // A window holds at least one occasion, so that a monthly batch is not taken for a faster rate.
     const pause = lengthOf(seen) / (occasions - 1);
     const window = Math.max(rateWindowUsecs, pause);
     const limit = Math.ceil((burstFactor * count * window) / (occasions * pause));
-    return shortestSpan(Float64Array.from(itemTimes(paced.slice(count))), limit) >= window;
+    return shortestSpan(Float64Array.from(itemTimesUsecs(paced.slice(count))), limit) >= window;
   };
   // A baseline is renewed every night, and one night is too short to show a rate.
-  if (isBaseline === true && holdsSince(through - rateWindowUsecs) === false) return false;
-  return holdsSince(through) === true;
+  if (isBaseline === true && holdsSince(throughUsecs - rateWindowUsecs) === false) return false;
+  return holdsSince(throughUsecs) === true;
 }
 
 /**
@@ -237,11 +245,11 @@ function findLegacyReviewEnd(
 ): number {
   let end = -Infinity;
   let longest = 0;
-  for (const { time } of uncutRowsOf(finding)) {
+  for (const { timeUsecs } of uncutRowsOf(finding)) {
     const limit = Math.max(thresholds.oneGoPause, thresholds.pauseFactor * longest);
-    if (time >= through && time - Math.max(end, through - secondUsecs) > limit) break;
-    const pause = time - end;
-    [end, longest] = [time, pause > thresholds.occasionPause ? 0 : Math.max(longest, pause)];
+    if (timeUsecs >= through && timeUsecs - Math.max(end, through - secondUsecs) > limit) break;
+    const pause = timeUsecs - end;
+    [end, longest] = [timeUsecs, pause > thresholds.occasionPause ? 0 : Math.max(longest, pause)];
   }
   return Math.max(through, end + 1);
 }
@@ -251,10 +259,10 @@ function findLegacyReviewEnd(
  * count the missing events.
  */
 function isWiderGap(
-  { amounts, last = -Infinity }: FactRow,
-  { through, covers, isStart }: SeenExtent,
+  { amounts, lastUsecs = -Infinity }: FactRow,
+  { throughUsecs, covers, isStart }: SeenExtent,
   { thresholds }: AuditContext,
 ): boolean {
   if (covers !== undefined || (amounts?.missing ?? 0) <= 1) return false;
-  return last >= through + (isStart === true ? thresholds.reviewedGap : 0);
+  return lastUsecs >= throughUsecs + (isStart === true ? thresholds.reviewedGap : 0);
 }

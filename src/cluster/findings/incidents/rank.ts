@@ -1,4 +1,4 @@
-import { weighHarm, isNotable, findingTime, type Finding } from '../detect/finding';
+import { weighHarm, isNotable, findingStartUsecs, type Finding } from '../detect/finding';
 import {
   urgencyGroups,
   isSerious,
@@ -33,14 +33,14 @@ export function buildRankKeys(
   review: Review | undefined,
 ): readonly number[] {
   const serious = findings.filter(({ level }) => isSerious(level));
-  const start = findings.reduce((least, one) => Math.min(least, findingTime(one)), Infinity);
+  const start = findings.reduce((least, one) => Math.min(least, findingStartUsecs(one)), Infinity);
   return [
     Number(review === undefined),
     -urgencyGroups.indexOf(chooseGroup(findings)),
     rankOf(findings[0]?.level ?? 'informational'),
     serious.reduce((most, one) => Math.max(most, Math.sign(weighHarm(one))), -1),
     distinct(serious.map(({ rule }) => rule.id)).length,
-    findings.reduce((most, { occasion = most }) => Math.max(most, occasion), start),
+    findings.reduce((most, { occasionUsecs = most }) => Math.max(most, occasionUsecs), start),
   ];
 }
 

@@ -3,14 +3,14 @@ import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../log/time/moments';
 import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
-import { isState, laterRowsOf, findingTime, type Finding } from '../detect/finding';
+import { isState, laterRowsOf, findingStartUsecs, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
-import { byLevel, isSerious, incidentIdTime, type ReviewCounts, type Review } from '../rules/rule';
-import { distinct, endOf, startOf } from '../../series';
-import { countCovered, listRowEnds, isOfRefusals } from './coverage';
+import { byLevel, isSerious, incidentIdUsecs, type ReviewCounts, type Review } from '../rules/rule';
+import { distinct, endUsecsOf, startUsecsOf } from '../../series';
+import { countCovered, listRowEndsUsecs, isOfRefusals } from './coverage';
 import { listNews } from './news';
 import { listPossibleIds } from './formerIds';
-import { idFromFinding, latestStart } from './incidentIds';
+import { idFromFinding, latestStartUsecs } from './incidentIds';
 
 export interface ReviewState {
   /** The review that closes the incident, if any. */
@@ -32,10 +32,12 @@ export interface IncidentExtent {
 
 export function measureExtent(members: readonly Finding[], context: AuditContext): IncidentExtent {
   const latest = members.reduce(
-    (most, one) => Math.max(most, latestStart(one, context)),
+    (most, one) => Math.max(most, latestStartUsecs(one, context)),
     -Infinity,
   );
-  const through = members.flatMap(listRowEnds).reduce((most, time) => Math.max(most, time), latest);
+  const through = members
+    .flatMap(listRowEndsUsecs)
+    .reduce((most, time) => Math.max(most, time), latest);
   return { findings: members.length, through, latest, covers: countCovered(members, context) };
 }
 
@@ -108,26 +110,27 @@ function findNews(
   members: readonly Finding[],
   context: AuditContext,
 ): readonly string[] | undefined {
-  const through = Math.max(...reviews.map((one) => one.through ?? Infinity));
-  const unseen = findUnseen(reviews, through, members, context);
+  const throughUsecs = Math.max(...reviews.map((one) => one.through ?? Infinity));
+  const unseen = findUnseen(reviews, throughUsecs, members, context);
   const expired = reviews.filter(
     ({ incident }) =>
-      incidentIdTime(incident) < context.facts.expiredUntil &&
+      incidentIdUsecs(incident) < context.facts.expiredUntilUsecs &&
       !listPossibleIds(members, context).includes(incident),
   );
   // The counts of a review do not apply to a merged incident, or to one whose first events have expired.
   const covers = reviews.length === 1 && expired.length === 0 ? reviews[0]?.covers : undefined;
   const isStart =
     reviews.some((one) => one.covers === undefined) &&
-    members.some((one) => beginsAt(one, through, context));
+    members.some((one) => beginsAt(one, throughUsecs, context));
   // A minor change from before the incident is no news, even if it was linked to it only after the review.
-  const start = Math.min(...reviews.map(({ incident }) => incidentIdTime(incident)));
-  const counted = members.filter((one) => isSerious(one.level) || !(endOf(one.rows) < start));
-  const news = through === Infinity ? [] : listNews({ through, covers, isStart }, counted, context);
+  const start = Math.min(...reviews.map(({ incident }) => incidentIdUsecs(incident)));
+  const counted = members.filter((one) => isSerious(one.level) || !(endUsecsOf(one.rows) < start));
+  const news =
+    throughUsecs === Infinity ? [] : listNews({ throughUsecs, covers, isStart }, counted, context);
   if (news.length > 0) return news;
   const headlinesOf = (some: readonly Finding[]): readonly string[] =>
     distinct(some.slice(0, maxNews).map((one) => one.describe(one.rows).headline));
-  const further = [...findSkipped(reviews, expired, through, members), ...(unseen ?? [])];
+  const further = [...findSkipped(reviews, expired, throughUsecs, members), ...(unseen ?? [])];
   if (further.length > 0) return headlinesOf(further);
   // A review has only the number of its findings, so the new one cannot be singled out.
   return (
@@ -152,15 +155,15 @@ function findSkipped(
 ): readonly Finding[] {
   const isIn = (review: Review, one: Finding): boolean => {
     const { incident, covers, through: end = Infinity } = review;
-    const last = endOf(one.rows);
+    const last = endUsecsOf(one.rows);
     // The review of a habit does not cover whatever else happened during one of its repeats.
     if (expired.includes(review) && laterRowsOf(one).length === 0)
-      if (members.every(({ rows }) => endOf(rows) < end - secondUsecs)) return false;
+      if (members.every(({ rows }) => endUsecsOf(rows) < end - secondUsecs)) return false;
     // `listNews` judges what came after the latest review. A review without `covers` is from version 0.1.0, and gives
     // only the start of what it saw.
     const hasEnded =
-      end === through || (covers && !isOfRefusals(one) ? last : findingTime(one)) < end;
-    return hasEnded && !(last < incidentIdTime(incident));
+      end === through || (covers && !isOfRefusals(one) ? last : findingStartUsecs(one)) < end;
+    return hasEnded && !(last < incidentIdUsecs(incident));
   };
   const serious = members.filter((one) => isSerious(one.level) && !isState(one));
   const seen = new Set(serious.filter((one) => reviews.some((review) => isIn(review, one))));
@@ -175,11 +178,11 @@ function findSkipped(
  * last event.
  */
 function beginsAt(finding: Finding, through: number, context: AuditContext): boolean {
-  const time = findingTime(finding);
+  const time = findingStartUsecs(finding);
   // Another version may have dated the start of a surge differently.
   if (finding.question === 'more' && Math.abs(time - through) < context.thresholds.burstWindow)
     return true;
-  const starts = [time, ...context.splitOccasions(finding.rows).map(startOf)];
+  const starts = [time, ...context.splitOccasions(finding.rows).map(startUsecsOf)];
   return starts.some((start) => start < through && start >= through - secondUsecs);
 }
 
@@ -202,9 +205,11 @@ function findUnseen(
   // A surge that the review names was seen, even if this version dates its start a little later.
   const isSeen = (one: Finding): boolean =>
     !isDated ||
-    latestStart(one, context) < through ||
-    (findingTime(one) < through && isOfRefusals(one)) ||
-    (one.question === 'more' && latestStart(one, context) === findingTime(one) && isNamed(one));
+    latestStartUsecs(one, context) < through ||
+    (findingStartUsecs(one) < through && isOfRefusals(one)) ||
+    (one.question === 'more' &&
+      latestStartUsecs(one, context) === findingStartUsecs(one) &&
+      isNamed(one));
   // Minor findings in the reviewed time come and go as the log shows more or less of what is routine.
   const counts = ({ level }: Finding): boolean => through === Infinity || isSerious(level);
   const areCovered = (some: readonly Finding[]): boolean =>
@@ -214,10 +219,11 @@ function findUnseen(
   const seen = new Set(core.length > 0 ? core : members.filter(isNamed).slice(0, 1));
   const end = members
     .filter(
-      (one) => seen.has(one) || (reviews[0]?.through !== undefined && findingTime(one) < through),
+      (one) =>
+        seen.has(one) || (reviews[0]?.through !== undefined && findingStartUsecs(one) < through),
     )
-    .reduce((most, { rows }) => Math.max(most, endOf(rows)), -Infinity);
+    .reduce((most, { rows }) => Math.max(most, endUsecsOf(rows)), -Infinity);
   const until = Math.min(end, through + context.thresholds.occasionPause);
-  const counted = members.filter((one) => seen.has(one) || latestStart(one, context) > until);
+  const counted = members.filter((one) => seen.has(one) || latestStartUsecs(one, context) > until);
   return areCovered(counted) ? undefined : counted.filter((one) => !isSeen(one));
 }

@@ -13,7 +13,7 @@ import {
   type Departure,
 } from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
-import { endOf, flatMapInSteps, startOf } from '../../series';
+import { endUsecsOf, flatMapInSteps, startUsecsOf } from '../../series';
 
 export function* dropDuplicates(
   findings: readonly Finding[],
@@ -43,7 +43,9 @@ function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
     // each rule.
     const scope = ruleForAct(activity) ?? rule.id;
     const events = getOrAdd(taken, scope, () => new Map());
-    events.get(finding.rows[0]?.event)?.push({ rule: rule.id, time: startOf(finding.rows) });
+    events
+      .get(finding.rows[0]?.event)
+      ?.push({ rule: rule.id, timeUsecs: startUsecsOf(finding.rows) });
     const rows = finding.rows.filter(({ event }) => !events.has(event));
     // Drop a surge that has lost acts to another finding, because the rest may be below the threshold.
     const isSpoiled =
@@ -82,7 +84,8 @@ function dropFallbacks(findings: readonly Finding[], pause: number): readonly Fi
       const { rows, question } = finding;
       const topic = question === 'new' ? 'more' : question;
       const overlaps = (other: Finding): boolean =>
-        startOf(other.rows) <= endOf(rows) + pause && endOf(other.rows) >= startOf(rows) - pause;
+        startUsecsOf(other.rows) <= endUsecsOf(rows) + pause &&
+        endUsecsOf(other.rows) >= startUsecsOf(rows) - pause;
       if (isFallback(finding) && kept.get(topic)?.some(overlaps) === true) dropped.add(finding);
       else addTo(kept, topic, finding);
     }

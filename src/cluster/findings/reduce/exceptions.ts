@@ -77,7 +77,8 @@ export function indexExceptions(
         l10n.t('An exception to {0} has a value that matches nothing. {1}', rule, mistake),
       );
     const test = compileWhere(where);
-    const covers = (row: FactRow): boolean => row.time >= since && row.time < until && test(row);
+    const covers = (row: FactRow): boolean =>
+      row.timeUsecs >= since && row.timeUsecs < until && test(row);
     const index = getOrAdd(indexes, rule, () => new Map());
     const columns = Object.entries(where).flatMap(([column, condition]) => {
       const values = exactValues(condition);

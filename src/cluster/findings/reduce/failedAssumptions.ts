@@ -10,7 +10,7 @@ import { joinSentences, formatHsmNames } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
 import { guidanceOf } from '../rules/ruleWording';
-import { byTime, distinct, endOf, firstOfEach } from '../../series';
+import { byTime, distinct, endUsecsOf, firstOfEach } from '../../series';
 
 /**
  * The new finding has the highest level of those that it replaces, so that an attacker gains nothing
@@ -34,7 +34,7 @@ export function foldFailedAssumptions(
   // Assumptions that have the same explanations fail for the same reason.
   const failures = firstOfEach(failing, ({ readings }) => readings).flatMap((assumption) => {
     const explained = (byCause.get(assumption) ?? []).filter(
-      ({ rows }) => endOf(rows) >= context.facts.from,
+      ({ rows }) => endUsecsOf(rows) >= context.facts.fromUsecs,
     );
     const failure = reportFailure(rule, assumption, explained, context);
     return failure.rows.map((row) => ({ ...failure, exception: exceptionOf(failure, row) }));
@@ -71,7 +71,7 @@ function reportFailure(
   const adviser = assumption.adviceFrom && context.rule(assumption.adviceFrom);
   const guidance = adviser && guidanceOf(adviser);
   const row: FactRow = {
-    time: facts.end,
+    timeUsecs: facts.endUsecs,
     events: distinct(rows.map(({ event, events }) => event ?? events.at(-1))).slice(-maxEvents),
     involved: { hsms, keys: distinct(folded.flatMap((one) => listInvolved(one).keys)) },
     value: (column) => (column === 'subject' ? id : undefined),

@@ -3,21 +3,21 @@ import { groupBy } from '../../../log/collections/maps';
 import type { FactRow } from '../activity/tables/factRow';
 import { isOpen, laterRowsOf, withRows, type Finding } from '../detect/finding';
 import { isSerious } from '../rules/rule';
-import { endOf } from '../../series';
+import { endUsecsOf } from '../../series';
 
 /**
  * Drops what was over before the period, and routine work that is in no incident. A habit that began
  * before the period is reported through its repeats, at its first level, until it is reviewed.
  */
-export function cutToPeriod(findings: readonly Finding[], from: number): readonly Finding[] {
+export function cutToPeriod(findings: readonly Finding[], fromUsecs: number): readonly Finding[] {
   const inPeriod = (rows: readonly FactRow[]): readonly FactRow[] => {
-    const first = rows.findIndex(({ time, last = time }) => last >= from);
+    const first = rows.findIndex(({ timeUsecs, lastUsecs = timeUsecs }) => lastUsecs >= fromUsecs);
     return first === 0 ? rows : first < 0 ? [] : rows.slice(first);
   };
   const repeats = groupBy(
     findings.filter(
       ({ repeatOf, exception, rows }) =>
-        repeatOf !== undefined && !exception && endOf(rows) >= from,
+        repeatOf !== undefined && !exception && endUsecsOf(rows) >= fromUsecs,
     ),
     ({ repeatOf }) => repeatOf,
   );

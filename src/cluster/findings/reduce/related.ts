@@ -11,10 +11,10 @@ import { isHarmful, mergeKeyOf, ruleForAct } from '../activity/actRules';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
-import { actsOf, isState, findingTime, type Finding } from '../detect/finding';
+import { actsOf, isState, findingStartUsecs, type Finding } from '../detect/finding';
 import { gradeFinding } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
-import { dayOf, endOf, startOf } from '../../series';
+import { dayOf, endUsecsOf, startUsecsOf } from '../../series';
 
 /**
  * Finds routine exports, shares and deletions in the login of a serious finding, or just after a password
@@ -67,7 +67,7 @@ function findNearbyActs(
   reported: Set<EventRef | undefined>,
   { thresholds: { occasionPause } }: AuditContext,
 ): readonly ActionRow[] {
-  const [start, end] = [startOf(rows), endOf(rows)];
+  const [start, end] = [startUsecsOf(rows), endUsecsOf(rows)];
   const logins = new Set(rows.map(({ login }) => login?.event));
   const reset = rows[0]?.verb === 'resetPassword' ? start : Infinity;
   const rest: ActionRow[] = [];
@@ -75,11 +75,11 @@ function findNearbyActs(
   for (let at = activity.indexAt(start - occasionPause); at < last; at++) {
     if (reported.has(activity.refs.at(at))) continue;
     const row = activity.rowAt(at);
-    const { login, time } = row;
-    if (login === undefined || !(logins.has(login.event) || login.time > reset)) continue;
+    const { login, timeUsecs } = row;
+    if (login === undefined || !(logins.has(login.event) || login.timeUsecs > reset)) continue;
     // If an application has been logged in for days, its usual work goes on in the same login.
-    const isFresh = start - login.time <= occasionPause;
-    const mayBeAlike = activity.verb === 'export' && time >= start && time <= end;
+    const isFresh = start - login.timeUsecs <= occasionPause;
+    const mayBeAlike = activity.verb === 'export' && timeUsecs >= start && timeUsecs <= end;
     if (isFresh || (mayBeAlike && row.wrappingKey === undefined)) rest.push(row);
   }
   for (const { event } of rest) reported.add(event);
@@ -105,8 +105,8 @@ export function* findBackgroundWork(
     if (joins !== 'start' && backgroundRuleOf(activity) !== undefined)
       for (const { event } of rows) reported.add(event);
     if (joins === 'none' || !isSerious(level)) continue;
-    const start = findingTime(finding);
-    const end = joins === 'start' || isState(finding) ? start : endOf(rows);
+    const start = findingStartUsecs(finding);
+    const end = joins === 'start' || isState(finding) ? start : endUsecsOf(rows);
     for (let at = dayOf(start - dayUsecs); at <= dayOf(end + dayUsecs); at++) days.add(at);
   }
   const related: Finding[] = [];

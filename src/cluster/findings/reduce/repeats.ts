@@ -13,7 +13,7 @@ import {
 } from '../detect/finding';
 import { formatTimes } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
-import { byTime, countDays, once, startOf } from '../../series';
+import { byTime, countDays, once, startUsecsOf } from '../../series';
 
 /** A repeat of this many times the largest before keeps its level. */
 const largerFactor = 3;
@@ -34,7 +34,7 @@ export function foldRepeats(
       ? own
       : [...groupBy(own, kindOf).values()].flatMap((alike) =>
           foldHabit(
-            alike.sort((one, other) => startOf(one.rows) - startOf(other.rows)),
+            alike.sort((one, other) => startUsecsOf(one.rows) - startUsecsOf(other.rows)),
             context,
           ),
         ),
@@ -50,7 +50,7 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   const [first, ...later] = findings;
   if (first === undefined || first.rule.isLevelSet === true) return findings;
   const { habitOccasions, alikeFactor } = context.thresholds;
-  const starts = findings.map(({ rows }) => startOf(rows));
+  const starts = findings.map(({ rows }) => startUsecsOf(rows));
   const isOften =
     starts.length > habitOccasions &&
     (first.isCircumstantial === true || typeof first.repeatKey === 'object');
@@ -59,11 +59,13 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   const sizeOf = ({ size, rows }: Finding): number => size ?? rows.length;
   // The first days of a log have no past, so they are compared with the days after them.
   const isUsualLater = (finding: Finding, at: number): boolean =>
-    context.isEarly(startOf(finding.rows)) &&
+    context.isEarly(startUsecsOf(finding.rows)) &&
     context.isRegular(
       later
         .slice(at)
-        .flatMap((one) => (alikeFactor * sizeOf(one) >= sizeOf(finding) ? startOf(one.rows) : [])),
+        .flatMap((one) =>
+          alikeFactor * sizeOf(one) >= sizeOf(finding) ? startUsecsOf(one.rows) : [],
+        ),
     );
   const kept: Finding[] = [];
   const repeats: Finding[] = [];

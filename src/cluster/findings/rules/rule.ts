@@ -104,7 +104,7 @@ export interface Exception {
   readonly reason: string;
   /** The end of the period it covers, Unix µs, exclusive. */
   readonly until: number;
-  /** The start of that period, inclusive; unbounded by default. */
+  /** The start of that period, Unix µs, inclusive; unbounded by default. */
   readonly since?: number | undefined;
 }
 
@@ -139,7 +139,7 @@ export interface Review {
 }
 
 /** The second that an incident's id names, Unix µs; NaN if it is named after a subject. */
-export function incidentIdTime(id: string): number {
+export function incidentIdUsecs(id: string): number {
   const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
   return stamp.test(id) ? msToUsecs(Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z'))) : NaN;
 }
@@ -148,7 +148,7 @@ export function incidentIdTime(id: string): number {
 export function isOfCluster({ cluster = [], incident }: Review, ids: readonly string[]): boolean {
   // Of two ids in a record, an earlier version may have taken the other. A dated incident is the same anyway.
   const counts = (id: string): boolean =>
-    !isDoubtfulHsmId(id) || Number.isNaN(incidentIdTime(incident));
+    !isDoubtfulHsmId(id) || Number.isNaN(incidentIdUsecs(incident));
   const kinds = new Set(ids.filter(counts).map((id) => id.startsWith('hsm-')));
   const comparable = cluster.filter((id) => counts(id) && kinds.has(id.startsWith('hsm-')));
   return comparable.length === 0 || cluster.some((id) => ids.includes(id));

@@ -13,7 +13,7 @@ import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, allRowsOf } from '../detect/finding';
 import { joinNames, joinSentences } from '../../phrases';
 import { isRule, isSerious } from '../rules/rule';
-import { byTime, distinct, firstOfEach, startOf } from '../../series';
+import { byTime, distinct, firstOfEach, startUsecsOf } from '../../series';
 import type { DescribedFinding } from './describedFinding';
 import type { IncidentTopic } from './topics';
 
@@ -28,7 +28,7 @@ const remedies = {
   },
   delete(rows, began) {
     // Keys that were created during the incident need not be restored.
-    const older = rows.filter(({ key }) => (key?.created?.time ?? -Infinity) < began);
+    const older = rows.filter(({ key }) => (key?.created?.timeUsecs ?? -Infinity) < began);
     if (older.length === 0) return undefined;
     const keys = nameKeys(older, older.length < rows.length);
     return l10n.t('restore {0} from a backup made before {1}', keys, formatStart(older));
@@ -73,15 +73,18 @@ export function buildAdvice(topics: readonly IncidentTopic[], facts: RecordFacts
 /** Only an admin can unlock a user. Source: AWS CloudHSM User Guide, key_mgmt_util-loginHSM. */
 function adviseUnlock(topics: readonly IncidentTopic[], facts: RecordFacts): string | undefined {
   const all = listLockedAtEnd(facts);
-  const isAbout = ({ plain, users, last }: DescribedFinding, { name }: InventoryUser): boolean =>
+  const isAbout = (
+    { plain, users, lastUsecs }: DescribedFinding,
+    { name }: InventoryUser,
+  ): boolean =>
     (plain.question === 'failing' || plain.question === 'stopped') &&
     users.includes(name) &&
-    last >= (facts.refusedLogins.unresolved(name, facts.end)[0]?.time ?? Infinity);
+    lastUsecs >= (facts.refusedLogins.unresolved(name, facts.endUsecs)[0]?.timeUsecs ?? Infinity);
   const own = all.filter((user) => topics.some(({ merged }) => isAbout(merged, user)));
   if (own.length === 0) return undefined;
   const admins = all.filter(({ role }) => role === 'crypto officer');
   const remedy =
-    facts.showsAllUsers && admins.length >= facts.countOfficers(facts.end)
+    facts.showsAllUsers && admins.length >= facts.countOfficers(facts.endUsecs)
       ? l10n.t(
           'No admin is left to reset a password, so keep a backup from before the lockout and contact AWS Support.',
         )
@@ -119,7 +122,7 @@ function adviseRepair(
     ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ by }) => by)),
     ...builtIn.flatMap(({ merged }) => listExposedUsers(merged)),
   ]).filter((user) => !added.has(user) && exists(user, facts));
-  const began = topics.reduce((least, { merged }) => Math.min(least, merged.time), Infinity);
+  const began = topics.reduce((least, { merged }) => Math.min(least, merged.timeUsecs), Infinity);
   const steps = distinct([
     disconnectStep([...exposed, ...added], facts),
     ...passwordSteps(exposed),
@@ -135,7 +138,7 @@ function adviseRepair(
 }
 
 function exists(user: string, facts: RecordFacts): boolean {
-  return facts.deletionOf(user, facts.end + 1) === undefined && !facts.isLost(user);
+  return facts.deletionOf(user, facts.endUsecs + 1) === undefined && !facts.isLost(user);
 }
 
 /** The accounts whose passwords someone may have guessed or set, and those that set them. */
@@ -201,5 +204,5 @@ function nameKeys(rows: readonly ActionRow[], areOldest = false): string {
 }
 
 function formatStart(rows: readonly ActionRow[]): string {
-  return l10n.t('{0} UTC', formatUtc(startOf(rows)).slice(0, 16));
+  return l10n.t('{0} UTC', formatUtc(startUsecsOf(rows)).slice(0, 16));
 }

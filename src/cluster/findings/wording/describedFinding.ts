@@ -12,7 +12,7 @@ import {
   isOpen,
   isState,
   listReasons,
-  findingTime,
+  findingStartUsecs,
   type Finding,
   type InvolvedParties,
 } from '../detect/finding';
@@ -20,7 +20,7 @@ import type { Exception, Level, Review, Rule } from '../rules/rule';
 import { guidanceOf, formatLevelCounts } from '../rules/ruleWording';
 import { tableSchemas } from '../rules/tableSchemas';
 import { escapeWildcards, type Where } from '../rules/values';
-import { distinct, endOf } from '../../series';
+import { distinct, endUsecsOf } from '../../series';
 
 /** The most values that a subject lists for one column. */
 const maxSubjects = 20;
@@ -33,8 +33,8 @@ export class DescribedFinding implements IncidentStep {
   readonly rule: Rule;
   readonly level: Level;
   /** The times of its first and last event, Unix µs. */
-  readonly time: number;
-  readonly last: number;
+  readonly timeUsecs: number;
+  readonly lastUsecs: number;
   readonly exception: Exception | undefined;
   /** The id of its incident; undefined for a minor change or a known exception. */
   readonly incident: string | undefined;
@@ -45,8 +45,8 @@ export class DescribedFinding implements IncidentStep {
   constructor(readonly plain: Finding) {
     this.rule = plain.rule;
     this.level = plain.level;
-    this.time = findingTime(plain);
-    this.last = endOf(plain.rows);
+    this.timeUsecs = findingStartUsecs(plain);
+    this.lastUsecs = endUsecsOf(plain.rows);
     [this.exception, this.incident, this.review] = [plain.exception, plain.incident, plain.review];
   }
 
@@ -78,14 +78,14 @@ export class DescribedFinding implements IncidentStep {
     // A group may have too many members for `buildSubjectWhere`, so the hash of its members is added.
     const subject = anchor?.isGroup === true ? [anchor.subject, own] : own;
     const isDated = anchor?.isDated ?? !isState(finding);
-    return JSON.stringify([rule.id, isDated ? rows[0]?.time : undefined, subject]);
+    return JSON.stringify([rule.id, isDated ? rows[0]?.timeUsecs : undefined, subject]);
   }
 
   /** Its identity under each of the other rules that found the same, or in a baseline of version 0.4.0. */
   get otherIdentities(): readonly string[] {
     if (this.plain.content) return [this.identityByName];
-    return (this.plain.aliases ?? []).map(({ rule, time }) =>
-      JSON.stringify([rule, time, undefined]),
+    return (this.plain.aliases ?? []).map(({ rule, timeUsecs }) =>
+      JSON.stringify([rule, timeUsecs, undefined]),
     );
   }
 
@@ -113,7 +113,7 @@ export class DescribedFinding implements IncidentStep {
     if (whole === undefined) return listReasons(this.plain);
     const began = l10n.t(
       'This began at {0} UTC, before the audited period. These reasons include that earlier part.',
-      formatUtc(findingTime(whole)),
+      formatUtc(findingStartUsecs(whole)),
     );
     return [began, ...listReasons(whole)];
   }

@@ -5,7 +5,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { NotTested } from '../detect/needs';
 import { idFromFinding } from '../incidents/incidentIds';
 import { formatSome } from '../../phrases';
-import { incidentIdTime, type RuleId } from '../rules/rule';
+import { incidentIdUsecs, type RuleId } from '../rules/rule';
 import { distinct } from '../../series';
 import type { Incident } from './incident';
 
@@ -21,17 +21,17 @@ export function noteFormerIncidents(
   ids: readonly string[],
 ): readonly string[] {
   const { facts } = context;
-  const { from, isPart } = facts;
+  const { fromUsecs, isPart } = facts;
   const own = new Set(incidents.flatMap(({ id, formerIds }) => [id, ...formerIds]));
   const isInTime = (time: number): boolean =>
-    time + secondUsecs > Math.max(from, facts.first) && time <= facts.end;
+    time + secondUsecs > Math.max(fromUsecs, facts.firstUsecs) && time <= facts.endUsecs;
   // An observation counts as resolved only if its rule was tested in this audit.
   const isTested = (id: string): boolean => {
     const rule = context.rule(id.replace(/-[\da-f]{8}$/, '') as RuleId);
     return rule !== undefined && notTested.every((one) => one.rule.id !== rule.id);
   };
   const absent = distinct(ids).filter(
-    (id) => !own.has(id) && (isInTime(incidentIdTime(id)) || isTested(id)),
+    (id) => !own.has(id) && (isInTime(incidentIdUsecs(id)) || isTested(id)),
   );
   if (isPart || absent.length === 0) return [];
   const names = new Set(incidents.flatMap((incident) => incident.record.possibleIds()));

@@ -9,7 +9,7 @@ import { actsOf, weighHarm, isNotable, type Finding } from '../detect/finding';
 import { formatName, formatTimes } from '../../phrases';
 import { isSerious } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
-import { byTime, distinct, isMajority, startOf } from '../../series';
+import { byTime, distinct, isMajority, startUsecsOf } from '../../series';
 import { DescribedFinding } from './describedFinding';
 
 /** The most topics that are tested for a link. Each test reads all rows of the main topic. */
@@ -45,7 +45,7 @@ export function buildHeadline(
   if (repeats > 1) return l10n.t('{0}, on {1} occasions', main.headline, formatInteger(repeats));
   const occasions = main.plain.occasions?.() ?? 1;
   return occasions > 1 &&
-    (other === undefined || (!isSerious(other.level) && other.time > main.time))
+    (other === undefined || (!isSerious(other.level) && other.timeUsecs > main.timeUsecs))
     ? l10n.t('{0}, the first of {1} such occasions', main.headline, formatInteger(occasions))
     : joinHeadlines(main, other);
 }
@@ -57,7 +57,7 @@ export function describeLockout(topics: readonly DescribedFinding[], facts: Reco
   const accounts = new Set(changes.flatMap(actsOf).map(({ user }) => user));
   const refusals = all.flatMap(({ rows }) => rows.filter((row) => row instanceof Refusal));
   const own = refusals.filter(({ user }) => accounts.has(user)).sort(byTime);
-  const locked = findLockouts(facts, new Map(own.map(({ user, time }) => [user, time])));
+  const locked = findLockouts(facts, new Map(own.map(({ user, timeUsecs }) => [user, timeUsecs])));
   const isLocked = isMajority(locked.size, accounts.size);
   const isOutage = all.some((one) => isNotable(one) && one.rows[0] instanceof Refusal);
   const rows = own.filter(({ user }) => (isLocked ? locked.has(user) : isOutage));
@@ -65,8 +65,8 @@ export function describeLockout(topics: readonly DescribedFinding[], facts: Reco
   if (users.length < 2 || !isMajority(users.length, accounts.size)) return undefined;
   const form = isLocked ? '{0} were refused {1} and probably locked out' : '{0} were refused {1}';
   const refused = l10n.t(form, formatUsers(users, true), formatTimes(rows.length));
-  const isCause = ({ user, time, verb }: ActionRow): boolean =>
-    user === users[0] && time <= startOf(rows) && verb !== 'createUser';
+  const isCause = ({ user, timeUsecs, verb }: ActionRow): boolean =>
+    user === users[0] && timeUsecs <= startUsecsOf(rows) && verb !== 'createUser';
   const causes = topics.filter(({ plain }) => actsOf(plain).some(isCause));
   const { laterWho, action } = causes.sort(byTime).at(-1)?.wording ?? {};
   return action && l10n.t('{0}, after {1}', refused, `${laterWho ?? ''} ${action}`);
@@ -88,22 +88,26 @@ function chooseCompanion(
   areLinked: (one: Finding, other: Finding) => boolean,
 ): DescribedFinding | undefined {
   // The creation of a temporary account is part of the main topic.
-  const cited = main.plain.evidence?.[0]?.time;
+  const cited = main.plain.evidence?.[0]?.timeUsecs;
   const candidates = topics.filter((one) => {
-    const { event, time, rule, users, plain } = one;
+    const { event, timeUsecs, rule, users, plain } = one;
     if (isAlike(one, main)) return false;
     // That an account was created does not explain why its work stopped.
     if (main.plain.joins === 'start' && plain.activity?.verb === 'createUser') return false;
     const isPartOfMain =
-      event === main.event || time === main.time || plain.rows.some((row) => row.time === cited);
+      event === main.event ||
+      timeUsecs === main.timeUsecs ||
+      plain.rows.some((row) => row.timeUsecs === cited);
     // Mention an oddity, such as an unusual login, only if it has a short phrase (`asCause`).
     if (weighHarm(plain) < 0 ? one.wording.asCause === undefined : isPartOfMain) return false;
     // Of the minor findings, only what an admin did to another user is worth a mention.
     return isNotable(plain) || (rule.isBackground === true && users.length > 1);
   });
-  const before = candidates.filter(({ time }) => time <= main.time).sort(byTime);
+  const before = candidates.filter(({ timeUsecs }) => timeUsecs <= main.timeUsecs).sort(byTime);
   const users = new Set(main.users);
-  const harm = candidates.filter(({ time, plain }) => time > main.time && weighHarm(plain) > 0);
+  const harm = candidates.filter(
+    ({ timeUsecs, plain }) => timeUsecs > main.timeUsecs && weighHarm(plain) > 0,
+  );
   const own = before.filter((one) => one.users.some((user) => users.has(user)));
   const tried = distinct([...harm, ...own, ...before, ...candidates]).slice(0, maxTried);
   return tried
@@ -121,12 +125,12 @@ function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefin
   const first = own === undefined ? main.headline : `${main.wording.who ?? ''} ${own}`;
   const quoted = headline === ruleText(other.rule.title) ? `“${headline}”` : headline;
   const clause = action === undefined ? quoted : isSameUser ? action : `${laterWho} ${action}`;
-  if (other.last <= main.time) {
+  if (other.lastUsecs <= main.timeUsecs) {
     const cause =
       isSameUser && action !== undefined ? (asCause ?? l10n.t('it {0}', action)) : clause;
     return l10n.t('{0}, after {1}', first, cause);
   }
-  return other.time < main.last
+  return other.timeUsecs < main.lastUsecs
     ? l10n.t('{0}, and {1}', first, clause)
     : l10n.t('{0}, then {1}', first, clause);
 }
@@ -134,7 +138,7 @@ function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefin
 /** Splits a topic for a headline: first the commands that led up to the main topic, such as a reset, then the rest. */
 function splitTopic(main: DescribedFinding, topic: DescribedFinding): DescribedFinding[] {
   const { plain, count } = topic;
-  const rows = actsOf(plain).filter(({ time }) => time <= main.time);
+  const rows = actsOf(plain).filter(({ timeUsecs }) => timeUsecs <= main.timeUsecs);
   const own = rows.filter(({ user }) => user !== undefined && main.users.includes(user));
   const isLater = own.length === 0 && isMajority(count - rows.length, count);
   if (plain.isCircumstantial === true || isLater) return [topic];

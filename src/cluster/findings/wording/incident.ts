@@ -28,8 +28,8 @@ export class Incident implements ReviewState {
   readonly level: Level;
   readonly group: UrgencyGroup;
   /** The times of its first and last event, Unix µs. */
-  readonly time: number;
-  readonly last: number;
+  readonly timeUsecs: number;
+  readonly lastUsecs: number;
   /** Whether it was still going on at the end of the period. */
   readonly isOngoing: boolean;
   private readonly topics = once(() => groupTopics(this.findings));
@@ -52,8 +52,11 @@ export class Incident implements ReviewState {
     this.findings = findings.toSorted((one, other) => byLevel(one, other) || byTime(one, other));
     this.level = this.findings[0]?.level ?? 'informational';
     this.group = chooseGroup(findings.map(({ plain }) => plain));
-    this.time = findings.reduce((least, { time }) => Math.min(least, time), Infinity);
-    this.last = findings.reduce((most, { last }) => Math.max(most, last), -Infinity);
+    this.timeUsecs = findings.reduce(
+      (least, { timeUsecs }) => Math.min(least, timeUsecs),
+      Infinity,
+    );
+    this.lastUsecs = findings.reduce((most, { lastUsecs }) => Math.max(most, lastUsecs), -Infinity);
     this.isOngoing = findings.some(({ isOngoing }) => isOngoing);
   }
 
@@ -76,7 +79,7 @@ export class Incident implements ReviewState {
   }
 
   private findHeadline(): string {
-    const { length } = distinct(this.findings.map(({ plain }) => plain.occasion));
+    const { length } = distinct(this.findings.map(({ plain }) => plain.occasionUsecs));
     const topics = this.topics().map(({ merged }) => merged);
     const { facts, thresholds } = this.context;
     const lockout = length === 1 ? describeLockout(topics, facts) : undefined;

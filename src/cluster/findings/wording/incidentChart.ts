@@ -52,7 +52,7 @@ export function buildIncidentChart(
   if (lead === undefined || isPart) return undefined;
   const { activity, own, stretch } = chooseSeries(lead, context) ?? {};
   if (activity === undefined || own === undefined || stretch === undefined) return undefined;
-  const log = { from: context.facts.first, to: context.facts.end };
+  const log = { from: context.facts.firstUsecs, to: context.facts.endUsecs };
   const axis = chooseAxis(activity, stretch, log, lead.plain.question === 'off-hours');
   const { from, width } = axis;
   const to = Math.min(axis.to, from + maxBars * width - 1);
@@ -102,16 +102,20 @@ interface Series {
 }
 
 function chooseSeries(
-  { plain, rule, users, time, last, isOngoing }: DescribedFinding,
+  { plain, rule, users, timeUsecs, lastUsecs, isOngoing }: DescribedFinding,
   { history, facts }: AuditContext,
 ): Series | undefined {
   const { activity, question, rows } = plain;
-  const stretch = { from: time, to: isOngoing ? facts.end : last };
+  const stretch = { from: timeUsecs, to: isOngoing ? facts.endUsecs : lastUsecs };
   if (isRule(rule, 'old-password', 'refused-logins', 'login-after-failures'))
     return { activity: history.logins.get(users[0] ?? ''), own: [], stretch };
   if (question === 'stopped') return { activity, own: [], stretch };
   if (question === 'longer' || question === 'differing') return undefined;
-  return { activity, own: rows.map((row) => row.time), stretch: { from: time, to: last } };
+  return {
+    activity,
+    own: rows.map((row) => row.timeUsecs),
+    stretch: { from: timeUsecs, to: lastUsecs },
+  };
 }
 
 /**

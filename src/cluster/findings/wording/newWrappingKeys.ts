@@ -18,15 +18,15 @@ export function describeNewWrappingKeys(
   const firsts = firstOfEach(exports, ({ wrappingKey }) => wrappingKey);
   return firsts
     .slice(0, maxWrappingKeys)
-    .flatMap(({ wrappingEntry, labelledWrappingKey, time }) => {
+    .flatMap(({ wrappingEntry, labelledWrappingKey, timeUsecs }) => {
       const { created, origin } = wrappingEntry ?? {};
       if (created === undefined || labelledWrappingKey === undefined) return [];
-      if (time - created.time >= thresholds.newKeyAge) return [];
+      if (timeUsecs - created.timeUsecs >= thresholds.newKeyAge) return [];
       const key =
         firsts.length === 1
           ? l10n.t('The wrapping key')
           : capitalised(formatKeys([labelledWrappingKey]));
-      const age = formatLength(time - created.time);
+      const age = formatLength(timeUsecs - created.timeUsecs);
       return origin === 'imported'
         ? l10n.t(
             '{0} had been imported {1} earlier, so someone outside the cluster may know it.',

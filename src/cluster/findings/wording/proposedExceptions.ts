@@ -6,7 +6,7 @@ import { isRule, isSerious, type Rule } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
 import { tableSchemas } from '../rules/tableSchemas';
 import type { Where } from '../rules/values';
-import { startOf } from '../../series';
+import { startUsecsOf } from '../../series';
 import { buildWhere, buildSubjectWhere, type DescribedFinding } from './describedFinding';
 import type { Incident } from './incident';
 
@@ -14,8 +14,7 @@ import type { Incident } from './incident';
 export interface ExceptionProposal {
   readonly rule: Rule;
   readonly where: Where;
-  /** Unix µs. */
-  readonly since: number;
+  readonly sinceUsecs: number;
   /** If it is for a family: `tenant_*`, and the other accounts that match that. */
   readonly family?: { readonly label: string; readonly strangers: readonly string[] };
 }
@@ -47,7 +46,7 @@ export function proposeException({
   const columns = circumstances.filter((one) => one in (tableSchemas[rule.table]?.columns ?? {}));
   const how = buildWhere(plain.rows, columns, Infinity);
   const subject = buildSubjectWhere(plain, how.keyKind === 'session' ? undefined : Infinity);
-  return { rule, where: { ...subject, ...how }, since: startOf(plain.rows) };
+  return { rule, where: { ...subject, ...how }, sinceUsecs: startUsecsOf(plain.rows) };
 }
 
 /** `“A key was exported” for commands by escrow on key 7, 8 (CN_WRAP_KEY, wrapping key 9)` */

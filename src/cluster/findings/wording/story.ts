@@ -50,7 +50,7 @@ export function buildIncidentStory(
     ]).filter((reason) => !given.has(reason));
     for (const reason of reasons) given.add(reason);
     // A state, a gap or a silence only points to a nearby event, so it never shares that event's step.
-    const isOwnStep = merged.isState || merged.plain.rows[0]?.last !== undefined;
+    const isOwnStep = merged.isState || merged.plain.rows[0]?.lastUsecs !== undefined;
     const count =
       merged.plain.question === 'differing' ? merged.count + 1 : actsOf(merged.plain).length;
     for (const [at, step] of merged.steps.entries()) {
@@ -81,10 +81,11 @@ function splitOccasions(topic: IncidentTopic): readonly IncidentTopic[] {
   for (const part of topic.parts.toSorted(byTime)) {
     const [act] = actsOf(part.plain);
     const own = act?.login;
-    const isSameLogin = own !== undefined && own.event === login && part.time - end < maxPauseUsecs;
-    if (act !== undefined && (part.time <= end || isSameLogin)) runs.at(-1)?.push(part);
+    const isSameLogin =
+      own !== undefined && own.event === login && part.timeUsecs - end < maxPauseUsecs;
+    if (act !== undefined && (part.timeUsecs <= end || isSameLogin)) runs.at(-1)?.push(part);
     else runs.push([part]);
-    [end, login] = [Math.max(end, part.last), own?.event];
+    [end, login] = [Math.max(end, part.lastUsecs), own?.event];
   }
   return runs
     .flatMap((run) => mergeTopic(run.sort(byLevel)))

@@ -9,7 +9,7 @@ import type { Hsm } from '../tables/hsms';
 /** A call that is about a cluster, or may be. */
 export interface ClusterCall extends ClusterChange {
   /** Unix µs; NaN if CloudTrail's is unreadable. */
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly event: TrailEvent;
   /** Whether it is known to be about this cluster. */
   readonly isTied: boolean;
@@ -37,9 +37,9 @@ export class ClusterCalls {
     const unique = new Map(events.map((event) => [event.id ?? JSON.stringify(event), event]));
     const calls = [...unique.values()]
       .flatMap((event) =>
-        event.change ? { ...event.change, event, time: msToUsecs(event.time) } : [],
+        event.change ? { ...event.change, event, timeUsecs: msToUsecs(event.timeMs) } : [],
       )
-      .sort((one, other) => (one.time || 0) - (other.time || 0));
+      .sort((one, other) => (one.timeUsecs || 0) - (other.timeUsecs || 0));
     const accepted = calls.filter(({ event }) => event.rejection === undefined);
     const ids = new Set(distinct(hsms.map(hsmId)));
     const own =
@@ -67,12 +67,14 @@ export class ClusterCalls {
       const parts = share === undefined ? [] : (shares.get(share) ?? []);
       const isAddition = call.backups.length === 0 && call.recipients.length > 0;
       const named = isAddition
-        ? parts.flatMap((part) => (part.time <= call.time ? part.backups : []))
+        ? parts.flatMap((part) => (part.timeUsecs <= call.timeUsecs ? part.backups : []))
         : call.backups;
       const recipients =
         call.recipients.length > 0
           ? call.recipients
-          : parts.flatMap((part) => (part.time < call.time + hourUsecs ? part.recipients : []));
+          : parts.flatMap((part) =>
+              part.timeUsecs < call.timeUsecs + hourUsecs ? part.recipients : [],
+            );
       const backups = distinct(named).filter((backup) => mayBeOwn(owners.get(backup)));
       const mayBeOwnCreation = own === undefined ? named.length === 0 : cluster === own;
       const isCreation =
@@ -86,7 +88,9 @@ export class ClusterCalls {
       const isTied = own !== undefined && (isCreation || clusters.includes(own));
       return { ...call, backups, recipients: distinct(recipients), isTied, isCreation };
     });
-    const dated = this.all.filter(({ event, time }) => event.rejection === undefined && time > 0);
+    const dated = this.all.filter(
+      ({ event, timeUsecs }) => event.rejection === undefined && timeUsecs > 0,
+    );
     const byId = groupBy(dated, ({ hsm }) => hsm ?? '');
     this.byHsm = new Map(hsms.map((hsm) => [hsm.name, byId.get(hsmId(hsm) ?? hsm.name) ?? []]));
   }

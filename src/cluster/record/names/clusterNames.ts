@@ -23,7 +23,7 @@ import { ClusterCalls } from './clusterCalls';
 import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
 import { hasKmsUser } from './keyStorePairs';
-import { type ComparedKey, creatorOf, firstSeen } from './listedKeys';
+import { type ComparedKey, creatorOf, firstSeenUsecs } from './listedKeys';
 import { type ListingNote, buildListingNotes } from './listingNotes';
 
 /** One key, with all that the listings say about it. Its text is untrusted. */
@@ -112,8 +112,8 @@ export class ClusterNames {
    * The raw label of the key that has a handle at a time. Cheap enough for every row of a table.
    * One that comes from CloudTrail is marked: see `inferredLabel`.
    */
-  label(handle: ExactNumber, time: number): string | undefined {
-    const key = this.mentionsAt(handle, time).findLast(
+  label(handle: ExactNumber, timeUsecs: number): string | undefined {
+    const key = this.mentionsAt(handle, timeUsecs).findLast(
       (one) => one.key.facts.label !== undefined,
     )?.key;
     const label = key?.facts.label;
@@ -124,13 +124,13 @@ export class ClusterNames {
   readonly labelAt: LabelAt = (handle, time) => this.label(handle, time);
 
   /** `payments-root 262152`, or `262152` without a label. See `labelledHandle`. */
-  text(handle: ExactNumber, time: number): string {
-    return labelledHandle(handle, this.label(handle, time));
+  text(handle: ExactNumber, timeUsecs: number): string {
+    return labelledHandle(handle, this.label(handle, timeUsecs));
   }
 
   /** The listed facts of the key that has a handle at a time. */
-  key(handle: ExactNumber, time: number): NamedKey | undefined {
-    const mentions = this.mentionsAt(handle, time);
+  key(handle: ExactNumber, timeUsecs: number): NamedKey | undefined {
+    const mentions = this.mentionsAt(handle, timeUsecs);
     const nearest = mentions.at(-1);
     if (nearest === undefined) return undefined;
     const { inLog, entry, source, from, to } = nearest.key;
@@ -146,14 +146,14 @@ export class ClusterNames {
     );
   }
 
-  /** Like `key`, for a key of the record. @param time by default, as it was last listed */
-  keyOf(entry: KeyEntry, time = Infinity): NamedKey | undefined {
-    const first = firstSeen(entry);
+  /** Like `key`, for a key of the record. @param timeUsecs by default, as it was last listed */
+  keyOf(entry: KeyEntry, timeUsecs = Infinity): NamedKey | undefined {
+    const first = firstSeenUsecs(entry);
     const own = this.mentions.get(entry.handle)?.find(({ key }) => isWithin(key, first));
     if (own === undefined) return undefined;
     return this.key(
       entry.handle,
-      Math.min(Math.max(time, first), own.key.to - 1, Number.MAX_VALUE),
+      Math.min(Math.max(timeUsecs, first), own.key.to - 1, Number.MAX_VALUE),
     );
   }
 
@@ -167,8 +167,8 @@ export class ClusterNames {
   }
 
   /** Every listed key that has its handle at a time, whether it exists then or not. */
-  keysAt(time: number): readonly NamedKey[] {
-    return [...this.mentions.keys()].flatMap((handle) => this.key(handle, time) ?? []);
+  keysAt(timeUsecs: number): readonly NamedKey[] {
+    return [...this.mentions.keys()].flatMap((handle) => this.key(handle, timeUsecs) ?? []);
   }
 
   /**
@@ -189,15 +189,15 @@ export class ClusterNames {
   }
 
   /** The listed facts of the user who has a name at a time. */
-  user(name: string, time: number): UserWithListing | undefined {
+  user(name: string, timeUsecs: number): UserWithListing | undefined {
     const listed = this.listedUsers.get(userKey(name));
     if (listed === undefined) return undefined;
-    const creations = this.usersNamed(name).flatMap((user) => user.created?.time ?? []);
+    const creations = this.usersNamed(name).flatMap((user) => user.created?.timeUsecs ?? []);
     // A creation between the listing and the time means another user of that name.
     const own = listed.filter(
-      ({ listing }) => !creations.some((at) => at <= time !== at <= listing.time.at),
+      ({ listing }) => !creations.some((at) => at <= timeUsecs !== at <= listing.time.at),
     );
-    return sortNearestLast(own, time).at(-1);
+    return sortNearestLast(own, timeUsecs).at(-1);
   }
 
   /** The users of the record that have had a name, in any case. Empty without listings. */
@@ -206,8 +206,8 @@ export class ClusterNames {
   }
 
   /** Every listed user who has their name at a time, whether they exist then or not. */
-  usersAt(time: number): readonly UserWithListing[] {
-    return [...this.listedUsers.keys()].flatMap((name) => this.user(name, time) ?? []);
+  usersAt(timeUsecs: number): readonly UserWithListing[] {
+    return [...this.listedUsers.keys()].flatMap((name) => this.user(name, timeUsecs) ?? []);
   }
 
   /** The keys that have or had a wanted label, each once. */

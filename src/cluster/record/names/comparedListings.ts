@@ -49,7 +49,7 @@ export function compareListings(
   record: LoggedCluster,
   listings: readonly NamedListing[],
 ): readonly ComparedListing[] {
-  const end: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
+  const end: ListingTime = { from: record.lastUsecs, at: record.lastUsecs, source: 'assumed' };
   const livingAt = new Map<number, readonly KeyEntry[]>();
   const living = (at: number): readonly KeyEntry[] =>
     getOrAdd(livingAt, at, () => listLivingKeys(record, at));

@@ -21,7 +21,8 @@ export function areForeignUsers(
   const logged = record.users.filter(({ name }) => !usualNames.has(userKey(name)));
   return (
     logged.some(
-      ({ created, ended }) => (created?.time ?? -Infinity) < from && (ended?.time ?? Infinity) > at,
+      ({ created, ended }) =>
+        (created?.timeUsecs ?? -Infinity) < from && (ended?.timeUsecs ?? Infinity) > at,
     ) && !logged.some(({ name }) => names.has(userKey(name)))
   );
 }

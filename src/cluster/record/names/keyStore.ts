@@ -31,13 +31,13 @@ export class KeyStore {
     this.isAmbiguous = new Set(all.map(({ cluster }) => cluster)).size > 1;
     this.calls = this.isAmbiguous
       ? []
-      : [...unique.values()].sort((one, other) => one.time - other.time);
+      : [...unique.values()].sort((one, other) => one.timeUsecs - other.timeUsecs);
     const pairs = pairCallsWithKeys(record, this.calls);
     this.keys = new Map(pairs.map(({ call, entry }) => [call.arn, entry]));
-    const time: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
+    const time: ListingTime = { from: record.lastUsecs, at: record.lastUsecs, source: 'assumed' };
     const living = listLivingKeys(record, time.at);
     const keys = pairs.map(({ call, entry }) => {
-      const seen = entry.marks[0]?.time ?? call.time;
+      const seen = entry.marks[0]?.timeUsecs ?? call.timeUsecs;
       const listed = {
         handle: entry.handle,
         source: 'trail',

@@ -7,7 +7,7 @@ import type { KeyStoreCall } from '../../../log/trail/keyStoreCall';
 import type { LoggedCluster } from './loggedCluster';
 import type { KeyEntry } from '../tables/keys';
 import type { Change } from '../tables/presence';
-import { creatorOf, firstSeen } from './listedKeys';
+import { creatorOf, firstSeenUsecs } from './listedKeys';
 
 /** How far an event may be from the second of its call, in µs. AWS does not document the delay. */
 const maxDelayUsecs = 5_000_000;
@@ -48,7 +48,7 @@ export function pairCallsWithKeys(
     ].filter(({ call }) => !known.has(call)),
   ];
   // A key's creation and deletion must agree.
-  const idOf = ({ entry }: KeyStorePair): string => `${entry.handle} ${firstSeen(entry)}`;
+  const idOf = ({ entry }: KeyStorePair): string => `${entry.handle} ${firstSeenUsecs(entry)}`;
   const byKey = groupBy(pairs, idOf);
   return [...groupBy(pairs, ({ call }) => call.arn)].flatMap(([arn, [first, ...others]]) => {
     if (others.some((one) => idOf(one) !== idOf(first))) return [];
@@ -58,11 +58,11 @@ export function pairCallsWithKeys(
 
 function pairByHandle(record: LoggedCluster, call: KeyStoreCall): KeyStorePair | undefined {
   if (call.handle === undefined) return undefined;
-  const latest = call.time + secondUsecs + maxDelayUsecs;
+  const latest = call.timeUsecs + secondUsecs + maxDelayUsecs;
   const entry = record.keys.withHandleAt(call.handle, latest);
-  if (entry === undefined || (entry.created?.time ?? -Infinity) > latest) return undefined;
+  if (entry === undefined || (entry.created?.timeUsecs ?? -Infinity) > latest) return undefined;
   const isOver =
-    (entry.ended?.time ?? Infinity) < call.time - maxDelayUsecs && !entry.endedUnlogged;
+    (entry.ended?.timeUsecs ?? Infinity) < call.timeUsecs - maxDelayUsecs && !entry.endedUnlogged;
   const creator = creatorOf(record, entry);
   return isOver || (creator !== undefined && !isKmsUser(creator)) ? undefined : { call, entry };
 }
@@ -75,13 +75,13 @@ function pairByTime(
 ): readonly KeyStorePair[] {
   const candidates = new Map<KeyStoreCall, KeyEntry | undefined>();
   const callsBefore = (time: number): number =>
-    partitionPoint(calls.length, (at) => (calls[at]?.time ?? 0) < time);
+    partitionPoint(calls.length, (at) => (calls[at]?.timeUsecs ?? 0) < time);
   for (let at = 0; calls.length > 0 && at < record.keys.length; at++) {
     const entry = record.keys.at(at);
     const change = changeOf(entry);
     if (change === undefined) continue;
-    const from = callsBefore(change.time - secondUsecs - maxDelayUsecs);
-    const near = calls.slice(from, callsBefore(change.time + maxDelayUsecs + 1));
+    const from = callsBefore(change.timeUsecs - secondUsecs - maxDelayUsecs);
+    const near = calls.slice(from, callsBefore(change.timeUsecs + maxDelayUsecs + 1));
     if (near.length === 0) continue;
     const { name } = record.senderOf(change.event);
     if (name !== undefined && !isKmsUser(name)) continue;

@@ -25,8 +25,8 @@ export interface ComparedKey extends UsecsRange, ListedKey {
   readonly entry: KeyEntry | undefined;
 }
 
-export function firstSeen({ marks }: KeyEntry): number {
-  return marks[0]?.time ?? -Infinity;
+export function firstSeenUsecs({ marks }: KeyEntry): number {
+  return marks[0]?.timeUsecs ?? -Infinity;
 }
 
 /** Finds the key of the record that a listed handle refers to. */
@@ -41,11 +41,11 @@ export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingT
   ): ComparedKey => ({ handle, source, facts, inLog, entry, from, to });
   const index = findListedIndex(record, entries, facts, time);
   const entry = entries.length === 0 ? undefined : entries.at(index);
-  if (entry === undefined || (entry.created?.time ?? -Infinity) > time.at)
+  if (entry === undefined || (entry.created?.timeUsecs ?? -Infinity) > time.at)
     return compared('unseen', undefined, -Infinity, startOf(entries, 0));
-  const from = index === 0 ? (entry.created?.time ?? -Infinity) : startOf(entries, index);
+  const from = index === 0 ? (entry.created?.timeUsecs ?? -Infinity) : startOf(entries, index);
   const to = startOf(entries, index + 1);
-  const end = entry.ended?.time ?? Infinity;
+  const end = entry.ended?.timeUsecs ?? Infinity;
   // That a key ended with its connection is a guess, which a listing refutes.
   const hasSurvived = entry.endedUnlogged && source === 'list' && facts.isToken !== false;
   const isOther = hasOtherOwner(record, entry, facts);
@@ -61,7 +61,7 @@ export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingT
 }
 
 function startOf(keys: RowViews<KeyEntry>, index: number): number {
-  return index < keys.length ? firstSeen(keys.at(index)) : Infinity;
+  return index < keys.length ? firstSeenUsecs(keys.at(index)) : Infinity;
 }
 
 /** Chooses among the keys that had one handle. It may have been reused on the listing's day, after the listing. */
@@ -75,7 +75,7 @@ function findListedIndex(
   if (latest <= 0) return 0;
   for (let at = latest; at >= 0 && startOf(keys, at + 1) >= time.from; at--) {
     const key = keys.at(at);
-    if ((key.ended?.time ?? Infinity) < time.from) break;
+    if ((key.ended?.timeUsecs ?? Infinity) < time.from) break;
     const fitsKind = key.kind !== 'session' || facts.isToken === false;
     if (fitsKind && !hasOtherOwner(record, key, facts)) return at;
   }
@@ -91,15 +91,15 @@ function hasOtherOwner(record: LoggedCluster, entry: KeyEntry, { owner }: KeyFac
 }
 
 /** Whether the log was saved before the listing. A current log has a backup at least every 24 hours. */
-export function endsBeforeListing({ last }: LoggedCluster, { from }: ListingTime): boolean {
-  return last < from - dayUsecs;
+export function endsBeforeListing({ lastUsecs }: LoggedCluster, { from }: ListingTime): boolean {
+  return lastUsecs < from - dayUsecs;
 }
 
 /** The keys that the log has at a time, except session keys, which no other client can list. */
-export function listLivingKeys(record: LoggedCluster, at: number): readonly KeyEntry[] {
+export function listLivingKeys(record: LoggedCluster, atUsecs: number): readonly KeyEntry[] {
   return record.keys
-    .candidatesAt(at)
-    .filter((key) => key.kind !== 'session' && existsAt(key, record.hsms, at));
+    .candidatesAt(atUsecs)
+    .filter((key) => key.kind !== 'session' && existsAt(key, record.hsms, atUsecs));
 }
 
 /** The user who created a key, and so owns it. */
@@ -108,11 +108,11 @@ export function creatorOf(record: LoggedCluster, entry: KeyEntry | undefined): s
 }
 
 /** A time at which the handle means this key, to ask for its label. Unix µs. */
-export function lastSeen({ marks, created }: KeyEntry): number {
-  return marks.at(-1)?.time ?? created?.time ?? NaN;
+export function lastSeenUsecs({ marks, created }: KeyEntry): number {
+  return marks.at(-1)?.timeUsecs ?? created?.timeUsecs ?? NaN;
 }
 
 /** Whether a key of the record is the one that a label names. */
 export function isLabelledEntry({ from, to }: LabelledKey, entry: KeyEntry): boolean {
-  return from <= lastSeen(entry) && lastSeen(entry) < to;
+  return from <= lastSeenUsecs(entry) && lastSeenUsecs(entry) < to;
 }

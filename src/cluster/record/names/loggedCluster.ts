@@ -10,7 +10,7 @@ export interface LoggedCluster extends SenderSource {
   readonly users: readonly UserEntry[];
   readonly keys: KeyEntries;
   /** The time of the last event, Unix µs. */
-  readonly last: number;
+  readonly lastUsecs: number;
   userName(name: string): string;
   senderOf(event: EventRef): CommandSender;
 }

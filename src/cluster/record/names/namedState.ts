@@ -35,6 +35,7 @@ export interface NamedUserState extends UserState {
 
 export interface ListingState {
   readonly file: string;
+  /** Unix µs. */
   readonly at: number;
   readonly timeFrom: ListingTime['source'];
   readonly keys: number;
@@ -51,24 +52,24 @@ export interface NamedState extends ClusterState {
   readonly listings: readonly ListingState[];
 }
 
-/** Like `buildClusterState`, and with the keys and users that only a listing has. @param at Unix µs, inclusive */
-export function buildNamedState(record: ClusterRecord, at: number): NamedState {
+/** Like `buildClusterState`, and with the keys and users that only a listing has. @param atUsecs Unix µs, inclusive */
+export function buildNamedState(record: ClusterRecord, atUsecs: number): NamedState {
   const { names } = record;
-  const state = buildClusterState(record, at);
+  const state = buildClusterState(record, atUsecs);
   const partial = new Set(
     names.notes.flatMap(({ kind, file }) => (kind === 'partial' ? file : [])),
   );
   const listings = names.listings.map((one) => listingState(one, partial.has(one.file)));
-  if (!(record.first <= at)) return { ...state, keys: [], users: [], listings };
-  const listedKeys = new Map(names.keysAt(at).map((key) => [String(key.handle), key]));
+  if (!(record.firstUsecs <= atUsecs)) return { ...state, keys: [], users: [], listings };
+  const listedKeys = new Map(names.keysAt(atUsecs).map((key) => [String(key.handle), key]));
   const handles = new Set(state.keys.map(({ handle }) => handle));
   const users = new Set(state.users.map(({ name }) => userKey(name)));
   const otherKeys = [...listedKeys].filter(
-    ([handle, key]) => !handles.has(handle) && existsByListing(record, key, at),
+    ([handle, key]) => !handles.has(handle) && existsByListing(record, key, atUsecs),
   );
-  const listedUsers = names.usersAt(at);
+  const listedUsers = names.usersAt(atUsecs);
   const otherUsers = listedUsers.filter(
-    (user) => !users.has(userKey(user.name)) && isUnseen(record, user, at),
+    (user) => !users.has(userKey(user.name)) && isUnseen(record, user, atUsecs),
   );
   const locked = listedUsers.flatMap(({ name, isLocked }) =>
     isLocked ? record.userName(name) : [],
@@ -81,13 +82,13 @@ export function buildNamedState(record: ClusterRecord, at: number): NamedState {
       ...state.keys.map((key) => toNamedKeyState(key, listedKeys.get(key.handle))),
     ],
     users: [...otherUsers.map(listedUserState), ...state.users].map((user) => {
-      const listed = names.user(user.name, at);
+      const listed = names.user(user.name, atUsecs);
       const role = user.role ?? listedRole(listed);
       // A spread with further members is several times slower.
       return Object.assign({}, user, {
         role,
         mfa: listed?.hasMfa ?? null,
-        locked: lockAt(listed, logins?.get(record.userName(user.name)), at),
+        locked: lockAt(listed, logins?.get(record.userName(user.name)), atUsecs),
       });
     }),
     listings,
@@ -119,13 +120,13 @@ function existsByListing(record: ClusterRecord, key: NamedKey, at: number): bool
 function isUnseen(record: ClusterRecord, { name, listing }: UserWithListing, at: number): boolean {
   const isKnown = record.names
     .usersNamed(name)
-    .some(({ created }) => (created?.time ?? -Infinity) <= listing.time.at);
+    .some(({ created }) => (created?.timeUsecs ?? -Infinity) <= listing.time.at);
   return !isKnown && mayBeOlder(record, listing, at);
 }
 
 /** A listed user or key without events is taken to predate the log, unless the log begins with the cluster. */
 function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number): boolean {
-  return !record.isFromStart || at >= Math.min(time.from, record.last);
+  return !record.isFromStart || at >= Math.min(time.from, record.lastUsecs);
 }
 
 function listedKeyState(record: ClusterRecord, { handle, entry }: NamedKey): KeyState {

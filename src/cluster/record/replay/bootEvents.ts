@@ -21,7 +21,7 @@ export interface BootEvents {
   readonly closesSessions: boolean;
   readonly rows: RowRuns;
   /** If the sequence numbers restart here although the HSM has not: the time of the first event, Unix µs. */
-  readonly since?: number | undefined;
+  readonly sinceUsecs?: number | undefined;
 }
 
 /** The increment for an event without a sequence number. */
@@ -153,7 +153,7 @@ function* sortBootEvents(
   const tableOf = (index: number): EventTable | undefined =>
     logs[logOf(refs[index] ?? noEvent)]?.table;
   const time = (index: number): number =>
-    tableOf(index)?.time(rowOf(refs[index] ?? noEvent)) ?? NaN;
+    tableOf(index)?.timeUsecs(rowOf(refs[index] ?? noEvent)) ?? NaN;
   const opcode = (index: number): string | undefined =>
     tableOf(index)?.opcode(rowOf(refs[index] ?? noEvent));
   const byTime = (one: number, other: number): number => time(one) - time(other) || one - other;
@@ -184,7 +184,7 @@ function* sortBootEvents(
   for (const run of runs)
     isOneHsm &&= yield* isOfOneHsm(boot, rowsOf(run === all ? run : run.sort(byNumber)), logs);
   return (isOneHsm ? runs : [all.sort(byTime)]).map((order, number) => {
-    const since = sinces[number];
+    const sinceUsecs = sinces[number];
     return {
       hsm,
       rebootCounter,
@@ -193,7 +193,7 @@ function* sortBootEvents(
       originalLog,
       closesSessions,
       rows: rowsOf(order),
-      since,
+      sinceUsecs,
     };
   });
 }

@@ -51,16 +51,16 @@ export class BootLogins {
       fields.moveTo(table, row);
       const { command, ended } = fields.facts;
       if (command !== 'login' || ended !== OutcomeCode.success) continue;
-      if (Number.isNaN(fields.time)) continue;
-      this.times.add(fields.time);
+      if (Number.isNaN(fields.timeUsecs)) continue;
+      this.times.add(fields.timeUsecs);
       this.refs.add(toEventRef(log, row));
       this.runs.add(this.rows.logs.length - 1);
     }
   }
 
   /** The first login at or after a time. */
-  indexFrom(time: number): number {
-    return partitionPoint(this.length, (login) => this.times.at(login) < time);
+  indexFrom(timeUsecs: number): number {
+    return partitionPoint(this.length, (login) => this.times.at(login) < timeUsecs);
   }
 
   /** The `userKey` of a login's user. */

@@ -1,9 +1,9 @@
 import { EventReader } from './eventReader';
 import type { RecordLog } from '../recordLog';
 
-/** A boot whose sequence numbers restart at `since`. Its later events count as a separate boot. */
+/** A boot whose sequence numbers restart at `sinceUsecs`. Its later events count as a separate boot. */
 interface Renumbered<Boot> {
-  readonly renumbered: { readonly since: number; readonly boot: Boot } | undefined;
+  readonly renumbered: { readonly sinceUsecs: number; readonly boot: Boot } | undefined;
 }
 
 /** Reads events together with their HSM boot, caching the lookup of each boot. */
@@ -36,7 +36,7 @@ export class BootReader<Boot extends Renumbered<Boot> | undefined> {
     this.lastKey = bootKey;
     this.lastStream = stream;
     let boot = this.last;
-    while (boot?.renumbered && this.fields.time >= boot.renumbered.since)
+    while (boot?.renumbered && this.fields.timeUsecs >= boot.renumbered.sinceUsecs)
       ({ boot } = boot.renumbered);
     return boot;
   }

@@ -27,9 +27,9 @@ export class CommandEvents {
 
   /** @param isCopy whether another HSM already recorded this command */
   read(event: ReplayEvent, isCopy: boolean): void {
-    const { facts, time } = event.fields;
+    const { facts, timeUsecs } = event.fields;
     const { command, ended, opcode } = facts;
-    if (!Number.isNaN(time)) this.tables.events.add(event.ref, facts);
+    if (!Number.isNaN(timeUsecs)) this.tables.events.add(event.ref, facts);
     if (ended !== OutcomeCode.success) {
       if (command === 'login' || command === 'create-user' || command === 'delete-user')
         this.onRefusal(event);
@@ -50,7 +50,7 @@ export class CommandEvents {
         return;
       case 'set-quorum':
         this.useToken(event);
-        if (!isCopy) this.tables.quorums.push({ time: event.time, event: event.ref });
+        if (!isCopy) this.tables.quorums.push({ timeUsecs: event.timeUsecs, event: event.ref });
         return;
       case 'approve-token':
       case 'get-token':
@@ -78,15 +78,15 @@ export class CommandEvents {
   }
 
   /** A refusal shows whether the HSM has the user. */
-  private onRefusal({ fields, boot, time, ref }: ReplayEvent): void {
+  private onRefusal({ fields, boot, timeUsecs, ref }: ReplayEvent): void {
     const user = fields.targetUser ?? fields.user;
     if (user === undefined) return;
     const code = fields.facts.responseCode;
     const type = fields.targetType;
     if (code === wrongPasswordCode || userExists.test(fields.facts.shape.facts.responseText ?? ''))
-      this.tables.users.markSeen(user, type, boot.hsmEntry, { time, event: ref });
+      this.tables.users.markSeen(user, type, boot.hsmEntry, { timeUsecs, event: ref });
     else if (knownResponse(fields.facts.shape.facts)?.login === 'no such user')
-      this.tables.users.markMissing(user, type, boot.hsmEntry, { time, event: ref });
+      this.tables.users.markMissing(user, type, boot.hsmEntry, { timeUsecs, event: ref });
   }
 
   private onConnection(event: ReplayEvent): void {
@@ -95,7 +95,10 @@ export class CommandEvents {
     const { keys, approvals, users } = this.tables;
     const user = command === 'login' ? fields.user : undefined;
     if (user !== undefined)
-      users.markSeen(user, userType, boot.hsmEntry, { time: event.time, event: event.ref });
+      users.markSeen(user, userType, boot.hsmEntry, {
+        timeUsecs: event.timeUsecs,
+        event: event.ref,
+      });
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     if (command === 'close-session') {
@@ -108,11 +111,11 @@ export class CommandEvents {
   }
 
   private onUser(event: ReplayEvent, isCopy: boolean): void {
-    const { fields, boot, time, ref } = event;
+    const { fields, boot, timeUsecs, ref } = event;
     const { command } = event.fields.facts;
     const { users } = this.tables;
     const name = fields.targetUser ?? fields.user;
-    const change: Change = { time, event: ref };
+    const change: Change = { timeUsecs, event: ref };
     // Changing one's own password needs no quorum.
     if (command !== 'change-password' || name !== this.userOf(event)) this.useToken(event);
     if (name === undefined) return;
@@ -150,12 +153,12 @@ export class CommandEvents {
 
   private onToken(event: ReplayEvent): void {
     const { approvals } = this.tables;
-    const { fields, time } = event;
+    const { fields, timeUsecs } = event;
     const { command } = fields.facts;
     const holder = this.holderOf(event);
     if (command === 'get-token') approvals.request(holder);
     else if (command === 'delete-token') approvals.drop(holder);
-    else approvals.approve(holder, { time, event: this.originalOf(event) }, fields.session);
+    else approvals.approve(holder, { timeUsecs, event: this.originalOf(event) }, fields.session);
   }
 
   private onKey(event: ReplayEvent, handle: ExactNumber, isCopy: boolean): void {

@@ -35,5 +35,5 @@ function markOf({ table }: RecordLog, row: number): number {
     table.exactSession(row),
   ])
     hash = Math.imul(hash ^ Number(number), 0x9e3779b1);
-  return table.time(row) + hash * 2 ** 21;
+  return table.timeUsecs(row) + hash * 2 ** 21;
 }

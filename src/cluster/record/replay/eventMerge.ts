@@ -15,10 +15,10 @@ const maxAheadUsecs = 30 * dayUsecs;
 /** Points at the next event of one boot. */
 class Cursor implements ReplayEvent {
   ref = noEvent;
-  time = NaN;
+  timeUsecs = NaN;
   sequence = -1;
   /** Its printed time, and the present. Unix µs. */
-  printedTime = NaN;
+  printedUsecs = NaN;
   readonly now: number;
   /** The time by which the merge orders the event. */
   private sortTime = -Infinity;
@@ -33,14 +33,14 @@ class Cursor implements ReplayEvent {
     private readonly logs: readonly RecordLog[],
     readonly fields: EventReader,
   ) {
-    this.now = logs[rows.logs.at(0)]?.now ?? Infinity;
-    this.time = boot.time;
+    this.now = logs[rows.logs.at(0)]?.nowUsecs ?? Infinity;
+    this.timeUsecs = boot.timeUsecs;
     this.next();
     // A log may be cut within its first event, and then there is no earlier time to use instead.
     const { table, row } = this.fields;
-    for (let next = row + 1; Number.isNaN(this.time) && next < this.end; next++)
-      this.time = table.time(next);
-    if (!Number.isNaN(this.time)) this.sortTime = this.time - boot.aheadUsecs;
+    for (let next = row + 1; Number.isNaN(this.timeUsecs) && next < this.end; next++)
+      this.timeUsecs = table.timeUsecs(next);
+    if (!Number.isNaN(this.timeUsecs)) this.sortTime = this.timeUsecs - boot.aheadUsecs;
     this.lookAhead();
   }
 
@@ -57,23 +57,24 @@ class Cursor implements ReplayEvent {
       this.nextRun();
     }
     this.sequence = sequenceAfter(this.sequence, fields.sequence);
-    const { time: before, printedTime } = this;
-    this.time = this.printedTime = fields.time;
-    if (this.time > before + maxAheadUsecs && before <= this.now)
-      this.redate(before, this.time - printedTime);
-    if (!Number.isNaN(this.time)) this.sortTime = this.time - this.boot.aheadUsecs;
+    const { timeUsecs: before, printedUsecs } = this;
+    this.timeUsecs = this.printedUsecs = fields.timeUsecs;
+    if (this.timeUsecs > before + maxAheadUsecs && before <= this.now)
+      this.redate(before, this.timeUsecs - printedUsecs);
+    if (!Number.isNaN(this.timeUsecs)) this.sortTime = this.timeUsecs - this.boot.aheadUsecs;
   }
 
   /**
    * Moves an event that is dated far ahead to just after the previous one, or it would become the end of the log. This
    * applies if its time is in the future, or if the next event goes back. A run of such events keeps its intervals. It
-   * is the only case in which the record replaces a printed time: see `ClusterRecord.timeOf`.
+   * is the only case in which the record replaces a printed time: see `ClusterRecord.usecsOf`.
    */
   private redate(before: number, step: number): void {
-    const { nextTime, time } = this;
-    const isAlone = this.boot.isOneHsm && nextTime >= before && nextTime < time - maxAheadUsecs;
-    if (isAlone || time > this.now)
-      this.time = before + (step > 0 && step < maxAheadUsecs ? step : 1);
+    const { nextTime, timeUsecs } = this;
+    const isAlone =
+      this.boot.isOneHsm && nextTime >= before && nextTime < timeUsecs - maxAheadUsecs;
+    if (isAlone || timeUsecs > this.now)
+      this.timeUsecs = before + (step > 0 && step < maxAheadUsecs ? step : 1);
   }
 
   private nextRun(): void {
@@ -91,14 +92,14 @@ class Cursor implements ReplayEvent {
   private get nextTime(): number {
     const { fields, rows, run } = this;
     return fields.row + 1 < this.end
-      ? fields.table.time(fields.row + 1)
-      : (this.logs[rows.logs.at(run + 1)]?.table.time(rows.firsts.at(run + 1)) ?? NaN);
+      ? fields.table.timeUsecs(fields.row + 1)
+      : (this.logs[rows.logs.at(run + 1)]?.table.timeUsecs(rows.firsts.at(run + 1)) ?? NaN);
   }
 
   /** Keeps one timestamp that is too late from delaying all following events. */
   lookAhead(): void {
     const { nextTime } = this;
-    if (nextTime < this.time) this.sortTime = nextTime - this.boot.aheadUsecs;
+    if (nextTime < this.timeUsecs) this.sortTime = nextTime - this.boot.aheadUsecs;
   }
 }
 
@@ -110,21 +111,21 @@ export interface EventVisitor {
 /**
  * Merges the events of all boots by time, in steps. Within a boot, sequence numbers decide the
  * order; across HSMs it is only as accurate as the estimate of their clocks.
- * @param before the time of the last event already visited, Unix µs
+ * @param beforeUsecs the time of the last event already visited, Unix µs
  * @returns the time of the last event
  */
 export function* visitInOrder(
   boots: readonly { readonly boot: ReplayBoot; readonly rows: RowRuns }[],
   logs: readonly RecordLog[],
-  before: number,
+  beforeUsecs: number,
   visitor: EventVisitor,
 ): Generator<undefined, number, undefined> {
   const cursors = boots.map(
     ({ boot, rows }) => new Cursor(boot, rows, logs, new EventReader(visitor.names)),
   );
   const heap = new MergeHeap(cursors);
-  if (before === -Infinity) fillFirstTimes(cursors);
-  const last = { usecs: before };
+  if (beforeUsecs === -Infinity) fillFirstTimes(cursors);
+  const last = { usecs: beforeUsecs };
   while (heap.least !== undefined) {
     visitBatch(heap, last, visitor);
     yield;
@@ -135,11 +136,11 @@ export function* visitInOrder(
 /** An event that was cut before its reboot counter is a boot of its own. It takes the first time of its HSM. */
 function fillFirstTimes(cursors: readonly Cursor[]): void {
   const firsts = new Map<ReplayBoot['hsmEntry'], number>();
-  for (const { boot, time } of cursors) {
-    if (time < (firsts.get(boot.hsmEntry) ?? Infinity)) firsts.set(boot.hsmEntry, time);
+  for (const { boot, timeUsecs } of cursors) {
+    if (timeUsecs < (firsts.get(boot.hsmEntry) ?? Infinity)) firsts.set(boot.hsmEntry, timeUsecs);
   }
   for (const cursor of cursors) {
-    if (Number.isNaN(cursor.time)) cursor.time = firsts.get(cursor.boot.hsmEntry) ?? NaN;
+    if (Number.isNaN(cursor.timeUsecs)) cursor.timeUsecs = firsts.get(cursor.boot.hsmEntry) ?? NaN;
   }
 }
 
@@ -149,9 +150,11 @@ function visitBatch(heap: MergeHeap<Cursor>, last: { usecs: number }, visitor: E
   for (let visited = 0; visited < eventsPerStep && cursor !== undefined; visited++) {
     // The first event of a boot has none before it.
     const isAhead =
-      cursor.time > cursor.now && last.usecs > 0 && cursor.time > last.usecs + maxAheadUsecs;
-    if (Number.isNaN(cursor.time) || isAhead) cursor.time = last.usecs;
-    last.usecs = cursor.time;
+      cursor.timeUsecs > cursor.now &&
+      last.usecs > 0 &&
+      cursor.timeUsecs > last.usecs + maxAheadUsecs;
+    if (Number.isNaN(cursor.timeUsecs) || isAhead) cursor.timeUsecs = last.usecs;
+    last.usecs = cursor.timeUsecs;
     visitor.visit(cursor);
     cursor.next();
     if (!cursor.isDone && second?.isBefore(cursor) !== true) continue;

@@ -72,7 +72,7 @@ export class EventReader {
   }
 
   /** Unix µs; NaN if missing. */
-  get time(): number {
+  get timeUsecs(): number {
     return this.redated ?? this.piece.times[this.at] ?? NaN;
   }
 

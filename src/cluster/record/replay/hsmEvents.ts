@@ -25,29 +25,34 @@ export class HsmEvents {
 
   /** Call for every event, before its command is applied. */
   next(event: ReplayEvent): void {
-    const { boot, time, sequence } = event;
+    const { boot, timeUsecs, sequence } = event;
     const { hsmEntry: hsm } = boot;
     if (!boot.isCurrent) this.beginBoot(event, sequence);
-    if (hsm.ended !== undefined && event.fields.facts.command !== 'end') this.resume(hsm);
-    if (event.printedTime > time) {
-      const { ref, printedTime } = event;
-      this.tables.redated.set(ref, time);
-      hsm.transitions.push({ what: 'setback', ref, time, before: { ref, time: printedTime } });
+    if (hsm.endedUsecs !== undefined && event.fields.facts.command !== 'end') this.resume(hsm);
+    if (event.printedUsecs > timeUsecs) {
+      const { ref, printedUsecs } = event;
+      this.tables.redated.set(ref, timeUsecs);
+      hsm.transitions.push({
+        what: 'setback',
+        ref,
+        timeUsecs,
+        before: { ref, timeUsecs: printedUsecs },
+      });
     }
     if (boot.isOneHsm) {
       if (sequence !== boot.sequence + 1) this.checkSequence(event, sequence);
-      if (time < boot.time - maxDisorderUsecs && sequence > boot.sequence)
+      if (timeUsecs < boot.timeUsecs - maxDisorderUsecs && sequence > boot.sequence)
         this.addTransition('setback', event, boot);
       boot.sequence = sequence;
       boot.previousEvent = event.ref;
-      boot.time = time;
+      boot.timeUsecs = timeUsecs;
     }
     hsm.addEvent(event, this.tables.logins.all.length);
     this.tables.users.check(hsm, event);
   }
 
   private beginBoot(event: ReplayEvent, sequence: number): void {
-    const { boot, time } = event;
+    const { boot, timeUsecs } = event;
     const { command } = event.fields.facts;
     const { hsmEntry: hsm } = boot;
     const before = this.currentBoots.get(hsm);
@@ -59,10 +64,10 @@ export class HsmEvents {
       // A log may be cut within its first event, after the reboot counter.
       const wasCut = before.rebootCounter === undefined && sequence !== 0;
       if (before.renumbered?.boot === boot) {
-        hsm.renumbered.push({ ref: event.ref, time });
+        hsm.renumbered.push({ ref: event.ref, timeUsecs });
         boot.sequence = sequence - 1;
       } else if (boot.isOneHsm && before.isOneHsm && !wasCut) {
-        hsm.restarts.push(time);
+        hsm.restartsUsecs.push(timeUsecs);
         this.addTransition('restart', event, before);
       }
     }
@@ -72,7 +77,7 @@ export class HsmEvents {
     if (hsm.index >= 0) return;
     if (sequence > 0 && this.inheritsNumbers(event)) boot.sequence = sequence - 1;
     const isNew = sequence === boot.sequence + 1 && command !== 'initialise';
-    if (isNew) this.join(hsm, time);
+    if (isNew) this.join(hsm, timeUsecs);
     // An HSM that joins later is restored from a backup, even if its log does not show it.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.addRestore(event);
     if (command === 'initialise' && this.tables.hsms.length === 0) {
@@ -83,23 +88,26 @@ export class HsmEvents {
   }
 
   private join(hsm: HsmEntry, time: number): void {
-    const { name, ended = -Infinity } = this.vacancies.pop() ?? {};
-    if (time - ended < maxVacancyUsecs) hsm.replaces = name;
+    const { name, endedUsecs = -Infinity } = this.vacancies.pop() ?? {};
+    if (time - endedUsecs < maxVacancyUsecs) hsm.replaces = name;
     // HSMs that join on the first day are the original members, not replacements.
-    else if (time - (this.tables.hsms[0]?.first ?? time) >= maxVacancyUsecs)
+    else if (time - (this.tables.hsms[0]?.firstUsecs ?? time) >= maxVacancyUsecs)
       this.additions.push(time);
   }
 
   /** If its successor was added first, an HSM leaves no vacancy. */
   private end(hsm: HsmEntry, time: number): void {
-    if (hsm.ended === undefined && time - (this.additions.pop() ?? -Infinity) >= maxVacancyUsecs)
+    if (
+      hsm.endedUsecs === undefined &&
+      time - (this.additions.pop() ?? -Infinity) >= maxVacancyUsecs
+    )
       this.vacancies.push(hsm);
-    hsm.ended = time;
+    hsm.endedUsecs = time;
   }
 
   /** An HSM that logs after its end marker has not left. */
   private resume(hsm: HsmEntry): void {
-    hsm.ended = undefined;
+    hsm.endedUsecs = undefined;
     this.vacancies = this.vacancies.filter((one) => one !== hsm);
     for (const one of this.tables.hsms) if (one.replaces === hsm.name) one.replaces = undefined;
   }
@@ -119,38 +127,38 @@ export class HsmEvents {
     event: ReplayEvent,
     previous?: ReplayBoot,
   ): void {
-    const { boot, ref, time } = event;
-    const before = previous && { ref: previous.previousEvent, time: previous.time };
-    boot.hsmEntry.transitions.push({ what, ref, time, before });
+    const { boot, ref, timeUsecs } = event;
+    const before = previous && { ref: previous.previousEvent, timeUsecs: previous.timeUsecs };
+    boot.hsmEntry.transitions.push({ what, ref, timeUsecs, before });
   }
 
-  private addRestore({ boot, time, ref }: ReplayEvent): void {
+  private addRestore({ boot, timeUsecs, ref }: ReplayEvent): void {
     const { backup } = this;
     let newest = backup;
     // AWS takes a backup whenever an HSM is added or deleted, but not every firmware logs it.
     for (const other of this.tables.hsms.slice(-maxWitnesses)) {
-      const isLater = (other.ended ?? other.first) > (backup?.hsm.ended ?? Infinity);
-      const at = (other.ended ?? time) - 1;
-      if (other !== boot.hsmEntry && isLater && at > (newest?.at ?? Infinity))
-        newest = { hsm: other, at };
+      const isLater = (other.endedUsecs ?? other.firstUsecs) > (backup?.hsm.endedUsecs ?? Infinity);
+      const atUsecs = (other.endedUsecs ?? timeUsecs) - 1;
+      if (other !== boot.hsmEntry && isLater && atUsecs > (newest?.atUsecs ?? Infinity))
+        newest = { hsm: other, atUsecs };
     }
-    boot.hsmEntry.restores.push({ at: time, event: ref, backup: newest ?? 'cluster' });
+    boot.hsmEntry.restores.push({ atUsecs: timeUsecs, event: ref, backup: newest ?? 'cluster' });
   }
 
   /** Records the gap before an event, if there is one. */
   private checkSequence(event: ReplayEvent, sequence: number): void {
-    const { fields, boot, time, ref } = event;
+    const { fields, boot, timeUsecs, ref } = event;
     const own = fields.table.exactSequence(fields.row);
     if (own === undefined) {
       boot.unnumbered++;
     } else {
       const missing = sequence - Math.floor(boot.sequence) - 1 - boot.unnumbered;
       if (sequence === boot.sequence && Number.isSafeInteger(sequence))
-        boot.hsmEntry.renumbered.push({ ref, time });
+        boot.hsmEntry.renumbered.push({ ref, timeUsecs });
       if (missing > 0) {
         // A gap at the beginning of a boot is bounded by the previous boot's last event.
-        const earlier = boot.hsmEntry.last < time ? boot.hsmEntry.last : -Infinity;
-        const from = Number.isNaN(boot.time) ? earlier : boot.time;
+        const earlier = boot.hsmEntry.lastUsecs < timeUsecs ? boot.hsmEntry.lastUsecs : -Infinity;
+        const from = Number.isNaN(boot.timeUsecs) ? earlier : boot.timeUsecs;
         const last = BigInt(own) - 1n;
         this.tables.gaps.push({
           hsm: boot.hsm,
@@ -161,10 +169,10 @@ export class HsmEvents {
           before: ref,
           isBeginning: from === -Infinity,
           from,
-          to: time,
+          to: timeUsecs,
         });
-        boot.addGap(sequence, from, time, this.mayHideLogin(boot, from));
-        boot.hsmEntry.gapEnd = time;
+        boot.addGap(sequence, from, timeUsecs, this.mayHideLogin(boot, from));
+        boot.hsmEntry.gapEndUsecs = timeUsecs;
         this.tables.keys.addGap(boot.hsmEntry, from);
       }
       boot.unnumbered = 0;
@@ -178,30 +186,30 @@ export class HsmEvents {
       .some(
         (other) =>
           other !== boot.hsmEntry &&
-          other.ended === undefined &&
-          other.first - other.aheadUsecs <= since - boot.aheadUsecs &&
-          other.gapEnd - other.aheadUsecs < since - boot.aheadUsecs,
+          other.endedUsecs === undefined &&
+          other.firstUsecs - other.aheadUsecs <= since - boot.aheadUsecs &&
+          other.gapEndUsecs - other.aheadUsecs < since - boot.aheadUsecs,
       );
     return !hasWitness || this.tables.logins.isMissingOn(boot, since);
   }
 
   /** Applies commands that affect the HSM itself. */
   read(event: ReplayEvent): void {
-    const { boot, time } = event;
+    const { boot, timeUsecs } = event;
     const { facts } = event.fields;
     const { command } = facts;
     if (facts.ended === OutcomeCode.failure) return;
     const { hsmEntry: hsm } = boot;
     switch (command) {
       case 'login':
-        if (time < hsm.firstLogin) hsm.firstLogin = time;
+        if (timeUsecs < hsm.firstLoginUsecs) hsm.firstLoginUsecs = timeUsecs;
         return;
       case 'backup-begin':
-        hsm.backupBegan = time;
+        hsm.backupBeganUsecs = timeUsecs;
         return;
       case 'backup-end':
-        this.backup = { hsm, at: hsm.backupBegan ?? time };
-        hsm.backupBegan = undefined;
+        this.backup = { hsm, atUsecs: hsm.backupBeganUsecs ?? timeUsecs };
+        hsm.backupBeganUsecs = undefined;
         return;
       case 'restore-begin':
         this.addRestore(event);
@@ -212,19 +220,20 @@ export class HsmEvents {
         if (
           hsm.transitions.some(
             (transition) =>
-              transition.what === 'restore' && time - transition.time < copyDelayUsecs,
+              transition.what === 'restore' && timeUsecs - transition.timeUsecs < copyDelayUsecs,
           )
         )
           return;
-        this.tables.users.initialise(time, event.ref);
-        if (hsm.first < time) hsm.restores.push({ at: time, event: event.ref, backup: 'nothing' });
+        this.tables.users.initialise(timeUsecs, event.ref);
+        if (hsm.firstUsecs < timeUsecs)
+          hsm.restores.push({ atUsecs: timeUsecs, event: event.ref, backup: 'nothing' });
         return;
       case 'zeroize':
-        hsm.restores.push({ at: time, event: event.ref, backup: 'nothing' });
+        hsm.restores.push({ atUsecs: timeUsecs, event: event.ref, backup: 'nothing' });
         return;
       case 'end':
         this.stopBoot(boot, event);
-        this.end(hsm, time);
+        this.end(hsm, timeUsecs);
         this.addTransition('end', event);
         return;
       default:

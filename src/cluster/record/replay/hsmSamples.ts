@@ -32,7 +32,7 @@ export function* sampleEvents(table: EventTable): Iterable<SampledEvent> {
     }
     for (const at of [...samples.values()].flat()) {
       const row = first + at;
-      const [boot, timeUsecs] = [Number(table.rebootCounter(row)), table.time(row)];
+      const [boot, timeUsecs] = [Number(table.rebootCounter(row)), table.timeUsecs(row)];
       const sequence = Number(table.sequence(row));
       // An event that is cut before its response may have lost digits.
       if (table.responseCode(row) === undefined || Number.isNaN(boot + sequence + timeUsecs))

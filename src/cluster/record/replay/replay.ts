@@ -25,7 +25,12 @@ const shortLogEvents = 1000;
 
 /** Detects whether a row still holds the same event. */
 function rowFingerprint({ table }: RecordLog, row: number): string {
-  const parts = [table.start(row), table.bootKey(row), table.exactSequence(row), table.time(row)];
+  const parts = [
+    table.start(row),
+    table.bootKey(row),
+    table.exactSequence(row),
+    table.timeUsecs(row),
+  ];
   return [...parts, table.opcode(row), table.outcome(row)].join(' ');
 }
 
@@ -198,11 +203,11 @@ export class Replay implements EventVisitor {
 
   /** Whether a boot's new events come after those already replayed. */
   private follows(events: BootEvents): boolean {
-    const { hsm, rebootCounter, rows, isNamed, isOneHsm, since } = events;
+    const { hsm, rebootCounter, rows, isNamed, isOneHsm, sinceUsecs } = events;
     const boot = this.boots.get(bootId(hsm, rebootCounter));
-    if (since !== undefined || boot?.renumbered !== undefined) return false;
+    if (sinceUsecs !== undefined || boot?.renumbered !== undefined) return false;
     const table = this.logs[rows.logs.at(0)]?.table;
-    const time = table?.time(rows.firsts.at(0)) ?? NaN;
+    const time = table?.timeUsecs(rows.firsts.at(0)) ?? NaN;
     if (time < this.time - maxLateUsecs) return false;
     // Copies are not tracked for a single HSM, so a second one needs a new replay.
     if (boot === undefined) return this.hsms.size !== 1 || this.hsms.has(hsm);
@@ -222,7 +227,13 @@ export class Replay implements EventVisitor {
     this.hsmEvents.read(event);
   }
 
-  private getOrAddBoot({ hsm, rebootCounter, isOneHsm, isNamed, since }: BootEvents): ReplayBoot {
+  private getOrAddBoot({
+    hsm,
+    rebootCounter,
+    isOneHsm,
+    isNamed,
+    sinceUsecs,
+  }: BootEvents): ReplayBoot {
     const id = bootId(hsm, rebootCounter);
     const create = (): ReplayBoot => {
       const entry = getOrAdd(this.hsms, hsm, () => new HsmEntry(hsm));
@@ -233,9 +244,9 @@ export class Replay implements EventVisitor {
       return boot;
     };
     let boot = getOrAdd(this.boots, id, create);
-    if (since === undefined) return boot;
+    if (sinceUsecs === undefined) return boot;
     while (boot.renumbered !== undefined) ({ boot } = boot.renumbered);
-    return (boot.renumbered = { since, boot: create() }).boot;
+    return (boot.renumbered = { sinceUsecs, boot: create() }).boot;
   }
 
   isGuessed(hsm: string): boolean {

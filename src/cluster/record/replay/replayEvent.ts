@@ -11,11 +11,11 @@ export class ReplayBoot extends BootConnections {
   /** The previous event, or NaN. */
   previousEvent = noEvent;
   /** The time of the last event that has one, Unix µs. */
-  time = NaN;
+  timeUsecs = NaN;
   /** The number of events since the last one with a sequence number. */
   unnumbered = 0;
   /** The rest of the same boot, if its sequence numbers restart. */
-  renumbered: { readonly since: number; readonly boot: ReplayBoot } | undefined;
+  renumbered: { readonly sinceUsecs: number; readonly boot: ReplayBoot } | undefined;
 
   constructor(
     readonly hsmEntry: HsmEntry,
@@ -32,8 +32,8 @@ export class ReplayBoot extends BootConnections {
 export interface ReplayEvent {
   readonly ref: EventRef;
   /** Unix µs; if missing or far ahead, the previous event's time. */
-  readonly time: number;
-  readonly printedTime: number;
+  readonly timeUsecs: number;
+  readonly printedUsecs: number;
   /** Rounded above 2^53; if missing, slightly above the previous event's. */
   readonly sequence: number;
   readonly boot: ReplayBoot;

@@ -44,20 +44,20 @@ export class SenderEvents {
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     const user = changesLogin ? event.fields.user : undefined;
-    this.tables.layout.read(command, user, connection, event.time);
+    this.tables.layout.read(command, user, connection, event.timeUsecs);
     if (changesLogin) this.onConnection(event, connection);
     else if (facts.isExecutedOnce) connection.workingLogin = connection.last;
     if (this.followsSessions) this.onSession(event, connection);
   }
 
-  private onUser({ fields, boot, time }: ReplayEvent): void {
+  private onUser({ fields, boot, timeUsecs }: ReplayEvent): void {
     const { userIds } = this.tables;
     const { user = '', targetUser = user } = fields;
     const isCreated = fields.facts.command === 'create-user';
-    if (isCreated) userIds.create(targetUser, time);
+    if (isCreated) userIds.create(targetUser, timeUsecs);
     const id = fields.table.detail(fields.row, 'targetUserId') ?? '';
-    if (/^[1-9]\d*$/.test(id)) userIds.learn(boot.hsmNumber, id, targetUser, time);
-    if (!isCreated) userIds.delete(targetUser, time);
+    if (/^[1-9]\d*$/.test(id)) userIds.learn(boot.hsmNumber, id, targetUser, timeUsecs);
+    if (!isCreated) userIds.delete(targetUser, timeUsecs);
   }
 
   private onSession(event: ReplayEvent, connection: Connection): void {
@@ -71,11 +71,11 @@ export class SenderEvents {
     }
   }
 
-  private learnId({ fields, boot, time }: ReplayEvent): void {
+  private learnId({ fields, boot, timeUsecs }: ReplayEvent): void {
     const id = printedUserId(fields);
     const name = fields.user;
     if (id !== undefined && name !== undefined) {
-      this.tables.userIds.learn(boot.hsmNumber, id, name, time);
+      this.tables.userIds.learn(boot.hsmNumber, id, name, timeUsecs);
     }
   }
 

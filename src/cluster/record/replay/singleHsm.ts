@@ -28,9 +28,11 @@ export function areOfOneBoot(
   if (table.rebootCounter(one) !== table.rebootCounter(other)) return false;
   if (isOneHsm) return true;
   // Two HSMs do not issue the same number in the same microsecond.
-  const [sequence, time] = [table.exactSequence(one), table.time(one)];
+  const [sequence, time] = [table.exactSequence(one), table.timeUsecs(one)];
   return (
-    sequence !== undefined && sequence === table.exactSequence(other) && time === table.time(other)
+    sequence !== undefined &&
+    sequence === table.exactSequence(other) &&
+    time === table.timeUsecs(other)
   );
 }
 
@@ -118,7 +120,7 @@ class NumberingTest implements RowTest {
     return this.alternations >= minConsecutive;
   }
 
-  fits({ table, row, sequence, session = 0, time }: EventReader): boolean {
+  fits({ table, row, sequence, session = 0, timeUsecs }: EventReader): boolean {
     if (sequence > this.next) this.isWhole = false;
     if (sequence > (this.next === Infinity ? 0 : this.next)) this.gaps++;
     const partition = partitionOf(session) || this.partition;
@@ -129,12 +131,14 @@ class NumberingTest implements RowTest {
     }
     this.next = sequence + 1;
     this.partition = partition;
-    if (Number.isNaN(time)) return true;
+    if (Number.isNaN(timeUsecs)) return true;
     const { number, latest } = this;
     this.number = sequence <= Number.MAX_SAFE_INTEGER ? sequence : table.exactSequence(row);
-    this.latest = time;
+    this.latest = timeUsecs;
     if (this.allowsDamage && !isOther) return true;
-    return time >= latest - maxClockSetbackUsecs && (this.number !== number || time === latest);
+    return (
+      timeUsecs >= latest - maxClockSetbackUsecs && (this.number !== number || timeUsecs === latest)
+    );
   }
 }
 

@@ -87,7 +87,7 @@ export class UnnamedHsms {
   /** Whether what looks like a restart goes over the same time again, as in concatenated logs. */
   private hasOverlap(table: EventTable): boolean {
     const spans = [...this.seen.values()].map((first, at, firsts) => {
-      const ends = [table.time(first), table.time((firsts[at + 1] ?? table.length) - 1)];
+      const ends = [table.timeUsecs(first), table.timeUsecs((firsts[at + 1] ?? table.length) - 1)];
       return { boot: table.bootKey(first), from: Math.min(...ends), to: Math.max(...ends) };
     });
     return spans.some((one) => {

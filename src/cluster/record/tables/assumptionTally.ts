@@ -14,11 +14,10 @@ export class AssumptionTally {
   /** @param minShare the fraction of tests in which the assumption must hold */
   constructor(private readonly minShare: number) {}
 
-  /** @param time Unix µs */
-  add(isHeld: boolean, time: number): void {
+  add(isHeld: boolean, timeUsecs: number): void {
     this.count++;
     if (isHeld) this.held++;
-    else this.missed.add(Math.floor(time / dayUsecs));
+    else this.missed.add(Math.floor(timeUsecs / dayUsecs));
   }
 
   addHeld(count: number): void {

@@ -92,9 +92,9 @@ export class BootConnections {
   sequence = -1;
   /** The first sequence number after the last gap, or -1, and its time. */
   gapEnd = -1;
-  gapEndTime = NaN;
+  gapEndUsecs = NaN;
   /** The time of the last event before that gap. */
-  gapStartTime = -Infinity;
+  gapStartUsecs = -Infinity;
   /** The ends of gaps that could hide a login. */
   private readonly doubtfulGapEnds = new StepFunction<number>();
   readonly hsmNumber: number;
@@ -108,27 +108,28 @@ export class BootConnections {
   }
 
   /** @param isDoubtful whether the gap could hide a login */
-  addGap(end: number, from: number, time: number, isDoubtful: boolean): void {
+  addGap(end: number, from: number, timeUsecs: number, isDoubtful: boolean): void {
     this.firstPossibleLogin = Math.min(this.firstPossibleLogin, end);
     this.gapEnd = end;
-    this.gapStartTime = from;
-    this.gapEndTime = time;
+    this.gapStartUsecs = from;
+    this.gapEndUsecs = timeUsecs;
     if (isDoubtful) this.doubtfulGapEnds.add(end, end);
   }
 
   /**
    * The HSM login that is active on a connection at an event, or `none`.
-   * @param time Unix µs; needed if the login ended on another HSM, where sequence numbers do not
+   * @param timeUsecs Unix µs; needed if the login ended on another HSM, where sequence numbers do not
    * apply
    */
-  hsmLoginAt(connection: ExactNumber, sequence: number, time: number): number {
+  hsmLoginAt(connection: ExactNumber, sequence: number, timeUsecs: number): number {
     const hsmLogin = this.lastLoginAt(connection, sequence);
     if (hsmLogin === none) return none;
     const { hsmLogins } = this;
     const to = hsmLogins.to.at(hsmLogin);
     const isOver =
       to === Infinity
-        ? time - this.aheadUsecs > hsmLogins.logins.clusterUntil.at(hsmLogins.login.at(hsmLogin))
+        ? timeUsecs - this.aheadUsecs >
+          hsmLogins.logins.clusterUntil.at(hsmLogins.login.at(hsmLogin))
         : sequence > to;
     return isOver ? none : hsmLogin;
   }
@@ -142,12 +143,12 @@ export class BootConnections {
   }
 
   /** An event's session: a login, or the stretch before, between or after logins. */
-  sessionAt(connection: ExactNumber, sequence: number, time: number): ConnectionSession {
+  sessionAt(connection: ExactNumber, sequence: number, timeUsecs: number): ConnectionSession {
     // An event without a sequence number cannot be placed among the logins.
     if (Number.isNaN(sequence)) return { boot: this, connection, number: -2, isOver: false };
     const known = this.connections.get(connection)?.hsmLogins;
     const at = known?.indexAt(sequence) ?? none;
-    const hsmLogin = this.hsmLoginAt(connection, sequence, time);
+    const hsmLogin = this.hsmLoginAt(connection, sequence, timeUsecs);
     const isOver =
       at + 1 < (known?.values.length ?? 0) ||
       (hsmLogin !== none && !this.hsmLogins.isOpen(hsmLogin));

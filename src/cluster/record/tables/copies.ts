@@ -70,7 +70,7 @@ class RecentCommands {
 
   find(target: CommandTarget, event: HsmEvent, by: string | undefined): PendingCommand | undefined {
     const { boot } = event;
-    const time = event.time - boot.aheadUsecs;
+    const time = event.timeUsecs - boot.aheadUsecs;
     let pending = this.lastOn(target);
     for (
       ;
@@ -85,7 +85,7 @@ class RecentCommands {
 
   add(target: CommandTarget, event: HsmEvent, by: string | undefined): void {
     const { boot, ref } = event;
-    const time = event.time - boot.aheadUsecs;
+    const time = event.timeUsecs - boot.aheadUsecs;
     const { newest, others, maxDelayUsecs } = this;
     const last = this.lastOn(target);
     const isInTime = last !== undefined && time - last.time <= maxDelayUsecs;

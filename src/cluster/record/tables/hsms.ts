@@ -7,14 +7,14 @@ export interface Hsm {
   /** Its log stream, or else the name of its log. */
   readonly name: string;
   /** The times of its first and last events, Unix µs; NaN if no event has a time. */
-  readonly first: number;
-  readonly last: number;
+  readonly firstUsecs: number;
+  readonly lastUsecs: number;
   /** The time of its first successful login, Unix µs; Infinity if it has none. */
-  readonly firstLogin: number;
+  readonly firstLoginUsecs: number;
   /** When it restarted, Unix µs. */
-  readonly restarts: readonly number[];
+  readonly restartsUsecs: readonly number[];
   /** The time of its end marker, Unix µs. */
-  readonly ended: number | undefined;
+  readonly endedUsecs: number | undefined;
   /** The HSM that ended at most a day before this one joined, and had no other successor. */
   readonly replaces: string | undefined;
   readonly restores: readonly Restore[];
@@ -39,8 +39,7 @@ export interface HsmTransition extends TimedEvent {
 
 /** A restore or an erasure, which replaces all contents of an HSM. */
 export interface Restore {
-  /** Unix µs. */
-  readonly at: number;
+  readonly atUsecs: number;
   readonly event: EventRef;
   /**
    * `cluster` if the backup is not in the log, which assumes all of the cluster's contents;
@@ -53,18 +52,18 @@ export interface Restore {
 export interface Backup {
   readonly hsm: Hsm;
   /** When it began, Unix µs. */
-  readonly at: number;
+  readonly atUsecs: number;
 }
 
 /** The mutable state of an HSM during the replay. */
 export class HsmEntry implements Hsm {
   /** Its index among the cluster's HSMs, set at its first event. */
   index = -1;
-  first = NaN;
-  last = NaN;
-  firstLogin = Infinity;
-  readonly restarts: number[] = [];
-  ended: number | undefined;
+  firstUsecs = NaN;
+  lastUsecs = NaN;
+  firstLoginUsecs = Infinity;
+  readonly restartsUsecs: number[] = [];
+  endedUsecs: number | undefined;
   replaces: string | undefined;
   readonly restores: Restore[] = [];
   readonly transitions: HsmTransition[] = [];
@@ -73,31 +72,31 @@ export class HsmEntry implements Hsm {
   lastEvent = noEvent;
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */
-  private readonly previous = { ref: noEvent, time: NaN, logins: 0 };
+  private readonly previous = { ref: noEvent, timeUsecs: NaN, logins: 0 };
   /** `BootConnections.aheadUsecs` of its current boot. */
   aheadUsecs = 0;
   /** The end of its last gap, Unix µs. */
-  gapEnd = -Infinity;
+  gapEndUsecs = -Infinity;
   /** The start time of the backup in progress. */
-  backupBegan: number | undefined;
+  backupBeganUsecs: number | undefined;
   /** How many user changes `UserTracker.check` has processed for it. */
   changesChecked = 0;
 
   constructor(readonly name: string) {}
 
   /** @param logins the number of logins in the cluster so far */
-  addEvent({ ref, time }: TimedEvent, logins: number): void {
-    if (!Number.isFinite(time)) return;
-    if (!(time >= this.first)) this.first = time;
-    if (!(time < this.last)) {
-      this.last = time;
+  addEvent({ ref, timeUsecs }: TimedEvent, logins: number): void {
+    if (!Number.isFinite(timeUsecs)) return;
+    if (!(timeUsecs >= this.firstUsecs)) this.firstUsecs = timeUsecs;
+    if (!(timeUsecs < this.lastUsecs)) {
+      this.lastUsecs = timeUsecs;
       this.lastEvent = ref;
     }
     const { previous } = this;
-    if (logins > previous.logins + 1 && time - previous.time > 2 * copyDelayUsecs)
-      this.pauses.push({ before: { ...previous }, after: { ref, time } });
+    if (logins > previous.logins + 1 && timeUsecs - previous.timeUsecs > 2 * copyDelayUsecs)
+      this.pauses.push({ before: { ...previous }, after: { ref, timeUsecs } });
     previous.ref = ref;
-    previous.time = time;
+    previous.timeUsecs = timeUsecs;
     previous.logins = logins;
   }
 }

@@ -62,13 +62,13 @@ export class KeyColumns {
     return this.handle.length;
   }
 
-  add(handle: number, bits: number, hsm: HsmEntry, { ref, time }: TimedEvent): number {
+  add(handle: number, bits: number, hsm: HsmEntry, { ref, timeUsecs }: TimedEvent): number {
     this.handle.add(handle);
     this.bits.add(bits);
     this.firstHsm.add(hsm.index);
-    this.since.add(time);
+    this.since.add(timeUsecs);
     this.begin.add(ref);
-    this.beginTime.add(time);
+    this.beginTime.add(timeUsecs);
     this.end.add(noEvent);
     this.endTime.add(NaN);
     return this.length - 1;
@@ -83,9 +83,9 @@ export class KeyColumns {
     this.bits.set(key, (this.bits.at(key) & ~cleared) | set);
   }
 
-  setEnd(key: number, { ref, time }: TimedEvent, bits = 0): void {
+  setEnd(key: number, { ref, timeUsecs }: TimedEvent, bits = 0): void {
     this.end.set(key, ref);
-    this.endTime.set(key, time);
+    this.endTime.set(key, timeUsecs);
     this.setBits(key, KeyIs.ended | bits);
   }
 
@@ -103,7 +103,7 @@ export class KeyColumns {
   }
 
   /** Records the first time a key is seen on an HSM. */
-  addMark(key: number, { index }: HsmEntry, time: number): void {
+  addMark(key: number, { index }: HsmEntry, timeUsecs: number): void {
     if (this.firstHsm.at(key) === index) return;
     const { marks, lastMark } = this;
     for (let mark = lastMark.at(key); mark !== none; mark = marks.before.at(mark)) {
@@ -112,7 +112,7 @@ export class KeyColumns {
     marks.before.add(lastMark.at(key));
     lastMark.set(key, marks.hsm.length);
     marks.hsm.add(index);
-    marks.time.add(time);
+    marks.time.add(timeUsecs);
   }
 
   isFirstOn(key: number, { index }: HsmEntry): boolean {
@@ -129,10 +129,10 @@ export class KeyColumns {
     return all.reverse();
   }
 
-  private mark(index: number, time: number): PresenceMark {
+  private mark(index: number, timeUsecs: number): PresenceMark {
     const hsm = this.hsms[index];
     if (hsm === undefined) throw new RangeError(`no HSM ${index}`);
-    return { hsm, time, isThere: true };
+    return { hsm, timeUsecs, isThere: true };
   }
 
   handleOf(key: number): ExactNumber {

@@ -27,33 +27,33 @@ export class KeyEntries extends RowViews<KeyEntry> {
   }
 
   /** The key that had a handle at a time (Unix µs), or else the first to get it later. */
-  withHandleAt(handle: ExactNumber, time: number): KeyEntry | undefined {
-    const key = this.indexAt(handle, time);
+  withHandleAt(handle: ExactNumber, timeUsecs: number): KeyEntry | undefined {
+    const key = this.indexAt(handle, timeUsecs);
     return key === none ? undefined : this.at(key);
   }
 
   /** The index of that key, or `none`. */
-  indexAt(handle: ExactNumber, time: number): number {
+  indexAt(handle: ExactNumber, timeUsecs: number): number {
     const { keys, from, count } = this.rangeOf(handle);
     if (count === 0) return none;
     const { since } = this.columns;
-    const index = lastNotAbove(count, (at) => since.at(keys[from + at] ?? 0), time);
+    const index = lastNotAbove(count, (at) => since.at(keys[from + at] ?? 0), timeUsecs);
     return keys[from + Math.max(0, index)] ?? 0;
   }
 
   /** The keys that may exist at a time, Unix µs. Excludes those created later or permanently deleted. */
-  candidatesAt(time: number): RowViews<KeyEntry> {
+  candidatesAt(timeUsecs: number): RowViews<KeyEntry> {
     const { columns } = this;
     const restored = columns.hsms.reduce(
-      (last, hsm) => Math.max(last, lastRestore(hsm, time)?.at ?? last),
+      (last, hsm) => Math.max(last, lastRestore(hsm, timeUsecs)?.atUsecs ?? last),
       -Infinity,
     );
     const found: number[] = [];
     for (let key = 0; key < this.length; key++) {
-      if (columns.beginTime.at(key) > time && columns.is(key, KeyIs.created | KeyIs.appeared))
+      if (columns.beginTime.at(key) > timeUsecs && columns.is(key, KeyIs.created | KeyIs.appeared))
         continue;
       const end = columns.endTime.at(key);
-      const isDeleted = end <= time && columns.hasEnded(key);
+      const isDeleted = end <= timeUsecs && columns.hasEnded(key);
       if (!isDeleted || (restored > end && columns.kindOf(key) !== 'session')) found.push(key);
     }
     return new RowViews(found.length, (index) => this.at(found[index] ?? 0));
@@ -101,7 +101,7 @@ class KeyView implements KeyEntry {
 
   private get begin(): Change {
     const { columns, key } = this;
-    return { time: columns.beginTime.at(key), event: columns.begin.at(key) };
+    return { timeUsecs: columns.beginTime.at(key), event: columns.begin.at(key) };
   }
 
   get handle(): ExactNumber {
@@ -130,7 +130,7 @@ class KeyView implements KeyEntry {
   get ended(): Change | undefined {
     const { columns, key } = this;
     if (!columns.hasEnded(key)) return undefined;
-    return { time: columns.endTime.at(key), event: columns.end.at(key) };
+    return { timeUsecs: columns.endTime.at(key), event: columns.end.at(key) };
   }
 
   get endedUnlogged(): boolean {

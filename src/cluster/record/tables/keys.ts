@@ -82,16 +82,16 @@ export class KeyTracker {
     if (known !== none && !this.isDeleted(known)) {
       // If the receiving HSM's clock is behind, a copy seems to arrive before its key is created.
       const isEarlyCopy = all.is(known, KeyIs.token) && !all.isFirstOn(known, hsm);
-      const isRecent = event.time - all.beginTime.at(known) < copyDelayUsecs;
+      const isRecent = event.timeUsecs - all.beginTime.at(known) < copyDelayUsecs;
       if (all.is(known, KeyIs.appeared) && (isEarlyCopy || isRecent)) {
         all.begin.set(known, event.ref);
-        all.beginTime.set(known, event.time);
+        all.beginTime.set(known, event.timeUsecs);
         this.markCreated(known, hsm, origin);
         return;
       }
       // The event may name the base key instead of the derived one.
       if (origin === KeyIs.derived && !all.hasEnded(known)) {
-        all.addMark(known, hsm, event.time);
+        all.addMark(known, hsm, event.timeUsecs);
         return;
       }
       if (all.is(known, KeyIs.disconnected)) all.setBits(known, KeyIs.replaced);
@@ -153,7 +153,7 @@ export class KeyTracker {
       all.setBits(known, KeyIs.token, KeyIs.disconnected | KeyIs.ended);
     if (!all.is(known, KeyIs.token) && !this.isOwn(known, event))
       all.setBits(known, KeyIs.usedElsewhere);
-    all.addMark(known, hsm, event.time);
+    all.addMark(known, hsm, event.timeUsecs);
     return known;
   }
 
@@ -184,9 +184,9 @@ export class KeyTracker {
   }
 
   /** New keys that reached other HSMs during an HSM's gap are assumed to have been created on it. */
-  addGap(hsm: HsmEntry, from: number): void {
-    if (!this.isFromStart || !Number.isFinite(from)) return;
-    const before = this.arrived.findLastIndex((key) => this.all.since.at(key) <= from);
+  addGap(hsm: HsmEntry, fromUsecs: number): void {
+    if (!this.isFromStart || !Number.isFinite(fromUsecs)) return;
+    const before = this.arrived.findLastIndex((key) => this.all.since.at(key) <= fromUsecs);
     for (const key of this.arrived.splice(before + 1)) {
       if (this.all.is(key, KeyIs.appeared)) this.markCreated(key, hsm, KeyIs.createdInGap);
     }

@@ -9,18 +9,18 @@ export interface Login {
   /** The HSM that recorded it first, which executes the commands. */
   readonly hsm: string;
   /** Unix µs. Undefined if the log has only the logout. */
-  readonly since: number | undefined;
-  /** The earliest time it is known to be open: `since`, or else the end of the gap. */
-  readonly known: number;
+  readonly sinceUsecs: number | undefined;
+  /** The earliest time it is known to be open: `sinceUsecs`, or else the end of the gap. */
+  readonly knownUsecs: number;
   /** The event that recorded it first. */
   readonly event: EventRef | undefined;
   /** Unix µs; undefined while it is open. */
-  readonly until: number | undefined;
+  readonly untilUsecs: number | undefined;
   /**
-   * When an HSM recorded that its client left, Unix µs. Without that, `until` is only the latest
+   * When an HSM recorded that its client left, Unix µs. Without that, `untilUsecs` is only the latest
    * time at which it can have ended.
    */
-  readonly left: number | undefined;
+  readonly leftUsecs: number | undefined;
 }
 
 /** A login as one HSM sees it: a range of events on one connection. */
@@ -83,10 +83,10 @@ export class LoginColumns {
     return this.length - 1;
   }
 
-  /** @param time by the clock of the given HSM */
-  end(login: number, { aheadUsecs }: HsmClock, time: number): void {
-    this.until.set(login, Math.max(time, this.known.at(login)));
-    this.clusterUntil.set(login, time - aheadUsecs);
+  /** @param timeUsecs by the clock of the given HSM */
+  end(login: number, { aheadUsecs }: HsmClock, timeUsecs: number): void {
+    this.until.set(login, Math.max(timeUsecs, this.known.at(login)));
+    this.clusterUntil.set(login, timeUsecs - aheadUsecs);
   }
 
   hsmNumber(name: string): number {
@@ -104,17 +104,17 @@ export class LoginColumns {
   }
 
   view(login: number): Login {
-    const known = this.known.at(login);
+    const knownUsecs = this.known.at(login);
     const event = unlessNaN(this.event.at(login));
     return {
       user: this.user(login),
       userType: this.accounts[this.account.at(login)]?.userType,
       hsm: this.hsms[this.hsm.at(login)] ?? '',
-      since: event === undefined ? undefined : known,
-      known,
+      sinceUsecs: event === undefined ? undefined : knownUsecs,
+      knownUsecs,
       event,
-      until: this.isOpen(login) ? undefined : this.until.at(login),
-      left: unlessNaN(this.left.at(login)),
+      untilUsecs: this.isOpen(login) ? undefined : this.until.at(login),
+      leftUsecs: unlessNaN(this.left.at(login)),
     };
   }
 }

@@ -20,12 +20,12 @@ export class LoginList extends RowViews<Login> {
   }
 
   /** Each user's most recently open login as of a time, Unix µs. */
-  findLastOpen(time: number): ReadonlyMap<string, Login> {
+  findLastOpen(timeUsecs: number): ReadonlyMap<string, Login> {
     const { columns } = this;
-    const endOf = (login: number): number => Math.min(columns.until.at(login), time);
+    const endOf = (login: number): number => Math.min(columns.until.at(login), timeUsecs);
     const ofAccount = new Int32Array(columns.accounts.length).fill(none);
     for (let login = 0; login < this.length; login++) {
-      if (columns.known.at(login) > time) continue;
+      if (columns.known.at(login) > timeUsecs) continue;
       const account = columns.account.at(login);
       const last = ofAccount[account] ?? none;
       if (last === none || endOf(login) >= endOf(last)) ofAccount[account] = login;
@@ -36,22 +36,22 @@ export class LoginList extends RowViews<Login> {
   }
 
   /** The open logins at a time, and each user's last login time. Unix µs. */
-  stateAt(time: number): {
+  stateAt(timeUsecs: number): {
     readonly open: readonly Login[];
-    readonly last: ReadonlyMap<string, number>;
+    readonly lastUsecs: ReadonlyMap<string, number>;
   } {
     const { columns } = this;
     const open: Login[] = [];
     const lastOfAccount = new Int32Array(columns.accounts.length).fill(none);
     for (let login = 0; login < this.length; login++) {
-      if (columns.known.at(login) > time) continue;
+      if (columns.known.at(login) > timeUsecs) continue;
       if (!Number.isNaN(columns.event.at(login))) lastOfAccount[columns.account.at(login)] = login;
-      if (columns.until.at(login) > time) open.push(columns.view(login));
+      if (columns.until.at(login) > timeUsecs) open.push(columns.view(login));
     }
-    const last = new Map<string, number>();
+    const lastUsecs = new Map<string, number>();
     for (const login of lastOfAccount.sort()) {
-      if (login !== none) last.set(columns.user(login), columns.known.at(login));
+      if (login !== none) lastUsecs.set(columns.user(login), columns.known.at(login));
     }
-    return { open, last };
+    return { open, lastUsecs };
   }
 }

@@ -77,9 +77,9 @@ export class LoginTracker {
     this.endOnReuse(connection, event);
     const account = this.account(user, userType);
     const latest = this.latest.at(account);
-    const now = event.time - boot.aheadUsecs;
+    const now = event.timeUsecs - boot.aheadUsecs;
     const original = this.findOriginal(latest, boot.hsmNumber, now);
-    const login = original === none ? all.add(account, boot, event.time, event.ref) : original;
+    const login = original === none ? all.add(account, boot, event.timeUsecs, event.ref) : original;
     const hsmLogin = this.addHsmLogin(login, connection, event.ref, boot.sequence);
     if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, boot.sequence);
     if (original !== none) {
@@ -136,9 +136,9 @@ export class LoginTracker {
       const isExecuting = !this.copiedEnds[kind] || this.all.firstHsmLogin.at(login) === open;
       const endsTwin = isExecuting && this.twins.has(login);
       hsmLogins.named.set(open, sequence);
-      this.all.left.set(login, event.time);
+      this.all.left.set(login, event.timeUsecs);
       if (endsTwin) this.twins.separate(open);
-      if (isLogout || endsTwin) this.all.end(login, boot, event.time);
+      if (isLogout || endsTwin) this.all.end(login, boot, event.timeUsecs);
       this.endHsmLogin(open, sequence, event);
     } else if (
       isLast &&
@@ -169,17 +169,17 @@ export class LoginTracker {
   private hasJustEnded(
     login: number,
     { aheadUsecs }: BootConnections,
-    { time }: TimedEvent,
+    { timeUsecs }: TimedEvent,
   ): boolean {
-    return Math.abs(time - aheadUsecs - this.all.clusterUntil.at(login)) <= maxDelayUsecs;
+    return Math.abs(timeUsecs - aheadUsecs - this.all.clusterUntil.at(login)) <= maxDelayUsecs;
   }
 
   /** Handles the logout of a connection whose pairing was in doubt: ends its login, or else an idle twin. */
-  private endTwin(own: number, boot: BootConnections, { time }: TimedEvent): void {
+  private endTwin(own: number, boot: BootConnections, { timeUsecs }: TimedEvent): void {
     const login = this.all.isOpen(own) ? own : this.twins.findIdleTwin(own);
     if (login === none) return;
     this.all.hsm.set(login, boot.hsmNumber);
-    this.all.end(login, boot, time);
+    this.all.end(login, boot, timeUsecs);
   }
 
   /** Adds a login that began in the last gap and is known only from its end. */
@@ -191,13 +191,13 @@ export class LoginTracker {
   ): void {
     const { all, hsmLogins } = this;
     const { boot } = connection;
-    const { sequence, gapEnd, gapEndTime, hsmNumber } = boot;
+    const { sequence, gapEnd, gapEndUsecs, hsmNumber } = boot;
     let login = this.findRecordedElsewhere(boot, user);
-    if (login === none) login = all.add(this.account(user, userType), boot, gapEndTime, noEvent);
+    if (login === none) login = all.add(this.account(user, userType), boot, gapEndUsecs, noEvent);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
-    all.end(login, boot, end.time);
-    all.left.set(login, end.time);
+    all.end(login, boot, end.timeUsecs);
+    all.left.set(login, end.timeUsecs);
     const hsmLogin = this.addHsmLogin(login, connection, noEvent, gapEnd);
     hsmLogins.to.set(hsmLogin, sequence);
     hsmLogins.named.set(hsmLogin, sequence);
@@ -206,14 +206,14 @@ export class LoginTracker {
 
   /** A user's open login that other HSMs recorded during this one's last gap, or `none`. */
   private findRecordedElsewhere(
-    { hsmNumber, gapStartTime, gapEndTime, aheadUsecs }: BootConnections,
+    { hsmNumber, gapStartUsecs, gapEndUsecs, aheadUsecs }: BootConnections,
     user: string,
   ): number {
     const { all } = this;
     for (let login = all.length - 1; login >= 0; login--) {
       const known = all.clusterKnown.at(login) + aheadUsecs;
-      if (known < gapStartTime - maxDelayUsecs) break;
-      const isOpen = known <= gapEndTime && all.isOpen(login) && all.user(login) === user;
+      if (known < gapStartUsecs - maxDelayUsecs) break;
+      const isOpen = known <= gapEndUsecs && all.isOpen(login) && all.user(login) === user;
       if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
     }
     return none;
@@ -236,9 +236,9 @@ export class LoginTracker {
     const first = this.all.firstHsmLogin.at(hsmLogins.login.at(open));
     const executing = this.connections[hsmLogins.connection.at(first)];
     if (executing === undefined || hsmLogins.to.at(first) !== Infinity) return;
-    const { gapEnd, gapEndTime } = executing.boot;
+    const { gapEnd, gapEndUsecs } = executing.boot;
     if (gapEnd <= hsmLogins.from.at(first)) return;
-    const end = { ref: event.ref, time: gapEndTime };
+    const end = { ref: event.ref, timeUsecs: gapEndUsecs };
     this.endHsmLogin(first, gapEnd - 1, end);
     this.onConnectionLost(executing, end);
   }
@@ -252,10 +252,10 @@ export class LoginTracker {
   }
 
   /** Whether an HSM lacks a login that others have recorded since a time. */
-  isMissingOn({ hsmNumber, aheadUsecs }: BootConnections, since: number): boolean {
+  isMissingOn({ hsmNumber, aheadUsecs }: BootConnections, sinceUsecs: number): boolean {
     const { all } = this;
     // The copy of an earlier login may still have been on its way.
-    const from = since - aheadUsecs - maxDelayUsecs;
+    const from = sinceUsecs - aheadUsecs - maxDelayUsecs;
     for (let login = all.length - 1; login >= 0 && all.clusterKnown.at(login) >= from; login--) {
       if (!Number.isNaN(all.event.at(login)) && !this.isRecordedOn(login, hsmNumber)) return true;
     }
@@ -282,13 +282,13 @@ export class LoginTracker {
   }
 
   /** Ends a login on one HSM, or on all if that HSM executes its commands. */
-  private endHsmLogin(hsmLogin: number, last: number, { time }: TimedEvent): void {
+  private endHsmLogin(hsmLogin: number, last: number, { timeUsecs }: TimedEvent): void {
     if (hsmLogin === none) return;
     const { all, hsmLogins } = this;
     hsmLogins.to.set(hsmLogin, Math.max(hsmLogins.from.at(hsmLogin), last));
     const login = hsmLogins.login.at(hsmLogin);
     if (all.firstHsmLogin.at(login) !== hsmLogin || !all.isOpen(login)) return;
     const boot = this.connections[hsmLogins.connection.at(hsmLogin)]?.boot;
-    if (boot !== undefined) all.end(login, boot, time);
+    if (boot !== undefined) all.end(login, boot, timeUsecs);
   }
 }

@@ -21,7 +21,7 @@ export class SessionLayout {
     command: ReplayCommand,
     user: string | undefined,
     connection: Connection,
-    time: number,
+    timeUsecs: number,
   ): void {
     const { boot } = connection;
     // A gap may hide the login.
@@ -31,15 +31,15 @@ export class SessionLayout {
       case 'import-key':
       case 'derive-key':
       case 'use-key':
-        if (isKnown) this.add(this.commands, connection.user !== undefined, time);
+        if (isKnown) this.add(this.commands, connection.user !== undefined, timeUsecs);
         return;
       case 'logout':
       case 'finalize':
         // A connection may close after its logout, or without any login.
         if (isKnown && command === 'logout')
-          this.add(this.commands, connection.user !== undefined, time);
+          this.add(this.commands, connection.user !== undefined, timeUsecs);
         if (isKnown && user !== undefined && connection.user !== undefined)
-          this.add(this.logouts, connection.user === user, time);
+          this.add(this.logouts, connection.user === user, timeUsecs);
         connection.lastChangeSequence = boot.sequence;
         return;
       case 'login':

@@ -34,15 +34,15 @@ class User implements UserEntry {
     readonly isFirst: boolean,
   ) {}
 
-  markPresent(hsm: HsmEntry, time: number): void {
-    if (!isOnHsm(this, hsm, time)) this.marks.push({ hsm, time, isThere: true });
+  markPresent(hsm: HsmEntry, timeUsecs: number): void {
+    if (!isOnHsm(this, hsm, timeUsecs)) this.marks.push({ hsm, timeUsecs, isThere: true });
   }
 
-  markAbsent(hsm: HsmEntry, time: number): void {
+  markAbsent(hsm: HsmEntry, timeUsecs: number): void {
     const last = lastMark(this.marks, hsm, Infinity);
-    const restoredAt = hsm.restores.at(-1)?.at ?? -Infinity;
-    if (last?.isThere === false && last.time >= restoredAt) return;
-    this.marks.push({ hsm, time, isThere: false });
+    const restoredAt = hsm.restores.at(-1)?.atUsecs ?? -Infinity;
+    if (last?.isThere === false && last.timeUsecs >= restoredAt) return;
+    this.marks.push({ hsm, timeUsecs, isThere: false });
   }
 }
 
@@ -96,8 +96,8 @@ export class UserTracker {
     for (const user of users) user.name = name;
   }
 
-  initialise(time: number, event: EventRef): void {
-    this.initialised ??= { time, event };
+  initialise(timeUsecs: number, event: EventRef): void {
+    this.initialised ??= { timeUsecs, event };
   }
 
   /** @param isCopy whether another HSM already recorded this command */
@@ -105,7 +105,7 @@ export class UserTracker {
     name: string,
     type: string | undefined,
     hsm: HsmEntry,
-    { time, event }: Change,
+    { timeUsecs, event }: Change,
     isCopy: boolean,
   ): void {
     const known = this.find(name, type);
@@ -114,27 +114,47 @@ export class UserTracker {
     const isSame =
       known !== undefined &&
       known.ended === undefined &&
-      (!isOnHsm(known, hsm, time) || hsm.gapEnd <= (known.created?.time ?? hsm.first));
+      (!isOnHsm(known, hsm, timeUsecs) ||
+        hsm.gapEndUsecs <= (known.created?.timeUsecs ?? hsm.firstUsecs));
     if (known !== undefined && (isCopy || isSame)) {
-      known.markPresent(hsm, time);
+      known.markPresent(hsm, timeUsecs);
       return;
     }
-    const user = this.add(name, type, { time, event });
-    user.markPresent(hsm, time);
-    this.commands.push({ user, hsm, time, event, isDeletion: false, aheadUsecs: hsm.aheadUsecs });
+    const user = this.add(name, type, { timeUsecs, event });
+    user.markPresent(hsm, timeUsecs);
+    this.commands.push({
+      user,
+      hsm,
+      timeUsecs,
+      event,
+      isDeletion: false,
+      aheadUsecs: hsm.aheadUsecs,
+    });
   }
 
-  delete(name: string, type: string | undefined, hsm: HsmEntry, { time, event }: Change): void {
+  delete(
+    name: string,
+    type: string | undefined,
+    hsm: HsmEntry,
+    { timeUsecs, event }: Change,
+  ): void {
     let user = this.find(name, type);
     if (user === undefined) {
       user = this.add(name, type, undefined);
-      if (this.isFromStart) user.appeared = { time, event };
+      if (this.isFromStart) user.appeared = { timeUsecs, event };
     }
     if (user.ended === undefined) {
-      user.ended = { time, event };
-      this.commands.push({ user, hsm, time, event, isDeletion: true, aheadUsecs: hsm.aheadUsecs });
+      user.ended = { timeUsecs, event };
+      this.commands.push({
+        user,
+        hsm,
+        timeUsecs,
+        event,
+        isDeletion: true,
+        aheadUsecs: hsm.aheadUsecs,
+      });
     }
-    user.markAbsent(hsm, time);
+    user.markAbsent(hsm, timeUsecs);
   }
 
   /** @param type as printed; the precrypto officer's password change activates the cluster */
@@ -155,20 +175,25 @@ export class UserTracker {
   }
 
   /** Records that an HSM has a user. */
-  markSeen(name: string, type: string | undefined, hsm: HsmEntry, { time, event }: Change): User {
+  markSeen(
+    name: string,
+    type: string | undefined,
+    hsm: HsmEntry,
+    { timeUsecs, event }: Change,
+  ): User {
     let user = this.find(name, type);
-    if (user?.ended !== undefined && !isOnHsm(user, hsm, time)) {
+    if (user?.ended !== undefined && !isOnHsm(user, hsm, timeUsecs)) {
       // Either this HSM missed the deletion, or the user was recreated without an event.
-      if (isOnHsm(user, hsm, user.ended.time - 1)) user.keptOn.push(hsm);
+      if (isOnHsm(user, hsm, user.ended.timeUsecs - 1)) user.keptOn.push(hsm);
       else user = undefined;
     }
     if (user === undefined) {
       user = this.add(name, type, undefined);
-      if (user.created !== undefined) user.markPresent(hsm, user.created.time);
-      else if (this.isFromStart) user.appeared = { time, event };
+      if (user.created !== undefined) user.markPresent(hsm, user.created.timeUsecs);
+      else if (this.isFromStart) user.appeared = { timeUsecs, event };
     }
     if (type !== undefined && type !== preOfficer) user.type = type;
-    user.markPresent(hsm, time);
+    user.markPresent(hsm, timeUsecs);
     return user;
   }
 
@@ -177,8 +202,8 @@ export class UserTracker {
     const user = this.find(name, type);
     // An HSM gives the same answer for a known name under another role.
     if (user === undefined || (type !== undefined && type !== user.type)) return;
-    if (!isOnHsm(user, hsm, denial.time)) return;
-    user.markAbsent(hsm, denial.time);
+    if (!isOnHsm(user, hsm, denial.timeUsecs)) return;
+    user.markAbsent(hsm, denial.timeUsecs);
     user.denials.push(denial);
   }
 
@@ -186,22 +211,22 @@ export class UserTracker {
    * Checks whether an HSM applied the creations and deletions that others recorded. If its log has
    * a gap there, assumes that it did.
    */
-  check(hsm: HsmEntry, { time }: Pick<Change, 'time'>): void {
+  check(hsm: HsmEntry, { timeUsecs }: Pick<Change, 'timeUsecs'>): void {
     while (hsm.changesChecked < this.commands.length) {
       const command = this.commands[hsm.changesChecked];
       if (command === undefined) return;
       // By this HSM's clock.
-      const sent = command.time - command.aheadUsecs + hsm.aheadUsecs;
-      if (sent + copyDelayUsecs > time) return;
+      const sent = command.timeUsecs - command.aheadUsecs + hsm.aheadUsecs;
+      if (sent + copyDelayUsecs > timeUsecs) return;
       hsm.changesChecked++;
       const { user, isDeletion } = command;
-      if (command.hsm === hsm || !(hsm.first <= sent)) continue;
-      const hasGap = hsm.gapEnd >= sent;
+      if (command.hsm === hsm || !(hsm.firstUsecs <= sent)) continue;
+      const hasGap = hsm.gapEndUsecs >= sent;
       if (!isDeletion) {
-        if (hasGap && user.ended === undefined) user.markPresent(hsm, command.time);
-      } else if (!hasGap && isOnHsm(user, hsm, command.time - 1)) {
+        if (hasGap && user.ended === undefined) user.markPresent(hsm, command.timeUsecs);
+      } else if (!hasGap && isOnHsm(user, hsm, command.timeUsecs - 1)) {
         const wasDeleted =
-          (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= sent - copyDelayUsecs;
+          (lastMark(user.marks, hsm, Infinity)?.timeUsecs ?? -Infinity) >= sent - copyDelayUsecs;
         if (!wasDeleted) user.keptOn.push(hsm);
       }
     }

@@ -24,7 +24,7 @@ const maxSingleChanges = 25;
 const maxSparkPoints = 100;
 
 export function routineInPeriod({ routine, from }: Verdict): readonly Routine[] {
-  return routine.filter(({ last }) => last >= from);
+  return routine.filter(({ lastUsecs }) => lastUsecs >= from);
 }
 
 export function buildRoutineSection(input: DocumentFacts): DocSection {
@@ -42,7 +42,7 @@ export function buildRoutineSection(input: DocumentFacts): DocSection {
       one.who,
       capitalised(one.what),
       capitalised(one.howOften),
-      input.calendar.days(one.first, one.last),
+      input.calendar.days(one.firstUsecs, one.lastUsecs),
       buildSparkline(one, input),
     ],
     maxRoutine,
@@ -58,16 +58,16 @@ export function buildRoutineSection(input: DocumentFacts): DocSection {
   };
 }
 
-function buildSparkline({ perDay }: Routine, { begin, facts }: DocumentFacts): Inline {
-  const first = dayOf(begin);
-  const days = dayOf(facts.end) - first + 1;
+function buildSparkline({ perDay }: Routine, { beginUsecs, facts }: DocumentFacts): Inline {
+  const first = dayOf(beginUsecs);
+  const days = dayOf(facts.endUsecs) - first + 1;
   const each = Math.ceil(days / maxSparkPoints);
   const counts = Array.from({ length: Math.ceil(days / each) }, () => 0);
-  for (const { day, count } of perDay) {
-    const at = Math.floor((dayOf(day) - first) / each);
+  for (const { dayStartUsecs, count } of perDay) {
+    const at = Math.floor((dayOf(dayStartUsecs) - first) / each);
     if (at >= 0) counts[at] = (counts[at] ?? 0) + count;
   }
-  const active = perDay.filter(({ day }) => dayOf(day) >= first).length;
+  const active = perDay.filter(({ dayStartUsecs }) => dayOf(dayStartUsecs) >= first).length;
   return { kind: 'spark', counts, text: l10n.t('{0} of {1} days', active, days) };
 }
 
@@ -116,7 +116,7 @@ function describeLatest(
       ' ',
       muted(l10n.t('The latest of {0} such findings.', formatInteger(earlier.length + 1))),
     );
-  return [{ time: latest.time, isDated: isDated(latest, facts), text, events: latest.events }];
+  return [{ time: latest.timeUsecs, isDated: isDated(latest, facts), text, events: latest.events }];
 }
 
 function formatShortHsm(name: string): string {
@@ -127,16 +127,16 @@ function formatShortHsm(name: string): string {
 function listHsmChanges({ facts }: DocumentFacts): readonly Change[] {
   const change = (time: number, text: string): Change[] =>
     facts.isInPeriod(time) ? [{ time, isDated: true, text, events: [] }] : [];
-  return hsmsInPeriod(facts).flatMap(({ name, first, ended = NaN, replaces }) => {
+  return hsmsInPeriod(facts).flatMap(({ name, firstUsecs, endedUsecs = NaN, replaces }) => {
     const hsm = capitalised(formatShortHsm(name));
     return [
       ...(replaces === undefined
         ? []
         : change(
-            first,
+            firstUsecs,
             l10n.t('{0} joined the cluster after {1} had left.', hsm, formatShortHsm(replaces)),
           )),
-      ...change(ended, l10n.t('{0} left the cluster.', hsm)),
+      ...change(endedUsecs, l10n.t('{0} left the cluster.', hsm)),
     ];
   });
 }
@@ -165,7 +165,10 @@ export function buildAcceptedSections(input: DocumentFacts): readonly DocSection
       const own = findings.toSorted(byTime);
       const [first, latest] = [own[0], own.at(-1)];
       if (exception === undefined || first === undefined || latest === undefined) return [];
-      const days = formatIncidentDays({ findings, time: first.time, last: latest.last }, input);
+      const days = formatIncidentDays(
+        { findings, timeUsecs: first.timeUsecs, lastUsecs: latest.lastUsecs },
+        input,
+      );
       const what =
         own.length === 1
           ? latest.headline

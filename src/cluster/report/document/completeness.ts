@@ -52,13 +52,13 @@ export function buildCompleteness(input: DocumentFacts): DocSection {
   const hsms = hsmsInPeriod(facts);
   const events = formatEventCount(countPeriodEvents(input));
   const from = pluralise(hsms.length, '{1} from 1 HSM', '{1} from {0} HSMs', events);
-  const left = facts.hsmsAt(facts.end).length;
+  const left = facts.hsmsAt(facts.endUsecs).length;
   const remarks = [
     describeUncounted(input),
     l10n.t(
       'Each HSM numbers its events, so a lost event leaves a gap, unless it was among the last before a restart or the end.',
     ),
-    facts.gapsBetween(facts.from, facts.end).some(({ isBeginning }) => isBeginning) &&
+    facts.gapsBetween(facts.fromUsecs, facts.endUsecs).some(({ isBeginning }) => isBeginning) &&
       l10n.t(
         'The beginning of the log has expired or was not read, and is not counted as missing.',
       ),
@@ -84,8 +84,8 @@ export function buildCompleteness(input: DocumentFacts): DocSection {
 }
 
 function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBlock {
-  const { facts, begin, calendar, checkpoint, eventCounts } = input;
-  const { end } = facts;
+  const { facts, beginUsecs, calendar, checkpoint, eventCounts } = input;
+  const { endUsecs } = facts;
   const byName = new Map(hsms.map((hsm) => [hsm.name, hsm]));
   // The checkpoint may know an HSM whose whole log is gone.
   const names = distinct([
@@ -95,12 +95,13 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
   const groups = names.map((name) => [name]);
   if (names.length > maxHsms) groups.splice(maxHsms - 1, Infinity, names.slice(maxHsms - 1));
   const share = (time: number): number =>
-    (Math.min(Math.max(time, begin), end) - begin) / Math.max(1, end - begin);
+    (Math.min(Math.max(time, beginUsecs), endUsecs) - beginUsecs) /
+    Math.max(1, endUsecs - beginUsecs);
   const rows = groups.map((group): readonly DocText[] => {
     const own = group.flatMap((name) => byName.get(name) ?? []);
-    const first = Math.max(begin, Math.min(...own.map((hsm) => hsm.first)));
-    const last = Math.min(end, Math.max(...own.map((hsm) => hsm.last)));
-    const gaps = group.flatMap((name) => facts.gapsBetween(facts.from, end, name));
+    const first = Math.max(beginUsecs, Math.min(...own.map((hsm) => hsm.firstUsecs)));
+    const last = Math.min(endUsecs, Math.max(...own.map((hsm) => hsm.lastUsecs)));
+    const gaps = group.flatMap((name) => facts.gapsBetween(facts.fromUsecs, endUsecs, name));
     const gone = (checkpoint?.ranges ?? [])
       .filter(({ verdict, boot }) => verdict === 'missing' && group.includes(boot.hsm ?? ''))
       .reduce((sum, range) => sum + range.events, 0);
@@ -123,7 +124,7 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
       to: share(to),
     })),
   );
-  const created = msToUsecs(checkpoint?.made ?? NaN);
+  const created = msToUsecs(checkpoint?.madeAtMs ?? NaN);
   const columns = [
     column(l10n.t('HSM'), 'short'),
     column(l10n.t('Logged')),
@@ -135,11 +136,11 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
     table: { kind: 'table', columns, rows },
     bars,
     ends:
-      end - begin < 2 * dayUsecs
-        ? [calendar.moment(begin), calendar.moment(end)]
-        : [calendar.day(begin), calendar.day(end)],
+      endUsecs - beginUsecs < 2 * dayUsecs
+        ? [calendar.moment(beginUsecs), calendar.moment(endUsecs)]
+        : [calendar.day(beginUsecs), calendar.day(endUsecs)],
     mark:
-      created >= begin && created <= end
+      created >= beginUsecs && created <= endUsecs
         ? { at: share(created), text: l10n.t('Checkpoint, {0}', calendar.day(created)) }
         : undefined,
     legend: {
@@ -157,7 +158,7 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
 function buildSegments(
   names: readonly string[],
   hsms: ReadonlyMap<string, Hsm>,
-  { facts, verdict, checkpoint, begin }: DocumentFacts,
+  { facts, verdict, checkpoint, beginUsecs }: DocumentFacts,
 ): readonly BarSegment[] {
   const own = names.flatMap((name) => hsms.get(name) ?? []);
   const runs = joinComparedRanges(checkpoint?.ranges ?? []).filter(({ first }) =>
@@ -171,13 +172,21 @@ function buildSegments(
         const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
         const to = Math.min(
           (last.day + 1) * dayUsecs,
-          msToUsecs(checkpoint?.made ?? 0),
-          hsm?.last ?? Infinity,
+          msToUsecs(checkpoint?.madeAtMs ?? 0),
+          hsm?.lastUsecs ?? Infinity,
         );
-        return { kind, from: Math.min(to, Math.max(first.day * dayUsecs, hsm?.first ?? 0)), to };
+        return {
+          kind,
+          from: Math.min(to, Math.max(first.day * dayUsecs, hsm?.firstUsecs ?? 0)),
+          to,
+        };
       });
   const all: BarSegment[] = [
-    ...own.map(({ first, last }): BarSegment => ({ kind: 'events', from: first, to: last })),
+    ...own.map(({ firstUsecs, lastUsecs }): BarSegment => ({
+      kind: 'events',
+      from: firstUsecs,
+      to: lastUsecs,
+    })),
     ...compared('same', 'verified'),
     ...compared('added', 'events'),
     ...verdict.findings
@@ -185,18 +194,22 @@ function buildSegments(
         ({ rule, hsms: about, count }) =>
           rule.id === 'hsm-silent' && count === 1 && names.includes(about.join()),
       )
-      .map(({ time, last }): BarSegment => ({ kind: 'silent', from: time, to: last })),
-    ...own.flatMap(({ restarts }) =>
-      restarts
-        .filter((time) => time <= facts.end)
+      .map(({ timeUsecs, lastUsecs }): BarSegment => ({
+        kind: 'silent',
+        from: timeUsecs,
+        to: lastUsecs,
+      })),
+    ...own.flatMap(({ restartsUsecs }) =>
+      restartsUsecs
+        .filter((time) => time <= facts.endUsecs)
         .map((time): BarSegment => ({ kind: 'restart', from: time, to: time })),
     ),
     ...names
-      .flatMap((name) => facts.gapsBetween(facts.from, facts.end, name))
+      .flatMap((name) => facts.gapsBetween(facts.fromUsecs, facts.endUsecs, name))
       .filter(({ isBeginning }) => !isBeginning)
       .map(({ from, to }): BarSegment => ({ kind: 'gap', from, to })),
     ...compared('missing', 'gap'),
     ...compared('changed', 'changed'),
   ];
-  return all.filter(({ to }) => to >= begin);
+  return all.filter(({ to }) => to >= beginUsecs);
 }

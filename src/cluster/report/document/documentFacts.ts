@@ -16,8 +16,8 @@ import { type Calendar, muted } from './wording';
 /** The input shared by all sections. */
 export interface DocumentFacts extends ReportRequest {
   readonly facts: RecordFacts;
-  /** The first moment of the period, Unix µs. `facts.end` is the last. */
-  readonly begin: number;
+  /** The first moment of the period, Unix µs. `facts.endUsecs` is the last. */
+  readonly beginUsecs: number;
   /** At the end of the period, or of the last HSM if none is left. Without session keys. */
   readonly state: ClusterInventory;
   readonly access: readonly LoginCounts[];
@@ -47,10 +47,10 @@ export class EvidenceList {
 
 /** Whether a step has a time of its own. An undated observation has the end of the period instead. */
 export function isDated(
-  { event, time }: Pick<IncidentStep, 'event' | 'time'>,
-  { end }: RecordFacts,
+  { event, timeUsecs }: Pick<IncidentStep, 'event' | 'timeUsecs'>,
+  { endUsecs }: RecordFacts,
 ): boolean {
-  return event !== undefined || time !== end;
+  return event !== undefined || timeUsecs !== endUsecs;
 }
 
 /** A step's sentence, with its sender marked if that is inferred. */

@@ -34,8 +34,8 @@ export function folderTitle({ cluster, folder }: DocumentFacts['subject']): stri
 }
 
 export function buildFrontPage(input: DocumentFacts): FrontPage {
-  const { subject, calendar, begin, facts } = input;
-  const length = facts.end - begin;
+  const { subject, calendar, beginUsecs, facts } = input;
+  const length = facts.endUsecs - beginUsecs;
   const days =
     length < 2 * dayUsecs
       ? formatLength(length)
@@ -59,7 +59,10 @@ export function buildFrontPage(input: DocumentFacts): FrontPage {
         : given(l10n.t('Report'), l10n.t('AWS CloudHSM audit'))),
       ...given(l10n.t('Account'), subject.account),
       ...given(l10n.t('Region'), subject.region),
-      [l10n.t('Period'), [`${calendar.days(begin, facts.end, true)} `, muted(`(${days})`)]],
+      [
+        l10n.t('Period'),
+        [`${calendar.days(beginUsecs, facts.endUsecs, true)} `, muted(`(${days})`)],
+      ],
       ...(lacking === ''
         ? []
         : [[l10n.t('Requested, but not in the log'), { kind: 'alarm', text: lacking }] as const]),
@@ -112,10 +115,10 @@ function describeIncidents(input: DocumentFacts): DocText {
   const urgent = open.filter(({ level }) => isUrgent(level)).length;
   const headline = printable(first.headline, maxHeadline);
   // A silence, a gap or a shortage lasts, so it has no day on which it happened.
-  const { last = 0, time = 0 } = first.lead?.plain.rows[0] ?? {};
-  const isOnOneDay = last <= time && first.findings.some((one) => isDated(one, facts));
+  const { lastUsecs = 0, timeUsecs = 0 } = first.lead?.plain.rows[0] ?? {};
+  const isOnOneDay = lastUsecs <= timeUsecs && first.findings.some((one) => isDated(one, facts));
   const rest = isOnOneDay
-    ? l10n.t('{0} ({1}).', headline, calendar.day(first.lead?.time ?? first.time))
+    ? l10n.t('{0} ({1}).', headline, calendar.day(first.lead?.timeUsecs ?? first.timeUsecs))
     : `${headline}.`;
   return [
     { kind: urgent > 0 ? 'alarm' : 'strong', text: formatOpenCount(open.length, urgent) },
@@ -133,7 +136,7 @@ function formatOpenCount(open: number, urgent: number): string {
 function describeInventory(input: DocumentFacts): DocText {
   const { facts, state } = input;
   const users = (count: number): string => pluralise(count, '1 user', '{0} users');
-  const isIn = (change: Change | undefined): boolean => facts.isInPeriod(change?.time ?? NaN);
+  const isIn = (change: Change | undefined): boolean => facts.isInPeriod(change?.timeUsecs ?? NaN);
   const unseen = facts.nonSessionKeys.filter((key) => key.endedUnlogged && isIn(key.ended)).length;
   const changed = (end: 'created' | 'ended', without = 0): string => {
     const ofUsers = facts.record.users.filter((user) => isIn(user[end])).length;
@@ -150,10 +153,10 @@ function describeInventory(input: DocumentFacts): DocText {
   // The log may lack idle users and keys that are older than it, or were created in a gap.
   const isAll =
     facts.showsAllUsers &&
-    facts.gapsBetween(-Infinity, facts.end).length === 0 &&
+    facts.gapsBetween(-Infinity, facts.endUsecs).length === 0 &&
     !isPartlyRead(input) &&
     !input.facts.isOneOfSeveral &&
-    input.verdict.history.unseenCopies.length === 0;
+    input.verdict.history.unseenCopiesUsecs.length === 0;
   // A key of unknown kind may have gone with its connection.
   const isUpperLimit = isAll && state.keys.some(({ kind }) => kind === null);
   const most = isUpperLimit ? l10n.t('up to {0}', keys) : keys;
@@ -161,7 +164,7 @@ function describeInventory(input: DocumentFacts): DocText {
   let lead = l10n.t('The log shows {0}, and there may be more:', held);
   if (isAll) {
     lead =
-      state.at < facts.end
+      state.at < facts.endUsecs
         ? l10n.t('The cluster’s last HSM had {0} when it was deleted:', held)
         : l10n.t('The cluster has {0}:', held);
   }
@@ -247,7 +250,7 @@ function measureFreeHeight(verdict: readonly DocText[], input: DocumentFacts): n
     return paragraph + verdictLine * Math.ceil(parts.join('').length / verdictLineLength);
   });
   const beginsLate = facts
-    .gapsBetween(facts.from, facts.end)
+    .gapsBetween(facts.fromUsecs, facts.endUsecs)
     .some(({ isBeginning }) => isBeginning);
   const remarks =
     Number(beginsLate) +

@@ -5,7 +5,7 @@ import { formatInteger } from '../../../log/text/quantities';
 import { dayUsecs, hourUsecs } from '../../../log/time/units';
 import { formatActions } from '../../findings/activity/actionWording';
 import type { Activity } from '../../findings/activity/activity';
-import { distinct, splitRuns, startOf } from '../../series';
+import { distinct, splitRuns, startUsecsOf } from '../../series';
 import type { ActionRow } from '../../findings/activity/tables/actionTable';
 import { listBackupEvents } from '../periodFacts';
 import type { DocBlock, Inline, DocSection } from './document';
@@ -55,14 +55,14 @@ function buildCommandTable(
   const { facts, verdict, calendar, evidence } = input;
   const lasting = activities
     .filter(({ object }) => object !== 'session keys')
-    .map((activity) => ({ activity, rows: listCommands(activity, facts.from) }));
+    .map((activity) => ({ activity, rows: listCommands(activity, facts.fromUsecs) }));
   const count = (some: typeof lasting): number =>
     some.reduce((sum, { rows }) => sum + rows.length, 0);
   const pause = count(lasting) > maxSingle ? hourUsecs : -1;
   const occasionsOf = (some: typeof lasting): readonly (readonly ActionRow[])[] =>
     some
       .flatMap(({ rows }) => splitRuns(rows, pause, dayUsecs))
-      .sort((one, other) => startOf(one) - startOf(other));
+      .sort((one, other) => startUsecsOf(one) - startUsecsOf(other));
   const isRoutine = ({ activity: { user, verb, object } }: (typeof lasting)[number]): boolean =>
     verdict.routine.some((one) => one.verb === verb && one.object === object && one.isOf(user));
   const all = occasionsOf(lasting);
@@ -77,7 +77,7 @@ function buildCommandTable(
       const cited = (): Inline =>
         evidence.cite(ends.flatMap((row) => [...facts.evidenceOf(row.event), row.wrappingEvent]));
       return [
-        calendar.moment(startOf(rows)),
+        calendar.moment(startUsecsOf(rows)),
         markInferred({ sentence: formatActions(rows), sure, event }, facts),
         index < maxInFull ? cited() : '',
       ];
@@ -85,7 +85,7 @@ function buildCommandTable(
   );
   const onSessionKeys = activities
     .filter(({ object }) => object === 'session keys')
-    .reduce((sum, one) => sum + one.countBetween(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.countBetween(facts.fromUsecs, Infinity), 0);
   const remarks = [
     routine > 0 && l10n.t('Routine, and not listed: {0}.', formatInteger(routine)),
     onSessionKeys > 0 &&

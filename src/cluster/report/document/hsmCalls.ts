@@ -14,8 +14,8 @@ export function buildHsmCallBlocks({ facts, calendar }: DocumentFacts): readonly
   const { calls } = facts.record.names;
   if (calls === undefined) return [];
   const cell = (call: ClusterCall | undefined, hasHappened: boolean): string => {
-    if (call !== undefined && call.time < facts.to)
-      return `${formatCaller(call)}, ${calendar.moment(call.time)}`;
+    if (call !== undefined && call.timeUsecs < facts.toUsecs)
+      return `${formatCaller(call)}, ${calendar.moment(call.timeUsecs)}`;
     return hasHappened ? l10n.t('Not in the events that were read') : '–';
   };
   const sources = calls.sources.map(({ file, sha256 }) =>
@@ -29,7 +29,7 @@ export function buildHsmCallBlocks({ facts, calendar }: DocumentFacts): readonly
       (hsm) => [
         lastPathPart(hsm.name),
         cell(calls.findCall(hsm, 'CreateHsm'), true),
-        cell(calls.findCall(hsm, 'DeleteHsm'), facts.endOf(hsm) <= facts.end),
+        cell(calls.findCall(hsm, 'DeleteHsm'), facts.endUsecsOf(hsm) <= facts.endUsecs),
       ],
     ),
     note(

@@ -80,24 +80,26 @@ export function buildIncidentLines(
 }
 
 export function formatIncidentDays(
-  { findings, time, last }: Pick<Incident, 'findings' | 'time' | 'last'>,
+  { findings, timeUsecs, lastUsecs }: Pick<Incident, 'findings' | 'timeUsecs' | 'lastUsecs'>,
   { facts, calendar }: DocumentFacts,
   hasYear = false,
 ): string {
-  return findings.some((one) => isDated(one, facts)) ? calendar.days(time, last, hasYear) : '';
+  return findings.some((one) => isDated(one, facts))
+    ? calendar.days(timeUsecs, lastUsecs, hasYear)
+    : '';
 }
 
 function buildStory(incident: Incident, number: number, input: DocumentFacts): StoryBlock {
-  const { id, level, headline, time, last, steps, lapsedReview } = incident;
+  const { id, level, headline, timeUsecs, lastUsecs, steps, lapsedReview } = incident;
   const { facts, calendar, evidence } = input;
   const { endsAt } = input.verdict;
-  const isOneDay = [last, ...steps.map((step) => step.time)].every(
-    (one) => dayOf(one) === dayOf(time),
+  const isOneDay = [lastUsecs, ...steps.map((step) => step.timeUsecs)].every(
+    (one) => dayOf(one) === dayOf(timeUsecs),
   );
   const days = formatIncidentDays(incident, input, true);
-  const minutes = [...new Set([time, last].map((one) => formatUtcClock(one).slice(0, 5)))].join(
-    '–',
-  );
+  const minutes = [
+    ...new Set([timeUsecs, lastUsecs].map((one) => formatUtcClock(one).slice(0, 5))),
+  ].join('–');
   const hasEvents = steps.some((step) => isDated(step, facts) || step.events.length > 0);
   const rows = steps.map((step) => {
     const inlines = inlinesOf(markInferred(step, facts));
@@ -105,7 +107,7 @@ function buildStory(incident: Incident, number: number, input: DocumentFacts): S
       ? [...inlines, ' ', { kind: 'why', text: step.why }]
       : inlines;
     if (!hasEvents) return [sentence];
-    const moment = isOneDay ? formatUtcClock(step.time) : calendar.moment(step.time);
+    const moment = isOneDay ? formatUtcClock(step.timeUsecs) : calendar.moment(step.timeUsecs);
     const [hsms, cited] = [nameHsms(step.events, facts), evidence.cite(step.events)];
     return [isDated(step, facts) ? moment : '', sentence, hsms, cited];
   });

@@ -35,7 +35,7 @@ export function buildUsersSection(input: DocumentFacts): DocSection {
   const others = access.filter(({ user }) => !names.has(user));
   const gone = others.filter(({ logins }) => logins > 0).map(({ user }) => user);
   const refused = others.filter(({ logins }) => logins === 0);
-  const hasEnded = ({ ended }: UserEntry): boolean => facts.isInPeriod(ended?.time ?? NaN);
+  const hasEnded = ({ ended }: UserEntry): boolean => facts.isInPeriod(ended?.timeUsecs ?? NaN);
   const reused = [...names].filter((name) => facts.usersNamed(name).slice(0, -1).some(hasEnded));
   const blocks = [
     ...buildUserTable(input, state.users.slice(0, maxUsers)),
@@ -110,7 +110,7 @@ function buildUserTable(
   ];
   const rows = users.map((user) => ({
     ...user,
-    role: userRole(facts, user.name, facts.end) ?? user.role,
+    role: userRole(facts, user.name, facts.endUsecs) ?? user.role,
   }));
   return buildFilledTable(rows, [
     field('name'),
@@ -163,7 +163,7 @@ export function formatKeyCount(kinds: readonly (string | null | undefined)[]): s
 /** Repeats the number of page 1, and adds the session keys that it leaves out. */
 function describeCreatedKeys({ facts }: DocumentFacts): readonly string[] {
   const { nonSessionKeys, sessionKeyCount, record } = facts;
-  const created = nonSessionKeys.filter((key) => facts.isInPeriod(key.created?.time ?? NaN));
+  const created = nonSessionKeys.filter((key) => facts.isInPeriod(key.created?.timeUsecs ?? NaN));
   const counts = [
     created.length > 0 && formatKeyCount(created.map((key) => record.names.kindOf(key))),
     sessionKeyCount > 0 && pluralise(sessionKeyCount, '1 session key', '{0} session keys'),
@@ -187,7 +187,7 @@ function buildKeyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   const rankOf = ({ handle }: InventoryKey): number => ranks.get(handle) ?? open.length;
   const byLabel = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
   // Once no HSM is left, the state is that of the last one's final moment.
-  const held = state.at < verdict.facts.end ? { on: [], notOn: [] } : {};
+  const held = state.at < verdict.facts.endUsecs ? { on: [], notOn: [] } : {};
   const keys = state.keys.toSorted(
     (one, other) =>
       rankOf(one) - rankOf(other) ||

@@ -79,7 +79,7 @@ function claimFaults({ facts }: DocumentFacts): Claim | undefined {
 }
 
 function claimGaps({ facts }: DocumentFacts): Claim | undefined {
-  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const gaps = facts.gapsBetween(facts.fromUsecs, facts.endUsecs);
   const missing = Number(countMissingEvents(gaps));
   if (missing > 0 && gaps.every(({ isGuessed }) => isGuessed)) {
     return [
@@ -116,28 +116,32 @@ function claimPartialRead({ facts, files }: DocumentFacts): Claim | undefined {
  * The requested days before and after the log, unless the cluster did not exist yet. A cluster logs a
  * backup every day, so less than a day shows nothing.
  */
-export function listUnloggedDays({ facts, begin, calendar }: DocumentFacts): readonly string[] {
-  const { from, to, end, first, record } = facts;
+export function listUnloggedDays({
+  facts,
+  beginUsecs,
+  calendar,
+}: DocumentFacts): readonly string[] {
+  const { fromUsecs, toUsecs, endUsecs, firstUsecs, record } = facts;
   const isNewCluster = record.users.some(
-    ({ isFirst, created }) => isFirst && (created?.time ?? Infinity) < first + dayUsecs,
+    ({ isFirst, created }) => isFirst && (created?.timeUsecs ?? Infinity) < firstUsecs + dayUsecs,
   );
   return [
-    Number.isFinite(from) && from + dayUsecs < begin && !isNewCluster
-      ? calendar.days(from, begin - dayUsecs, true)
+    Number.isFinite(fromUsecs) && fromUsecs + dayUsecs < beginUsecs && !isNewCluster
+      ? calendar.days(fromUsecs, beginUsecs - dayUsecs, true)
       : [],
-    Number.isFinite(to) && end + dayUsecs < to - 1
-      ? calendar.days(end + dayUsecs, to - 1, true)
+    Number.isFinite(toUsecs) && endUsecs + dayUsecs < toUsecs - 1
+      ? calendar.days(endUsecs + dayUsecs, toUsecs - 1, true)
       : [],
   ].flat();
 }
 
 /** Reports missing logs that leave no gap in the sequence numbers, such as a whole HSM or the start of the period. */
 function claimMissingLogs(input: DocumentFacts): Claim | undefined {
-  const { facts, begin, calendar } = input;
+  const { facts, beginUsecs, calendar } = input;
   const doubt = l10n.t('The log may be incomplete:');
   if (facts.isOneOfSeveral)
     return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
-  const unseen = input.verdict.history.unseenCopies.filter((time) => facts.isInPeriod(time));
+  const unseen = input.verdict.history.unseenCopiesUsecs.filter((time) => facts.isInPeriod(time));
   if (unseen.length > 0) {
     const days = calendar.days(unseen[0] ?? 0, unseen.at(-1) ?? 0);
     return [
@@ -146,14 +150,14 @@ function claimMissingLogs(input: DocumentFacts): Claim | undefined {
     ];
   }
   if (listUnloggedDays(input).length > 0) {
-    const [first, last] = [begin, facts.end].map((time) => calendar.day(time));
+    const [first, last] = [beginUsecs, facts.endUsecs].map((time) => calendar.day(time));
     return [
       l10n.t('The log covers only part of the requested period:'),
       l10n.t('its events go from {0} to {1}', first ?? '', last ?? ''),
     ];
   }
   const late = facts
-    .gapsBetween(begin + dayUsecs, facts.end)
+    .gapsBetween(beginUsecs + dayUsecs, facts.endUsecs)
     .findLast(({ isBeginning }) => isBeginning);
   if (late === undefined) return undefined;
   const hsm = printable(lastPathPart(late.hsm), 24);
@@ -167,9 +171,9 @@ export function claimVerification(input: VerifiedFacts): Claim {
     const risk = l10n.t('without a checkpoint, an edit or a cut end would go unnoticed');
     return [unverified, risk, true];
   }
-  const checkpoint = formatCheckpointAge(test, calendar.day(msToUsecs(test.made)));
+  const checkpoint = formatCheckpointAge(test, calendar.day(msToUsecs(test.madeAtMs)));
   const own = test.ranges.filter(
-    (one) => (one.day + 1) * dayUsecs > facts.from && one.day * dayUsecs < facts.to,
+    (one) => (one.day + 1) * dayUsecs > facts.fromUsecs && one.day * dayUsecs < facts.toUsecs,
   );
   if (test.result === 'changed') {
     return own.some(isChangedOrMissing)
@@ -218,9 +222,10 @@ function formatVerified(
   const starts = same.map((one) => one.day * dayUsecs).sort((one, other) => one - other);
   const first = starts[0] ?? 0;
   const last = starts.at(-1) ?? 0;
-  const { from, to, record } = facts;
+  const { fromUsecs, toUsecs, record } = facts;
   const isCut =
-    from > Math.max(first, record.first) || to <= Math.min(last + dayUsecs - 1, record.last);
+    fromUsecs > Math.max(first, record.firstUsecs) ||
+    toUsecs <= Math.min(last + dayUsecs - 1, record.lastUsecs);
   const events = isCut ? l10n.t('its events') : formatEventCount(countEvents(same, 'same'));
   return `${events} (${calendar.days(first, last)})`;
 }

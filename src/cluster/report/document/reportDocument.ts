@@ -6,8 +6,8 @@ import {
   mayBePersistent,
 } from '../../findings/activity/inventory/inventory';
 import { buildNamedState } from '../../record/names/namedState';
-import { lastMomentWithHsm } from '../../record/tables/presence';
-import { countLogins, coveredStart } from '../periodFacts';
+import { lastMomentWithHsmUsecs } from '../../record/tables/presence';
+import { countLogins, coveredStartUsecs } from '../periodFacts';
 import { type ReportRequest, shortHash } from '../report';
 import { buildAcceptedSections, buildChangesSection, buildRoutineSection } from './activity';
 import type { ReportDocument, DocSection } from './document';
@@ -24,10 +24,10 @@ import { Calendar, column } from './wording';
 export function* buildReportDocument(request: ReportRequest): Steps<ReportDocument> {
   const { verdict, subject, version, rulesHash } = request;
   const { facts } = verdict;
-  const begin = coveredStart(facts);
+  const beginUsecs = coveredStartUsecs(facts);
   const [atEnd, at] = [
     yield* inventoryAtEnd(facts),
-    lastMomentWithHsm(facts.record.hsms, facts.end),
+    lastMomentWithHsmUsecs(facts.record.hsms, facts.endUsecs),
   ];
   const all =
     at === atEnd.at ? atEnd : yield* buildInventory(facts, buildNamedState(facts.record, at));
@@ -35,8 +35,8 @@ export function* buildReportDocument(request: ReportRequest): Steps<ReportDocume
   const users = [...new Map(all.users.map((user) => [user.name, user])).values()];
   const state = { ...all, hsms: atEnd.hsms, users, keys: all.keys.filter(mayBePersistent) };
   const access = yield* countLogins(verdict);
-  const [calendar, evidence] = [new Calendar(begin, facts.end), new EvidenceList()];
-  const input = { ...request, facts, begin, state, access, calendar, evidence };
+  const [calendar, evidence] = [new Calendar(beginUsecs, facts.endUsecs), new EvidenceList()];
+  const input = { ...request, facts, beginUsecs, state, access, calendar, evidence };
   const sections = [
     buildIncidentsSection(input),
     buildRoutineSection(input),
@@ -61,7 +61,7 @@ export function* buildReportDocument(request: ReportRequest): Steps<ReportDocume
   return {
     title: folderTitle(subject) ?? l10n.t('AWS CloudHSM audit report'),
     cluster: subject.cluster,
-    period: calendar.days(begin, facts.end, true),
+    period: calendar.days(beginUsecs, facts.endUsecs, true),
     footer: l10n.t(
       'CloudHSM Log Explorer {0} · Rules {1} · All times are UTC',
       version,

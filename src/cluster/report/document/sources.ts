@@ -19,12 +19,12 @@ const maxFiles = 2000;
 const maxGaps = 100;
 
 export function buildSourcesAppendix(input: DocumentFacts): DocSection {
-  const { facts, version, rulesFile, rulesHash, begin } = input;
+  const { facts, version, rulesFile, rulesHash, beginUsecs } = input;
   const { record } = facts;
   const texts = [
     l10n.t(
       'The period is {0} to {1}. The logs go from {2} to {3}, and earlier events show what is routine.',
-      ...[begin, facts.end, record.first, record.last].map(formatUtc),
+      ...[beginUsecs, facts.endUsecs, record.firstUsecs, record.lastUsecs].map(formatUtc),
     ),
     rulesFile === undefined
       ? l10n.t('Created by CloudHSM Log Explorer {0} with its built-in rules.', version)
@@ -128,7 +128,7 @@ function buildHsmBlocks({
   eventCounts,
 }: DocumentFacts): readonly DocBlock[] {
   const names = new Set(hsmsInPeriod(facts).map(({ name }) => name));
-  const members = new Set(facts.hsmsAt(facts.end).map(({ name }) => name));
+  const members = new Set(facts.hsmsAt(facts.endUsecs).map(({ name }) => name));
   const columns = [
     column(l10n.t('HSM')),
     column(l10n.t('First event'), 'short'),
@@ -165,7 +165,7 @@ function buildGapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly 
     column(l10n.t('Before'), 'short'),
     evidenceColumn(),
   ];
-  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const gaps = facts.gapsBetween(facts.fromUsecs, facts.endUsecs);
   const table = buildDocTable(
     columns,
     gaps,
@@ -192,7 +192,7 @@ function buildGapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly 
 
 function buildCheckpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly DocBlock[] {
   if (checkpoint === undefined) return [];
-  const { name, made, sha256, ranges } = checkpoint;
+  const { name, madeAtMs, sha256, ranges } = checkpoint;
   const reason = uncomparedReason(checkpoint);
   const columns = [
     column(l10n.t('Verdict'), 'short'),
@@ -214,7 +214,7 @@ function buildCheckpointBlocks({ checkpoint, calendar }: DocumentFacts): readonl
       formatInteger(events),
     ];
   });
-  const about = l10n.t('{0} was made on {1}. Its SHA-256 is', name, formatUtc(msToUsecs(made)));
+  const about = l10n.t('{0} was made on {1}. Its SHA-256 is', name, formatUtc(msToUsecs(madeAtMs)));
   return [
     heading(l10n.t('Checkpoint')),
     { kind: 'paragraph', text: [`${about} `, checksum(sha256), '.'] },

@@ -18,35 +18,37 @@ const months = [
 export class Calendar {
   private readonly year: number | undefined;
 
-  constructor(from: number, to: number) {
-    this.year = splitDate(from).year === splitDate(to).year ? splitDate(to).year : undefined;
+  constructor(fromUsecs: number, toUsecs: number) {
+    this.year =
+      splitDate(fromUsecs).year === splitDate(toUsecs).year ? splitDate(toUsecs).year : undefined;
   }
 
   /** `17 April` */
-  day(time: number, hasYear = false): string {
-    const { day, month, year } = splitDate(time);
+  day(timeUsecs: number, hasYear = false): string {
+    const { day, month, year } = splitDate(timeUsecs);
     return hasYear || year !== this.year ? `${day} ${month} ${year}` : `${day} ${month}`;
   }
 
   /** `4–10 April`, `2 March – 17 April` */
-  days(from: number, to: number, hasYear = false): string {
-    const first = splitDate(from);
-    const last = splitDate(to);
-    const end = this.day(to, hasYear);
-    if (first.year !== last.year) return `${this.day(from, true)} – ${this.day(to, true)}`;
+  days(fromUsecs: number, toUsecs: number, hasYear = false): string {
+    const first = splitDate(fromUsecs);
+    const last = splitDate(toUsecs);
+    const end = this.day(toUsecs, hasYear);
+    if (first.year !== last.year)
+      return `${this.day(fromUsecs, true)} – ${this.day(toUsecs, true)}`;
     if (first.month !== last.month) return `${first.day} ${first.month} – ${end}`;
     return first.day === last.day ? end : `${first.day}–${end}`;
   }
 
   /** `17 Apr 18:31:24` */
-  moment(time: number): string {
-    return `${this.day(time).replace(/(?<=\p{L}{3})\p{L}+/u, '')} ${formatUtcClock(time)}`;
+  moment(timeUsecs: number): string {
+    return `${this.day(timeUsecs).replace(/(?<=\p{L}{3})\p{L}+/u, '')} ${formatUtcClock(timeUsecs)}`;
   }
 }
 
 /** `18:31:24` */
-export function formatUtcClock(time: number): string {
-  return formatUtc(time).slice(11);
+export function formatUtcClock(timeUsecs: number): string {
+  return formatUtc(timeUsecs).slice(11);
 }
 
 function splitDate(time: number): { day: number; month: string; year: number } {

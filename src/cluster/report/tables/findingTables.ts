@@ -35,10 +35,33 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
     added: 'all',
     inJson: forms('reasons', 'covers', 'news', 'group'),
     rows: verdict.incidents.map((incident) => {
-      const { id, level, headline, time, last, why, innocent, advice, users, keys, hsms } =
-        incident;
+      const {
+        id,
+        level,
+        headline,
+        timeUsecs,
+        lastUsecs,
+        why,
+        innocent,
+        advice,
+        users,
+        keys,
+        hsms,
+      } = incident;
       const row = {
-        ...{ id, level, headline, time, last, why, innocent, advice, users, keys, hsms },
+        ...{
+          id,
+          level,
+          headline,
+          time: timeUsecs,
+          last: lastUsecs,
+          why,
+          innocent,
+          advice,
+          users,
+          keys,
+          hsms,
+        },
         ...incident.extent,
         reasons: incident.steps.map((step) => step.why ?? ''),
         group: incident.group,
@@ -86,12 +109,35 @@ function findingTable({ citations }: TableFacts, found: readonly DescribedFindin
     added,
     inJson: forms('basis'),
     rows: found.map((finding): RecordRow => {
-      const { time, last, count, rule, level, sentence, why, sure, gaps, users, keys, hsms } =
-        finding;
+      const {
+        timeUsecs,
+        lastUsecs,
+        count,
+        rule,
+        level,
+        sentence,
+        why,
+        sure,
+        gaps,
+        users,
+        keys,
+        hsms,
+      } = finding;
       const some = gaps.slice(0, maxGaps).map(formatGap);
       const more = gaps.length - some.length;
       const row = {
-        ...{ time, last, count, level, sentence, why, sure, users, keys, hsms },
+        ...{
+          time: timeUsecs,
+          last: lastUsecs,
+          count,
+          level,
+          sentence,
+          why,
+          sure,
+          users,
+          keys,
+          hsms,
+        },
         rule: rule.id,
         title: l10n.t(rule.title),
         gaps: more > 0 ? [...some, l10n.t('{0} more', more)] : some,
@@ -136,8 +182,8 @@ function routineTable({ verdict, citations }: TableFacts): ReportTable {
       ...forms('last', 'evidence'),
     },
     added: 'all',
-    rows: verdict.routine.map(({ user = null, first, perDay, events, ...row }) =>
-      citations.cite({ ...row, user, since: first, days: perDay.length }, [
+    rows: verdict.routine.map(({ user = null, firstUsecs, lastUsecs, perDay, events, ...row }) =>
+      citations.cite({ ...row, user, since: firstUsecs, last: lastUsecs, days: perDay.length }, [
         events[0],
         events.at(-1),
       ]),

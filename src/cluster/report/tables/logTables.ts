@@ -15,7 +15,7 @@ export function buildLogTables({
   after,
   citations,
 }: TableFacts): readonly ReportTable[] {
-  const { record, from, end } = facts;
+  const { record, fromUsecs, endUsecs } = facts;
   const names = new Set(hsmsInPeriod(facts).map(({ name }) => name));
   const expired = new Set(record.gaps.flatMap(({ hsm, isBeginning }) => (isBeginning ? hsm : [])));
   return [
@@ -35,7 +35,7 @@ export function buildLogTables({
       name: 'gaps',
       columns: { ...gapColumns(), ...forms('evidence') },
       rows: facts
-        .gapsBetween(from, end)
+        .gapsBetween(fromUsecs, endUsecs)
         .map((gap) => citations.cite(toGapState(gap), [gap.after, gap.before])),
     },
   ];
@@ -68,9 +68,9 @@ export function buildListingTable({ facts, after }: TableFacts): ReportTable {
 /** The result of the comparison, which has no row if there was none, and its ranges. */
 export function buildCheckpointTables({ checkpoint }: TableFacts): readonly ReportTable[] {
   const rows = [checkpoint ?? []].flat().map((test) => {
-    const { name, sha256, made, result, events } = test;
+    const { name, sha256, madeAtMs, result, events } = test;
     const reason = uncomparedReason(test) ?? null;
-    return { name, sha256, made: msToUsecs(made), result, events: events.same, reason };
+    return { name, sha256, made: msToUsecs(madeAtMs), result, events: events.same, reason };
   });
   const ranges = joinComparedRanges(checkpoint?.ranges ?? []).map(({ first, last, events }) => ({
     verdict: first.verdict,

@@ -6,7 +6,7 @@ import { listStateChanges } from '../../record/stateChanges';
 import { listControls } from '../controls';
 import { listLimitations } from '../limits';
 import type { RecordRow } from '../recordTable';
-import { countLogins, coveredStart, userRole } from '../periodFacts';
+import { countLogins, coveredStartUsecs, userRole } from '../periodFacts';
 import type { ReportRequest } from '../report';
 import { buildFindingTables } from './findingTables';
 import { buildKeyTables } from './keyTables';
@@ -38,11 +38,11 @@ export interface ReportTables
 export function* buildReportTables(request: ReportRequest): Steps<ReportTables> {
   const { subject, version, rulesHash, verdict } = request;
   const { facts } = verdict;
-  const { record, end } = facts;
-  const start = buildNamedState(record, Math.max(facts.from - 1, record.first));
+  const { record, endUsecs } = facts;
+  const start = buildNamedState(record, Math.max(facts.fromUsecs - 1, record.firstUsecs));
   const before = yield* buildInventory(facts, start);
   const after = yield* inventoryAtEnd(facts);
-  const changes = listStateChanges(record, before.at, end);
+  const changes = listStateChanges(record, before.at, endUsecs);
   yield;
   const input = { ...request, facts, before, after, changes, citations: new Citations() };
   const tables: ReportTable[] = [
@@ -66,7 +66,15 @@ export function* buildReportTables(request: ReportRequest): Steps<ReportTables> 
     ...buildCheckpointTables(input),
   ];
   const evidence = input.citations.assignNumbers();
-  return { subject, version, rulesHash, from: coveredStart(facts), to: end, tables, evidence };
+  return {
+    subject,
+    version,
+    rulesHash,
+    from: coveredStartUsecs(facts),
+    to: endUsecs,
+    tables,
+    evidence,
+  };
 }
 
 function* buildUserTables(input: TableFacts): Steps<readonly ReportTable[]> {

@@ -17,13 +17,13 @@ const stepLength = 1 << 16;
 
 /**
  * Indexes the text of an editor or a log stream, in steps for `inSlices`.
- * @param eventTime as for `ClientReader`
+ * @param eventTimeMs as for `ClientReader`
  */
 export function* indexClientLog(
   text: string,
-  eventTime?: (line: number) => number | undefined,
+  eventTimeMs?: (line: number) => number | undefined,
 ): Generator<undefined, ClientLog, undefined> {
-  const reader = new ClientReader(text.slice(0, stepLength), 0, undefined, eventTime);
+  const reader = new ClientReader(text.slice(0, stepLength), 0, undefined, eventTimeMs);
   const index = new ClientIndex();
   const encoder = new TextEncoder();
   for (let start = 0, end; start < text.length; start = end) {
@@ -114,7 +114,7 @@ export class ClientIndex {
       text: (row) =>
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
-      time: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),
+      timeMs: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),
       lineNumber: (row) =>
         cursor.read(row, (at, _, part) => part.firstLine + (part.lines[at] ?? 0)),
     };

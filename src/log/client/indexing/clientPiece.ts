@@ -51,7 +51,7 @@ export class ClientPiece implements ClientRows {
   }
 
   /** The same as `line(row).time`. */
-  time(row: number): number | undefined {
+  timeMs(row: number): number | undefined {
     const time = this.columns.times[row];
     return Number.isNaN(time) ? undefined : time;
   }

@@ -27,13 +27,13 @@ export class ClientReader {
   /**
    * @param head the beginning of the log
    * @param offset the file offset of the first byte
-   * @param eventTime for fetched events, the time of the one that has a line (from 1), in Unix ms
+   * @param eventTimeMs for fetched events, the time of the one that has a line (from 1), in Unix ms
    */
   constructor(
     head: string,
     private offset = 0,
     private readonly matchers = new LineMatchers(),
-    private readonly eventTime?: (line: number) => number | undefined,
+    private readonly eventTimeMs?: (line: number) => number | undefined,
   ) {
     this.form = detectClientFileForm(head);
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
@@ -93,10 +93,10 @@ export class ClientReader {
     const { decoded, count } = this.decoder.decode(bytes, matched, this.lineNumber, mayWait);
     this.times.addEventTimes(matched);
     const { columns, samples, patterns, contexts } = buildRecordRows(matched, decoded);
-    if (this.eventTime !== undefined) {
+    if (this.eventTimeMs !== undefined) {
       for (const [row, line] of columns.lines.entries()) {
-        if (samples[columns.kinds[row] ?? 0]?.time === undefined)
-          columns.times[row] = this.eventTime(this.lineNumber + line) ?? NaN;
+        if (samples[columns.kinds[row] ?? 0]?.timeMs === undefined)
+          columns.times[row] = this.eventTimeMs(this.lineNumber + line) ?? NaN;
       }
     }
     this.times.complete(columns, samples);

@@ -75,7 +75,7 @@ export class LineDecoder {
         return { decoded: [...decoded, ...waiting], count: row };
       }
       if (isUnmatched && form.timeLine !== undefined)
-        times[row] = readTimestamp(form, text, previous)?.time ?? NaN;
+        times[row] = readTimestamp(form, text, previous)?.timeMs ?? NaN;
       threads[row] = hashSourceName(findSourceName(text));
       const records = this.decodeRecords(
         content,
@@ -107,10 +107,11 @@ export class LineDecoder {
       if (failure !== undefined && !reported.includes(failure)) reported.push(failure);
       else if (failure !== undefined && record.isSibling === true) line = { ...line, isEcho: true };
       const source = all.length > 1 ? hashSourceName(findSourceName(content, record.start)) : 0;
-      if (line.printedTime !== undefined) return { line, context, source, time: line.time ?? NaN };
-      if (timeLine !== undefined) return { line, context, source, time: undefined };
+      if (line.printedTime !== undefined)
+        return { line, context, source, timeMs: line.timeMs ?? NaN };
+      if (timeLine !== undefined) return { line, context, source, timeMs: undefined };
       stampOfRecord ??= createStampReader(content, clock);
-      return { line, context, source, time: stampOfRecord(record)?.time ?? NaN };
+      return { line, context, source, timeMs: stampOfRecord(record)?.timeMs ?? NaN };
     });
   }
 }

@@ -101,7 +101,7 @@ export class LineMatcher {
   private readTimes(form: ClientFileForm): void {
     const times = this.columns.times.subarray(0, this.memory.exports.rowCount.value);
     for (let row = times.indexOf(Infinity); row >= 0; row = times.indexOf(Infinity, row + 1))
-      times[row] = readTimestamp(form, decodeLineBytes(this.line(row)))?.time ?? NaN;
+      times[row] = readTimestamp(form, decodeLineBytes(this.line(row)))?.timeMs ?? NaN;
   }
 
   private line(row: number): Uint8Array {

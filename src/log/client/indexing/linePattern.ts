@@ -80,8 +80,8 @@ export function learnLinePattern(
   const bytes = Uint8Array.from(line);
   const timeOf = (some: Uint8Array): LineTimestamp | undefined => {
     if (sample.printedTime === undefined) return readTimestamp(form, decodeLineBytes(some));
-    const { printedTime = '', time = NaN } = decodeClientLine(decodeLineBytes(some));
-    return { printed: printedTime, time };
+    const { printedTime = '', timeMs = NaN } = decodeClientLine(decodeLineBytes(some));
+    return { printed: printedTime, timeMs };
   };
   const stamp = timeOf(bytes);
   const time = stamp && findTimeSpan(bytes, stamp, timeOf);
@@ -129,22 +129,22 @@ const readableTime = /^(?:\d{13}$|20\d\d\D\d\d\D\d\d\D\d\d:\d\d:\d\d(?:[.,]\d{3,
 /** Finds the bytes of a line's time by changing each candidate, because a wrapper may print the same time. */
 function findTimeSpan(
   bytes: Uint8Array,
-  { time, printed }: LineTimestamp,
+  { timeMs, printed }: LineTimestamp,
   timeOf: (bytes: Uint8Array) => LineTimestamp | undefined,
 ): ByteSpan | undefined {
   const length = readableTime.exec(printed)?.[0].length;
-  if (Number.isNaN(time) || length === undefined) return undefined;
+  if (Number.isNaN(timeMs) || length === undefined) return undefined;
   const text = latin1.decode(bytes);
   for (let at = text.indexOf(printed); at >= 0; at = text.indexOf(printed, at + 1)) {
-    if (timeOf(withOtherDigits(bytes, [{ at }]))?.time !== time) return { at, length };
+    if (timeOf(withOtherDigits(bytes, [{ at }]))?.timeMs !== timeMs) return { at, length };
   }
   return undefined;
 }
 
-function zoneOf({ time, printed }: LineTimestamp, { length }: ByteSpan): number {
+function zoneOf({ timeMs, printed }: LineTimestamp, { length }: ByteSpan): number {
   if (length === 13) return 0;
   const day = printed.slice(0, 10).replaceAll('/', '-');
-  return Date.parse(`${day}T${printed.slice(11, length).replace(',', '.')}Z`) - time;
+  return Date.parse(`${day}T${printed.slice(11, length).replace(',', '.')}Z`) - timeMs;
 }
 
 const members = ['process', 'thread', 'key'] as const;

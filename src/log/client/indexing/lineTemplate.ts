@@ -48,10 +48,10 @@ export function learnLineTemplate(
   if (length === 0) return undefined;
   const render = (bytes: Uint8Array): Uint8Array => {
     const line = decodeClientLine(decodeLineBytes(bytes, 0, length));
-    const time =
+    const timeMs =
       zoneMs === undefined ? undefined : Date.parse(`${decodeLineBytes(bytes, length)}Z`) - zoneMs;
     return encoder.encode(
-      print({ ...line, time, printedTime: undefined }, sentinels.line, sentinels.offset),
+      print({ ...line, timeMs, printedTime: undefined }, sentinels.line, sentinels.offset),
     );
   };
   const varying = [...pattern.varying.map(({ at }) => at), ...clockDigits.map((at) => length + at)];

@@ -18,7 +18,7 @@ export interface DecodedRecord {
   /** Its source key; 0 to use that of its line. */
   readonly source: number;
   /** As in `LineTimestamp`; undefined to use the time of its line. */
-  readonly time: number | undefined;
+  readonly timeMs: number | undefined;
 }
 
 /** The sample of a kind that has no rows. */
@@ -42,11 +42,11 @@ export function buildRecordRows(
   const contexts = new Map<number, PrecedingContext>();
   let next = 0;
   for (const { row, records } of decoded) {
-    for (const { line, context, source, time } of records) {
+    for (const { line, context, source, timeMs } of records) {
       const at = isSame ? row : columns.lines.indexOf(row, next);
       patterns.push(undefined);
       columns.kinds[at] = samples.push(line) - 1;
-      if (time !== undefined) columns.times[at] = time;
+      if (timeMs !== undefined) columns.times[at] = timeMs;
       if (context !== undefined) contexts.set(at, context);
       columns.threads[at] =
         threadKey(line.process, line.thread) +

@@ -39,14 +39,11 @@ export interface ClientFileForm {
   readonly isNewestFirst: boolean;
 }
 
-/**
- * @param head the beginning of a log
- * @param now Unix ms
- */
-export function detectClientFileForm(head: string, now = Date.now()): ClientFileForm {
+/** @param head the beginning of a log */
+export function detectClientFileForm(head: string, nowMs = Date.now()): ClientFileForm {
   const lineEnd = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
   const [isExport, isCsv] = [isIndentedExport(head), isCsvExport(head)];
-  const clock = inferLogClock(head, now);
+  const clock = inferLogClock(head, nowMs);
   return {
     lineEnd,
     isExport,
@@ -70,9 +67,13 @@ export function readTimestamp(
 }
 
 /** Sets a line's time to that of its row (Unix ms), unless the SDK printed one. */
-export function withRowTime(line: ClientLine, time: number, { clock }: ClientFileForm): ClientLine {
-  if (line.time !== undefined || Number.isNaN(time)) return line;
-  return { ...line, time, printedTime: formatOnLogClock(clock, time) };
+export function withRowTime(
+  line: ClientLine,
+  timeMs: number,
+  { clock }: ClientFileForm,
+): ClientLine {
+  if (line.timeMs !== undefined || Number.isNaN(timeMs)) return line;
+  return { ...line, timeMs, printedTime: formatOnLogClock(clock, timeMs) };
 }
 
 /** A line, ready for `unwrapRecords`; empty if it belongs only to the JSON or CSV around the log. */

@@ -17,7 +17,7 @@ export class RowTimes {
   private inheritedTime = NaN;
 
   constructor(private readonly form: ClientFileForm) {
-    this.latest = form.clock.first;
+    this.latest = form.clock.firstMs;
   }
 
   /** In an indented document, gives the lines the time and the log stream of their event. */

@@ -4,8 +4,10 @@ import { formatHeaderMembers, formatMessageMembers, formatClientTime } from './c
 import type { ClientLine } from './clientLine';
 
 /** Padded to microseconds, to match audit events. */
-export function timeCell({ time, printedTime }: ClientLine): string | undefined {
-  return time === undefined ? undefined : `${formatClientTime(time, printedTime).slice(0, -1)}000Z`;
+export function timeCell({ timeMs, printedTime }: ClientLine): string | undefined {
+  return timeMs === undefined
+    ? undefined
+    : `${formatClientTime(timeMs, printedTime).slice(0, -1)}000Z`;
 }
 
 /** Formats a client line as an event CSV row. Fields without a column go into `other`. */

@@ -14,7 +14,7 @@ const clientJsonVersion = 1;
  */
 export function formatClientJson(line: ClientLine, source?: EventSource): string {
   const time =
-    line.time === undefined ? '' : `"time":"${formatClientTime(line.time, line.printedTime)}",`;
+    line.timeMs === undefined ? '' : `"time":"${formatClientTime(line.timeMs, line.printedTime)}",`;
   const location = source === undefined ? '' : `,"source":${sourceJson(source)}`;
   return `{"v":${clientJsonVersion},"kind":"client",${time}${formatHeaderMembers(line)}${formatMessageMembers(line, line.key)}${location}}`;
 }

@@ -34,8 +34,7 @@ export interface ClientLine {
   /** Without the header fields. */
   readonly message: string;
   readonly codes: readonly ClientCode[];
-  /** Unix ms. */
-  readonly time?: number | undefined;
+  readonly timeMs?: number | undefined;
   /** ISO 8601, with the offset of the client's clock. */
   readonly printedTime?: string | undefined;
   readonly level?: string | undefined;

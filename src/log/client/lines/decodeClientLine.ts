@@ -97,7 +97,7 @@ function decodeSdk5Record(line: string, mark: number): ClientLine | undefined {
   const message = code === null ? text : text.slice(code[0].length);
   return {
     kind: 'record',
-    time: parseTime(printedTime),
+    timeMs: parseTime(printedTime),
     printedTime,
     level,
     process: Number(process),
@@ -141,7 +141,7 @@ function decodeSdk3Line(line: string, next: string): ClientLine {
   const message = continued ?? text;
   return {
     kind: 'record',
-    time: parseTime(printedTime),
+    timeMs: parseTime(printedTime),
     printedTime,
     level,
     function: name,

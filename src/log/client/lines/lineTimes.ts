@@ -13,16 +13,16 @@ export interface LogClock {
   /** How far the machine's clock is ahead of UTC. */
   readonly zoneMs: number;
   /** The first complete time of the log in Unix ms; NaN if its beginning has none. */
-  readonly first: number;
+  readonly firstMs: number;
   /** A date without a year is the last one before this, in Unix ms. */
-  readonly latest: number;
+  readonly latestMs: number;
 }
 
 /** The time that an application, a runtime or CloudWatch put on a line. */
 export interface LineTimestamp {
   readonly printed: string;
   /** Unix ms, or the ms since midnight if no date is printed. NaN for an impossible date. */
-  readonly time: number;
+  readonly timeMs: number;
 }
 
 /** A row that begins with Unix ms, and `journalctl -o short-unix`. */
@@ -93,12 +93,12 @@ function parseMemberStamp(
 function parseEpochStamp(printed: string): LineTimestamp {
   const isValid = /^\d{10}(?:\d{3}){0,3}(?:\.|$)/.test(printed);
   const ms = printed.replace('.', '').padEnd(13, '0').slice(0, 13);
-  return { printed, time: isValid ? Number(ms) : NaN };
+  return { printed, timeMs: isValid ? Number(ms) : NaN };
 }
 
 function parseIsoStamp(printed: string, logClock: LogClock): LineTimestamp {
   const parts = isoForm.exec(printed)?.groups;
-  return { printed, time: parts === undefined ? NaN : timeOf(parts, logClock) };
+  return { printed, timeMs: parts === undefined ? NaN : timeOf(parts, logClock) };
 }
 
 /** The time in the header of a line. One further on is part of the message. */
@@ -106,7 +106,7 @@ function readTextStamp(text: string, logClock: LogClock): LineTimestamp | undefi
   const epoch = rowTime.exec(text)?.[0] ?? parseAwsCliRow(text)?.time;
   if (epoch !== undefined) return parseEpochStamp(epoch);
   const header = matchHeaderTime(text);
-  return header && { printed: header[0], time: timeOf(header.groups ?? {}, logClock) };
+  return header && { printed: header[0], timeMs: timeOf(header.groups ?? {}, logClock) };
 }
 
 /** Cached, because `parseMonthName` is slow. */
@@ -128,7 +128,7 @@ function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogC
     return isDate && index < 12 && number > 1970 && number < 2200 ? midnight + ms - ahead : NaN;
   };
   if (year !== undefined) return inYear(Number(year));
-  return lastBefore(logClock.latest, inYear);
+  return lastBefore(logClock.latestMs, inYear);
 }
 
 /** The most recent occurrence of a date without a year. Leap years are at most eight apart. */
@@ -151,19 +151,19 @@ const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
 /**
  * Client SDK 5 prints the machine's offset, so its records tell the zone of the application's lines.
  * @param head the beginning of a log
- * @param now Unix ms, which tells the year if the log does not
+ * @param nowMs Unix ms, which tells the year if the log does not
  */
-export function inferLogClock(head: string, now: number): LogClock {
+export function inferLogClock(head: string, nowMs: number): LogClock {
   const [, zone = 'Z'] = recordTime.exec(head) ?? zonedTime.exec(head) ?? [];
   const zoneMs = offsetOf(zone);
   const [, year, month, day, time] = anyDate.exec(head) ?? [];
-  const first = Date.parse(`${year}-${month}-${day}T${time}Z`) - zoneMs;
-  if (!Number.isNaN(first)) return { zoneMs, first, latest: first + 183 * dayMs };
+  const firstMs = Date.parse(`${year}-${month}-${day}T${time}Z`) - zoneMs;
+  if (!Number.isNaN(firstMs)) return { zoneMs, firstMs, latestMs: firstMs + 183 * dayMs };
   // The days around 29 February are in its year.
   const leap = leapDay.test(head)
-    ? lastBefore(now + dayMs, (one) => (one % 4 === 0 ? Date.UTC(one, 1, 29) : NaN))
-    : now;
-  return { zoneMs, first, latest: Math.min(now + dayMs, leap + 183 * dayMs) };
+    ? lastBefore(nowMs + dayMs, (one) => (one % 4 === 0 ? Date.UTC(one, 1, 29) : NaN))
+    : nowMs;
+  return { zoneMs, firstMs, latestMs: Math.min(nowMs + dayMs, leap + 183 * dayMs) };
 }
 
 /** Whether the first records of the SDK go back in time, and never forward. */
@@ -174,8 +174,8 @@ export function isNewestFirst(head: string): boolean {
 }
 
 /** ISO 8601 on the clock of a log. */
-export function formatOnLogClock({ zoneMs }: LogClock, time: number): string {
-  const local = new Date(time + zoneMs).toISOString();
+export function formatOnLogClock({ zoneMs }: LogClock, timeMs: number): string {
+  const local = new Date(timeMs + zoneMs).toISOString();
   if (zoneMs === 0) return local;
   const offset = new Date(Math.abs(zoneMs)).toISOString().slice(11, 16);
   return `${local.slice(0, -1)}${zoneMs < 0 ? '-' : '+'}${offset}`;

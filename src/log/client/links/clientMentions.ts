@@ -8,7 +8,7 @@ export interface Mention {
   /** From 0. */
   readonly line: number;
   /** Unix ms on the client's clock. */
-  readonly time: number | undefined;
+  readonly timeMs: number | undefined;
 }
 
 /** The limit on addresses, and on keys. */
@@ -26,8 +26,10 @@ export class ClientMentions {
   /** The last failure with each key handle. */
   readonly keys = new Map<string, Mention>();
   /** The failed logins as the SDK logged them, and as the application did a little later. */
-  private readonly logins: Record<'sdk' | 'application', (Mention & { readonly time: number })[]> =
-    { sdk: [], application: [] };
+  private readonly logins: Record<
+    'sdk' | 'application',
+    (Mention & { readonly timeMs: number })[]
+  > = { sdk: [], application: [] };
 
   /** @param hasKeys false saves reading the key of each failure in a piece */
   constructor(private readonly hasKeys = true) {}
@@ -43,32 +45,32 @@ export class ClientMentions {
     if (!matters.includes(true)) return;
     for (let row = 0; row < piece.length; row++) {
       if (matters[piece.kinds[row] ?? 0] !== true || wanted?.[row] === 0) continue;
-      this.add(piece.sample(row), piece.lineNumber(row) - 1, piece.time(row), piece.key(row));
+      this.add(piece.sample(row), piece.lineNumber(row) - 1, piece.timeMs(row), piece.key(row));
     }
   }
 
   /** @param decoded the line, or a sample that differs only in time and key */
-  add(decoded: ClientLine, line: number, time = decoded.time, key = decoded.key): void {
+  add(decoded: ClientLine, line: number, timeMs = decoded.timeMs, key = decoded.key): void {
     const { hsm } = decoded;
     if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < maxMentions) {
-      this.addresses.set(hsm, { line, time });
+      this.addresses.set(hsm, { line, timeMs });
     }
     if (
       key !== undefined &&
       isFailedRecord(decoded) &&
       (this.keys.size < maxMentions || this.keys.has(key))
     )
-      this.keys.set(key, { line, time });
-    if (time === undefined || !isFailedLogin(decoded)) return;
+      this.keys.set(key, { line, timeMs });
+    if (timeMs === undefined || !isFailedLogin(decoded)) return;
     const logins = this.logins[decoded.kind === 'record' ? 'sdk' : 'application'];
-    if (Math.abs(time - (logins.at(-1)?.time ?? Infinity)) > sameFailureMs)
-      logins.push({ line, time });
+    if (Math.abs(timeMs - (logins.at(-1)?.timeMs ?? Infinity)) > sameFailureMs)
+      logins.push({ line, timeMs });
   }
 
   /** Oldest first. */
-  get failedLogins(): readonly (Mention & { readonly time: number })[] {
+  get failedLogins(): readonly (Mention & { readonly timeMs: number })[] {
     const { sdk, application } = this.logins;
-    return (sdk.length > 0 ? sdk : application).toSorted((one, other) => one.time - other.time);
+    return (sdk.length > 0 ? sdk : application).toSorted((one, other) => one.timeMs - other.timeMs);
   }
 }
 

@@ -8,7 +8,7 @@ import { fieldForName, type FieldPart, type ValueParts, type RecordEntry } from 
 import { isOwnExport, isOwnMetadata, isOwnCsv } from './ownNames';
 import { findRecordOrigin, repeatsOrigin, type RecordOrigin } from './recordOrigin';
 import { parseBoolean, parseCellInteger } from './spreadsheetValues';
-import { renderFieldValue, restoreOmitted, parseIsoTime, appendUtcZone } from './valueText';
+import { renderFieldValue, restoreOmitted, parseIsoUsecs, appendUtcZone } from './valueText';
 
 /** An event as the HSM would have written it. */
 export interface RebuiltEvent {
@@ -184,7 +184,7 @@ function rebuildCertificate(values: readonly RecordEntry[]): RebuiltEvent {
     const text = own.get(name);
     return text === undefined ? 'null' : JSON.stringify(text);
   };
-  const time = parseIsoTime(own.get('time') ?? '');
+  const time = parseIsoUsecs(own.get('time') ?? '');
   const timestamp =
     own.get('timeMs') ?? (time === undefined ? undefined : String(bigUsecsToMs(time)));
   const stored = [

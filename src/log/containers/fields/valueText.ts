@@ -48,7 +48,7 @@ function convertTime(text: string, isUtc: boolean): string | undefined {
   if (seconds !== undefined) {
     return formatHsmTime(BigInt(seconds + fraction.padEnd(6, '0')), fraction.length);
   }
-  const iso = parseIsoTime(isUtc ? appendUtcZone(text) : text);
+  const iso = parseIsoUsecs(isUtc ? appendUtcZone(text) : text);
   const digits = /\.(\d+)/.exec(text)?.[1]?.length ?? 0;
   return (
     (iso === undefined ? undefined : formatHsmTime(iso, Math.min(digits, 6))) ??
@@ -112,7 +112,7 @@ export function appendUtcZone(text: string): string {
 }
 
 /** Parses `2021-05-06T07:08:10.123456Z` to Unix µs; undefined if invalid or without a zone. */
-export function parseIsoTime(text: string): bigint | undefined {
+export function parseIsoUsecs(text: string): bigint | undefined {
   const parts = iso.exec(text);
   if (parts === null) return undefined;
   const [, date = '', time = '', zone = ''] = parts;

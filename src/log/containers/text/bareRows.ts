@@ -32,7 +32,7 @@ class BareRows extends RecordReader {
     const usecsAt = (at: number): number => msToUsecs(Date.parse(`${printed.at(at)}Z`));
     const total = printed.length / (text.includes('@ingestionTime') ? 2 : 1);
     const hsms = [...new Set(text.match(/\bhsm-[a-z\d]{11,17}/g))];
-    this.sink.page?.({ total, hsms, times: { first: usecsAt(0), last: usecsAt(-1) } });
+    this.sink.page?.({ total, hsms, times: { firstUsecs: usecsAt(0), lastUsecs: usecsAt(-1) } });
     // Another query's events may have been appended.
     if (text.includes('usecs:')) this.reportDamage('lines', 0, text.length);
     this.sink.note({ kind: 'blank', bytes: text.length });

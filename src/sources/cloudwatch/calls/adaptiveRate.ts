@@ -60,7 +60,7 @@ export class AdaptiveRate {
   ) {
     this.limit = quota;
     this.rate = quota === undefined ? defaultStartRate : startShare * quota;
-    this.calmSince = clock.now();
+    this.calmSince = clock.nowMs();
     this.grownAt = this.calmSince;
   }
 
@@ -70,7 +70,7 @@ export class AdaptiveRate {
 
   /** Whether the service throttled recently. */
   get isThrottled(): boolean {
-    return this.clock.now() - this.halvedAt < throttledMs;
+    return this.clock.nowMs() - this.halvedAt < throttledMs;
   }
 
   /** Whether requests are queued. */
@@ -99,7 +99,7 @@ export class AdaptiveRate {
   }
 
   succeeded(): void {
-    const now = this.clock.now();
+    const now = this.clock.nowMs();
     this.responseCount++;
     this.responseTimes.push(now);
     while ((this.responseTimes[0] ?? now) < now - windowMs) this.responseTimes.shift();
@@ -120,11 +120,11 @@ export class AdaptiveRate {
     }
   }
 
-  /** @param sentAt when the throttled request was sent, in Unix ms */
-  throttled(sentAt: number): void {
+  /** @param sentAtMs when the throttled request was sent, in Unix ms */
+  throttled(sentAtMs: number): void {
     // Requests in flight when the rate was halved say nothing about the new rate.
-    if (sentAt <= this.halvedAt) return;
-    const now = this.clock.now();
+    if (sentAtMs <= this.halvedAt) return;
+    const now = this.clock.nowMs();
     // Throttling right after a halving comes from the backlog, not from a lower limit.
     const isBacklog = now - this.halvedAt < windowMs;
     const met = isBacklog ? (this.limit ?? this.rate) : this.rate;
@@ -144,7 +144,7 @@ export class AdaptiveRate {
   }
 
   private tryAcquire(): boolean {
-    const now = this.clock.now();
+    const now = this.clock.nowMs();
     if (this.nextAt > now) return false;
     const burst = this.limit === undefined ? firstBurstMs : laterBurstMs;
     this.nextAt = Math.max(this.nextAt, now - burst) + secondMs / this.rate;
@@ -156,7 +156,7 @@ export class AdaptiveRate {
     this.pumping = true;
     while (this.waiters.length > 0) {
       if (this.tryAcquire()) this.waiters.shift()?.();
-      else await this.clock.sleep(Math.max(1, this.nextAt - this.clock.now()));
+      else await this.clock.sleep(Math.max(1, this.nextAt - this.clock.nowMs()));
     }
     this.pumping = false;
   }

@@ -117,7 +117,7 @@ export class RequestSpacer {
   ) {}
 
   async acquire(signal?: AbortSignal): Promise<void> {
-    const now = this.clock.now();
+    const now = this.clock.nowMs();
     const turn = Math.max(now, this.nextSlotMs);
     this.nextSlotMs = turn + this.milliseconds;
     if (turn > now) await this.clock.sleep(turn - now, signal);

@@ -122,7 +122,7 @@ export function alarmChange({
   const [from, to] = ['oldState', 'newState'].map(
     (one) => textsAt(HistoryData, one, 'stateValue')[0],
   );
-  return from === undefined || to === undefined ? [] : [{ time: Timestamp.getTime(), from, to }];
+  return from === undefined || to === undefined ? [] : [{ timeMs: Timestamp.getTime(), from, to }];
 }
 
 /*
@@ -192,7 +192,7 @@ function commonFields(alarm: SdkMetricAlarm | CompositeAlarm | LogAlarm) {
     metricName: undefined,
     hsm: undefined,
     state: StateValue ?? 'INSUFFICIENT_DATA',
-    changed: (StateTransitionedTimestamp ?? StateUpdatedTimestamp)?.getTime(),
+    changedMs: (StateTransitionedTimestamp ?? StateUpdatedTimestamp)?.getTime(),
     compares: 'other',
     statistic: undefined,
   } as const;

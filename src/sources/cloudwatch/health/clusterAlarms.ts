@@ -45,7 +45,7 @@ export class ClusterAlarms {
     const read = async (): Promise<void> => {
       for (const [index, alarm] of left) {
         // No history is needed if the last change precedes the range.
-        const needsHistory = alarm.changed === undefined || alarm.changed >= range.from;
+        const needsHistory = alarm.changedMs === undefined || alarm.changedMs >= range.from;
         const changes = needsHistory ? await this.readHistory(alarm, range, signal) : [];
         times[index] = alarmTimesFromHistory(alarm, changes, range);
       }

@@ -44,9 +44,9 @@ export function clusterFacts(answer: Cluster): ClusterFacts | [] {
     stateMessage: answer.StateMessage,
     hsmType: answer.HsmType,
     mode: answer.Mode,
-    created: answer.CreateTimestamp?.getTime(),
+    createdMs: answer.CreateTimestamp?.getTime(),
     networkType: answer.NetworkType,
-    typeRollbackUntil: answer.HsmTypeRollbackExpiration?.getTime(),
+    typeRollbackUntilMs: answer.HsmTypeRollbackExpiration?.getTime(),
     hsms: Hsms.flatMap(({ HsmId, State, StateMessage, AvailabilityZone, EniIp, EniIpV6 }) =>
       HsmId === undefined
         ? []

@@ -69,7 +69,7 @@ export class MetricPoints {
       return {
         metric,
         hsm,
-        times: points.map(([time]) => time),
+        timesMs: points.map(([time]) => time),
         values: points.map(([, value]) => value),
       };
     });

@@ -79,13 +79,12 @@ export function dimensionValue(dimensions: readonly Dimension[], name: string): 
 /**
  * Returns the finest period that is still retained for the range and fits in one request.
  * @param count metrics in the request
- * @param now Unix ms
  */
-export function choosePeriodMs({ from, to }: MsRange, count: number, now: number): number {
+export function choosePeriodMs({ from, to }: MsRange, count: number, nowMs: number): number {
   const length = to - from;
   const fits = periods.find(
     ({ ms, keptMs }) =>
-      now - from <= keptMs &&
+      nowMs - from <= keptMs &&
       length / ms <= maxPointsOfSeries &&
       Math.ceil(length / ms) * Math.max(1, count) <= maxPoints,
   );

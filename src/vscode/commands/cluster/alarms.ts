@@ -98,7 +98,7 @@ interface ActiveSearch extends Pick<WatchedSearch, 'logGroup' | 'query'> {
 /** The search of the active explorer or text, if it covers a cluster. */
 async function findActiveSearch({
   activeExplorer,
-  clock,
+  nowMs,
 }: CommandContext): Promise<ActiveSearch | undefined> {
   const tab = activeExplorer();
   const text = activeLogTextUri();
@@ -114,7 +114,7 @@ async function findActiveSearch({
   if (address?.kind !== 'cluster') return undefined;
   const where = parseSearch(
     parseStreamScope(uri)?.addTo(search) ?? search,
-    clockOfNow(msToUsecs(clock())),
+    clockOfNow(msToUsecs(nowMs())),
   );
   return { ...address, searched: undefined, query: { where } };
 }

@@ -73,7 +73,7 @@ async function askForFile(): Promise<vscode.Uri | undefined> {
  */
 export const openTrailStream: CommandFactory = (context) => async (link?: TrailStreamLink) => {
   const { streams, connections } = context;
-  const { document, cluster, hsm, end, time } = link ?? (await findLinkAtCursor());
+  const { document, cluster, hsm, end, timeMs } = link ?? (await findLinkAtCursor());
   const address = parseTrailUri(vscode.Uri.parse(document, true));
   // A file does not name its cluster's connection.
   const title = vscode.l10n.t('Open log stream {0} of which connection?', hsm);
@@ -90,9 +90,9 @@ export const openTrailStream: CommandFactory = (context) => async (link?: TrailS
     async (signal) => {
       const stream = await streams.open(uri, signal);
       if (end === 'ends') return false;
-      const day = Number.isNaN(time)
+      const day = Number.isNaN(timeMs)
         ? undefined
-        : streamUri({ ...whole, range: { from: time, to: time + dayMs } });
+        : streamUri({ ...whole, range: { from: timeMs, to: timeMs + dayMs } });
       const begin = await readToStart(
         stream,
         day && (() => streams.open(day, signal)),

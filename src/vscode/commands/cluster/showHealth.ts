@@ -78,10 +78,10 @@ async function openEvents(
 async function openAuditEvent(
   context: CommandContext,
   { connection, cluster }: ViewedCluster,
-  { stream, time, sequence }: TimelineEventLocation & { readonly kind: 'audit' },
+  { stream, timeUsecs, sequence }: TimelineEventLocation & { readonly kind: 'audit' },
 ): Promise<void> {
   const address = { connection, logGroup: cluster.logGroup, stream };
-  const range = rangeAround(Math.floor(usecsToMs(time)));
+  const range = rangeAround(Math.floor(usecsToMs(timeUsecs)));
   for (const uri of [streamUri(address), streamUri({ ...address, range })]) {
     const { text, missing } = await withCancellableProgress(
       vscode.l10n.t('Fetching log stream {0}', stream),
@@ -89,7 +89,7 @@ async function openAuditEvent(
     );
     const { table } = AuditLog.of(text);
     for (let row = table.length - 1; row >= 0; row--) {
-      if (table.time(row) !== time || table.sequence(row) !== sequence) continue;
+      if (table.timeUsecs(row) !== timeUsecs || table.sequence(row) !== sequence) continue;
       await showInText(uri, text, table.start(row));
       return;
     }
@@ -102,11 +102,11 @@ async function openAuditEvent(
 async function openTrailEvent(
   context: CommandContext,
   { connection, cluster }: ViewedCluster,
-  { id, time }: TimelineEventLocation & { readonly kind: 'trail' },
+  { id, timeMs }: TimelineEventLocation & { readonly kind: 'trail' },
 ): Promise<void> {
   const address = { kind: 'connection', connection, logGroup: cluster.logGroup } as const;
   const whole = trailUri(address);
-  const from = Math.floor(time / hourMs) * hourMs;
+  const from = Math.floor(timeMs / hourMs) * hourMs;
   const hour = trailUri({ ...address, range: { from, to: from + hourMs } });
   const open = context.trail.get(whole);
   const isOpen = open !== undefined && trailEventOffset(open, id) !== undefined;

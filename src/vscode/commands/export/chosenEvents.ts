@@ -95,18 +95,17 @@ export interface ExportChoice {
 
 /**
  * The events to export: all that the editor shows or, if the user prefers, the selection.
- * @param now Unix ms
  * @param clientLines how many will be exported with the events
  * @returns undefined on Escape
  */
 export async function askForExportChoice(
   { address, logs, selected, withIncidents }: ChosenEvents,
-  now: number,
+  nowMs: number,
   clientLines = 0,
 ): Promise<ExportChoice | undefined> {
   const sources = logs.map(({ source }) => source);
   // Includes events that did not fit in the tab.
-  const wanted = timelineOptionsOf(address, now, withIncidents);
+  const wanted = timelineOptionsOf(address, nowMs, withIncidents);
   const order = await inSlices(new LogSet(logs).timeline(wanted), hostSlicing);
   const all = (): ExportChoice => ({
     list: { sources, logs, events: listAllEvents(order, order.length + clientLines) },

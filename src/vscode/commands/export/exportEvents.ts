@@ -24,14 +24,14 @@ export const exportEvents: CommandFactory = (context) => async () => {
   const tab = context.activeExplorer();
   const chosen = await waitForEvents(context, tab, 'matches');
   const clients = await tab?.findClientRows();
-  let choice = await askForExportChoice(chosen, context.clock(), clients?.count);
+  let choice = await askForExportChoice(chosen, context.nowMs(), clients?.count);
   if (choice === undefined) return;
   if (!choice.isSelection && !(await confirmPartialExport(choice.list))) return;
   const format = await askForFormat();
   if (format === undefined) return;
   if (chosen.isReading === true && includesSenders(format.format)) {
     const { logs } = await waitForEvents(context, tab, 'senders');
-    choice = await askForExportChoice({ ...chosen, logs }, context.clock(), clients?.count);
+    choice = await askForExportChoice({ ...chosen, logs }, context.nowMs(), clients?.count);
     if (choice === undefined) return;
   }
   const list = await inSlices(mergeClientRows(choice.list, clients), hostSlicing);
@@ -78,7 +78,8 @@ function* mergeClientRows(
       if (found[clientIndex] === 0) continue;
       for (let event = list.events[next]; event !== undefined; event = list.events[++next]) {
         if (
-          (list.logs[event.log]?.log.table.time(event.row) ?? NaN) > (rows.times[clientIndex] ?? 0)
+          (list.logs[event.log]?.log.table.timeUsecs(event.row) ?? NaN) >
+          (rows.times[clientIndex] ?? 0)
         )
           break;
         merged.push(event);

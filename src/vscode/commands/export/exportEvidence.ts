@@ -27,13 +27,13 @@ export const exportEvidence: CommandFactory = (context) => async () => {
     );
   }
   const rules = await context.teamRules.read();
-  const choice = await askForExportChoice(chosen, context.clock());
+  const choice = await askForExportChoice(chosen, context.nowMs());
   if (choice === undefined) return;
   const { sources } = choice.list;
   const folder = await askForFolder(proposeFolder(chosen.address.sources[0]));
   if (folder === undefined) return;
-  const now = context.clock();
-  const target = vscode.Uri.joinPath(folder, folderName(now));
+  const nowMs = context.nowMs();
+  const target = vscode.Uri.joinPath(folder, folderName(nowMs));
   await withCancellableProgress(vscode.l10n.t('Exporting evidence'), async (signal, progress) => {
     const raw = await readRawSources(context, chosen.logs, signal);
     const files = await buildEvidenceFiles(
@@ -42,7 +42,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
         raw,
         search: chosen.address.search,
         isSelection: choice.isSelection,
-        now,
+        nowMs,
         version: context.version,
         rules,
         safety: await readSourceSafety(context, sources, new LogSet(choice.list.logs), signal),

@@ -15,7 +15,7 @@ import type { SourceRange } from '../../export/manifest';
 import { parseStreamUri, type StreamAddress } from '../../addresses/streamAddress';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
-import { endOfTime } from '../../../sources/model/timeRange';
+import { endOfTimeMs } from '../../../sources/model/timeRange';
 import type { MsRange } from '../../../log/time/units';
 import type { CommandContext } from '../context';
 import { getOrAdd } from '../../../log/collections/maps';
@@ -107,7 +107,7 @@ async function readRawStream(
       ? await streams.open(uri, signal)
       : { hasOlder: range?.from !== 0, missing: explored.missing, text: explored.log.text };
   const arn = await arnOf(address, signal);
-  const isToItsEnd = (range?.to ?? endOfTime) === endOfTime;
+  const isToItsEnd = (range?.to ?? endOfTimeMs) === endOfTimeMs;
   return {
     uri,
     bytes: new TextEncoder().encode(text),
@@ -148,6 +148,6 @@ async function readRawSearchResult(
 function sourceRange({ from, to }: MsRange): SourceRange {
   return {
     ...(from > 0 && { from: new Date(from).toISOString() }),
-    ...(to < endOfTime && { to: new Date(to).toISOString() }),
+    ...(to < endOfTimeMs && { to: new Date(to).toISOString() }),
   };
 }

@@ -20,11 +20,11 @@ export async function verifyForReport(
   reference: vscode.Uri,
 ): Promise<Renewal> {
   const file = await findCheckpointFile(reference);
-  const [name, now] = [vscode.workspace.asRelativePath(file), context.clock()];
+  const [name, nowMs] = [vscode.workspace.asRelativePath(file), context.nowMs()];
   const [renewal, notes] = await compareStored(context, logs, {
     open: (disk) => readCheckpoint(file.fsPath, disk),
     compare: (files, own, { against, run }) =>
-      renewCheckpoint(files, own, { name, saved: against, now, run }),
+      renewCheckpoint(files, own, { name, saved: against, nowMs, run }),
   });
   for (const note of notes) context.log.warn(note);
   await rememberReference(context, logs, 'used', reference);

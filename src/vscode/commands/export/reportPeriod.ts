@@ -12,24 +12,26 @@ export interface ReportPeriod extends InclusiveUsecsRange {
   readonly name: string;
 }
 
-type LogTimes = Pick<ClusterRecord, 'first' | 'last'>;
+type LogTimes = Pick<ClusterRecord, 'firstUsecs' | 'lastUsecs'>;
 
 /** How many quarters, and how many months, are listed. Earlier ones can be typed. */
 const maxOffered = 4;
 
 /**
  * Offers the quarters and months of a log, or takes a typed period.
- * @param now Unix µs
  * @returns undefined on Escape
  */
-export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPeriod | undefined> {
-  const whole = nameByDays({ from: log.first, to: log.last });
+export async function askForPeriod(
+  log: LogTimes,
+  nowUsecs: number,
+): Promise<ReportPeriod | undefined> {
+  const whole = nameByDays({ from: log.firstUsecs, to: log.lastUsecs });
   const listPeriods = (unit: PeriodUnit, previous: string) =>
-    Array.from({ length: maxOffered }, (_, back) => periodAt(log.last, unit, back))
-      .filter(({ to }) => to >= log.first)
+    Array.from({ length: maxOffered }, (_, back) => periodAt(log.lastUsecs, unit, back))
+      .filter(({ to }) => to >= log.firstUsecs)
       .map((period) => ({
         label: period.name,
-        description: period.name === periodAt(now, unit, 1).name ? previous : '',
+        description: period.name === periodAt(nowUsecs, unit, 1).name ? previous : '',
         period,
       }));
   const quarters = listPeriods('quarter', vscode.l10n.t('last quarter'));
@@ -37,7 +39,11 @@ export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPe
     ...quarters.filter(({ description }) => description !== ''),
     {
       label: vscode.l10n.t('The whole log'),
-      description: vscode.l10n.t('{0} to {1}', formatUtcDay(log.first), formatUtcDay(log.last)),
+      description: vscode.l10n.t(
+        '{0} to {1}',
+        formatUtcDay(log.firstUsecs),
+        formatUtcDay(log.lastUsecs),
+      ),
       period: whole,
     },
     ...quarters.filter(({ description }) => description === ''),
@@ -48,23 +54,23 @@ export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPe
     title: vscode.l10n.t('Write a report on which period?'),
     matchOnDescription: true,
   });
-  return chosen && (chosen.period ?? askForTypedPeriod(log, now));
+  return chosen && (chosen.period ?? askForTypedPeriod(log, nowUsecs));
 }
 
 async function askForTypedPeriod(
-  { first, last }: LogTimes,
+  { firstUsecs, lastUsecs }: LogTimes,
   now: number,
 ): Promise<ReportPeriod | undefined> {
   const periodOf = (text: string): ReportPeriod | undefined => {
-    const span = parseTimeRange(text, { near: last, first, last });
+    const span = parseTimeRange(text, { nearUsecs: lastUsecs, firstUsecs, lastUsecs });
     return parsePeriod(text, now) ?? (span && nameByDays(span));
   };
   const typed = await askText({
     title: vscode.l10n.t('Write a report on which period?'),
     prompt: vscode.l10n.t(
       'The log holds {0} to {1} (UTC). Type a year, a quarter, a month, a day or two times.',
-      formatUtc(first),
-      formatUtc(last),
+      formatUtc(firstUsecs),
+      formatUtc(lastUsecs),
     ),
     validateInput(text) {
       const period = periodOf(text);
@@ -74,7 +80,7 @@ async function askForTypedPeriod(
           vscode.l10n.t('Type a period such as 2026-Q1 or 2026-03, or two times with “to” between.')
         );
       }
-      return period.from > last || period.to < first
+      return period.from > lastUsecs || period.to < firstUsecs
         ? vscode.l10n.t('The log has no events in this period. Type another one.')
         : undefined;
     },

@@ -27,7 +27,7 @@ export async function offerReport(
   // Only a browser prints, and it can only open local files.
   const isLocal =
     vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
-  const calendar = new Calendar(facts.first, facts.end);
+  const calendar = new Calendar(facts.firstUsecs, facts.endUsecs);
   const [lead, , isSound] = claimVerification({ checkpoint: test, facts, calendar });
   const result = isSound ? 'unchanged' : test?.result === 'changed' ? 'changed' : 'incomplete';
   const sentences = [
@@ -76,7 +76,7 @@ export function printButton(report: vscode.Uri, platform = process.platform) {
 async function askForReviews(incidents: readonly Incident[]): Promise<void> {
   let items = incidents.map((incident) => ({
     label: plainLabel(incident.headline, 200),
-    description: formatUtc(incident.time),
+    description: formatUtc(incident.timeUsecs),
     incident,
   }));
   while (items.length > 0) {

@@ -31,7 +31,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
     subject.isCluster ? subject.uri : undefined,
   );
   const { rules, rulesFile } = await context.teamRules.read();
-  const span = await askForPeriod(record, msToUsecs(context.clock()));
+  const span = await askForPeriod(record, msToUsecs(context.nowMs()));
   if (span === undefined) return;
   const stored = findStoredOrigins(subject.uri);
   const reference = stored && (await askForReference(context, stored, true));
@@ -45,7 +45,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
   );
   if (target === undefined) return;
   const checkpoint = renewal?.test;
-  const isWhole = span.from === record.first && span.to === record.last;
+  const isWhole = span.from === record.firstUsecs && span.to === record.lastUsecs;
   const period = isWhole ? allTimes : { from: span.from, to: span.to + 1 };
   const [html, next, verdict] = await withCancellableProgress(
     vscode.l10n.t('Writing the report'),
@@ -63,7 +63,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
       };
       const nextCheckpoint = renewal
         ? renewal.next
-        : await run(checkpointLogSet(set, context.clock()), '');
+        : await run(checkpointLogSet(set, context.nowMs()), '');
       const bytes = await generateReportBytes(set, options, run);
       await writeFileAtomically(target, bytes);
       return [

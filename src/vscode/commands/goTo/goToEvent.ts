@@ -9,14 +9,14 @@ import { type EventSubject, findSubjectAt } from '../../../cluster/subjects/even
 import type { AuditLog } from '../../../log/table/auditLog';
 import { isoMicroseconds } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
-import { parsePastedTime, type TimeContext } from '../../../log/time/timeInput';
+import { parsePastedUsecs, type TimeContext } from '../../../log/time/timeInput';
 import { HumanError } from '../../../sources/humanError';
 import { getActiveLog, requireSelection } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 import { askText } from '../../ui/prompts';
 import { withTime } from '../../../log/search/searchEdits';
-import { msToUsecs } from '../../../log/time/units';
+import { minuteUsecs, msToUsecs } from '../../../log/time/units';
 
 type Kind = EventSubject['kind'];
 
@@ -145,13 +145,13 @@ export const goToTime: CommandFactory = (context) => async () => {
     throw new HumanError(vscode.l10n.t('No event here has a time. Choose one by its line.'));
   }
   const [first, last] = ends;
-  const here = events.timeOf(at);
-  const near = isNaN(here) ? events.timeOf(first) : here;
+  const here = events.usecsOf(at);
+  const nearUsecs = isNaN(here) ? events.usecsOf(first) : here;
   const times: TimeContext = {
-    near,
-    first: events.timeOf(first),
-    last: events.timeOf(last),
-    now: msToUsecs(context.clock()),
+    nearUsecs,
+    firstUsecs: events.usecsOf(first),
+    lastUsecs: events.usecsOf(last),
+    nowUsecs: msToUsecs(context.nowMs()),
   };
   const tab = context.activeExplorer();
   const isUnread = (usecs: number): boolean =>
@@ -167,7 +167,7 @@ export const goToTime: CommandFactory = (context) => async () => {
   if (!isUnread(typed)) show(events.findByTime(typed) ?? last);
   else
     tab?.request({
-      search: withTime(tab.typedText, searchOfTime({ from: typed, to: typed + 600e6 })),
+      search: withTime(tab.typedText, searchOfTime({ from: typed, to: typed + 10 * minuteUsecs })),
     });
 };
 
@@ -176,7 +176,7 @@ function describeDestination(events: VisibleEvents, usecs: number): string {
   const entry = events.findByTime(usecs);
   return entry === undefined
     ? vscode.l10n.t('after the last event that is shown here')
-    : vscode.l10n.t('the next event is at {0}', isoTime(events.timeOf(entry)));
+    : vscode.l10n.t('the next event is at {0}', isoTime(events.usecsOf(entry)));
 }
 
 /**
@@ -192,13 +192,13 @@ async function askForTime(
     title: vscode.l10n.t('Go to Event by Time'),
     prompt: vscode.l10n.t(
       'Shown here: {0} to {1}. Type or paste a time (03:12), a date, a line of a log, seconds since 1970, or how far it is from the cursor (-2h) or from now (2h ago). UTC; end with “local” for the time of this machine.',
-      isoTime(context.first),
-      isoTime(context.last),
+      isoTime(context.firstUsecs),
+      isoTime(context.lastUsecs),
     ),
-    placeHolder: isoTime(context.near),
+    placeHolder: isoTime(context.nearUsecs),
     validateInput: (text) => {
       if (text.trim() === '') return undefined;
-      const usecs = parsePastedTime(text, context);
+      const usecs = parsePastedUsecs(text, context);
       if (usecs === undefined) {
         return (
           ambiguousTimeMessage(text) ??
@@ -213,7 +213,7 @@ async function askForTime(
       };
     },
   });
-  return typed === undefined ? undefined : parsePastedTime(typed, context);
+  return typed === undefined ? undefined : parsePastedUsecs(typed, context);
 }
 
 function isoTime(usecs: number): string {

@@ -83,7 +83,7 @@ async function showInStream(
   log: AuditLog,
   row: number,
 ): Promise<void> {
-  const time = Math.floor(usecsToMs(log.table.time(row)));
+  const time = Math.floor(usecsToMs(log.table.timeUsecs(row)));
   const eventText = log.eventText(row);
   const around = Number.isNaN(time) ? [] : [streamUri({ ...address, range: rangeAround(time) })];
   let unread: string | undefined;

@@ -43,7 +43,7 @@ export async function replayActiveLogs(
     const logs = await rereadDocuments(activeLogs, context, signal);
     const set = new LogSet(logs);
     const record = await inSlices(set.record(), hostSlicing, signal);
-    if (!Number.isFinite(record.first)) throw new HumanError(whyNoRecord(set.logs));
+    if (!Number.isFinite(record.firstUsecs)) throw new HumanError(whyNoRecord(set.logs));
     return { sources: logs.map(({ source }) => source), set, record };
   });
 }

@@ -100,7 +100,7 @@ function offerOf(finding: DescribedFinding): ExceptionOffer {
 }
 
 async function askForReviews(
-  { globalState, clock }: CommandContext,
+  { globalState, nowMs }: CommandContext,
   incidents: readonly Incident[],
 ): Promise<RulesEdit | undefined> {
   const [first, second] = incidents;
@@ -119,7 +119,7 @@ async function askForReviews(
   const who = vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.');
   const name = await askForAnswer(title, who, globalState.get<string>(reviewerKey));
   if (name === undefined) return undefined;
-  const signature = { by: name.trim(), date: formatUtcDay(msToUsecs(clock())) };
+  const signature = { by: name.trim(), date: formatUtcDay(msToUsecs(nowMs())) };
   await globalState.update(reviewerKey, signature.by);
   return (text) => incidents.reduce((all, one) => withReview(all, one, reason, signature), text);
 }

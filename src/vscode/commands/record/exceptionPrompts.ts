@@ -35,7 +35,7 @@ export async function askForExceptions(
   const { all, until } = chosen;
   const unexplained = vscode.l10n.t(
     'Marked as normal on {0}',
-    formatUtcDay(msToUsecs(context.clock())),
+    formatUtcDay(msToUsecs(context.nowMs())),
   );
   const summary = vscode.l10n.t(
     'Normal through {0}. {1}. That includes related findings, such as a burst.',
@@ -47,13 +47,13 @@ export async function askForExceptions(
 
 /** Builds the durations to offer, each with its exceptions. The first is the default. */
 async function buildChoices(
-  { teamRules, clock }: CommandContext,
+  { teamRules, nowMs }: CommandContext,
   { findings, effectsOf }: ExceptionOffer,
 ) {
   const narrow = findings.map((one) => one.narrow);
   const wide = findings.map((one) => one.wide ?? one.narrow);
   const families = distinct(wide.map(({ family }) => family));
-  const today = Math.max(msToUsecs(clock()), ...narrow.map(({ since }) => since));
+  const today = Math.max(msToUsecs(nowMs()), ...narrow.map(({ sinceUsecs }) => sinceUsecs));
   const dayAfter = (days: number): string => formatUtcDay(today + days * dayUsecs);
   const text = (await readRulesText(teamRules.uri)).trim() || '{}';
   const changed = (families.length > 0 ? [narrow, wide] : [narrow]).map((all) =>
@@ -106,13 +106,13 @@ function buildExceptions(
   until: string,
   reason: string,
 ): WrittenException[] {
-  const earliest = all.toSorted((one, other) => one.since - other.since);
+  const earliest = all.toSorted((one, other) => one.sinceUsecs - other.sinceUsecs);
   return firstOfEach(earliest, ({ rule, where }) => JSON.stringify([rule.id, where])).map(
-    ({ rule, where, since }) => ({
+    ({ rule, where, sinceUsecs }) => ({
       rule: rule.id,
       where,
       reason,
-      since: formatUtcDay(since),
+      since: formatUtcDay(sinceUsecs),
       until,
     }),
   );

@@ -60,7 +60,7 @@ async function listRemembered(
  * @returns undefined for no reference
  */
 export async function askForReference(
-  context: Pick<CommandContext, 'globalState' | 'clock'>,
+  context: Pick<CommandContext, 'globalState' | 'nowMs'>,
   logs: LogOrigins,
   isForReport = false,
 ): Promise<vscode.Uri | undefined> {
@@ -73,7 +73,7 @@ export async function askForReference(
   const known = await listRemembered(context, logs, isUsable);
   // Default to no verification if the checkpoint is so new that the report would warn about it.
   const file = known[0]?.reference && (await tryStat(known[0].reference));
-  const isFresh = file !== undefined && isTooNew({ age: context.clock() - file.mtime });
+  const isFresh = file !== undefined && isTooNew({ age: context.nowMs() - file.mtime });
   const items: readonly Choice[] = [
     ...(isForReport ? known.toSpliced(isFresh ? 0 : known.length, 0, none) : known),
     {

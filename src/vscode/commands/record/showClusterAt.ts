@@ -4,7 +4,7 @@ import type { ClusterInventory } from '../../../cluster/findings/activity/invent
 import { renderStateDocument } from '../../../cluster/report/stateText';
 import { formatUtc } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
-import { type LogTimes, parseMoment } from '../../../log/time/timeInput';
+import { type LogTimes, parseMomentUsecs } from '../../../log/time/timeInput';
 import { parseTimeRange } from '../../../log/time/timeRange';
 import { writeScratchFile } from '../../files/scratchTexts';
 import type { CommandFactory, CommandContext } from '../context';
@@ -44,7 +44,8 @@ export const showClusterAt: CommandFactory = (context) => (view?: unknown) =>
       'Type a time, or two with “to” between them to compare. Leave empty for the end of the log.',
     ),
     parse: (text, log) => {
-      const to = text === '' ? log.last : parseMoment(text, usecsToMs(log.last), log);
+      const to =
+        text === '' ? log.lastUsecs : parseMomentUsecs(text, usecsToMs(log.lastUsecs), log);
       return to === undefined ? parseTwoMoments(text, log) : { to };
     },
   });
@@ -59,17 +60,17 @@ export const compareTwoTimes: CommandFactory = (context) => () =>
     parse: parseTwoMoments,
   });
 
-function parseTwoMoments(text: string, { first, last }: LogTimes): Moments | undefined {
-  if (text === '') return { from: first, to: last };
-  const span = parseTimeRange(text, { near: last, first, last });
-  return span && { from: Math.max(span.from, first), to: span.to };
+function parseTwoMoments(text: string, { firstUsecs, lastUsecs }: LogTimes): Moments | undefined {
+  if (text === '') return { from: firstUsecs, to: lastUsecs };
+  const span = parseTimeRange(text, { nearUsecs: lastUsecs, firstUsecs, lastUsecs });
+  return span && { from: Math.max(span.from, firstUsecs), to: span.to };
 }
 
 async function showStates(context: CommandContext, question: TimePrompt): Promise<void> {
   const tab = context.activeExplorer();
   // An explorer has replayed its logs already, and may still be reading.
   const times = tab && new LogSet(tab.logs).times;
-  const replayed = Number.isFinite(times?.first) ? undefined : await replayActiveLogs(context);
+  const replayed = Number.isFinite(times?.firstUsecs) ? undefined : await replayActiveLogs(context);
   const log = replayed?.record ?? times;
   const moments =
     log && (await askForMoments(question, log, tab?.document.source.loading.loaded.unread));
@@ -78,7 +79,7 @@ async function showStates(context: CommandContext, question: TimePrompt): Promis
   if (view !== undefined && moments.from === undefined) {
     const until = searchOfTime({
       from: -Infinity,
-      to: moments.to === log.last ? Infinity : moments.to + 1,
+      to: moments.to === log.lastUsecs ? Infinity : moments.to + 1,
     });
     const search = withTime(tab?.typedText ?? '', until);
     await updateExplorer(context, () => ({ view, search }));
@@ -97,11 +98,11 @@ async function showAsText(
       warnings + renderStateDocument(state, record, other),
       (error) => context.log.error(error),
     );
-  const after = atOnce(buildStateAnswer(set, { at: moments.to })).state;
+  const after = atOnce(buildStateAnswer(set, { atUsecs: moments.to })).state;
   if (moments.from === undefined) {
     await vscode.window.showTextDocument(await write(after), { preview: false });
   } else {
-    const before = atOnce(buildStateAnswer(set, { at: moments.from })).state;
+    const before = atOnce(buildStateAnswer(set, { atUsecs: moments.from })).state;
     const sides = await Promise.all([write(before, after), write(after, before)]);
     const title = `${formatUtc(before.at)} ↔ ${formatUtc(after.at)}`;
     await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });
@@ -128,8 +129,8 @@ async function askForMoments(
 ): Promise<Moments | undefined> {
   const span = vscode.l10n.t(
     'The log holds {0} to {1} (UTC).',
-    formatUtc(log.first),
-    formatUtc(log.last),
+    formatUtc(log.firstUsecs),
+    formatUtc(log.lastUsecs),
   );
   const typed = await askText({
     title,
@@ -137,7 +138,7 @@ async function askForMoments(
     validateInput: (text) => {
       const moments = parse(text.trim(), log);
       if (moments === undefined) return ambiguousTimeMessage(text) ?? hint;
-      return moments.to < log.first && unread.length === 0
+      return moments.to < log.firstUsecs && unread.length === 0
         ? `${span} ${vscode.l10n.t('Type a later time.')}`
         : undefined;
     },

@@ -223,8 +223,8 @@ export const pauseTail = createExplorerCommand(() => ({ live: 'paused' }));
 export const stopTail = createExplorerCommand(() => ({ live: 'off' }));
 
 /** Shows only events from now on. */
-export const clearTail = createExplorerCommand((search, { activeExplorer, clock }) => {
-  const now = activeExplorer()?.document.source.now() ?? clock();
+export const clearTail = createExplorerCommand((search, { activeExplorer, nowMs }) => {
+  const now = activeExplorer()?.document.source.nowMs() ?? nowMs();
   return { search: withTerm(search, searchOfTime({ from: msToUsecs(now), to: Infinity }), 'only') };
 });
 

@@ -90,8 +90,8 @@ function timesOf(table: EventTable, rows: readonly number[]): readonly bigint[] 
   let first = Infinity;
   let last = -Infinity;
   for (const row of rows) {
-    first = Math.min(first, table.time(row));
-    last = Math.max(last, table.time(row));
+    first = Math.min(first, table.timeUsecs(row));
+    last = Math.max(last, table.timeUsecs(row));
   }
   return isNaN(first) ? [] : [BigInt(first), BigInt(last)];
 }

@@ -16,7 +16,7 @@ export interface TrailStreamLink {
   readonly hsm: string;
   readonly end: 'begins' | 'ends';
   /** The event's time in Unix ms. */
-  readonly time: number;
+  readonly timeMs: number;
 }
 
 /** Links an event that adds or removes an HSM to that HSM's log stream. */
@@ -28,8 +28,14 @@ export class TrailLens implements vscode.CodeLensProvider {
     return lines.flatMap((event, line) => {
       if (event?.stream === undefined) return [];
       const { cluster, hsm, end } = event.stream;
-      const { time } = event;
-      const link: TrailStreamLink = { document: document.uri.toString(), cluster, hsm, end, time };
+      const { timeMs } = event;
+      const link: TrailStreamLink = {
+        document: document.uri.toString(),
+        cluster,
+        hsm,
+        end,
+        timeMs,
+      };
       const title =
         end === 'begins'
           ? vscode.l10n.t('Open stream {0}, which begins here', hsm)

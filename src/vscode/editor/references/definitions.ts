@@ -30,7 +30,7 @@ export class Definitions implements vscode.DefinitionProvider {
     const printed = findSubjectAt(own, offset);
     if (printed === undefined) return [];
     const { subject } = printed;
-    const asOf = own.table.time(own.rowAt(offset) ?? 0);
+    const asOf = own.table.timeUsecs(own.rowAt(offset) ?? 0);
     const here = { uri: document.uri, log: own };
     // Session handles are local to an HSM.
     const origin = findSubjectOrigin(own, subject, asOf);

@@ -69,11 +69,11 @@ export class SelectionStatus implements vscode.Disposable {
   }
 }
 
-function formatStatus({ events, failures, first, last }: EventTally): string {
+function formatStatus({ events, failures, firstUsecs, lastUsecs }: EventTally): string {
   const parts = [
     events === 1 ? vscode.l10n.t('1 event') : vscode.l10n.t('{0} events', events),
-    ...(last > first
-      ? [vscode.l10n.t('over {0}', formatDuration(BigInt(Math.round(last - first))))]
+    ...(lastUsecs > firstUsecs
+      ? [vscode.l10n.t('over {0}', formatDuration(BigInt(Math.round(lastUsecs - firstUsecs))))]
       : []),
     failures === 0
       ? vscode.l10n.t('no failure')

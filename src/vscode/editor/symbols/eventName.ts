@@ -22,13 +22,13 @@ export class EventNames {
 
   /** The UTC day since 1970; undefined if the event has no time. */
   day(row: number): number | undefined {
-    const usecs = this.log.table.time(row);
+    const usecs = this.log.table.timeUsecs(row);
     return isNaN(usecs) ? undefined : Math.floor(usecs / dayUsecs);
   }
 
   /** `03:12:07.140 CN_LOGIN failed` */
   name(row: number): string {
-    return formatSymbolTime(this.log.table.time(row)) + this.named(row).name;
+    return formatSymbolTime(this.log.table.timeUsecs(row)) + this.named(row).name;
   }
 
   /** The user named in an event, safe for a label. */
@@ -46,7 +46,7 @@ export class EventNames {
     } = this;
     if (labelAt === undefined) return this.user(row);
     const keys = readPrintedKeys(table, row).map(
-      (key) => [key, labelAt(key, table.time(row))] as const,
+      (key) => [key, labelAt(key, table.timeUsecs(row))] as const,
     );
     if (keys.every(([, label]) => label === undefined)) return this.user(row);
     // Each label is short already. A second cut could lose a handle.

@@ -37,7 +37,7 @@ export function* groupRowsByDay(log: AuditLog, names: EventNames): Steps<readonl
     const hours =
       to - from <= maxEventsPerDay
         ? undefined
-        : (yield* splitRowRuns(from, to, (row) => hour(log.table.time(row)))).map((run) =>
+        : (yield* splitRowRuns(from, to, (row) => hour(log.table.timeUsecs(row)))).map((run) =>
             group(
               run.value === undefined ? name : `${String(run.value).padStart(2, '0')}:00`,
               rowsFrom(run.from, run.to),
@@ -75,7 +75,7 @@ export function* groupRowsBySession(
     const day = names.day(first);
     const user = typeof key === 'number' ? names.user(key) : '';
     const handle = formatHex(table.sessionHandle(first) ?? 0n);
-    const time = `${day === undefined ? '' : `${formatDayNumber(day)} `}${formatSymbolTime(table.time(first))}`;
+    const time = `${day === undefined ? '' : `${formatDayNumber(day)} `}${formatSymbolTime(table.timeUsecs(first))}`;
     return group(
       `${time}${user === '' ? handle : user}`,
       rows,

@@ -10,7 +10,7 @@ const minLeft = 40;
 
 export interface HistogramHost {
   readonly strings: ExplorerStrings;
-  choose(from: number, to: number): void;
+  choose(fromMs: number, toMs: number): void;
 }
 
 /** Bars [from, to]. */

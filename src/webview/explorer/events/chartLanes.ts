@@ -3,7 +3,7 @@ import { svgElement } from '../icon';
 
 type Lane = EventChart['lanes'][number];
 /** Maps a time to x, clamped to the chart. */
-type Scale = (time: number) => number;
+type Scale = (timeMs: number) => number;
 
 /** In CSS pixels. */
 const letterWidth = 6;
@@ -31,8 +31,8 @@ function laneHeight(lanes: readonly Lane[]): number {
 function labelsOf(lanes: readonly Lane[]): EventChart['ticks'] {
   return lanes
     .flatMap(({ marks }) => marks)
-    .flatMap(({ time, label }) => (label === undefined ? [] : { time, label }))
-    .sort((one, other) => one.time - other.time);
+    .flatMap(({ timeMs, label }) => (label === undefined ? [] : { timeMs, label }))
+    .sort((one, other) => one.timeMs - other.timeMs);
 }
 
 export function lanesHeight(lanes: readonly Lane[]): number {
@@ -47,11 +47,11 @@ export function renderLanes(lanes: readonly Lane[], x: Scale, top: number): read
     ...renderLabelRow(labelsOf(lanes), x, top + 10, 'label'),
     ...lanes.map((lane, index) => {
       const y = first + index * step;
-      const marks = lane.marks.map(({ time, title, isWarning }) =>
+      const marks = lane.marks.map(({ timeMs, title, isWarning }) =>
         svgElement(
           'path',
           {
-            d: `M${x(time)} ${y - 5}l5 5-5 5-5-5z`,
+            d: `M${x(timeMs)} ${y - 5}l5 5-5 5-5-5z`,
             class: isWarning ? 'moment isWarning' : 'moment',
           },
           svgElement('title', {}, title),
@@ -113,9 +113,9 @@ export function renderLabelRow(
   look: 'tick' | 'label',
 ): readonly SVGElement[] {
   let free = 0;
-  return texts.flatMap(({ time, label }) => {
+  return texts.flatMap(({ timeMs, label }) => {
     const width = label.length * letterWidth;
-    const start = Math.min(x(time) - (look === 'label' ? width / 2 : 0), x(Infinity) - width);
+    const start = Math.min(x(timeMs) - (look === 'label' ? width / 2 : 0), x(Infinity) - width);
     if (start < free) return [];
     free = start + width + 8;
     return svgElement('text', { x: start, y, class: look }, label);

@@ -20,7 +20,7 @@ function explore(
   streams?: readonly string[],
   shownLogs: readonly ExploredLog[] = logs,
 ): ExplorerModel {
-  const options = { now: () => Number(cluster.now / 1000n), locale: 'en-GB' };
+  const options = { nowMs: () => Number(cluster.now / 1000n), locale: 'en-GB' };
   const model = new ExplorerModel(options, streams && new StreamScope(streams));
   atOnce(model.setLogs(shownLogs));
   atOnce(model.replay());
@@ -137,7 +137,10 @@ describe('the explorer with a stream of client logs as its scope', () => {
       name,
       log: atOnce(indexClientLog(line.repeat(2 + at))),
     }));
-    const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' }, new StreamScope(['task/1']));
+    const model = new ExplorerModel(
+      { nowMs: () => 0, locale: 'en-GB' },
+      new StreamScope(['task/1']),
+    );
     assert.equal(atOnce(model.setLogs([], false, { clients })).coverage.count, '2 client lines');
   });
 });

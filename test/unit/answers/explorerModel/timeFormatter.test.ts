@@ -5,7 +5,7 @@ import { textOf } from '../../../fixtures/exploredCluster';
 const usecs = (time: string): number => Date.parse(time) * 1000;
 
 function formatterAt(now: string, zone?: string): TimeFormatter {
-  return new TimeFormatter({ now: () => Date.parse(now), locale: 'en-GB', zone });
+  return new TimeFormatter({ nowMs: () => Date.parse(now), locale: 'en-GB', zone });
 }
 
 describe('the time formatter of the explorer', () => {
@@ -39,7 +39,7 @@ describe('the time formatter of the explorer', () => {
       const formatter = formatterAt(to, zone);
       for (const time of [usecs(from), usecs(from) + 43_200e6, usecs(to) - 1]) {
         assert.deepEqual(
-          [formatter.dayStart(time), formatter.nextDay(time)],
+          [formatter.dayStartUsecs(time), formatter.nextDayUsecs(time)],
           [usecs(from), usecs(to)],
           zone,
         );
@@ -61,9 +61,9 @@ describe('the time formatter of the explorer', () => {
 
   it('begins a day at midnight UTC', () => {
     const formatter = formatterAt('2026-04-18T03:14:20Z');
-    assert.equal(formatter.dayStart(usecs('2026-03-29T00:00:00Z') - 1), usecs('2026-03-28'));
-    assert.equal(formatter.dayStart(usecs('2026-03-29T00:00:00Z')), usecs('2026-03-29'));
-    assert.equal(formatter.nextDay(usecs('2026-03-29T12:00:00Z')), usecs('2026-03-30'));
+    assert.equal(formatter.dayStartUsecs(usecs('2026-03-29T00:00:00Z') - 1), usecs('2026-03-28'));
+    assert.equal(formatter.dayStartUsecs(usecs('2026-03-29T00:00:00Z')), usecs('2026-03-29'));
+    assert.equal(formatter.nextDayUsecs(usecs('2026-03-29T12:00:00Z')), usecs('2026-03-30'));
     assert.equal(formatter.time(usecs('2026-03-29T12:00:00Z')), '12:00:00');
   });
 });

@@ -19,7 +19,7 @@ function loadedLogs(
       name,
       origin: name,
       log: AuditLog.of(texts.join('\n\n')),
-      readAt: usecsOf(readMinute) / 1000,
+      readAtMs: usecsOf(readMinute) / 1000,
     };
   });
   return { logs, edition: 0, progressText: '' };

@@ -25,7 +25,7 @@ import type { ListPage } from '../../../../src/sources/model/listPage';
 import type { LogStream, StoredEvent } from '../../../../src/sources/model/logGroup';
 import { systemClock } from '../../../../src/sources/clock';
 import type { TailState } from '../../../../src/sources/tail/tail';
-import { toMsRange, allTime, endOfTime } from '../../../../src/sources/model/timeRange';
+import { toMsRange, allTime, endOfTimeMs } from '../../../../src/sources/model/timeRange';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { textOf } from '../../../fixtures/exploredCluster';
 import { toSearch } from '../../../fixtures/filters';
@@ -98,8 +98,8 @@ describe('the logs of a cluster in the explorer', () => {
       ({ logs }) => (set = new LogSet(logs)),
       new AbortController().signal,
     );
-    const { names, last } = atOnce(set.record());
-    assert.equal(names.text(262155, last), 'release-signing 262155');
+    const { names, lastUsecs } = atOnce(set.record());
+    assert.equal(names.text(262155, lastUsecs), 'release-signing 262155');
   });
 
   function createLimitedLoader(): ClusterLoader {
@@ -207,7 +207,7 @@ describe('the logs of a cluster in the explorer', () => {
       assert.equal(failures(storedText(nextWindow)), failures(joinMessages(stored)));
       assert.equal(logs.contiguousText(stream.name, allTime), undefined);
       const { text: newest = '?' } =
-        logs.contiguousText(stream.name, { from: stored.at(-1)!.timestamp, to: endOfTime }) ?? {};
+        logs.contiguousText(stream.name, { from: stored.at(-1)!.timestamp, to: endOfTimeMs }) ?? {};
       assert.ok(joinMessages(stored).endsWith(newest), 'evidence has no search results in it');
     });
   }
@@ -289,13 +289,13 @@ describe('the logs of a cluster in the explorer', () => {
     });
     const startMs = Date.now();
     let now = startMs;
-    const logs = createLoader(source, { clock: { ...systemClock, now: () => now } });
-    assert.equal((await read(logs)).logs[0]?.readAt, startMs + clockAhead);
+    const logs = createLoader(source, { clock: { ...systemClock, nowMs: () => now } });
+    assert.equal((await read(logs)).logs[0]?.readAtMs, startMs + clockAhead);
     now += 3_600_000;
     const stopping = new AbortController();
     await logs.follow(
       { wantsLive: () => true, isVisible: () => true },
-      ({ logs: [log] }) => log?.readAt === now + clockAhead && stopping.abort(),
+      ({ logs: [log] }) => log?.readAtMs === now + clockAhead && stopping.abort(),
       stopping.signal,
     );
   });
@@ -316,7 +316,7 @@ describe('the notes on a tail', () => {
       { state: { ...live, isSampled: true } },
       /Above 500 events/,
     ],
-    ['late events', { state: live, late: { count: 2, last: 0 } }, /2 events arrived late.*1970/],
+    ['late events', { state: live, late: { count: 2, lastMs: 0 } }, /2 events arrived late.*1970/],
   ] as const) {
     it(`mention ${what}`, () => {
       assert.match(

@@ -49,7 +49,7 @@ function filterSample(isKept: (time: number, file: string) => boolean): Logs {
 async function checkpointOf(logs: Logs, ageMs = 90 * 86_400_000): Promise<Logs> {
   return {
     'kept.json': (
-      await runCommand(['checkpoint', ...Object.keys(logs)], logs, { now: () => nowMs - ageMs })
+      await runCommand(['checkpoint', ...Object.keys(logs)], logs, { nowMs: () => nowMs - ageMs })
     ).stdout,
   };
 }
@@ -61,7 +61,7 @@ async function report(
 ): Promise<string> {
   const checkpointArgs = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
   const all = ['audit', '--format', 'md', ...checkpointArgs, ...args, ...Object.keys(logs)];
-  return (await runCommand(all, { ...logs, ...others }, { now: () => nowMs })).stdout;
+  return (await runCommand(all, { ...logs, ...others }, { nowMs: () => nowMs })).stdout;
 }
 
 async function firstPage(...request: Parameters<typeof report>): Promise<string> {

@@ -31,7 +31,7 @@ describe('the first page of a report', () => {
   before(async () => {
     checkpoint = (
       await runCommand(['checkpoint', ...Object.keys(story)], story, {
-        now: () => Date.UTC(2026, 4, 1),
+        nowMs: () => Date.UTC(2026, 4, 1),
       })
     ).stdout;
   });

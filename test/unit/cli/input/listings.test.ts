@@ -191,7 +191,7 @@ describe('a key or user list among the inputs', () => {
     await reading.read([folder]);
     const record = atOnce(new LogSet(reading.logs).record());
     assert.deepEqual(
-      [record.names.text(7, record.last), reading.clients, reading.pageNotes],
+      [record.names.text(7, record.lastUsecs), reading.clients, reading.pageNotes],
       ['=root 7', [], []],
     );
   });

@@ -39,7 +39,7 @@ describe('--since and --until', () => {
     runCommand(
       [...line.split(/ (?=--)/), file],
       { [file]: files['hsm-aaaaaaaaaaa.log'] },
-      { now: () => time, chunkBytes: 300 },
+      { nowMs: () => time, chunkBytes: 300 },
     );
   const commands = [
     'decode',

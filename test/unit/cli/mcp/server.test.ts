@@ -284,7 +284,7 @@ describe('the MCP server', () => {
     const folder = folderWith({ 'hsm-aaaaaaaaaaa.log': logins(0, 1) });
     let nowMs = 0;
     const assistant = await start([folder], {
-      clock: { ...systemClock, now: () => (nowMs += 1e6) },
+      clock: { ...systemClock, nowMs: () => (nowMs += 1e6) },
     });
     const covers = async (): Promise<Row | undefined> => (await assistant.page('count')).covers;
     assert.deepEqual(await covers(), await covers());
@@ -456,7 +456,7 @@ describe('the MCP server', () => {
       const temporary = (process.env[temporaryVariable] = folderWith({}));
       let nowMs = Date.now();
       const assistant = await start(operands, {
-        clock: { ...systemClock, now: () => nowMs },
+        clock: { ...systemClock, nowMs: () => nowMs },
       }).finally(() =>
         originalValue === undefined
           ? Reflect.deleteProperty(process.env, temporaryVariable)
@@ -481,7 +481,7 @@ describe('the MCP server', () => {
         folderWith({ 'hsm-bbbbbbbbbbb.log': logins(0) }),
         'hsm-bbbbbbbbbbb.log',
       );
-      const clock = { ...systemClock, now: () => endpoint.requests.length * 60_000 };
+      const clock = { ...systemClock, nowMs: () => endpoint.requests.length * 60_000 };
       const assistant = await start([...operands, file], { clock });
       const { covers } = await assistant.page('count');
       assert.deepEqual((await assistant.page('count')).covers, covers);

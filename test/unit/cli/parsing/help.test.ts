@@ -141,7 +141,7 @@ describe('the examples of the help @slow', () => {
       const code = await runProgram(args, {
         ...createNodeDisk({ standardInput: () => Readable.from([ping]) }),
         isTerminal: false,
-        now: () => readingTimeMs,
+        nowMs: () => readingTimeMs,
         rates: eagerRates(),
         write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
         complain: (text) => (stderr += text),

@@ -223,7 +223,7 @@ describe('the state of a cluster', () => {
     const cut = { 'a.log': text.slice(text.indexOf('Opcode')) };
     const { stdout } = await runCommand(['state', '--format', 'json', 'a.log'], cut);
     const { hsms } = JSON.parse(stdout) as { hsms: { first: string; restarts: number }[] };
-    const second = isoMicroseconds(AuditLog.of(text).table.time(1));
+    const second = isoMicroseconds(AuditLog.of(text).table.timeUsecs(1));
     assert.deepEqual(
       hsms.map(({ first, restarts }) => [first, restarts]),
       [[second, 0]],

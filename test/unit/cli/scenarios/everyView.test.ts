@@ -312,9 +312,9 @@ describe('every view of a random cluster, as files and as a log group @slow', ()
       const scenario = buildScenario(seed);
       const { streams } = scenario;
       const files = Object.fromEntries(streams.map(({ name, text }) => [`logs/${name}.log`, text]));
-      const model = (readAt?: number) =>
+      const model = (readAtMs?: number) =>
         explorerWithListings(
-          streams.map(({ name, text }) => ({ name, readAt, log: AuditLog.of(text) })),
+          streams.map(({ name, text }) => ({ name, readAtMs, log: AuditLog.of(text) })),
         );
       const onFiles = (args: readonly string[]) => runCommand([...args, 'logs'], files);
       group.seed(...streams);

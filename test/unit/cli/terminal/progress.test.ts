@@ -15,7 +15,7 @@ describe('the progress of long work', () => {
     let now = 1000;
     const lines: string[] = [];
     const io = { status: (line: string) => void lines.push(line) };
-    const progress = new Progress(io, { now: () => now }, formatEventProgress);
+    const progress = new Progress(io, { nowMs: () => now }, formatEventProgress);
     for (const [ms, amount, part] of steps) {
       now = 1000 + ms;
       progress.update(amount, part);
@@ -48,7 +48,7 @@ describe('the progress of long work', () => {
     mock.timers.enable({ apis: ['Date', 'setInterval'] });
     try {
       const io = processIo(streams, { onInterrupt: () => () => undefined });
-      await new Progress(io, Date, formatEventProgress).during(() => {
+      await new Progress(io, { nowMs: () => Date.now() }, formatEventProgress).during(() => {
         mock.timers.tick(1900);
         assert.equal(stderr.read(), null);
         mock.timers.tick(500);
@@ -74,7 +74,7 @@ describe('the progress of long work', () => {
     }
     const lines: string[] = [];
     const io = { status: (line: string) => void lines.push(line) };
-    assert.equal(runWithStatus(steps(), 'Replaying', io, { now: () => now }), 'done');
+    assert.equal(runWithStatus(steps(), 'Replaying', io, { nowMs: () => now }), 'done');
     assert.deepEqual(lines, ['Replaying, 1 s', 'Replaying, 3 s', '']);
   });
 

@@ -283,7 +283,7 @@ describe('verify', () => {
         event: await checkpointOf(rawFiles(withoutEvents(5))),
         end: await checkpointOf(rawFiles(events.slice(0, -10))),
       };
-      const later = { now: () => Date.now() + 86_400_000 };
+      const later = { nowMs: () => Date.now() + 86_400_000 };
       const report = async (saved: string): Promise<string> =>
         (await runCommand(['audit', 'logs', '--checkpoint', saved, '--format', 'md'], files, later))
           .stdout;

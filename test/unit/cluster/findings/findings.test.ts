@@ -118,9 +118,9 @@ describe('findings', () => {
   it('are limited to the audited period, but take earlier events into account', () => {
     const all = auditFindings(story.events);
     const login = all.find(({ rule }) => rule.id === 'login-after-failures') ?? assert.fail();
-    const part = auditFindings(story.events, bundled, login.last, login.last + 1);
+    const part = auditFindings(story.events, bundled, login.lastUsecs, login.lastUsecs + 1);
     assert.ok(part.some(({ sentence }) => sentence === login.sentence));
-    assert.ok(part.every(({ last }) => last === login.last));
+    assert.ok(part.every(({ lastUsecs }) => lastUsecs === login.lastUsecs));
   });
 
   it('of an earlier period do not change when the user is deleted later', () => {
@@ -225,9 +225,9 @@ describe('findings', () => {
     const findings = atOnce(
       buildVerdict(new ClusterRecord(recordLogs(story.events)), rules),
     ).findings.filter(({ rule }) => rule.id === 'shared-account');
-    const reasons = findings.map(({ exception, sentence, time }) => {
+    const reasons = findings.map(({ exception, sentence, timeUsecs }) => {
       const isCovered =
-        sentence.includes('hsm-a') && time < Date.parse('2026-03-02T08:18:00Z') * 1000;
+        sentence.includes('hsm-a') && timeUsecs < Date.parse('2026-03-02T08:18:00Z') * 1000;
       assert.equal(exception?.reason, isCovered ? 'Break glass' : undefined);
       return exception?.reason;
     });

@@ -4,7 +4,9 @@ import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import type { RuleId } from '../../../../src/cluster/findings/rules/rule';
 import { finding, quietContext } from './madeUpFindings';
 
-type Limits = Partial<Pick<RecordFacts, 'from' | 'first' | 'caughtUp' | 'expiredUntil'>>;
+type Limits = Partial<
+  Pick<RecordFacts, 'fromUsecs' | 'firstUsecs' | 'caughtUpUsecs' | 'expiredUntilUsecs'>
+>;
 
 /** A context whose log has other limits in time. */
 export function contextWithLimits(limits: Limits, context = quietContext()): AuditContext {

@@ -19,7 +19,7 @@ export function atHour(hours: number): number {
 }
 
 export function hoursOf(rows: readonly FactRow[]): readonly number[] {
-  return rows.map(({ time }) => (time - atHour(0)) / hourUsecs);
+  return rows.map(({ timeUsecs }) => (timeUsecs - atHour(0)) / hourUsecs);
 }
 
 /** Rows at the same hour stand for the same event. */
@@ -27,7 +27,7 @@ export function row(hours: number, involved: Involved = {}): FactRow {
   const event = toEventRef(0, Math.round(hours * 3600));
   const value = (column: string) => (column === 'by' ? involved.users?.[0] : undefined);
   return {
-    time: atHour(hours),
+    timeUsecs: atHour(hours),
     event,
     events: [event],
     involved,

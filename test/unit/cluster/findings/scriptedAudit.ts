@@ -40,7 +40,7 @@ export function withUnclearHsms(facts: RecordFacts): RecordFacts {
 }
 
 export function secondsOf({ record }: RecordFacts, events: Iterable<EventRef>): readonly number[] {
-  return Array.from(events, (event) => secondOf(record.timeOf(event)));
+  return Array.from(events, (event) => secondOf(record.usecsOf(event)));
 }
 
 /** The successful commands other than logins and those of `heartbeat`, in time order. */

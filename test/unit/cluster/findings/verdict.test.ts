@@ -52,10 +52,10 @@ describe('a verdict', () => {
   });
 
   it('waits for late HSMs only in a whole log group', () => {
-    const readAt = atSecond(9);
+    const readAtUsecs = atSecond(9);
     assert.deepEqual(
-      [{ readAt }, { readAt, isPart: true }, {}].map(
-        (scope) => audit([login], scope).facts.caughtUp,
+      [{ readAtUsecs }, { readAtUsecs, isPart: true }, {}].map(
+        (scope) => audit([login], scope).facts.caughtUpUsecs,
       ),
       [atSecond(0), Infinity, Infinity],
     );
@@ -153,7 +153,7 @@ describe('a verdict', () => {
     const findings = [finding('burst', [1]), finding('spree', [50])];
     const review = { incident: idFromTime(atHour(1)), reason: 'Drill', findings: 1 };
     assert.deepEqual(
-      openIncidents(verdictOfFindings(findings, [review])).map(({ time }) => time),
+      openIncidents(verdictOfFindings(findings, [review])).map(({ timeUsecs }) => timeUsecs),
       [atHour(50)],
     );
   });
@@ -286,9 +286,9 @@ describe('the groups of incidents', () => {
   });
 
   it('are titled “Happening now” only for a log group whose period reaches the time of reading', () => {
-    const readAt = atSecond(200);
+    const readAtUsecs = atSecond(200);
     assert.deepEqual(
-      [{ readAt }, { readAt, to: atSecond(300) }, { readAt, to: atSecond(150) }].map(
+      [{ readAtUsecs }, { readAtUsecs, to: atSecond(300) }, { readAtUsecs, to: atSecond(150) }].map(
         (scope) => groupIncidents([], audit(lines, scope), clock)[0]?.title,
       ),
       ['Happening now', 'Happening now', 'Unresolved when the period ends'],

@@ -28,9 +28,9 @@ function audit(scenario: Scenario): (...proposals: readonly ExceptionProposal[])
   const { events } = play(scenario);
   return (...proposals) =>
     auditEvents(events, {
-      exceptions: proposals.map(({ rule, where, since }) => ({
+      exceptions: proposals.map(({ rule, where, sinceUsecs }) => ({
         ...{ rule: rule.id, where, reason: 'Normal' },
-        ...{ since: formatUtcDay(since), until: '2099-01-01' },
+        ...{ since: formatUtcDay(sinceUsecs), until: '2099-01-01' },
       })),
     });
 }
@@ -64,7 +64,7 @@ describe('an exception for a family of accounts', () => {
     );
     const wide = proposeFamilyException(last!, verdict)!;
     assert.deepEqual(Object.keys(wide.where), ['by', 'opcode', 'keyKind']);
-    assert.deepEqual([wide.where.by, wide.since], ['tenant_*', first!.time]);
+    assert.deepEqual([wide.where.by, wide.sinceUsecs], ['tenant_*', first!.timeUsecs]);
     const open = openIncidents(verdict).length;
     assert.deepEqual(
       [proposeException(last!), wide].map((one) => formatEffect(verdict, auditWith(one))),
@@ -116,7 +116,7 @@ describe('the effect of a proposed exception', () => {
     });
     const exports = auditWith().findings.filter(({ rule }) => rule.id === 'key-exported');
     const after = auditWith(
-      proposeException(exports.toSorted((one, other) => one.time - other.time)[0]!),
+      proposeException(exports.toSorted((one, other) => one.timeUsecs - other.timeUsecs)[0]!),
     );
     assert.ok(alarms(after).includes('high key-exported'));
     assert.match(formatEffect(auditWith(), after), /^Closes 1 incident \(1 urgent\) and/);

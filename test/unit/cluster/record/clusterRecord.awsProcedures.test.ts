@@ -80,7 +80,9 @@ describe('the kind of a key', () => {
   /** The kind of key 7, and whether it is in the inventory at the end. */
   const kindAndPresence = (...lines: readonly string[]): unknown => {
     const record = scriptedRecord(...onOneHsm('1.2 LOGIN app', ...lines));
-    const isKept = buildClusterState(record, record.last).keys.some(({ handle }) => handle === '7');
+    const isKept = buildClusterState(record, record.lastUsecs).keys.some(
+      ({ handle }) => handle === '7',
+    );
     return [summariseLifetimes(record, { key: 7 })[0]?.kind, isKept];
   };
   const createAndDestroy = (key: number): string[] => [
@@ -127,7 +129,7 @@ describe('the kind of a key', () => {
 describe('the sender of a command', () => {
   const openLoginCount = (...lines: readonly string[]): number => {
     const record = scriptedRecord(...onOneHsm('1.2 LOGIN app', ...lines));
-    return buildClusterState(record, record.last).logins.length;
+    return buildClusterState(record, record.lastUsecs).logins.length;
   };
 
   it('is never a user for a backup or a restore, even on a user’s connection', () => {
@@ -184,7 +186,7 @@ describe('a user name that appears in different letter cases', () => {
         ['admin', false],
       ],
     );
-    assert.equal(buildClusterState(record, record.last).logins.length, 1);
+    assert.equal(buildClusterState(record, record.lastUsecs).logins.length, 1);
     assert.deepEqual(
       listHistoryEvents(record, { user: 'lEDGER' }).map(({ event }) => {
         const table = record.tableOf(event);

@@ -14,7 +14,9 @@ const lastSender = (record: ClusterRecord, log: number): string | undefined =>
   record.senderAt(log, (record.logs[log]?.table.length ?? 0) - 1).name;
 
 const openLogins = (record: ClusterRecord): readonly string[] =>
-  buildClusterState(record, record.last).logins.map(({ user, hsm }) => `${user} ${hsm.at(-1)}`);
+  buildClusterState(record, record.lastUsecs).logins.map(
+    ({ user, hsm }) => `${user} ${hsm.at(-1)}`,
+  );
 
 describe('near-simultaneous logins of one user on HSMs whose clocks differ', () => {
   for (const clocks of [[], [0, 1.5, -1.5], [4, 0, 0.3], [0, -0.2, 45]]) {
@@ -38,7 +40,7 @@ describe('near-simultaneous logins of one user on HSMs whose clocks differ', () 
         const logins = cluster.events.flat().filter(({ opcode }) => opcode === 'CN_LOGIN');
         assert.equal(record.logins.length, (logins.length + 2) / 3);
         assert.equal(record.keys.length, cluster.everyKey.length);
-        const state = buildClusterState(record, record.last);
+        const state = buildClusterState(record, record.lastUsecs);
         assert.deepEqual(state.logins, []);
         assert.deepEqual(
           state.users.map(({ name, on }) => [name, on.length]).sort(),
@@ -124,7 +126,7 @@ describe('near-simultaneous logins of one user on HSMs whose clocks differ', () 
   it('use the time that the executing HSM printed, even if a copy has an earlier time', () => {
     const record = scriptedRecord('2 a 1.2 LOGIN app', '0 b 1.2 LOGIN app', '9 a 1.2 LOGOUT app');
     assert.deepEqual(
-      Array.from(record.logins, ({ hsm, since }) => [hsm.at(-1), since]),
+      Array.from(record.logins, ({ hsm, sinceUsecs }) => [hsm.at(-1), sinceUsecs]),
       [['a', scriptStartUsecs + 2e6]],
     );
   });

@@ -33,7 +33,7 @@ describe('the combined logs of several HSMs', () => {
     const record = recordWithout(({ opcode }) => /GENERATE|EXTRACT/.test(opcode));
     assert.deepEqual(buildClusterState(record, beforeUsecs).keys, []);
     assert.deepEqual(
-      buildClusterState(record, record.last).keys.map(({ madeBy, origin, sure, on }) => [
+      buildClusterState(record, record.lastUsecs).keys.map(({ madeBy, origin, sure, on }) => [
         madeBy,
         origin,
         sure,
@@ -49,7 +49,7 @@ describe('the combined logs of several HSMs', () => {
     const record = recordWithout(({ opcode }) => opcode === 'CN_CREATE_USER');
     assert.ok(buildClusterState(record, beforeUsecs).users.every(({ name }) => name !== 'unseen'));
     assert.deepEqual(
-      listStateChanges(record, beforeUsecs, record.last).users.map(({ change, name, by }) => [
+      listStateChanges(record, beforeUsecs, record.lastUsecs).users.map(({ change, name, by }) => [
         change,
         name,
         by,
@@ -65,7 +65,7 @@ describe('the combined logs of several HSMs', () => {
       const record = recordWithout(
         ({ opcode, hsm }) => opcode === 'CN_LOGIN' && hsm === first.name,
       );
-      const { by, sure, event } = listStateChanges(record, beforeUsecs, record.last).users[0]!;
+      const { by, sure, event } = listStateChanges(record, beforeUsecs, record.lastUsecs).users[0]!;
       const evidence = record.findSenderEvidence(event);
       return [by, sure, ...evidence.map((one) => record.tableOf(one).opcode(rowOf(one)))];
     };
@@ -80,7 +80,7 @@ describe('the combined logs of several HSMs', () => {
     cluster.backUp(first);
     const record = recordWithout(({ sequence }) => sequence === 0);
     assert.deepEqual(
-      [beforeUsecs, record.last].map((at) => buildClusterState(record, at).gaps.length),
+      [beforeUsecs, record.lastUsecs].map((at) => buildClusterState(record, at).gaps.length),
       [0, 1],
     );
   });
@@ -93,7 +93,10 @@ describe('the combined logs of several HSMs', () => {
         : event;
     const record = new ClusterRecord(recordLogs(cluster.events.map((events) => events.map(slow))));
     assert.deepEqual(
-      listStateChanges(record, beforeUsecs, record.last).keys.map(({ change, by }) => [change, by]),
+      listStateChanges(record, beforeUsecs, record.lastUsecs).keys.map(({ change, by }) => [
+        change,
+        by,
+      ]),
       [['made', 'payments_app']],
     );
   });

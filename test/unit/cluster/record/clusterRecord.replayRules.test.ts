@@ -31,7 +31,7 @@ function finalState(
   isKept?: (event: KnownEvent) => boolean,
 ): ClusterState {
   const record = new ClusterRecord(recordLogs(cluster.events, isKept));
-  return buildClusterState(record, record.last);
+  return buildClusterState(record, record.lastUsecs);
 }
 
 const hsmsOfUser = (state: ClusterState, user: string): readonly string[] | undefined =>

@@ -40,7 +40,7 @@ describe('the record of a cluster', () => {
       const { gaps, hsms } = new ClusterRecord([
         { name, table: AuditLog.of(log.text.slice(0, end)).table },
       ]);
-      assert.deepEqual([gaps, hsms[0]?.restarts], [[], []], log.text.slice(end - 30, end));
+      assert.deepEqual([gaps, hsms[0]?.restartsUsecs], [[], []], log.text.slice(end - 30, end));
     }
   });
 
@@ -49,8 +49,8 @@ describe('the record of a cluster', () => {
     const text = log.text.slice(log.table.start(0));
     const { table } = AuditLog.of(text.slice(text.indexOf('\n') + 1));
     assert.deepEqual(
-      [table.time(0), new ClusterRecord([{ name, table }]).first],
-      [NaN, table.time(1)],
+      [table.timeUsecs(0), new ClusterRecord([{ name, table }]).firstUsecs],
+      [NaN, table.timeUsecs(1)],
     );
   });
 
@@ -91,7 +91,10 @@ describe('the record of a cluster', () => {
     record = atOnce(ClusterRecord.buildInSteps(whole, record));
     assert.equal(record.hsms, hsms, 'it goes on');
     const fresh = new ClusterRecord(whole);
-    assert.deepEqual(buildClusterState(record, record.last), buildClusterState(fresh, fresh.last));
+    assert.deepEqual(
+      buildClusterState(record, record.lastUsecs),
+      buildClusterState(fresh, fresh.lastUsecs),
+    );
     for (const [log, { events }] of whole.entries()) {
       for (const row of events.keys())
         assert.deepEqual(record.senderAt(log, row), fresh.senderAt(log, row));
@@ -138,10 +141,13 @@ describe('the record of a cluster', () => {
     const reused = record.keys.filter(({ handle }) => handle === 131_071);
     assert.ok(reused.length > 100 && [...table.parts()].length > 1);
     assert.equal(record.keys.withHandle(131_071).length, reused.length);
-    assert.equal(record.keys.withHandleAt(7, record.last), undefined);
+    assert.equal(record.keys.withHandleAt(7, record.lastUsecs), undefined);
     for (const { created = assert.fail() } of reused.slice(1)) {
-      assert.deepEqual(record.keys.withHandleAt(131_071, created.time)?.created, created);
-      assert.equal(record.lastEventTimeOf(hsm, created.time - 1), table.time(created.event - 1));
+      assert.deepEqual(record.keys.withHandleAt(131_071, created.timeUsecs)?.created, created);
+      assert.equal(
+        record.lastEventUsecsOf(hsm, created.timeUsecs - 1),
+        table.timeUsecs(created.event - 1),
+      );
     }
   });
 
@@ -190,7 +196,9 @@ describe('the record of a cluster', () => {
         );
         assert.deepEqual(holdings(comparableKeys, time), expectedHoldings(state.keys));
         const logins = record.logins
-          .filter(({ known, until = Infinity }) => known <= time && time < until)
+          .filter(
+            ({ knownUsecs, untilUsecs = Infinity }) => knownUsecs <= time && time < untilUsecs,
+          )
           .map(({ user, hsm }) => `${user} ${hsm}`);
         assert.deepEqual(logins.sort(), state.logins);
       }

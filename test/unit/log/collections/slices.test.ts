@@ -18,7 +18,7 @@ describe('a computation in slices', () => {
       pauses.push(clock.ms);
       return Promise.resolve();
     };
-    const result = await inSlices(steps(clock, 7), { now: () => clock.ms, pause, sliceMs: 12 });
+    const result = await inSlices(steps(clock, 7), { nowMs: () => clock.ms, pause, sliceMs: 12 });
     assert.equal(result, 7);
     assert.deepEqual(pauses, [0, 15, 30]);
   });
@@ -30,7 +30,7 @@ describe('a computation in slices', () => {
       if (clock.ms > 0) abort.abort(new Error('enough'));
       return Promise.resolve();
     };
-    const slicing = { now: () => clock.ms, pause, sliceMs: 12 };
+    const slicing = { nowMs: () => clock.ms, pause, sliceMs: 12 };
     await assert.rejects(inSlices(steps(clock, 9), slicing, abort.signal), /enough/);
     assert.equal(clock.ms, 15);
   });
@@ -50,7 +50,7 @@ describe('a computation in slices', () => {
       if (isBorrowed) abort.abort(new Error('enough'));
       return Promise.resolve();
     };
-    const run = inSlices(borrowForever(), { now: () => 0, pause, sliceMs: 0 }, abort.signal);
+    const run = inSlices(borrowForever(), { nowMs: () => 0, pause, sliceMs: 0 }, abort.signal);
     await assert.rejects(run, /enough/);
     assert.equal(isBorrowed, false);
   });

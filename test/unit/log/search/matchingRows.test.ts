@@ -45,7 +45,7 @@ function filterOfRows(
 ): StoredFilter {
   const valuesOf = <Value>(value: (row: number) => Value | undefined): readonly Value[] =>
     rows.flatMap((row) => value(row) ?? []);
-  const times = rows.map((row) => table.time(row)).filter((time) => !isNaN(time));
+  const times = rows.map((row) => table.timeUsecs(row)).filter((time) => !isNaN(time));
   const all: StoredFilter = {
     outcomes: valuesOf((row) => (['unknown', 'success', 'failure'] as const)[table.outcome(row)]),
     categories: ['login', 'certificate'],
@@ -77,8 +77,8 @@ function matchesFilter(log: AuditLog, row: number, { from, to, ...lists }: Store
   };
   const has = (kind: string, value: unknown) => (rowValues[kind] as unknown[]).includes(value);
   return (
-    (from === undefined || table.time(row) >= from) &&
-    (to === undefined || table.time(row) <= to) &&
+    (from === undefined || table.timeUsecs(row) >= from) &&
+    (to === undefined || table.timeUsecs(row) <= to) &&
     Object.entries<readonly unknown[]>(lists).every(
       ([kind, values]) => values.length === 0 || values.some((value) => has(kind, value)),
     )

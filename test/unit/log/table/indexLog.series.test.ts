@@ -7,7 +7,7 @@ import { changedLog } from '../../../fixtures/changedLog';
 
 function rowsOf(table: EventTable): readonly unknown[] {
   return Array.from({ length: table.length }, (_, row) => [
-    [table.start(row), table.end(row), table.line(row), table.time(row), table.bootKey(row)],
+    [table.start(row), table.end(row), table.line(row), table.timeUsecs(row), table.bootKey(row)],
     [table.opcode(row), table.responseCode(row), table.user(row), table.key(row)],
   ]);
 }

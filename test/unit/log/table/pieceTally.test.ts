@@ -43,7 +43,7 @@ function assertTallies(text: string, leftOut = 0): void {
       rows.reduce((sum, row) => sum + table.end(row) - table.start(row), 0),
     );
     const known = rows
-      .map((row) => table.time(row))
+      .map((row) => table.timeUsecs(row))
       .filter((time) => !Number.isNaN(time))
       .sort((one, other) => one - other);
     assert.deepEqual(times, {

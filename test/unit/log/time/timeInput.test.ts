@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict';
 import { ambiguousTimeMessage } from '../../../../src/log/time/ambiguousTimes';
 import {
-  parsePastedTime,
-  parseTimeInput,
+  parsePastedUsecs,
+  parseInputUsecs,
   type TimeContext,
 } from '../../../../src/log/time/timeInput';
 
 /** 2026-03-12T14:30:05.250000Z, the event at the cursor. */
 const nearUsecs = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
 const utc: TimeContext = {
-  near: nearUsecs,
-  first: Date.UTC(2026, 2, 1) * 1000,
-  last: Date.UTC(2026, 2, 31) * 1000,
-  now: Date.UTC(2026, 2, 20, 9) * 1000,
+  nearUsecs,
+  firstUsecs: Date.UTC(2026, 2, 1) * 1000,
+  lastUsecs: Date.UTC(2026, 2, 31) * 1000,
+  nowUsecs: Date.UTC(2026, 2, 20, 9) * 1000,
 };
 const inBerlin: TimeContext = { ...utc, offsetMinutes: () => 60 };
 
 /** 00:30 on the day after 2026-03-29, which has 23 hours in this zone. */
 const afterChange: TimeContext = {
   ...utc,
-  now: Date.UTC(2026, 2, 29, 22, 30) * 1000,
+  nowUsecs: Date.UTC(2026, 2, 29, 22, 30) * 1000,
   offsetMinutes: (ms) => (ms < Date.UTC(2026, 2, 29, 1) ? 60 : 120),
 };
 
@@ -182,13 +182,13 @@ describe('the parser of a typed time', () => {
     ['2026-03-29 03:00 local', '2026-03-29T01:00:00.000000Z'],
   ] as const) {
     it(`reads "${typed}" on the day after the clocks went forward as ${expected}`, () => {
-      assert.equal(iso(parseTimeInput(typed, afterChange)), expected);
+      assert.equal(iso(parseInputUsecs(typed, afterChange)), expected);
     });
   }
 
   for (const [typed, expected, context = utc] of readings) {
     it(`reads "${typed}"${context === utc ? '' : ' on a clock an hour ahead'} as ${expected}`, () => {
-      assert.equal(iso(parseTimeInput(typed, context)), expected);
+      assert.equal(iso(parseInputUsecs(typed, context)), expected);
     });
   }
 
@@ -204,7 +204,7 @@ describe('the parser of a typed time', () => {
         const format = new Intl.DateTimeFormat(language, styled);
         for (const time of times) {
           const typed = format.format(time);
-          const usecs = parseTimeInput(typed, utc);
+          const usecs = parseInputUsecs(typed, utc);
           assert.ok(usecs === undefined || usecs === time * 1000, typed);
           if (usecs !== undefined) parsedCount++;
         }
@@ -216,10 +216,14 @@ describe('the parser of a typed time', () => {
   it('puts a time without a date on the day that is nearest to the log', () => {
     const at = (day: number, hour: number, minute: number): number =>
       Date.UTC(2026, 2, day, hour, minute) * 1000;
-    const afternoon = { near: at(12, 14, 30), first: at(12, 14, 0), last: at(12, 15, 0) };
-    assert.equal(parseTimeInput('16:00', afternoon), at(12, 16, 0));
-    const night = { near: at(13, 0, 5), first: at(12, 23, 55), last: at(13, 0, 10) };
-    assert.equal(parseTimeInput('23:50', night), at(12, 23, 50));
+    const afternoon = {
+      nearUsecs: at(12, 14, 30),
+      firstUsecs: at(12, 14, 0),
+      lastUsecs: at(12, 15, 0),
+    };
+    assert.equal(parseInputUsecs('16:00', afternoon), at(12, 16, 0));
+    const night = { nearUsecs: at(13, 0, 5), firstUsecs: at(12, 23, 55), lastUsecs: at(13, 0, 10) };
+    assert.equal(parseInputUsecs('23:50', night), at(12, 23, 50));
   });
 
   for (const typed of [
@@ -258,7 +262,7 @@ describe('the parser of a typed time', () => {
     '2026-03-12 03:12 +25:00',
   ]) {
     it(`does not guess what "${typed.slice(0, 30)}" means`, () => {
-      assert.equal(parseTimeInput(typed, utc), undefined);
+      assert.equal(parseInputUsecs(typed, utc), undefined);
     });
   }
 });
@@ -266,14 +270,14 @@ describe('the parser of a typed time', () => {
 describe('a line that a person pastes', () => {
   for (const [line, expected] of pastedLines) {
     it(`yields the time ${expected} from “${line}”`, () => {
-      assert.equal(iso(parsePastedTime(line, utc)), expected);
-      assert.equal(parseTimeInput(line, utc), undefined, 'it is no time by itself');
+      assert.equal(iso(parsePastedUsecs(line, utc)), expected);
+      assert.equal(parseInputUsecs(line, utc), undefined, 'it is no time by itself');
     });
   }
 
   it('has no time if a zone abbreviation would change its meaning', () => {
-    assert.equal(parsePastedTime('2026-03-12T03:12:07.140812 pst', utc), undefined);
-    assert.ok(parsePastedTime('2026-03-12 03:12:07 the HSM EST', utc) !== undefined);
+    assert.equal(parsePastedUsecs('2026-03-12T03:12:07.140812 pst', utc), undefined);
+    assert.ok(parsePastedUsecs('2026-03-12 03:12:07 the HSM EST', utc) !== undefined);
   });
 
   it('has no time if it lacks a complete date and time, however long it is', () => {
@@ -283,7 +287,7 @@ describe('a line that a person pastes', () => {
       '1 '.repeat(50_000),
       '12 Mar '.repeat(9000),
     ])
-      assert.equal(parsePastedTime(line, utc), undefined);
+      assert.equal(parsePastedUsecs(line, utc), undefined);
   });
 });
 

@@ -5,10 +5,10 @@ import { parseTimeRange } from '../../../../src/log/time/timeRange';
 /** 2026-03-12T14:30:05.250000Z, the event at the cursor. */
 const nearUsecs = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
 const context: TimeContext = {
-  near: nearUsecs,
-  first: Date.UTC(2026, 2, 1) * 1000,
-  last: Date.UTC(2026, 2, 31) * 1000,
-  now: Date.UTC(2026, 2, 20, 9) * 1000,
+  nearUsecs,
+  firstUsecs: Date.UTC(2026, 2, 1) * 1000,
+  lastUsecs: Date.UTC(2026, 2, 31) * 1000,
+  nowUsecs: Date.UTC(2026, 2, 20, 9) * 1000,
   offsetMinutes: () => 60,
 };
 /** Clocks of Berlin: summer time from 2026-03-29 to 2026-10-25, each at 01:00 UTC. */
@@ -94,7 +94,7 @@ describe('the parser of a typed time range', () => {
   });
 
   it('needs a date if no event in the log has a time', () => {
-    const timeless = { near: -Infinity, first: Infinity, last: -Infinity };
+    const timeless = { nearUsecs: -Infinity, firstUsecs: Infinity, lastUsecs: -Infinity };
     assert.equal(parseToIso('03:12', timeless), undefined);
     assert.equal(parseToIso('2h', timeless), undefined);
     assert.ok(parseToIso('2026-03-12', timeless));

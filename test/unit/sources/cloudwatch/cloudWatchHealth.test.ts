@@ -53,7 +53,7 @@ describe('cluster health from CloudWatch', () => {
       { ...item, HistoryItemType: 'ConfigurationUpdate' },
     );
     assert.deepEqual(await served.source({}, other.url).alarmTimes([alarm], lastDay), [
-      { alarm: alarm.name, from: alarm.changed, to: lastDay.to },
+      { alarm: alarm.name, from: alarm.changedMs, to: lastDay.to },
     ]);
     await other.stop();
   });
@@ -319,7 +319,7 @@ describe('cluster health from CloudWatch', () => {
     const moved = { ...cluster, logGroup: '/aws/cloudhsm/cluster-moved' };
     const facts = await served.source().facts(moved);
     assert.equal(facts?.networkType, 'DUALSTACK');
-    assert.equal(facts.typeRollbackUntil, until);
+    assert.equal(facts.typeRollbackUntilMs, until);
     assert.equal(facts.hsms[0]?.addressV6, '2001:db8::7');
     clusters.pop();
   });

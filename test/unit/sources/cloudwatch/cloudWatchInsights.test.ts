@@ -36,7 +36,7 @@ function openWithoutRetries(endpoint: Endpoint, clock: EagerClock): typeof openL
       operation: string,
       answer: Promise<Answer>,
     ): Promise<Answer> => {
-      const sentAt = clock.now();
+      const sentAt = clock.nowMs();
       return answer.catch((error: unknown) => {
         if (isThrottling(awsErrorOf(error))) listener.onThrottled(operation, sentAt);
         throw error;
@@ -295,7 +295,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.ok(table.rows.length > 0 && table.rows.length < 3000);
     assert.match(table.unread[0]?.reason ?? '', /^The query was stopped\.$/);
     const [query = assert.fail()] = endpoint.queries.all;
-    assert.equal(endpoint.queries.status(query, clock.now()), 'Cancelled');
+    assert.equal(endpoint.queries.status(query, clock.nowMs()), 'Cancelled');
   });
 
   it('fetches the event behind a row, and reports one that is gone', async () => {

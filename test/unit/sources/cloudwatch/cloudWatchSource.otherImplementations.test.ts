@@ -84,7 +84,7 @@ describe('an endpoint that behaves differently from AWS', () => {
       ],
     );
     const health = await source.health();
-    assert.equal((await health.facts(cluster))?.created, newestMs);
-    assert.equal((await health.alarms(cluster))[0]?.changed, newestMs);
+    assert.equal((await health.facts(cluster))?.createdMs, newestMs);
+    assert.equal((await health.alarms(cluster))[0]?.changedMs, newestMs);
   });
 });

@@ -21,7 +21,7 @@ export const lastDay = { from: sampleNow - 24 * hourMs, to: sampleNow };
 /** A clock whose `sleep` returns immediately. */
 class QuickClock implements Clock {
   time = sampleNow;
-  now = (): number => this.time;
+  nowMs = (): number => this.time;
   sleep = (milliseconds: number): Promise<void> => {
     this.time += milliseconds;
     return Promise.resolve();
@@ -76,7 +76,7 @@ export class ServedHealth {
 
   get defaultOptions(): HealthOptions {
     return {
-      clock: this.clock.now,
+      nowMs: this.clock.nowMs,
       rates: new RequestRates(this.clock).for({ region: 'eu-central-1' }),
       hsms: () => Promise.resolve(['hsm-a4tzqk7wnme', 'hsm-b6jx3rfdhyu']),
       findProfile: () => Promise.reject(new Error('not looked up')),

@@ -16,14 +16,14 @@ import { HumanError } from '../../../../src/sources/humanError';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../../fixtures/listedItems';
 
-const times = [60_000, 120_000, 180_000];
+const timesMs = [60_000, 120_000, 180_000];
 
 function series(
   metric: MetricSeries['metric'],
   hsm: string,
   values: readonly number[],
 ): MetricSeries {
-  return { metric, hsm, times: times.slice(0, values.length), values };
+  return { metric, hsm, timesMs: timesMs.slice(0, values.length), values };
 }
 
 const hsmFacts = (id: string, state = 'ACTIVE'): HsmFacts => ({
@@ -90,7 +90,7 @@ describe('the readings of a cluster', () => {
           .map(([hsm, [, at]]) => ({
             metric: 'HsmUnhealthy',
             hsm,
-            times: at.map((minutes) => hourMs - minutes * 60_000),
+            timesMs: at.map((minutes) => hourMs - minutes * 60_000),
             values: at.map(() => 0),
           })),
         unread: [],
@@ -164,7 +164,7 @@ describe('the readings of a cluster', () => {
       series('HsmSessionCount', 'hsm-b', [2000, 30]),
     ]);
     assert.deepEqual(
-      hsms.map(({ hsm, value, at }) => [hsm, value, at]),
+      hsms.map(({ hsm, value, atMs }) => [hsm, value, atMs]),
       [
         ['hsm-a', 12, 180_000],
         ['hsm-b', 30, 120_000],
@@ -229,11 +229,11 @@ describe('the readings of a cluster', () => {
       series('InterfaceEth2OctetsInput', 'hsm-a', [600, 1200, 2400]),
     ]);
     assert.equal(worst?.value, 20);
-    assert.deepEqual(computeRates({ times, values: [500, 20, 80] }), {
-      times: [180_000],
+    assert.deepEqual(computeRates({ timesMs, values: [500, 20, 80] }), {
+      timesMs: [180_000],
       values: [1],
     });
-    assert.deepEqual(computeRates({ times: [], values: [] }), { times: [], values: [] });
+    assert.deepEqual(computeRates({ timesMs: [], values: [] }), { timesMs: [], values: [] });
   });
 
   it('are formatted with the unit of each metric', () => {

@@ -52,10 +52,10 @@ describe('reading CloudTrail', () => {
     const { asked: requests, source } = busyTrail([deletion, other, known]);
     const range = { from: endMs - 30 * 24 * 60 * minuteMs, to: endMs };
 
-    const { events, cutAt, cause } = await lookUpTrailEvents(source, { range }, 3);
+    const { events, cutAtMs, cause } = await lookUpTrailEvents(source, { range }, 3);
 
     assert.equal(cause, undefined);
-    assert.equal(cutAt, endMs - 149 * minuteMs);
+    assert.equal(cutAtMs, endMs - 149 * minuteMs);
     assert.deepEqual(
       events.slice(150).map(({ id }) => id),
       ['deletion'],
@@ -107,7 +107,7 @@ describe('reading CloudTrail', () => {
   it('keeps what was read when a later request fails', async () => {
     const early = record('early', changeNames[0]!, endMs - 20 * 24 * 60 * minuteMs);
     const { source } = busyTrail([early, deletion], 'DeleteHsm');
-    const { events, cutAt, partNames, cause } = await lookUpTrailEvents(source, {}, 2);
+    const { events, cutAtMs, partNames, cause } = await lookUpTrailEvents(source, {}, 2);
     assert.ok(changeNames.indexOf('DeleteHsm') > 0);
     assert.deepEqual(partNames, changeNames.slice(changeNames.indexOf('DeleteHsm')));
     assert.deepEqual(
@@ -115,7 +115,7 @@ describe('reading CloudTrail', () => {
       ['early'],
       'what was found by the names before stays',
     );
-    assert.equal(cutAt, endMs - 99 * minuteMs);
+    assert.equal(cutAtMs, endMs - 99 * minuteMs);
     assert.ok(cause instanceof HumanError);
   });
 });

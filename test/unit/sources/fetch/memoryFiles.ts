@@ -40,7 +40,7 @@ export function memoryFiles(): CacheFiles {
         return Buffer.from(bytes.subarray(position, position + length));
       }),
     size: (file) => answer(() => getFile(file).bytes.length),
-    touched: (file) => answer(() => files.get(file)?.time ?? 0),
+    touchedMs: (file) => answer(() => files.get(file)?.time ?? 0),
     touch: (file, time) =>
       answer(() => void files.set(file, { bytes: files.get(file)?.bytes ?? Buffer.of(), time })),
     remove: (removed) =>

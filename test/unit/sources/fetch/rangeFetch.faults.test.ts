@@ -264,7 +264,7 @@ describe('a fetch from an endpoint', () => {
       const window = scratch.other({ limit: () => limit });
       cache = await window.open(['limited']);
       const streams = [{ stream, cache }];
-      const writer = cache.createWriter(clock.now());
+      const writer = cache.createWriter(clock.nowMs());
       await writer.add([{ timestamp: 1, message: 'x'.repeat(1_500_000) }], { from: 0, to: 2 });
       await cache.commit(writer);
 
@@ -341,7 +341,7 @@ describe('a fetch from an endpoint', () => {
       if (arrived === undefined || texts.includes(message)) continue;
       const covering = segments.filter(({ from, to }) => timestamp >= from && timestamp < to);
       assert.ok(
-        covering.some(({ readAt }) => readAt <= arrived),
+        covering.some(({ readAtMs }) => readAtMs <= arrived),
         `${message} was there when its time was asked for`,
       );
     }

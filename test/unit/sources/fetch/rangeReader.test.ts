@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
-import { endOfTime } from '../../../../src/sources/model/timeRange';
+import { endOfTimeMs } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from './memorySource';
 import { scratchCache, stream, type ScratchCache } from './scratchCache';
@@ -56,7 +56,7 @@ describe('the range reader', () => {
     it(`finds new events when the local clock is hours ${what} the service’s`, async () => {
       const log = events(startMs - hourMs, 60);
       const source = Object.assign(new MemorySource(log, 100), { clockAhead: -aheadMs });
-      const range = { from: startMs - hourMs, to: endOfTime };
+      const range = { from: startMs - hourMs, to: endOfTimeMs };
       const counts: number[] = [];
       let time = startMs; // service clock
       for (const later of [0, hourMs / 2, 12 * hourMs]) {
@@ -72,7 +72,7 @@ describe('the range reader', () => {
   }
 
   it('keeps the cache bounded when a log is read repeatedly @slow', async () => {
-    const range = { from: startMs - hourMs, to: endOfTime };
+    const range = { from: startMs - hourMs, to: endOfTimeMs };
     const source = new MemorySource(events(startMs - hourMs, 60, 60_000, 'x'.repeat(1000)), 100);
     let loaded: readonly StoredEvent[] = [];
     for (let look = 0; look < 100; look++) {

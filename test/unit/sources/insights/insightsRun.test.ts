@@ -11,7 +11,7 @@ import {
   type InsightsQuery,
 } from '../../../../src/sources/model/insightsSource';
 import type { InsightsTable } from '../../../../src/sources/model/insightsTable';
-import { endOfTime } from '../../../../src/sources/model/timeRange';
+import { endOfTimeMs } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { type KnownEvent, MemoryInsights } from './memoryInsights';
 
@@ -124,7 +124,7 @@ describe('a run of Logs Insights', () => {
     const dayMs = 86_400_000;
     for (const clockAhead of [dayMs, 0, -dayMs]) {
       const source = Object.assign(new MemoryInsights([]), { clockAhead });
-      await runQuery(source, { range: { from: startMs - 2 * dayMs, to: endOfTime } });
+      await runQuery(source, { range: { from: startMs - 2 * dayMs, to: endOfTimeMs } });
       assert.equal(source.started[0]?.range.to, startMs + 10_000 + clockAhead + 7_200_000);
     }
   });

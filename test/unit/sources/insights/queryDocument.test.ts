@@ -10,7 +10,7 @@ import {
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
 
 const nowMs = Date.UTC(2026, 2, 12, 3, 30);
-const referenceTimes = { now: nowMs, newest: undefined, offsetMinutes: () => 60 };
+const referenceTimes = { nowMs, newestMs: undefined, offsetMinutes: () => 60 };
 
 const read = (document: string): RunnableQuery | readonly HeaderError[] =>
   buildRunnableQuery(parseQueryDocument(document), referenceTimes);

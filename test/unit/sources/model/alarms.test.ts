@@ -9,7 +9,7 @@ const alarm: ClusterAlarm = {
   metricName: 'HsmSessionCount',
   hsm: undefined,
   state: 'OK',
-  changed: undefined,
+  changedMs: undefined,
   comparison: 'GreaterThanThreshold',
   threshold: 5,
   compares: 'value' as const,
@@ -19,10 +19,10 @@ const alarm: ClusterAlarm = {
 describe('the times of an alarm', () => {
   it('come from its history, whatever the order of the changes', () => {
     const changes = [
-      { time: 150, from: 'OK', to: 'ALARM' },
-      { time: 120, from: 'ALARM', to: 'OK' },
-      { time: 160, from: 'ALARM', to: 'INSUFFICIENT_DATA' },
-      { time: 180, from: 'INSUFFICIENT_DATA', to: 'ALARM' },
+      { timeMs: 150, from: 'OK', to: 'ALARM' },
+      { timeMs: 120, from: 'ALARM', to: 'OK' },
+      { timeMs: 160, from: 'ALARM', to: 'INSUFFICIENT_DATA' },
+      { timeMs: 180, from: 'INSUFFICIENT_DATA', to: 'ALARM' },
     ];
     assert.deepEqual(alarmTimesFromHistory(alarm, changes, range), [
       { alarm: 'a', from: 100, to: 120 },
@@ -40,8 +40,8 @@ describe('the times of an alarm', () => {
 
   it('are computed from all HSMs for a cluster-wide alarm, using its statistic', () => {
     const series = [
-      { hsm: 'hsm-a', times: [100, 110, 120], values: [9, 1, 1] },
-      { hsm: 'hsm-b', times: [100, 110, 120], values: [1, 9, 1] },
+      { hsm: 'hsm-a', timesMs: [100, 110, 120], values: [9, 1, 1] },
+      { hsm: 'hsm-b', timesMs: [100, 110, 120], values: [1, 9, 1] },
     ];
     assert.deepEqual(estimateAlarmTimes(alarm, series, 10, range), [
       { alarm: 'a', from: 100, to: 120 },
@@ -60,7 +60,7 @@ describe('the times of an alarm', () => {
   });
 
   it('run from the last change if the alarm is still on', () => {
-    const on = { ...alarm, state: 'ALARM' as const, changed: 170 };
+    const on = { ...alarm, state: 'ALARM' as const, changedMs: 170 };
     assert.deepEqual(estimateAlarmTimes(on, [], 10, range), [{ alarm: 'a', from: 170, to: 200 }]);
   });
 });

@@ -7,11 +7,11 @@ import {
 import { allTime } from '../../../../src/sources/model/timeRange';
 
 const referenceTimes: ReferenceTimes = {
-  now: Date.parse('2026-03-12T10:00:00Z') - 1,
-  newest: Date.parse('2026-03-12T09:59:00Z'),
+  nowMs: Date.parse('2026-03-12T10:00:00Z') - 1,
+  newestMs: Date.parse('2026-03-12T09:59:00Z'),
   offsetMinutes: () => 60,
 };
-const ended = { ...referenceTimes, newest: Date.parse('2026-02-01T04:10:06.500Z') };
+const ended = { ...referenceTimes, newestMs: Date.parse('2026-02-01T04:10:06.500Z') };
 
 function iso(range: ReturnType<typeof parseTypedRange>): string | undefined {
   const text = (ms: number): string => new Date(ms).toISOString().replace('.000Z', 'Z');
@@ -57,7 +57,7 @@ describe('the choice of a time range', () => {
   });
 
   it('ends at the newest event if the local clock is behind it', () => {
-    const ahead = { ...referenceTimes, newest: Date.parse('2026-03-12T10:04:59.500Z') };
+    const ahead = { ...referenceTimes, newestMs: Date.parse('2026-03-12T10:04:59.500Z') };
     assert.equal(iso(parseTypedRange('1h', ahead))?.slice(21), '2026-03-12T10:05:00Z');
   });
 

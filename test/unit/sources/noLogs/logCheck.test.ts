@@ -20,7 +20,7 @@ const facts: ClusterFacts = {
   stateMessage: undefined,
   hsmType: 'hsm1.medium',
   mode: undefined,
-  created: undefined,
+  createdMs: undefined,
   hsms: [
     { id: 'hsm-a', ...hsm },
     { id: 'hsm-b', ...hsm },
@@ -100,7 +100,7 @@ const check = (account: Partial<Account> = {}): Promise<readonly CheckStep[]> =>
     source: sourceOf({ ...healthy, ...account }),
     region: 'eu-central-1',
     profile: 'audit or',
-    now: nowMs,
+    nowMs,
   });
 
 const outcomes = (steps: readonly CheckStep[]): string =>
@@ -120,7 +120,7 @@ describe('the check of why there are no logs', () => {
         source,
         region: undefined,
         profile: undefined,
-        now: nowMs,
+        nowMs,
       });
       assert.ok(!outcomes(steps).includes('f'), outcomes(steps));
     }
@@ -222,7 +222,7 @@ describe('the check of why there are no logs', () => {
       source: throttled,
       region: undefined,
       profile: undefined,
-      now: nowMs,
+      nowMs,
     };
     const step = (await runLogChecks(checkOptions)).at(-1);
     assert.equal(step?.outcome, 'unknown');
@@ -300,7 +300,7 @@ describe('the check of why there are no logs', () => {
         yield { items: [], next: 'more' };
       },
     };
-    const checkOptions = { cluster, source, region: undefined, profile: undefined, now: nowMs };
+    const checkOptions = { cluster, source, region: undefined, profile: undefined, nowMs };
     const steps = await runLogChecks(checkOptions);
     assert.equal(outcomes(steps), 'pppppppp');
     assert.match(steps[7]!.finding, /not tested: logs:StartLiveTail, logs:StartQuery, /);
@@ -348,7 +348,7 @@ describe('the check of why there are no logs', () => {
       source: denied,
       region: undefined,
       profile: undefined,
-      now: nowMs,
+      nowMs,
     };
     await assert.rejects(runLogChecks(checkOptions, abort.signal), /given up/);
   });

@@ -23,7 +23,7 @@ describe('the health of the sample cluster', () => {
     const found = (await (await source.health()).metrics(cluster!, { from, to })).series.find(
       (one) => one.metric === metric && one.hsm === hsm,
     );
-    return found ?? ({ metric, hsm, times: [], values: [] } as unknown as MetricSeries);
+    return found ?? ({ metric, hsm, timesMs: [], values: [] } as unknown as MetricSeries);
   }
 
   async function records(): Promise<readonly Readonly<Record<string, unknown>>[]> {
@@ -37,12 +37,12 @@ describe('the health of the sample cluster', () => {
   it('has every metric of the HSMs that are in the cluster @slow', async () => {
     for (const metric of metricNames) {
       for (const hsm of [first, replacement]) {
-        const { times } = await series(metric, hsm, sampleNow - hourMs, sampleNow);
-        assert.equal(times.length, 60, `${metric} of ${hsm}`);
+        const { timesMs } = await series(metric, hsm, sampleNow - hourMs, sampleNow);
+        assert.equal(timesMs.length, 60, `${metric} of ${hsm}`);
       }
     }
     assert.deepEqual(
-      (await series('HsmUnhealthy', failed, sampleNow - hourMs, sampleNow)).times,
+      (await series('HsmUnhealthy', failed, sampleNow - hourMs, sampleNow)).timesMs,
       [],
     );
   });
@@ -56,7 +56,7 @@ describe('the health of the sample cluster', () => {
     assert.ok(Math.max(...hot.values) >= 90 && Math.max(...hot.values) < 110);
     assert.equal(unhealthy.values[0], 0);
     assert.equal(unhealthy.values.at(-1), 1);
-    assert.ok((after.times[0] ?? 0) > (unhealthy.times.at(-1) ?? 0));
+    assert.ok((after.timesMs[0] ?? 0) > (unhealthy.timesMs.at(-1) ?? 0));
     assert.deepEqual(new Set(after.values), new Set([0]));
   });
 
@@ -70,13 +70,13 @@ describe('the health of the sample cluster', () => {
   });
 
   it('has a gap of at least an hour in its metrics', async () => {
-    const { times } = await series(
+    const { timesMs } = await series(
       'HsmUnhealthy',
       first,
       Date.UTC(2026, 3, 8),
       Date.UTC(2026, 3, 8, 4),
     );
-    const steps = times.slice(1).map((time, index) => time - (times[index] ?? 0));
+    const steps = timesMs.slice(1).map((time, index) => time - (timesMs[index] ?? 0));
     assert.ok(Math.max(...steps) >= hourMs);
   });
 

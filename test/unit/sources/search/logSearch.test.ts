@@ -13,7 +13,7 @@ import type { LogSource } from '../../../../src/sources/model/logSource';
 import type { Cluster, StoredEvent } from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { filterByQuery, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
-import { endOfTime } from '../../../../src/sources/model/timeRange';
+import { endOfTimeMs } from '../../../../src/sources/model/timeRange';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 import { eagerRates } from '../../../fixtures/eagerRates';
@@ -182,11 +182,11 @@ describe('searching a cluster', () => {
       source,
       {
         cluster,
-        range: searchableRange({ from: newest - 7_200_000, to: endOfTime }),
+        range: searchableRange({ from: newest - 7_200_000, to: endOfTimeMs }),
         query: {},
       },
       {
-        clock: { ...systemClock, now: () => newest - 5 * 3_600_000 },
+        clock: { ...systemClock, nowMs: () => newest - 5 * 3_600_000 },
         random: () => 0,
         signal: new AbortController().signal,
         onProgress: ({ part }) => parts.push(part),

@@ -23,9 +23,9 @@ export function busyStream(source: LiveSource, clock: Clock): { pages: number; s
     for (let from = options.range?.from ?? 0; ;) {
       options.signal?.throwIfAborted();
       await clock.sleep(100);
-      stored.push(event(clock.now(), `busy ${busy.pages++}`));
+      stored.push(event(clock.nowMs(), `busy ${busy.pages++}`));
       const events = stored.filter(({ timestamp }) => timestamp >= from);
-      from = clock.now() + 1;
+      from = clock.nowMs() + 1;
       yield { events, next: String(busy.pages) };
     }
   };

@@ -3,7 +3,7 @@ import { liveForOneSession } from '../../../../src/sources/tail/livePolicy';
 import { tailEvents, type TailState } from '../../../../src/sources/tail/tail';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { HumanError } from '../../../../src/sources/humanError';
-import { endOfTime } from '../../../../src/sources/model/timeRange';
+import { endOfTimeMs } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { VirtualClock } from '../../../fixtures/virtualClock';
 import { MemorySource } from '../fetch/memorySource';
@@ -31,7 +31,7 @@ describe('a live tail', () => {
   async function runTail(
     milliseconds: number,
     since = nowMs - 60_000,
-    until = endOfTime,
+    until = endOfTimeMs,
   ): Promise<string[]> {
     const texts: string[] = [];
     const { signal } = stopping;
@@ -40,8 +40,8 @@ describe('a live tail', () => {
     for await (const events of tailEvents({
       source,
       cluster,
-      since: () => since,
-      until: () => until,
+      sinceMs: () => since,
+      untilMs: () => until,
       clock,
       signal,
       onState,
@@ -56,7 +56,7 @@ describe('a live tail', () => {
 
   const temporaryError = (message: string) =>
     new HumanError(message, 'retry', { nature: 'passing' });
-  const deliver = (name: string, text: string, time = clock.now()): SessionStep => {
+  const deliver = (name: string, text: string, time = clock.nowMs()): SessionStep => {
     source.add(name, event(time, text));
     return { sent: [[name, event(time, text)]] };
   };
@@ -65,7 +65,7 @@ describe('a live tail', () => {
     it(`fails soon after its end time if a ${nature} error persists`, async () => {
       source.add('hsm-a', event(nowMs - 1000, 'before'));
       source.beforePage = () => {
-        if (clock.now() > nowMs + 5000) throw new HumanError('No.', undefined, { nature });
+        if (clock.nowMs() > nowMs + 5000) throw new HumanError('No.', undefined, { nature });
       };
       const reading = runTail(180_000, nowMs - 60_000, nowMs + 10_000);
       await assert.rejects(reading, /could not be read up to the end time.* No\.$/);
@@ -150,7 +150,7 @@ describe('a live tail', () => {
     source.add('hsm-a');
     source.sessions = [
       (second) => {
-        if (second === 4) source.add('hsm-a', event(clock.now(), 'left out'));
+        if (second === 4) source.add('hsm-a', event(clock.nowMs(), 'left out'));
         return second === 5 ? deliver('hsm-a', 'sent') : { sent: [] };
       },
     ];
@@ -169,7 +169,7 @@ describe('a live tail', () => {
         (second) => {
           if (second === 2) return deliver('hsm-a', 'a');
           if (second < 4) return { sent: [] };
-          source.add('hsm-a', event(clock.now(), 'in the gap'));
+          source.add('hsm-a', event(clock.nowMs(), 'in the gap'));
           return end;
         },
         (second) => (second === 3 ? deliver('hsm-a', 'b') : { sent: [] }),
@@ -244,9 +244,9 @@ describe('a live tail', () => {
     const minuteMs = 60_000;
     source.sessions = [
       (second) => {
-        if (second === 30) return deliver('hsm-a', 'sent', clock.now() - 20 * minuteMs);
+        if (second === 30) return deliver('hsm-a', 'sent', clock.nowMs() - 20 * minuteMs);
         if (second < 60) return { sent: [] };
-        source.add('hsm-a', event(clock.now() - 30 * minuteMs, 'in the gap'));
+        source.add('hsm-a', event(clock.nowMs() - 30 * minuteMs, 'in the gap'));
         return 'ends';
       },
     ];
@@ -267,8 +267,9 @@ describe('a live tail', () => {
     source.add('hsm-a');
     source.sessions = [(second) => (second < 9 ? { sent: [] } : deliver('hsm-a', `${second}`))];
     const times = [12_000, 60_000].map((time) => nowMs + time) as [number, number];
-    whyNotLive = () => (clock.now() > times[0] && clock.now() < times[1] ? 'It costs.' : undefined);
-    void clock.sleep(30_000).then(() => source.add('hsm-a', event(clock.now(), 'polled')));
+    whyNotLive = () =>
+      clock.nowMs() > times[0] && clock.nowMs() < times[1] ? 'It costs.' : undefined;
+    void clock.sleep(30_000).then(() => source.add('hsm-a', event(clock.nowMs(), 'polled')));
 
     const texts = await runTail(90_000);
     assert.deepEqual(texts.slice(0, 6), ['9', '10', '11', '12', '13', 'polled']);
@@ -292,7 +293,9 @@ describe('a live tail', () => {
     source.sessions = [
       (second) => {
         if (second !== 3) return { sent: [] };
-        const all = Array.from({ length: 5 }, (_, index) => event(clock.now() + index, `${index}`));
+        const all = Array.from({ length: 5 }, (_, index) =>
+          event(clock.nowMs() + index, `${index}`),
+        );
         source.add('hsm-a', ...all);
         return { sent: [['hsm-a', all[0]!]], sampled: true };
       },
@@ -331,7 +334,7 @@ describe('a live tail', () => {
   it('switches to polling for good after three hours if it cannot tell that anyone is watching @slow', async () => {
     source.add('hsm-a');
     whyNotLive = liveForOneSession(clock);
-    void clock.sleep(3.5 * hourMs).then(() => source.add('hsm-a', event(clock.now(), 'polled')));
+    void clock.sleep(3.5 * hourMs).then(() => source.add('hsm-a', event(clock.nowMs(), 'polled')));
 
     assert.deepEqual(await runTail(4 * hourMs), ['polled']);
     assert.deepEqual(
@@ -352,7 +355,7 @@ describe('a live tail', () => {
 
   it('stays live through a long network outage', async () => {
     source.add('hsm-a');
-    const isOffline = () => clock.now() > nowMs + 3000 && clock.now() < nowMs + 300_000;
+    const isOffline = () => clock.nowMs() > nowMs + 3000 && clock.nowMs() < nowMs + 300_000;
     source.beforePage = () => {
       if (isOffline()) throw temporaryError('No network.');
     };
@@ -373,7 +376,7 @@ describe('a live tail', () => {
       if (source.sessionCount === 2) source.add('hsm-a', event(nowMs + 10, 'meanwhile'));
     };
     source.sessions[3] = () => ({ sent: [] });
-    void clock.sleep(20_000).then(() => source.add('hsm-a', event(clock.now(), 'meanwhile')));
+    void clock.sleep(20_000).then(() => source.add('hsm-a', event(clock.nowMs(), 'meanwhile')));
 
     assert.deepEqual(await texts, ['a', 'meanwhile']);
     assert.ok(states.some(({ trouble }) => trouble?.message === 'Expired.'));
@@ -395,7 +398,7 @@ describe('a tail with a wrong local clock', () => {
     const source = Object.assign(new LiveSource(clock), { clockAhead: -aheadMs });
     source.add('hsm-a', event(nowMs - 100_000, 'old'));
     source.sessions = [
-      (second) => ({ sent: [['hsm-a', event(clock.now() - aheadMs, `live ${second}`)]] }),
+      (second) => ({ sent: [['hsm-a', event(clock.nowMs() - aheadMs, `live ${second}`)]] }),
     ];
     const texts: string[] = [];
     const { signal } = stopping;
@@ -403,7 +406,7 @@ describe('a tail with a wrong local clock', () => {
     for await (const events of tailEvents({
       source,
       cluster,
-      since: (time) => time - 5000,
+      sinceMs: (time) => time - 5000,
       clock,
       signal,
     })) {
@@ -421,7 +424,7 @@ describe('a tail with a wrong local clock', () => {
     source.sessions = [
       (second) => {
         if (second !== 3) return { sent: [] };
-        const live = event(clock.now() - aheadMs, 'live');
+        const live = event(clock.nowMs() - aheadMs, 'live');
         source.add('hsm-new', live);
         return { sent: [['hsm-new', live]] };
       },
@@ -432,7 +435,7 @@ describe('a tail with a wrong local clock', () => {
     for await (const events of tailEvents({
       source,
       cluster,
-      since: (time) => time - 5000,
+      sinceMs: (time) => time - 5000,
       clock,
       signal: stopping.signal,
     })) {
@@ -460,7 +463,7 @@ describe('a tail with a wrong local clock', () => {
       source,
       cluster,
       streams: ['hsm-a'],
-      since: (time) => time - 5000,
+      sinceMs: (time) => time - 5000,
       clock,
       signal: stopping.signal,
     })) {

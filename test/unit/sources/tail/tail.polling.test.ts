@@ -37,7 +37,7 @@ describe('a tail by polling', () => {
       source,
       cluster,
       streams: ['hsm-a'],
-      since: () => nowMs - 5000,
+      sinceMs: () => nowMs - 5000,
       clock,
       signal,
       ...options,
@@ -76,7 +76,7 @@ describe('a tail by polling', () => {
     for await (const events of tailEvents({
       source,
       cluster,
-      since: () => nowMs - 5000,
+      sinceMs: () => nowMs - 5000,
       ordersBacklog: true,
       clock,
       signal,
@@ -92,7 +92,7 @@ describe('a tail by polling', () => {
       const source = new LiveSource(clock);
       const expired = new MemorySource([event(nowMs, 'recovered')], 10);
       expired.beforePage = () => {
-        if (clock.now() < nowMs + 60_000) throw new EndlessPagesError('GetLogEvents', 100);
+        if (clock.nowMs() < nowMs + 60_000) throw new EndlessPagesError('GetLogEvents', 100);
       };
       source.streamsByName.set('hsm-a', expired);
       source.add('hsm-b', event(nowMs, 'other'));
@@ -102,7 +102,7 @@ describe('a tail by polling', () => {
         cluster,
         clock,
         signal: stopping.signal,
-        since: () => nowMs - 5000,
+        sinceMs: () => nowMs - 5000,
         whyNotLive: () => 'Not asked for.',
         onState: ({ unasked }) => unasked && seen.add(unasked.replace(/\..*/, '')),
         onCurrent: () => stopping.abort(),
@@ -119,7 +119,7 @@ describe('a tail by polling', () => {
     });
 
     it('fails if it has an end time', () =>
-      assert.rejects(followBoth({ until: () => nowMs + 1000 }), EndlessPagesError));
+      assert.rejects(followBoth({ untilMs: () => nowMs + 1000 }), EndlessPagesError));
   });
 
   it('finds a late event within a minute', async () => {
@@ -139,15 +139,15 @@ describe('a tail by polling', () => {
     const source = new MemorySource([event(nowMs - 30 * minuteMs, 'old'), event(nowMs, 'a')], 10);
     source.beforePage = (requestCount) => {
       if (requestCount === 20) source.add([event(nowMs - 20 * minuteMs, 'late')]);
-      if (requestCount === 60) source.add([event(clock.now() - 59 * minuteMs, 'later')]);
-      if (requestCount === 90) source.add([event(clock.now() - 70 * minuteMs, 'too late')]);
-      if (requestCount === 120) source.add([event(clock.now(), 'b')]);
+      if (requestCount === 60) source.add([event(clock.nowMs() - 59 * minuteMs, 'later')]);
+      if (requestCount === 90) source.add([event(clock.nowMs() - 70 * minuteMs, 'too late')]);
+      if (requestCount === 120) source.add([event(clock.nowMs(), 'b')]);
       if (requestCount > 200) stopping.abort();
     };
     const received: [string, boolean][] = [];
     const { signal } = stopping;
     const options = { source, cluster, streams: ['hsm-a'], clock, signal };
-    for await (const events of tailEvents({ ...options, since: () => from })) {
+    for await (const events of tailEvents({ ...options, sinceMs: () => from })) {
       received.push(...events.map((one): [string, boolean] => [one.event.message, one.isLate]));
     }
     assert.deepEqual(received, [
@@ -165,11 +165,18 @@ describe('a tail by polling', () => {
     const end = nowMs + 30_000;
     const texts: string[] = [];
     const { signal } = stopping;
-    for await (const events of tailEvents({ source, cluster, since: () => nowMs, clock, signal })) {
+    for await (const events of tailEvents({
+      source,
+      cluster,
+      sinceMs: () => nowMs,
+      clock,
+      signal,
+    })) {
       texts.push(...events.map(({ event: { message } }) => message));
-      const second = Math.floor((clock.now() - nowMs) / 1000);
-      if (busy.seconds < second) source.add('quiet', event(clock.now(), `quiet ${busy.seconds++}`));
-      if (clock.now() > end || texts.length > 2000) stopping.abort();
+      const second = Math.floor((clock.nowMs() - nowMs) / 1000);
+      if (busy.seconds < second)
+        source.add('quiet', event(clock.nowMs(), `quiet ${busy.seconds++}`));
+      if (clock.nowMs() > end || texts.length > 2000) stopping.abort();
     }
 
     const quiet = texts.filter((text) => text.startsWith('quiet'));
@@ -220,7 +227,7 @@ describe('a tail by polling', () => {
     source.read = async function* (_stream, { range = { from: 0, to: 0 } }) {
       await Promise.resolve();
       const first = Math.max(0, Math.ceil(((range.from - nowMs) * perSecond) / 1000));
-      const end = Math.floor(((Math.min(range.to, clock.now()) - nowMs) * perSecond) / 1000);
+      const end = Math.floor(((Math.min(range.to, clock.nowMs()) - nowMs) * perSecond) / 1000);
       for (let from = first; from < end; from += 10_000) {
         const events = [];
         for (let index = from; index < Math.min(end, from + 10_000); index++) {
@@ -228,7 +235,7 @@ describe('a tail by polling', () => {
         }
         yield { events, next: 'next' };
       }
-      if (clock.now() > nowMs + 600_000) stopping.abort();
+      if (clock.nowMs() > nowMs + 600_000) stopping.abort();
     };
     const heaps: number[] = [];
     const { signal } = stopping;
@@ -236,7 +243,7 @@ describe('a tail by polling', () => {
       source,
       cluster,
       streams: ['hsm-a'],
-      since: () => nowMs,
+      sinceMs: () => nowMs,
       clock,
       signal,
     })) {

@@ -22,7 +22,7 @@ describe('the scheduler of the explorer’s model', () => {
   ) {
     const model = emptyExplorer(cluster);
     const inputs = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
-    const foreground = { now: () => inputs.now, pause: () => Promise.resolve(), sliceMs: 0 };
+    const foreground = { nowMs: () => inputs.now, pause: () => Promise.resolve(), sliceMs: 0 };
     const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
     const scheduler = new ModelScheduler(
       model,

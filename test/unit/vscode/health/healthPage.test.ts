@@ -22,7 +22,7 @@ describe('the page of a health view', () => {
   });
 
   it('draws no line over a gap, nor where an HSM was replaced', () => {
-    const { times, series } = chart(
+    const { timesSeconds, series } = chart(
       pageOf([
         sessionsOf('hsm-a', [
           [0, 1],
@@ -34,7 +34,7 @@ describe('the page of a health view', () => {
       ]),
       'HsmSessionCount',
     );
-    assert.deepEqual(times, [0, 60, 120, 540, 600]);
+    assert.deepEqual(timesSeconds, [0, 60, 120, 540, 600]);
     assert.deepEqual(series[0]?.values, [1, 2, null, 3, 4]);
     assert.deepEqual(series[1]?.values, [null, null, null, null, 7]);
   });
@@ -65,7 +65,7 @@ describe('the page of a health view', () => {
       metricName: 'LoginFailed',
       hsm: undefined,
       state: 'OK',
-      changed: Date.UTC(2026, 2, 26, 7, 26),
+      changedMs: Date.UTC(2026, 2, 26, 7, 26),
       comparison: 'GreaterThanOrEqualToThreshold',
       threshold: 5,
       compares: 'value',
@@ -116,15 +116,19 @@ describe('the page of a health view', () => {
       { kind: 'alarm', value: 5, label: 'alarm many\\u202e > 5' },
     ]);
     assert.deepEqual(shades, [
-      { from: 0, to: 120, alarm: 'many\\u202e' },
-      { from: 180, to: 240, alarm: 'many\\u202e' },
+      { fromSeconds: 0, toSeconds: 120, alarm: 'many\\u202e' },
+      { fromSeconds: 180, toSeconds: 240, alarm: 'many\\u202e' },
     ]);
-    const on = { ...sessionAlarm, state: 'ALARM' as const, changed: 10 * minuteMs, threshold: 100 };
+    const on = {
+      ...sessionAlarm,
+      state: 'ALARM' as const,
+      changedMs: 10 * minuteMs,
+      threshold: 100,
+    };
     assert.deepEqual(
-      chart(pageOf([points], { alarms: [on] }), 'HsmSessionCount').shades.map(({ from, to }) => [
-        from,
-        to,
-      ]),
+      chart(pageOf([points], { alarms: [on] }), 'HsmSessionCount').shades.map(
+        ({ fromSeconds, toSeconds }) => [fromSeconds, toSeconds],
+      ),
       [[600, 1200]],
     );
   });
@@ -192,7 +196,7 @@ describe('the page of a health view', () => {
     ];
     assert.deepEqual(
       chart(pageOf([points], { alarms: [sessionAlarm], alarmTimes }), 'HsmSessionCount').shades,
-      [{ from: 300, to: 420, alarm: 'many\\u202e' }],
+      [{ fromSeconds: 300, toSeconds: 420, alarm: 'many\\u202e' }],
     );
   });
 

@@ -76,7 +76,8 @@ describe('the timeline of a health view', () => {
       const log: AuditLog = streams.find(({ stream }) => stream === location.stream)!.log;
       const found = [...Array(log.length).keys()].find(
         (one) =>
-          log.table.time(one) === location.time && log.table.sequence(one) === location.sequence,
+          log.table.timeUsecs(one) === location.timeUsecs &&
+          log.table.sequence(one) === location.sequence,
       );
       assert.equal(log.table.opcode(found!), timeline.kinds[timeline.kind[row]!]);
     }
@@ -96,7 +97,7 @@ describe('the timeline of a health view', () => {
 
   it('assumes that an unread time range may have events', async () => {
     const { streams, trail } = await load();
-    const cut = streams.map((one) => ({ ...one, cutAt: 10_000 }));
+    const cut = streams.map((one) => ({ ...one, cutAtMs: 10_000 }));
     const events = buildTimelineEvents(cut, trail, 5000);
     const all = cut.map(({ stream }) => stream);
     assert.deepEqual(events.sourcesWithin({ from: 0, to: 1 }), { streams: all, hasTrail: true });
@@ -145,7 +146,7 @@ describe('the timeline of a health view', () => {
     const events = Array.from({ length: count }, (_, index) => ({
       ...call,
       name: `Call${index}`,
-      time: index * 1000,
+      timeMs: index * 1000,
     }));
     const { kind, kinds } = buildTimelineEvents([], events).timeline;
     assert.equal(kinds[kind[count - 1]!], `Call${count - 1}`);

@@ -115,8 +115,8 @@ describe('the events of a timeline', () => {
       new AbortController().signal,
       () => Promise.resolve(),
     );
-    for await (const { streams, trailCutAt, notes } of events) {
-      loaded.push([streams.length, trailCutAt, notes.slice(1)]);
+    for await (const { streams, trailCutAtMs, notes } of events) {
+      loaded.push([streams.length, trailCutAtMs, notes.slice(1)]);
       release?.();
     }
     assert.deepEqual(loaded, [

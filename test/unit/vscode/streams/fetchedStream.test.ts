@@ -33,7 +33,7 @@ describe('a stream that is open', () => {
       address,
       () => source,
       store,
-      () => clock.now(),
+      () => clock.nowMs(),
     );
   /** Closes the window and reopens it after a delay. */
   const reopen = async (laterMs = 0): Promise<void> => {
@@ -62,14 +62,14 @@ describe('a stream that is open', () => {
     await fetched.load();
     const before = fetched.eventCount;
     assert.equal(await fetched.loadNewer(), 0);
-    const changedBefore = fetched.changed;
+    const changedBefore = fetched.changedMs;
 
     const later = [{ ...last, message: 'late beside it' }, ...events(20, 50)];
     source.add(later);
     assert.equal(await fetched.loadNewer(), later.length);
     assert.equal(fetched.eventCount, before + later.length);
     assert.ok(fetched.text.endsWith(text(later)));
-    assert.ok(fetched.changed > changedBefore);
+    assert.ok(fetched.changedMs > changedBefore);
     assert.equal(await fetched.loadNewer(), 0);
 
     while ((await fetched.loadOlder()) > 0);

@@ -39,7 +39,7 @@ describe('the text of a stream', () => {
   it('inserts a late event in time order', () => {
     const text = new StreamText();
     text.addOlder(events(10, 20, 50), true);
-    assert.equal(text.newerFrom, 0);
+    assert.equal(text.newerFromMs, 0);
     assert.equal(text.startNewerRead()(events(10, 20, 30, 50)), 1);
     assert.deepEqual(messagesOf(text), ['at 10', 'at 20', 'at 30', 'at 50']);
   });
@@ -47,9 +47,9 @@ describe('the text of a stream', () => {
   it('polls from just after its first millisecond, because an older page may share that millisecond', () => {
     const text = new StreamText();
     text.addOlder(events(10, 20), false);
-    assert.equal(text.newerFrom, 11);
+    assert.equal(text.newerFromMs, 11);
     text.addOlder(events(5, 10), true);
-    assert.equal(text.newerFrom, 11);
+    assert.equal(text.newerFromMs, 11);
     assert.equal(text.startNewerRead()(events(20)), 0);
     assert.deepEqual(messagesOf(text), ['at 5', 'at 10', 'at 10', 'at 20']);
   });
@@ -58,7 +58,7 @@ describe('the text of a stream', () => {
     const text = new StreamText();
     text.addOlder(events(1), true);
     text.startNewerRead()(events(1, 5 * minuteMs, 9 * minuteMs));
-    assert.equal(text.newerFrom, 8 * minuteMs);
+    assert.equal(text.newerFromMs, 8 * minuteMs);
     assert.equal(text.startNewerRead()(events(9 * minuteMs)), 0);
   });
 

@@ -10,7 +10,7 @@ import { verbOf } from '../../../record/commands';
 import { noEvent, type EventRef, type TimedEvent } from '../../../record/recordLog';
 import { readSharing, formatUnnamedUser } from '../../../record/sharing';
 import type { NamedKey } from '../../../record/names/clusterNames';
-import { firstSeen } from '../../../record/names/listedKeys';
+import { firstSeenUsecs } from '../../../record/names/listedKeys';
 import { findLockouts } from './lockedUsers';
 import {
   buildNamedState,
@@ -37,6 +37,7 @@ export interface InventoryKey extends NamedKeyState, HsmPresence {
   readonly inferredOwner: string | null;
   /** Whom it is shared with, if the log has shares that no listing has caught up with. */
   readonly inferredSharedWith: readonly string[] | null;
+  /** Unix µs. */
   readonly lastExport: number | null;
   readonly exportEvent: EventRef | undefined;
   /** Whether that event names another key too, which may be the exported one. */
@@ -46,7 +47,7 @@ export interface InventoryKey extends NamedKeyState, HsmPresence {
 }
 
 export interface InventoryUser extends NamedUserState, HsmPresence {
-  /** When wrong passwords probably locked the user, unless something shows that it is not locked. */
+  /** When wrong passwords probably locked the user, unless something shows that it is not locked. Unix µs. */
   readonly lockedOut: number | null;
 }
 
@@ -54,7 +55,7 @@ export interface ClusterInventory extends NamedState {
   readonly keys: readonly InventoryKey[];
   readonly users: readonly InventoryUser[];
   /** No event is missing after this time; -Infinity if the log begins with the cluster and has no gap. */
-  readonly completeSince: number;
+  readonly completeSinceUsecs: number;
 }
 
 /** Whether a key outlasts its connection. One of unknown kind may. */
@@ -75,7 +76,7 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
     const isMissing = !isMixed && others.some((hsm) => facts.wroteAfter(hsm, made ?? Infinity));
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
-  const completeSince = findCompleteSince(facts, at);
+  const completeSinceUsecs = findCompleteSince(facts, at);
   const exports = new Map<ExactNumber, TimedEvent>();
   yield* visitCommands(facts, state, 'export', (handle, event) => exports.set(handle, event));
   const shares = new Map<ExactNumber, TimedEvent[]>();
@@ -85,12 +86,15 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
     const handle = toExactNumber(BigInt(key.handle));
     const listed = names.key(handle, at);
     const last = exports.get(handle);
-    const isOwn = ({ time }: TimedEvent): boolean => time >= beginOf(facts, key, listed, at);
+    const isOwn = ({ timeUsecs }: TimedEvent): boolean =>
+      timeUsecs >= beginOf(facts, key, listed, at);
     const own = last && isOwn(last) ? last : undefined;
-    const listedAt = listed?.sharedWith ? Math.min(listed.listing.time.at, facts.record.last) : NaN;
+    const listedAt = listed?.sharedWith
+      ? Math.min(listed.listing.time.at, facts.record.lastUsecs)
+      : NaN;
     const unlisted = shares
       .get(handle)
-      ?.filter((one) => isOwn(one) && !(one.time <= listedAt && listedAt <= at));
+      ?.filter((one) => isOwn(one) && !(one.timeUsecs <= listedAt && listedAt <= at));
     // A spread with further members is several times slower.
     keys.push(
       Object.assign({}, key, presenceOf(key), {
@@ -98,10 +102,10 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
         match: listed?.match ?? null,
         inferredOwner: key.owner === null ? key.madeBy : null,
         inferredSharedWith: unlisted ? applyShares(unlisted, key, facts, state) : null,
-        lastExport: own?.time ?? null,
+        lastExport: own?.timeUsecs ?? null,
         exportEvent: own?.ref,
         isExportUnsure: own !== undefined && facts.otherKeyOf(own.ref) !== undefined,
-        isFullyLogged: key.made !== null && key.made >= completeSince,
+        isFullyLogged: key.made !== null && key.made >= completeSinceUsecs,
       }),
     );
   });
@@ -116,7 +120,7 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
       lockedOut: isRefuted ? null : lockout,
     } as const);
   });
-  return { ...state, keys, users, completeSince };
+  return { ...state, keys, users, completeSinceUsecs };
 }
 
 /** The users and keys at the end of the audited period. */
@@ -125,14 +129,16 @@ export function inventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
 }
 
 function readInventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
-  return buildInventory(facts, buildNamedState(facts.record, facts.end));
+  return buildInventory(facts, buildNamedState(facts.record, facts.endUsecs));
 }
 
 /** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
 function findCompleteSince(facts: RecordFacts, time: number): number {
   const { isMixed, isFromStart } = facts.record;
   if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
-  return facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.first);
+  return (
+    facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.firstUsecs)
+  );
 }
 
 /** Only a verbose list gives the coverage, and the owner with it. */
@@ -150,14 +156,14 @@ function applyShares(
   state: NamedState,
 ): readonly string[] | null {
   let recipients: Map<string, string> | undefined;
-  for (const { ref, time } of shares) {
+  for (const { ref, timeUsecs } of shares) {
     const { operation, users } = readSharing(record, ref);
     for (const { id, name } of users) {
       recipients ??= new Map(sharedWith?.map((one) => [record.userName(one), one]));
       const user = name ?? formatUnnamedUser(id);
       const isGone =
         name !== undefined &&
-        !state.users.some((one) => one.name === name && (one.made ?? 0) <= time);
+        !state.users.some((one) => one.name === name && (one.made ?? 0) <= timeUsecs);
       // An earlier share may have had only the id.
       recipients.delete(formatUnnamedUser(id));
       if (operation === 'unshare' || isGone) recipients.delete(user);
@@ -178,9 +184,9 @@ function* visitCommands(
   if (refs.length === 0) return;
   const handles = new Set(keys.map(({ handle }) => toExactNumber(BigInt(handle))));
   yield* eachInSteps(refs.length, (index) => {
-    const [ref = noEvent, time = NaN] = [refs[index], times[index]];
+    const [ref = noEvent, timeUsecs = NaN] = [refs[index], times[index]];
     for (const handle of [facts.keysOf(ref)[0] ?? -1, facts.otherKeyOf(ref) ?? -1])
-      if (time <= at && handles.has(handle)) visit(handle, { ref, time });
+      if (timeUsecs <= at && handles.has(handle)) visit(handle, { ref, timeUsecs });
   });
 }
 
@@ -194,5 +200,5 @@ function beginOf(
   if (made !== null) return made;
   if (listed?.inLog === 'unseen' && event === undefined) return listed.from;
   const entry = record.keys.withHandleAt(toExactNumber(BigInt(handle)), at);
-  return entry === undefined ? -Infinity : firstSeen(entry);
+  return entry === undefined ? -Infinity : firstSeenUsecs(entry);
 }

@@ -34,7 +34,7 @@ export class ActionRow implements FactRow<Columns> {
   constructor(
     private readonly facts: RecordFacts,
     readonly event: EventRef,
-    readonly time: number,
+    readonly timeUsecs: number,
   ) {}
 
   /** The documented name. */
@@ -52,13 +52,13 @@ export class ActionRow implements FactRow<Columns> {
 
   /** Whether its target is a crypto user created in the same login. Such an account has access to no older key. */
   get isOnOwnNewUser(): boolean {
-    const { created } = this.facts.userAt(this.user ?? '', this.time) ?? {};
-    const creation = created && new ActionRow(this.facts, created.event, created.time);
+    const { created } = this.facts.userAt(this.user ?? '', this.timeUsecs) ?? {};
+    const creation = created && new ActionRow(this.facts, created.event, created.timeUsecs);
     return creation?.createsAdmin === false && creation.login?.event === this.login?.event;
   }
 
   get isActivation(): boolean {
-    return this.facts.userAt(this.user ?? '', this.time)?.activated?.event === this.event;
+    return this.facts.userAt(this.user ?? '', this.timeUsecs)?.activated?.event === this.event;
   }
 
   get sharing(): Sharing {
@@ -100,10 +100,10 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get labelledKeys(): readonly MentionedKey[] {
-    const { facts, event, time } = this;
+    const { facts, event, timeUsecs } = this;
     const other = facts.otherKeyOf(event);
-    const or = other !== undefined && { or: facts.mentionKey(other, time) };
-    return facts.keysOf(event).map((handle) => ({ ...facts.mentionKey(handle, time), ...or }));
+    const or = other !== undefined && { or: facts.mentionKey(other, timeUsecs) };
+    return facts.keysOf(event).map((handle) => ({ ...facts.mentionKey(handle, timeUsecs), ...or }));
   }
 
   /** Its handles, plus the second candidate if the event does not show which key is meant. */
@@ -113,7 +113,9 @@ export class ActionRow implements FactRow<Columns> {
 
   get labelledWrappingKey(): MentionedKey | undefined {
     const { wrappingKey } = this;
-    return wrappingKey === undefined ? undefined : this.facts.mentionKey(wrappingKey, this.time);
+    return wrappingKey === undefined
+      ? undefined
+      : this.facts.mentionKey(wrappingKey, this.timeUsecs);
   }
 
   get keyKind(): KeyEntry['kind'] {
@@ -128,16 +130,18 @@ export class ActionRow implements FactRow<Columns> {
 
   /** The command that had deleted its persistent key, if the handle named no key at that time. */
   get keyDeletion(): EventRef | undefined {
-    const { facts, event, time } = this;
+    const { facts, event, timeUsecs } = this;
     const { kind, ended } =
-      facts.record.keys.withHandleAt(facts.keysOf(event)[0] ?? 0, time - 1) ?? {};
-    return kind !== 'session' && ended !== undefined && ended.time < time ? ended.event : undefined;
+      facts.record.keys.withHandleAt(facts.keysOf(event)[0] ?? 0, timeUsecs - 1) ?? {};
+    return kind !== 'session' && ended !== undefined && ended.timeUsecs < timeUsecs
+      ? ended.event
+      : undefined;
   }
 
   /** In µs; a lower bound if the key is older than the log. */
   get keyAge(): number | undefined {
     const { key } = this;
-    return key && this.facts.ageOf(key, this.time);
+    return key && this.facts.ageOf(key, this.timeUsecs);
   }
 
   /** The key that wrapped an exported key, if the log names it. */
@@ -148,7 +152,7 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get wrappingEntry(): KeyEntry | undefined {
-    return this.facts.record.keys.withHandleAt(this.wrappingKey ?? 0, this.time);
+    return this.facts.record.keys.withHandleAt(this.wrappingKey ?? 0, this.timeUsecs);
   }
 
   /** The event that names the wrapping key. */
@@ -164,21 +168,21 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   private get approvals(): number | undefined {
-    const { facts, event, time, actor } = this;
+    const { facts, event, timeUsecs, actor } = this;
     const { record } = facts;
     const { length } = record.approvalsOf(event);
     if (length > 0) return length;
     // The token is submitted between the login and the command.
     if (actor.name === undefined || actor.login === undefined) return undefined;
     const hadToken = record.hadToken(event);
-    if (facts.isPart || facts.lacksOtherHsms(time)) {
+    if (facts.isPart || facts.lacksOtherHsms(timeUsecs)) {
       // Only the logout shows that this HSM executed the commands, and so would have seen the token.
       const hsmLogin = record.hsmLoginOf(event);
       if (hadToken || hsmLogin === undefined || hsmLogin.named === hsmLogin.from) return undefined;
     }
     const gaps = facts.gapsBetween(
-      record.timeOf(actor.login),
-      time,
+      record.usecsOf(actor.login),
+      timeUsecs,
       hadToken ? undefined : this.hsm,
     );
     return gaps.length > 0 ? undefined : 0;
@@ -188,13 +192,13 @@ export class ActionRow implements FactRow<Columns> {
     const { actor, facts } = this;
     if (actor.name === undefined || actor.login === undefined) return undefined;
     const event = facts.originalOf(actor.login);
-    return { user: actor.name, time: facts.record.timeOf(event), event };
+    return { user: actor.name, timeUsecs: facts.record.usecsOf(event), event };
   }
 
   /** Whether its key was created or imported in the same login, or else by the same unnamed sender. */
   get isOnKeyOfLogin(): boolean {
     const { created } = this.key ?? {};
-    const creation = created && new ActionRow(this.facts, created.event, created.time);
+    const creation = created && new ActionRow(this.facts, created.event, created.timeUsecs);
     if (this.sender === undefined || creation?.sender !== this.sender) return false;
     return creation.login?.event === this.login?.event;
   }
@@ -211,7 +215,7 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   value(column: Columns): FactValue {
-    const { facts, event, time } = this;
+    const { facts, event, timeUsecs } = this;
     switch (column) {
       case 'opcode':
       case 'by':
@@ -224,12 +228,12 @@ export class ActionRow implements FactRow<Columns> {
       case 'hsmAge': {
         const { hsm: own } = this;
         const hsm = facts.record.hsms.find(({ name }) => name === own);
-        return hsm === undefined ? undefined : time - hsm.first;
+        return hsm === undefined ? undefined : timeUsecs - hsm.firstUsecs;
       }
       case 'ownAccount':
         return this.isOwnAccount;
       case 'quorumAge':
-        return facts.quorumAge(time);
+        return facts.quorumAge(timeUsecs);
       case 'key':
         return this.handles[0];
       case 'wrappingKey':

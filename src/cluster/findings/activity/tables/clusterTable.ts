@@ -10,19 +10,19 @@ import type { FactRow, TableRows } from './factRow';
 type Columns = ColumnOf<'cluster'>;
 
 export function* readClusterRows(facts: RecordFacts): TableRows {
-  if (facts.record.first <= facts.end) yield new ClusterRow(facts);
+  if (facts.record.firstUsecs <= facts.endUsecs) yield new ClusterRow(facts);
 }
 
 class ClusterRow implements FactRow<Columns> {
   readonly sure = 'inferred';
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly involved = {};
 
   constructor(
     private readonly facts: RecordFacts,
     private readonly isAboutHsms = false,
   ) {
-    this.time = facts.end;
+    this.timeUsecs = facts.endUsecs;
   }
 
   adaptTo(where: Where): ClusterRow {
@@ -30,9 +30,9 @@ class ClusterRow implements FactRow<Columns> {
   }
 
   value(column: Columns): FactValue {
-    const { facts, time } = this;
-    if (column === 'hsms') return facts.isPart ? undefined : facts.hsmsAt(time).length;
-    return facts.showsAllUsers ? facts.countOfficers(time) : undefined;
+    const { facts, timeUsecs } = this;
+    if (column === 'hsms') return facts.isPart ? undefined : facts.hsmsAt(timeUsecs).length;
+    return facts.showsAllUsers ? facts.countOfficers(timeUsecs) : undefined;
   }
 
   /** The latest changes to the number of officers. */
@@ -46,23 +46,23 @@ class ClusterRow implements FactRow<Columns> {
         return [created, isCited ? activated : undefined, ended];
       })
       .filter((one) => one !== undefined)
-      .filter(({ time }) => time <= this.time);
+      .filter(({ timeUsecs }) => timeUsecs <= this.timeUsecs);
     changes.sort(byTime);
     return changes.slice(-5).map(({ event }) => event);
   }
 
   get gaps(): readonly HsmGap[] {
-    return this.facts.gapsBetween(-Infinity, this.time);
+    return this.facts.gapsBetween(-Infinity, this.timeUsecs);
   }
 
   get sentence(): string {
     if (this.isAboutHsms) {
-      const { length } = this.facts.hsmsAt(this.time);
+      const { length } = this.facts.hsmsAt(this.timeUsecs);
       return length === 1
         ? l10n.t('The cluster has 1 HSM.')
         : l10n.t('The cluster has {0} HSMs.', length);
     }
-    const count = this.facts.countOfficers(this.time);
+    const count = this.facts.countOfficers(this.timeUsecs);
     return count === 1
       ? l10n.t('The cluster has 1 admin.')
       : l10n.t('The cluster has {0} admins.', count);

@@ -12,7 +12,7 @@ import {
 import type { NamedKey } from '../../../record/names/clusterNames';
 import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../inventory/inventory';
 import { keyColumns, buildInventoryCell } from '../inventory/inventoryColumns';
-import { endsBeforeListing, firstSeen } from '../../../record/names/listedKeys';
+import { endsBeforeListing, firstSeenUsecs } from '../../../record/names/listedKeys';
 import type { EventRef } from '../../../record/recordLog';
 import { formatLength } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
@@ -29,15 +29,15 @@ export function* readCurrentKeyRows(facts: RecordFacts): TableRows {
 }
 
 export function* listCurrentKeys(facts: RecordFacts): Steps<readonly CurrentKeyRow[]> {
-  const { keys, completeSince } = yield* inventoryAtEnd(facts);
-  const table = { facts, completeSince, columns: keyColumns() };
+  const { keys, completeSinceUsecs } = yield* inventoryAtEnd(facts);
+  const table = { facts, completeSinceUsecs, columns: keyColumns() };
   return keys.filter(mayBePersistent).map((key) => new CurrentKeyRow(table, key));
 }
 
 /** What all rows share. */
 interface Table {
   readonly facts: RecordFacts;
-  readonly completeSince: number;
+  readonly completeSinceUsecs: number;
   readonly columns: ReturnType<typeof keyColumns>;
 }
 
@@ -51,8 +51,8 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     private readonly mentioned: readonly string[] = [],
   ) {}
 
-  get time(): number {
-    return this.table.facts.end;
+  get timeUsecs(): number {
+    return this.table.facts.endUsecs;
   }
 
   get involved(): Involved {
@@ -65,7 +65,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   }
 
   get mention(): MentionedKey {
-    return this.table.facts.mentionKey(this.handle, this.time);
+    return this.table.facts.mentionKey(this.handle, this.timeUsecs);
   }
 
   private get handle(): ExactNumber {
@@ -73,7 +73,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   }
 
   private get listed(): NamedKey | undefined {
-    return this.table.facts.record.names.key(this.handle, this.time);
+    return this.table.facts.record.names.key(this.handle, this.timeUsecs);
   }
 
   adaptTo(where: Where): CurrentKeyRow {
@@ -102,9 +102,9 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   }
 
   private get age(): DurationBounds {
-    const { key, time } = this;
-    if (key.made !== null) return { least: time - key.made, most: time - key.made };
-    return { least: Math.max(0, time - this.knownSince), most: Infinity };
+    const { key, timeUsecs } = this;
+    if (key.made !== null) return { least: timeUsecs - key.made, most: timeUsecs - key.made };
+    return { least: Math.max(0, timeUsecs - this.knownSince), most: Infinity };
   }
 
   /**
@@ -118,21 +118,22 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     const isOnlyListed = listed?.inLog === 'unseen' && this.key.event === undefined;
     // It may have been created after the log was saved.
     if (isOnlyListed && endsBeforeListing(record, listed.listing.time)) return Infinity;
-    const entry = isOnlyListed ? undefined : record.keys.withHandleAt(this.handle, this.time);
-    const seen = entry === undefined ? (listed?.listing.time.at ?? Infinity) : firstSeen(entry);
+    const entry = isOnlyListed ? undefined : record.keys.withHandleAt(this.handle, this.timeUsecs);
+    const seen =
+      entry === undefined ? (listed?.listing.time.at ?? Infinity) : firstSeenUsecs(entry);
     if (record.isFromStart || entry?.appeared !== undefined || facts.lacksOtherHsms(seen))
       return seen;
     // An earlier key may have had its handle.
     const entries = record.keys.withHandle(this.handle);
-    if (entries.length > 0 && firstSeen(entries.at(0)) < seen) return seen;
-    return Math.min(seen, facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.first);
+    if (entries.length > 0 && firstSeenUsecs(entries.at(0)) < seen) return seen;
+    return Math.min(seen, facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.firstUsecs);
   }
 
   /** The time since the last export. It is a range, because missing events may hide a later export. */
   private get sinceExport(): DurationBounds {
-    const { key, time, table } = this;
-    const most = key.lastExport === null ? Infinity : time - key.lastExport;
-    const least = Math.min(most, Math.max(0, time - table.completeSince));
+    const { key, timeUsecs, table } = this;
+    const most = key.lastExport === null ? Infinity : timeUsecs - key.lastExport;
+    const least = Math.min(most, Math.max(0, timeUsecs - table.completeSinceUsecs));
     return { least: key.isFullyLogged ? most : least, most };
   }
 

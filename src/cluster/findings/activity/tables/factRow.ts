@@ -7,8 +7,7 @@ import type { FactValue, Where } from '../../rules/values';
 /** A login, by the event that recorded it first. */
 export interface LoginEvent {
   readonly user: string;
-  /** Unix µs. */
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly event: EventRef;
 }
 
@@ -23,12 +22,11 @@ export interface Involved {
 
 /** A row that rules are tested against. Expensive values are computed on demand. */
 export interface FactRow<Column extends string = string> {
-  /** Unix µs. */
-  readonly time: number;
+  readonly timeUsecs: number;
   /** The end of a row that lasts, such as a gap. */
-  readonly last?: number | undefined;
+  readonly lastUsecs?: number | undefined;
   /** For a state: when it began, if that is known. A review from before then does not cover it. */
-  readonly since?: number | undefined;
+  readonly sinceUsecs?: number | undefined;
   /** What it adds to the numbers that a review records or compares. */
   readonly amounts?:
     | (Pick<ReviewCounts, 'refusals' | 'missing' | 'retentionDays'> & {

@@ -23,7 +23,7 @@ export function* readKeyRows(facts: RecordFacts, where: Where): TableRows {
   yield* eachInSteps(keys.length, (index) => {
     const key = keys.at(index);
     const { kind, created } = key;
-    if (created === undefined || created.time >= facts.to) return;
+    if (created === undefined || created.timeUsecs >= facts.toUsecs) return;
     rows.push(new KeyRow(facts, key, created, copying));
     const missing = kind === 'token' ? findHsmsWithoutKey(facts, key, created) : undefined;
     if (missing !== undefined) copying.all++;
@@ -44,40 +44,42 @@ function findHsmsWithoutKey(
   key: KeyEntry,
   created: Change,
 ): readonly Hsm[] | undefined {
-  const copyDeadline = created.time + copyDelayUsecs;
-  const members = facts.hsmsAt(created.time);
+  const copyDeadline = created.timeUsecs + copyDelayUsecs;
+  const members = facts.hsmsAt(created.timeUsecs);
   const canDecide =
     facts.canCompareHsms &&
     members.length > 1 &&
-    !(key.ended !== undefined && key.ended.time < copyDeadline);
+    !(key.ended !== undefined && key.ended.timeUsecs < copyDeadline);
   if (!canDecide) return undefined;
   // If only a key list says that the key is persistent, trust that list's cluster coverage too.
   const listed = key.kind === 'token' ? undefined : facts.record.names.keyOf(key);
   if (listed?.isToken === true && listed.inconsistent?.includes('cluster-coverage') !== true)
     return [];
   const { marks } = key;
-  const isJoining = ({ first, firstLogin }: Hsm): boolean => {
-    if (created.time - first >= reconnectUsecs) return false;
-    const login = facts.record.hsmLoginOf(created.event)?.login.known ?? Infinity;
-    return first > facts.first + copyDelayUsecs && login + copyDelayUsecs < firstLogin;
+  const isJoining = ({ firstUsecs, firstLoginUsecs }: Hsm): boolean => {
+    if (created.timeUsecs - firstUsecs >= reconnectUsecs) return false;
+    const login = facts.record.hsmLoginOf(created.event)?.login.knownUsecs ?? Infinity;
+    return (
+      firstUsecs > facts.firstUsecs + copyDelayUsecs && login + copyDelayUsecs < firstLoginUsecs
+    );
   };
   const unseen = members.filter(
     (hsm) =>
       !marks.some((mark) => mark.hsm === hsm) &&
-      !hsm.restores.some(({ at }) => at > created.time) &&
+      !hsm.restores.some(({ atUsecs }) => atUsecs > created.timeUsecs) &&
       !isJoining(hsm),
   );
   const missing = unseen.filter(
     (hsm) =>
-      facts.wroteAfter(hsm, created.time) &&
-      facts.gapsBetween(created.time, copyDeadline, hsm.name).length === 0,
+      facts.wroteAfter(hsm, created.timeUsecs) &&
+      facts.gapsBetween(created.timeUsecs, copyDeadline, hsm.name).length === 0,
   );
   return missing.length === 0 && unseen.length > 0 ? undefined : missing;
 }
 
 class KeyRow implements FactRow<Columns> {
   readonly sure = 'inferred';
-  readonly time: number;
+  readonly timeUsecs: number;
 
   constructor(
     private readonly facts: RecordFacts,
@@ -85,7 +87,7 @@ class KeyRow implements FactRow<Columns> {
     private readonly created: Change,
     private readonly copying: CopyCounts,
   ) {
-    this.time = created.time;
+    this.timeUsecs = created.timeUsecs;
   }
 
   get event(): EventRef {
@@ -131,7 +133,7 @@ class KeyRow implements FactRow<Columns> {
     const summary = l10n.t(
       '{0} created {1}.',
       formatSender(by),
-      formatKeys([facts.mentionKey(key.handle, created.time)]),
+      formatKeys([facts.mentionKey(key.handle, created.timeUsecs)]),
     );
     if (missing.length === 0) return summary;
     return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing))}`;

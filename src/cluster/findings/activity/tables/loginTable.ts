@@ -25,9 +25,10 @@ export function* readLoginRows(facts: RecordFacts, { user = '*' }: Where): Table
 
 /** Undefined if the log has only the logout, or if the login is after the audited period. */
 export function toLoginRow(facts: RecordFacts, login: Login): LoginRow | undefined {
-  const { since, event } = login;
-  if (since === undefined || event === undefined || !(since < facts.to)) return undefined;
-  return new LoginRow(facts, login, since, event);
+  const { sinceUsecs, event } = login;
+  if (sinceUsecs === undefined || event === undefined || !(sinceUsecs < facts.toUsecs))
+    return undefined;
+  return new LoginRow(facts, login, sinceUsecs, event);
 }
 
 export class LoginRow implements FactRow<Columns> {
@@ -36,7 +37,7 @@ export class LoginRow implements FactRow<Columns> {
   constructor(
     private readonly facts: RecordFacts,
     private readonly login: Login,
-    readonly time: number,
+    readonly timeUsecs: number,
     readonly event: EventRef,
   ) {}
 
@@ -49,8 +50,8 @@ export class LoginRow implements FactRow<Columns> {
   }
 
   get involved(): Involved {
-    const { user, hsm, time, event } = this;
-    return { users: [user], hsms: [hsm], login: { user, time, event } };
+    const { user, hsm, timeUsecs, event } = this;
+    return { users: [user], hsms: [hsm], login: { user, timeUsecs, event } };
   }
 
   get failures(): WrongPasswords {
@@ -58,7 +59,7 @@ export class LoginRow implements FactRow<Columns> {
   }
 
   value(column: Columns): FactValue {
-    const { facts, login, time } = this;
+    const { facts, login, timeUsecs } = this;
     switch (column) {
       case 'user':
       case 'hsm':
@@ -68,7 +69,7 @@ export class LoginRow implements FactRow<Columns> {
       case 'failuresBefore':
         return this.failures.count;
       case 'otherOfficers':
-        return facts.countOfficers(time, login.user);
+        return facts.countOfficers(timeUsecs, login.user);
     }
   }
 
@@ -82,14 +83,14 @@ export class LoginRow implements FactRow<Columns> {
       isHsmName(this.hsm) || this.facts.record.hsms.length > 1
         ? l10n.t('{0} logged in to {1}', user, formatHsm(this.hsm))
         : l10n.t('{0} logged in', user);
-    const { first, count } = this.failures;
-    if (first === undefined) return `${login}.`;
+    const { firstUsecs, count } = this.failures;
+    if (firstUsecs === undefined) return `${login}.`;
     if (count() === 1) return l10n.t('{0} after a wrong password.', login);
     return l10n.t(
       '{0} after {1} wrong passwords in {2}.',
       login,
       formatInteger(count()),
-      formatLength(this.time - first),
+      formatLength(this.timeUsecs - firstUsecs),
     );
   }
 }

@@ -10,7 +10,7 @@ import {
   findHoldingHsms,
   isOnHsm,
   lastMark,
-  lastMomentWithHsm,
+  lastMomentWithHsmUsecs,
   lastRestore,
   type Change,
 } from '../../../record/tables/presence';
@@ -26,12 +26,15 @@ import type { FactRow, Involved, TableRows } from './factRow';
 type Columns = ColumnOf<'users'>;
 
 export function* readUserRows(facts: RecordFacts, where: Where = {}): TableRows {
-  const { record, end } = facts;
-  const lastHsmTime = lastMomentWithHsm(record.hsms, end);
-  const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended - 1 : []));
+  const { record, endUsecs } = facts;
+  const lastHsmTime = lastMomentWithHsmUsecs(record.hsms, endUsecs);
+  const ends = record.hsms.flatMap(({ endedUsecs = Infinity }) =>
+    endedUsecs <= endUsecs ? endedUsecs - 1 : [],
+  );
   ends.sort((one, other) => other - one);
   // If all HSMs were deleted, compare them just before each of the last deletions, so that findings do not vanish.
-  const moments = lastHsmTime < end ? ends.filter((time) => lastHsmTime - time < hourUsecs) : [end];
+  const moments =
+    lastHsmTime < endUsecs ? ends.filter((time) => lastHsmTime - time < hourUsecs) : [endUsecs];
   for (const user of record.users) {
     const rowAt = (time: number): UserRow => new UserRow(facts, user, time);
     const last = rowAt(lastHsmTime);
@@ -52,7 +55,7 @@ export function lossGuidance(): Guidance {
 
 class UserRow implements FactRow<Columns> {
   readonly sure = 'inferred';
-  readonly time: number;
+  readonly timeUsecs: number;
   readonly on: readonly Hsm[];
   readonly loss: Change | undefined;
 
@@ -63,14 +66,14 @@ class UserRow implements FactRow<Columns> {
     private readonly at: number,
     private readonly isAboutHsms = true,
   ) {
-    this.time = facts.end;
+    this.timeUsecs = facts.endUsecs;
     this.on = findHoldingHsms(user, facts.record.hsms, at) ?? [];
-    this.loss = findUserLoss(facts.record, user, facts.end);
+    this.loss = findUserLoss(facts.record, user, facts.endUsecs);
   }
 
-  get since(): number | undefined {
-    if (this.on.length === 0) return this.loss?.time;
-    return this.missingOn.length > 0 ? (this.deletion ?? this.user.created)?.time : undefined;
+  get sinceUsecs(): number | undefined {
+    if (this.on.length === 0) return this.loss?.timeUsecs;
+    return this.missingOn.length > 0 ? (this.deletion ?? this.user.created)?.timeUsecs : undefined;
   }
 
   get involved(): Involved {
@@ -84,7 +87,7 @@ class UserRow implements FactRow<Columns> {
   /** The user's deletion, unless it came after the HSMs are compared. */
   get deletion(): Change | undefined {
     const { ended } = this.user;
-    return ended !== undefined && ended.time <= this.at ? ended : undefined;
+    return ended !== undefined && ended.timeUsecs <= this.at ? ended : undefined;
   }
 
   get missingOn(): readonly Hsm[] {
@@ -100,9 +103,9 @@ class UserRow implements FactRow<Columns> {
   /** Whether no gap could hide a newer backup than the one the HSM seems to be restored from. */
   private isContentKnown(hsm: Hsm): boolean {
     const { facts } = this;
-    const { at, backup } = lastRestore(hsm, this.at) ?? {};
-    if (at === undefined || typeof backup !== 'object') return true;
-    return facts.gapsBetween(backup.at, at).length === 0;
+    const { atUsecs, backup } = lastRestore(hsm, this.at) ?? {};
+    if (atUsecs === undefined || typeof backup !== 'object') return true;
+    return facts.gapsBetween(backup.atUsecs, atUsecs).length === 0;
   }
 
   /**
@@ -111,26 +114,29 @@ class UserRow implements FactRow<Columns> {
    */
   private isMissingOn(hsm: Hsm, time: number): boolean {
     const { facts, user } = this;
-    const changedAt = Math.max(user.created?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
+    const changedAt = Math.max(
+      user.created?.timeUsecs ?? -Infinity,
+      this.deletion?.timeUsecs ?? -Infinity,
+    );
     if (isOnHsm(user, hsm, time) || time <= changedAt + copyDelayUsecs) return false;
     const restore = lastRestore(hsm, time);
     const mark = lastMark(user.marks, hsm, time);
-    if (mark?.isThere === false && mark.time >= (restore?.at ?? -Infinity)) return true;
+    if (mark?.isThere === false && mark.timeUsecs >= (restore?.atUsecs ?? -Infinity)) return true;
     if (changedAt === -Infinity || facts.gapsBetween(changedAt, time, hsm.name).length > 0)
       return false;
-    if (restore === undefined || restore.at <= changedAt) {
-      return hsm.first <= changedAt && facts.wroteAfter(hsm, changedAt);
+    if (restore === undefined || restore.atUsecs <= changedAt) {
+      return hsm.firstUsecs <= changedAt && facts.wroteAfter(hsm, changedAt);
     }
     if (!this.isContentKnown(hsm)) return false;
     const { backup } = restore;
     if (typeof backup === 'string') return backup === 'nothing';
-    return backup.at <= changedAt || this.isMissingOn(backup.hsm, backup.at);
+    return backup.atUsecs <= changedAt || this.isMissingOn(backup.hsm, backup.atUsecs);
   }
 
   /** Whether the last HSM lacked the user. */
   private get isGone(): boolean {
     const { hsms } = this.facts.record;
-    return !findHoldingHsms(this.user, hsms, lastMomentWithHsm(hsms, this.time))?.length;
+    return !findHoldingHsms(this.user, hsms, lastMomentWithHsmUsecs(hsms, this.timeUsecs))?.length;
   }
 
   /** When the user was last logged in, or else created. */
@@ -138,7 +144,7 @@ class UserRow implements FactRow<Columns> {
     const { facts, user } = this;
     const login = facts.lastLoginOf(user.name);
     const first = user.created ?? user.appeared;
-    const since = first?.time ?? facts.record.first;
+    const since = first?.timeUsecs ?? facts.record.firstUsecs;
     return login !== undefined && login.until >= since
       ? { time: login.until, event: login.event }
       : { time: since, event: first?.event };
@@ -146,7 +152,7 @@ class UserRow implements FactRow<Columns> {
 
   /** How long the user has certainly been inactive, in µs. */
   private get silence(): number {
-    return this.time - Math.max(this.lastSeen.time, this.facts.completeSince);
+    return this.timeUsecs - Math.max(this.lastSeen.time, this.facts.completeSinceUsecs);
   }
 
   value(column: Columns): FactValue {
@@ -164,7 +170,7 @@ class UserRow implements FactRow<Columns> {
 
   get events(): readonly EventRef[] {
     const { created, passwords } = this.user;
-    const password = passwords.findLast(({ time }) => time <= this.time);
+    const password = passwords.findLast(({ timeUsecs }) => timeUsecs <= this.timeUsecs);
     const end = this.on.length === 0 ? this.loss : this.deletion;
     const changes = [created, password, end].flatMap((one) => one?.event ?? []);
     const { event } = this.lastSeen;
@@ -175,9 +181,9 @@ class UserRow implements FactRow<Columns> {
   get gaps(): readonly HsmGap[] {
     const since =
       this.missingOn.length > 0
-        ? (this.user.created?.time ?? this.facts.record.first)
+        ? (this.user.created?.timeUsecs ?? this.facts.record.firstUsecs)
         : this.lastSeen.time;
-    return this.facts.gapsBetween(since, this.time);
+    return this.facts.gapsBetween(since, this.timeUsecs);
   }
 
   get clause(): { readonly who: string; readonly action: string } {
@@ -192,7 +198,7 @@ class UserRow implements FactRow<Columns> {
       return { who, action: l10n.t('has not logged in for {0}', silence) };
     }
     const [differs, outlives] =
-      this.at === this.time
+      this.at === this.timeUsecs
         ? ['exists on {0}, but not on {1}', 'was deleted, but still exists on {0}']
         : [
             this.isGone

@@ -10,7 +10,7 @@ import type { AssumptionTally } from '../../../record/tables/assumptionTally';
 import type { AuditContext } from '../../activity/auditContext';
 import { keyRules } from '../../activity/actRules';
 import type { RuleId } from '../../rules/rule';
-import { endOf } from '../../../series';
+import { endUsecsOf } from '../../../series';
 import { filterExplanation } from '../events/missingEvents';
 import * as explained from './explained';
 import * as measures from './measures';
@@ -120,7 +120,7 @@ const definitions = {
     readings:
       'Either these HSMs were deleted and write no marker, or they are cut off or the ends of their logs were removed. CloudTrail shows each DeleteHsm.',
     rules: ['hsm-silent'],
-    explains: ({ rows }, { facts }) => endOf(rows) >= facts.end,
+    explains: ({ rows }, { facts }) => endUsecsOf(rows) >= facts.endUsecs,
     measure: measures.countEndMarkers,
   },
   'rare-gaps': {

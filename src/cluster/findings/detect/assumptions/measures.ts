@@ -12,7 +12,7 @@ import { AssumptionTally } from '../../../record/tables/assumptionTally';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { dayOf, eachInSteps, startOf, visitInSteps } from '../../../series';
+import { dayOf, eachInSteps, startUsecsOf, visitInSteps } from '../../../series';
 import { findHsmSilences } from '../events/silentHsms';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */
@@ -42,7 +42,7 @@ function* countOccasions(
 ): Steps<AssumptionTally> {
   const occasions = new AssumptionTally(leastShare);
   const visit = (event: EventRef): void => {
-    const time = facts.record.timeOf(event);
+    const time = facts.record.usecsOf(event);
     const isHeld = test(event, time);
     if (isHeld !== undefined) occasions.add(isHeld, time);
   };
@@ -56,7 +56,7 @@ export function* countKnownOpcodes({ facts }: AuditContext): Steps<AssumptionTal
   for (const opcode of facts.events.opcodes.keys()) {
     const events = facts.events.withCopies(opcode);
     if (!isUnknownOpcode(opcode)) occasions.addHeld(events.length);
-    else for (const event of events) occasions.add(false, facts.record.timeOf(event));
+    else for (const event of events) occasions.add(false, facts.record.usecsOf(event));
     yield;
   }
   return occasions;
@@ -80,7 +80,7 @@ export function countSamePartition({ facts }: AuditContext): Steps<AssumptionTal
 export function countApprovals({ facts }: AuditContext): Steps<AssumptionTally> {
   const changes = sampleCommands(facts, 'create-user', 'delete-user', 'change-password');
   return countOccasions(changes, 0, facts, (event, time) => {
-    if (facts.originalOf(event) !== event || !(time > facts.firstQuorum)) return undefined;
+    if (facts.originalOf(event) !== event || !(time > facts.firstQuorumUsecs)) return undefined;
     const row = new ActionRow(facts, event, time);
     const approvals = row.isOwnAccount === false ? row.value('approvals') : undefined;
     return approvals === undefined ? undefined : approvals !== 0;
@@ -119,9 +119,10 @@ export function* countLoggedCopies(context: AuditContext): Steps<AssumptionTally
   return yield* countOccasions(events, 0.5, facts, (event, time) => {
     const row = new ActionRow(facts, event, time);
     const { created } = row.key ?? {};
-    if (created === undefined || Math.abs(time - created.time) >= copyDelayUsecs) return undefined;
+    if (created === undefined || Math.abs(time - created.timeUsecs) >= copyDelayUsecs)
+      return undefined;
     if (!facts.canCompareHsms || facts.hsmsAt(time).length < 2) return undefined;
-    if (!facts.isComplete(created.time, time + copyDelayUsecs)) return undefined;
+    if (!facts.isComplete(created.timeUsecs, time + copyDelayUsecs)) return undefined;
     return isNear(commandOf(row) === 'extract-key' ? insertions : extractions, time);
   });
 }
@@ -131,7 +132,7 @@ function* readTimes(command: ReplayCommand, facts: RecordFacts): Steps<Float64Ar
   const events = facts.events.ofCommand(command);
   // Each time overwrites its event, to save memory.
   const times: Float64Array = events;
-  const read = (at: number): number => (times[at] = facts.record.timeOf(events[at] ?? noEvent));
+  const read = (at: number): number => (times[at] = facts.record.usecsOf(events[at] ?? noEvent));
   yield* eachInSteps(times.length, read, 16_384);
   return times.sort();
 }
@@ -141,34 +142,38 @@ export function readExtractionTimes({ facts }: AuditContext): Steps<Float64Array
 }
 
 /** @param times ascending */
-export function isNear(times: ArrayLike<number>, time: number): boolean {
-  return (times[firstAtLeast(times, time - copyDelayUsecs)] ?? Infinity) <= time + copyDelayUsecs;
+export function isNear(times: ArrayLike<number>, timeUsecs: number): boolean {
+  return (
+    (times[firstAtLeast(times, timeUsecs - copyDelayUsecs)] ?? Infinity) <=
+    timeUsecs + copyDelayUsecs
+  );
 }
 
 /** Counts the HSMs whose logs end with a marker, among those that end while the others go on. */
 export function* countEndMarkers(context: AuditContext): Steps<AssumptionTally> {
-  const { record, to, isPart, canCompareHsms } = context.facts;
+  const { record, toUsecs, isPart, canCompareHsms } = context.facts;
   const occasions = new AssumptionTally(0.5);
-  for (const { ended = Infinity } of record.hsms) if (ended < to) occasions.add(true, ended);
+  for (const { endedUsecs = Infinity } of record.hsms)
+    if (endedUsecs < toUsecs) occasions.add(true, endedUsecs);
   if (isPart || !canCompareHsms || record.hsms.length < 2) return occasions;
   for (const { rows, isOpen } of yield* context.shared(findHsmSilences))
-    if (isOpen) occasions.add(false, startOf(rows.slice(-1)));
+    if (isOpen) occasions.add(false, startUsecsOf(rows.slice(-1)));
   return occasions;
 }
 
 /** Counts each HSM's days without a small gap. The assumption fails only if such gaps are frequent. */
 export function* countGaplessDays({ facts, thresholds }: AuditContext): Steps<AssumptionTally> {
-  const { record, to, isPart, end } = facts;
+  const { record, toUsecs, isPart, endUsecs } = facts;
   const gaps = record.gaps.filter(
-    (gap) => !gap.isBeginning && gap.to < to && gap.last - gap.first < thresholds.smallGap,
+    (gap) => !gap.isBeginning && gap.to < toUsecs && gap.last - gap.first < thresholds.smallGap,
   );
   const occasions = new AssumptionTally(gaps.length < thresholds.frequentGaps ? 0 : 1);
   if (isPart || !facts.canCompareHsms) return occasions;
   const byHsm = groupBy(gaps, ({ hsm }) => hsm);
-  for (const { name, first, last } of record.hsms) {
+  for (const { name, firstUsecs, lastUsecs } of record.hsms) {
     const missed = new Set(byHsm.get(name)?.map((gap) => dayOf(gap.to)));
     for (const one of missed) occasions.add(false, one * dayUsecs);
-    occasions.addHeld(dayOf(Math.min(last, end)) - dayOf(first) + 1 - missed.size);
+    occasions.addHeld(dayOf(Math.min(lastUsecs, endUsecs)) - dayOf(firstUsecs) + 1 - missed.size);
     yield;
   }
   return occasions;

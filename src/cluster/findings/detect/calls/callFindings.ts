@@ -14,13 +14,13 @@ import { isSerious } from '../../rules/rule';
 import {
   dayOf,
   distinct,
-  endOf,
+  endUsecsOf,
   longestPause,
   splitRuns,
-  startOf,
-  itemTimes,
+  startUsecsOf,
+  itemTimesUsecs,
 } from '../../../series';
-import { isOpen, findingTime, type Finding } from '../finding';
+import { isOpen, findingStartUsecs, type Finding } from '../finding';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import { callRules, classifyCalls, explainUncountedHsms, type ClassifiedCall } from './callRules';
 import { describeCalls } from './callWording';
@@ -55,10 +55,10 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
   const all = sources.map(({ calls }) => calls);
   const [unread] = all.flatMap((one) => one.unread ?? []);
   if (unread !== undefined) return unread;
-  let covered = Math.max(facts.from, facts.first);
+  let covered = Math.max(facts.fromUsecs, facts.firstUsecs);
   for (const { from, to, isLookUp } of all.toSorted((one, other) => one.from - other.from)) {
     // A file does not say which period it covers, so that is taken from its events.
-    if (covered >= facts.end || from > to) continue;
+    if (covered >= facts.endUsecs || from > to) continue;
     if (isLookUp && from > covered)
       return l10n.t(
         'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
@@ -68,11 +68,11 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
       return l10n.t(
         'The saved CloudTrail events have no call of CloudHSM from {0} to {1}, so that time may be missing.',
         formatUtcDay(covered),
-        formatUtcDay(Math.min(from, facts.end)),
+        formatUtcDay(Math.min(from, facts.endUsecs)),
       );
     covered = Math.max(covered, to);
   }
-  return covered + dayUsecs < facts.end || all.every(({ from, to }) => from > to)
+  return covered + dayUsecs < facts.endUsecs || all.every(({ from, to }) => from > to)
     ? l10n.t(
         'The saved CloudTrail events have no call of CloudHSM after {0}, so that time may be missing.',
         formatUtcDay(covered),
@@ -90,15 +90,15 @@ function explainUnreadRegions(
   { all, sources }: ClusterCalls,
 ): string | undefined {
   const copies = all.filter(
-    ({ name, event, time }) =>
-      name === 'CopyBackupToRegion' && !event.rejection && !(time >= facts.to),
+    ({ name, event, timeUsecs }) =>
+      name === 'CopyBackupToRegion' && !event.rejection && !(timeUsecs >= facts.toUsecs),
   );
   const isRead = (region: string): boolean => {
     const saved = sources.map(({ calls }) => calls).filter((one) => one.regions?.has(region));
-    const first = copies.find(({ recipients }) => recipients.includes(region))?.time ?? NaN;
+    const first = copies.find(({ recipients }) => recipients.includes(region))?.timeUsecs ?? NaN;
     return (
       saved.some(({ from }) => from <= first + dayUsecs) &&
-      saved.some(({ to }) => to + dayUsecs >= facts.end)
+      saved.some(({ to }) => to + dayUsecs >= facts.endUsecs)
     );
   };
   const unread = distinct(copies.flatMap((one) => one.recipients)).filter((one) => !isRead(one));
@@ -134,14 +134,15 @@ function judgeHabit(
 ): Habit {
   const { facts, thresholds } = context;
   const occasions = splitRuns(own, thresholds.occasionPause, dayUsecs);
-  const dated = own.filter(({ time }) => time > 0);
-  const isRoutine = context.isRegular(itemTimes(dated));
+  const dated = own.filter(({ timeUsecs }) => timeUsecs > 0);
+  const isRoutine = context.isRegular(itemTimesUsecs(dated));
   const rule = own[0]?.rule;
   const isUpkeep = rule === 'backup-copied' || rule === 'backup-deleted';
   const known = calls.sources.reduce((least, one) => Math.min(least, one.calls.from), Infinity);
   const wasRunning =
     isRoutine &&
-    startOf(dated) - Math.max(known, facts.first) <= 2 * longestPause(itemTimes(dated));
+    startUsecsOf(dated) - Math.max(known, facts.firstUsecs) <=
+      2 * longestPause(itemTimesUsecs(dated));
   const sizes = occasions.map(({ length }) => length).sort((one, other) => one - other);
   const limit = manyCallsFactor * (sizes[sizes.length >> 1] ?? 0);
   const [reported, usual]: [(readonly ClassifiedCall[])[], ClassifiedCall[][]] = [[], []];
@@ -149,7 +150,7 @@ function judgeHabit(
     const report = (how: Partial<ClassifiedCall>) =>
       reported.push(occasion.map((one) => ({ ...one, ...how })));
     const isRepeat = isRoutine && at > 0;
-    if (!(startOf(occasion) > 0)) report({});
+    if (!(startUsecsOf(occasion) > 0)) report({});
     else if (isRoutine && occasion.length > limit)
       report({ why: l10n.t('That is far more than this identity usually does at once.') });
     else if (isUpkeep && (wasRunning || isRepeat)) usual.push(occasion);
@@ -158,13 +159,13 @@ function judgeHabit(
     else if (isRepeat) report({ level: 'low', why: l10n.t('This identity does that regularly.') });
     // CloudTrail's history slides, so the oldest call differs every night. The incident is named after the habit
     // instead.
-    else report({ isStanding: wasRunning && known > facts.first && rule !== 'hsm-changed' });
+    else report({ isStanding: wasRunning && known > facts.firstUsecs && rule !== 'hsm-changed' });
   }
   return { reported, usual: usual.flat() };
 }
 
 function buildGroup(calls: readonly ClassifiedCall[], found: readonly Finding[]): ObservationGroup {
-  const { rule = 'call-refused', level, why, time = NaN } = calls[0] ?? {};
+  const { rule = 'call-refused', level, why, timeUsecs = NaN } = calls[0] ?? {};
   // The level is low if `few-hsms` already reports the empty cluster.
   const isReported =
     rule === 'last-hsm-deleted' &&
@@ -174,15 +175,15 @@ function buildGroup(calls: readonly ClassifiedCall[], found: readonly Finding[])
         one.measure?.measured === 0 &&
         isOpen(one) &&
         isSerious(one.level) &&
-        Math.abs(findingTime(one) - time) < dayUsecs / 24,
+        Math.abs(findingStartUsecs(one) - timeUsecs) < dayUsecs / 24,
     );
   const members = calls.map((call) => {
     const { event, name, recipients } = call;
     return call.isStanding === true
       ? { subject: [callerOf(call), name, ...recipients].join(' '), call }
       : {
-          subject: `${event.who ?? ''} ${name} ${event.id ?? call.time}`,
-          time: call.time || undefined,
+          subject: `${event.who ?? ''} ${name} ${event.id ?? call.timeUsecs}`,
+          timeUsecs: call.timeUsecs || undefined,
           call,
         };
   });
@@ -195,24 +196,24 @@ function buildGroup(calls: readonly ClassifiedCall[], found: readonly Finding[])
 }
 
 function buildRoutine(all: readonly ClassifiedCall[], { facts }: AuditContext): readonly Routine[] {
-  const calls = all.filter(({ time }) => dayOf(time) <= dayOf(facts.end));
+  const calls = all.filter(({ timeUsecs }) => dayOf(timeUsecs) <= dayOf(facts.endUsecs));
   const [first] = calls;
-  if (first === undefined || endOf(calls) < facts.from) return [];
+  if (first === undefined || endUsecsOf(calls) < facts.fromUsecs) return [];
   const what =
     first.rule === 'backup-copied'
       ? l10n.t('copies backups to {0}', formatNames(first.recipients) || l10n.t('another region'))
       : l10n.t('deletes backups');
-  const days = groupBy(calls, ({ time }) => dayOf(time) * dayUsecs);
+  const days = groupBy(calls, ({ timeUsecs }) => dayOf(timeUsecs) * dayUsecs);
   return [
     {
       ...{ user: undefined, isOf: () => false, verb: 'backup', object: 'cluster', what },
       who: formatSender(callerOf(first)),
-      howOften: formatRate(Float64Array.from(itemTimes(calls))),
+      howOften: formatRate(Float64Array.from(itemTimesUsecs(calls))),
       count: calls.length,
-      first: first.time,
-      last: endOf(calls),
+      firstUsecs: first.timeUsecs,
+      lastUsecs: endUsecsOf(calls),
       events: new Float64Array() as EventRefs,
-      perDay: Array.from(days, ([start, own]) => ({ day: start, count: own.length })),
+      perDay: Array.from(days, ([start, own]) => ({ dayStartUsecs: start, count: own.length })),
     },
   ];
 }

@@ -78,13 +78,13 @@ export function classifyCalls(facts: RecordFacts, calls: ClusterCalls): readonly
         return { rule: 'hsm-changed' };
       case 'DeleteHsm': {
         deleted.add(hsm);
-        const isLast = call.isTied && isEmptied(facts, call.time, added, deleted);
+        const isLast = call.isTied && isEmptied(facts, call.timeUsecs, added, deleted);
         return { rule: isLast ? 'last-hsm-deleted' : 'hsm-changed' };
       }
     }
   };
   return calls.all.flatMap((call) => {
-    const ruled = call.time >= facts.to ? undefined : classify(call);
+    const ruled = call.timeUsecs >= facts.toUsecs ? undefined : classify(call);
     return ruled === undefined ? [] : { ...call, ...ruled };
   });
 }
@@ -94,7 +94,7 @@ export function explainUncountedHsms(facts: RecordFacts): string | undefined {
   const { record } = facts;
   const lack = explainLack(facts, 'whole log');
   if (lack !== undefined) return lack;
-  if (record.hsms.length === 1 && facts.lacksOtherHsms(record.last - 1))
+  if (record.hsms.length === 1 && facts.lacksOtherHsms(record.lastUsecs - 1))
     return l10n.t('The logs of the other HSMs are missing.');
   return record.hsms.some((hsm) => hsmId(hsm) === undefined)
     ? l10n.t('It needs logs that are named after their HSMs.')
@@ -109,8 +109,10 @@ function isEmptied(
   deleted: ReadonlySet<string | undefined>,
 ): boolean {
   const { hsms } = facts.record;
-  if (!(time >= facts.first) || explainUncountedHsms(facts) !== undefined) return false;
-  const gone = new Set(hsms.filter(({ ended = Infinity }) => ended <= time).map(hsmId));
-  const logged = hsms.filter((hsm) => hsm.first <= time || facts.lacksBeginning(hsm)).map(hsmId);
+  if (!(time >= facts.firstUsecs) || explainUncountedHsms(facts) !== undefined) return false;
+  const gone = new Set(hsms.filter(({ endedUsecs = Infinity }) => endedUsecs <= time).map(hsmId));
+  const logged = hsms
+    .filter((hsm) => hsm.firstUsecs <= time || facts.lacksBeginning(hsm))
+    .map(hsmId);
   return [...added, ...logged].every((id) => deleted.has(id) || gone.has(id));
 }

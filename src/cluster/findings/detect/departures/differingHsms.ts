@@ -22,7 +22,7 @@ import {
   isMajority,
   lengthOf,
   splitRuns,
-  startOf,
+  startUsecsOf,
 } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { isStillGoing } from '../events/refusals';
@@ -36,7 +36,7 @@ class PartialRow extends ActionRow {
     readonly activity: Activity,
     readonly index: number,
   ) {
-    super(facts, activity.refs.at(index), activity.timeAt(index));
+    super(facts, activity.refs.at(index), activity.usecsAt(index));
   }
 
   override get involved(): Involved {
@@ -119,11 +119,11 @@ function* findPartialLogins(
     const { activity, index = 0 } = own.at(-1) ?? {};
     const isOngoing = isStillGoing(own, index + 1 !== activity?.count, context);
     const user = activity?.user ?? '';
-    const time = startOf(own);
+    const time = startUsecsOf(own);
     const { passwords = [], created } = context.facts.userAt(user, time) ?? {};
-    const change = passwords.findLast((one) => one.time < time) ?? created;
+    const change = passwords.findLast((one) => one.timeUsecs < time) ?? created;
     // The last change to the user is to blame only if no login has worked on all HSMs since.
-    const isFirst = change !== undefined && activity?.indexAt(change.time) === own[0]?.index;
+    const isFirst = change !== undefined && activity?.indexAt(change.timeUsecs) === own[0]?.index;
     const causedBy = isFirst ? change.event : undefined;
     const why = (): string => l10n.t('The HSMs disagree on this user or its password.');
     yield { ...reportDifference(own, 'logins'), isOngoing, causedBy, repeatKey: activity, why };
@@ -164,19 +164,21 @@ function* findPartialRows(
 /** Whether an HSM that has no copy of an act should have one, and no gap could hide it. */
 function hasMissed(hsm: Hsm, row: PartialRow, context: AuditContext): boolean {
   const { facts } = context;
-  const { time, activity } = row;
-  if (!isServing(hsm, time, context)) return false;
-  if (facts.gapsBetween(time - copyDelayUsecs, time + copyDelayUsecs, hsm.name).length > 0)
+  const { timeUsecs, activity } = row;
+  if (!isServing(hsm, timeUsecs, context)) return false;
+  if (
+    facts.gapsBetween(timeUsecs - copyDelayUsecs, timeUsecs + copyDelayUsecs, hsm.name).length > 0
+  )
     return false;
   // A refusal shows that the HSM was working, even if it is the last event of its log.
   return activity.verb === 'login'
     ? hasRefused(hsm, row, facts)
-    : facts.wroteAfter(hsm, time) && !isAlreadyDone(row, hsm, facts);
+    : facts.wroteAfter(hsm, timeUsecs) && !isAlreadyDone(row, hsm, facts);
 }
 
 /** The refusals of a login's user at about its time, as a range of all that user's refusals. */
 function refusalsAround(logins: Activity, index: number, facts: RecordFacts) {
-  const time = logins.timeAt(index);
+  const time = logins.usecsAt(index);
   return facts.refusedLogins.during(logins.user, time - copyDelayUsecs, time + copyDelayUsecs);
 }
 
@@ -187,31 +189,33 @@ function hasRefused({ name }: Hsm, login: PartialRow, facts: RecordFacts): boole
 
 /** Whether an HSM had no need of a command, as when a user is created again for the HSM that lacks it. */
 function isAlreadyDone(
-  { activity, user = '', time }: PartialRow,
+  { activity, user = '', timeUsecs }: PartialRow,
   hsm: Hsm,
   facts: RecordFacts,
 ): boolean {
   const { verb } = activity;
-  const entry = facts.userAt(user, time);
+  const entry = facts.userAt(user, timeUsecs);
   if (entry === undefined) return false;
-  if (verb === 'createUser') return isOnHsm(entry, hsm, time + copyDelayUsecs);
+  if (verb === 'createUser') return isOnHsm(entry, hsm, timeUsecs + copyDelayUsecs);
   return (
-    verb === 'deleteUser' && lastMark(entry.marks, hsm, time + copyDelayUsecs)?.isThere === false
+    verb === 'deleteUser' &&
+    lastMark(entry.marks, hsm, timeUsecs + copyDelayUsecs)?.isThere === false
   );
 }
 
 /** Whether clients have had time to find an HSM, and it was not about to end or restart. */
 function isServing(
-  { first, ended = Infinity, transitions }: Hsm,
+  { firstUsecs, endedUsecs = Infinity, transitions }: Hsm,
   time: number,
   { facts }: AuditContext,
 ): boolean {
-  const ready = first - facts.first > reconnectUsecs ? first + reconnectUsecs : first;
-  if (time < ready || time >= ended - reconnectUsecs) return false;
+  const ready =
+    firstUsecs - facts.firstUsecs > reconnectUsecs ? firstUsecs + reconnectUsecs : firstUsecs;
+  if (time < ready || time >= endedUsecs - reconnectUsecs) return false;
   return !transitions.some(
-    ({ what, before, time: at }) =>
+    ({ what, before, timeUsecs: at }) =>
       what !== 'setback' &&
-      time >= (before?.time ?? at) - copyDelayUsecs &&
+      time >= (before?.timeUsecs ?? at) - copyDelayUsecs &&
       time < at + reconnectUsecs,
   );
 }

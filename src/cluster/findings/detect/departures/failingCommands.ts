@@ -18,7 +18,7 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
-import { countDays, distinct, endOf, lengthOf } from '../../../series';
+import { countDays, distinct, endUsecsOf, lengthOf } from '../../../series';
 import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWording';
 import { isStillGoing } from '../events/refusals';
@@ -37,7 +37,7 @@ export const failingCommands: Detector<ActionRow> = {
     for (const activity of context.activities) {
       if (activity.verb !== 'fail') continue;
       const isUsual = context.isRoutine(activity);
-      const isOld = isUsual && context.isEarly(activity.first);
+      const isOld = isUsual && context.isEarly(activity.firstUsecs);
       let peak = 0;
       for (const range of activity.runs(occasionPause + jitterUsecs)) {
         const measured = range.to - range.from;
@@ -53,7 +53,7 @@ export const failingCommands: Detector<ActionRow> = {
         // Refused attempts to take, change or delete something are serious even without `manyFailures`.
         const isFew = !isOngoing && !isTried && measured < manyFailures;
         const lowered = [!isNew && 'repeat', isFew && 'few'] as const;
-        const cause = { key: activity.kind, until: endOf(rows) };
+        const cause = { key: activity.kind, untilUsecs: endUsecsOf(rows) };
         yield {
           cause: isFew || isTried ? undefined : cause,
           // Do not link a refused attempt to a deletion: guessing handles also hits deleted keys.

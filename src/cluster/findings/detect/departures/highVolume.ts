@@ -13,7 +13,7 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength, joinSentences } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
 import { guidanceOf, type Guidance } from '../../rules/ruleWording';
-import { lengthOf, startOf } from '../../../series';
+import { lengthOf, startUsecsOf } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
@@ -34,7 +34,7 @@ function reportSurge(
   context: AuditContext,
 ): SurgeDetection {
   const rows = activity.rows(surge);
-  const days = context.countPastDays(activity.subject, startOf(rows));
+  const days = context.countPastDays(activity.subject, startUsecsOf(rows));
   const { size, peak, laterDays } = surge;
   return {
     rule,
@@ -111,8 +111,8 @@ function* findBursts(activity: Activity, context: AuditContext): DetectorRun<Sur
       context,
     );
     // A migration goes on for days, so only its first day keeps its level.
-    const isSequel = mayBeMigration && startOf(found.rows) - before < migrationPauseUsecs;
-    before = startOf(found.rows);
+    const isSequel = mayBeMigration && startUsecsOf(found.rows) - before < migrationPauseUsecs;
+    before = startUsecsOf(found.rows);
     yield { ...found, lowered: [isSequel && 'repeat', !isHarmful(activity) && 'harmless'] };
   }
 }
@@ -208,15 +208,15 @@ function* findRecordHighs(
 ): DetectorRun<SurgeDetection> {
   const { pastDays, learningPeriod } = context.thresholds;
   const { subject, times, verb } = activity;
-  const firstSeen = Math.min(...context.activitiesOf(subject).map((one) => one.first));
-  const pastFrom = firstSeen + pastDays * dayUsecs;
-  for (const surge of yield* findSurges(times, undefined, { ...limits, pastFrom }, context)) {
+  const firstSeen = Math.min(...context.activitiesOf(subject).map((one) => one.firstUsecs));
+  const pastFromUsecs = firstSeen + pastDays * dayUsecs;
+  for (const surge of yield* findSurges(times, undefined, { ...limits, pastFromUsecs }, context)) {
     const time = times[surge.from] ?? 0;
     if (context.isInSetUp(time) || (surge.laterDays > 0 && time - firstSeen < learningPeriod))
       continue;
     // An account that is as old as the log has no history at first, so its first days are compared with later ones.
     const hasPast =
-      time < pastFrom
+      time < pastFromUsecs
         ? context.isEarly(firstSeen) &&
           surge.peak > 0 &&
           context.countPastDays(subject, Infinity, pastDays + 1) > pastDays

@@ -25,15 +25,15 @@ export const longLogins: Detector<LoginRow> = {
       let lost = 0;
       yield* eachInSteps(times.length, (at) => {
         const time = times[at] ?? 0;
-        const { left, until } = logins.loginOf(at);
-        const measured = Math.min(left ?? Infinity, facts.end) - time;
+        const { leftUsecs, untilUsecs } = logins.loginOf(at);
+        const measured = Math.min(leftUsecs ?? Infinity, facts.endUsecs) - time;
         const limit = Math.max(longLoginLength, longLoginFactor * longest);
         // A login without a logout counts as still open only if the log is complete enough to show a logout.
         if (
-          left === undefined &&
-          (lost++ > 0 || until !== undefined || !facts.isComplete(time, time + limit))
+          leftUsecs === undefined &&
+          (lost++ > 0 || untilUsecs !== undefined || !facts.isComplete(time, time + limit))
         ) {
-          longest = Math.max(longest, Math.min(until ?? time, facts.end) - time);
+          longest = Math.max(longest, Math.min(untilUsecs ?? time, facts.endUsecs) - time);
           return;
         }
         if (measured >= limit && facts.gapsBetween(time, time + measured).length > 0) return;
@@ -51,11 +51,14 @@ export const longLogins: Detector<LoginRow> = {
             size: measured,
             rows: [login],
             measure: { unit: 'µs', measured, usual, limit, days },
-            describe: () => describeStay(login, measured, (left ?? Infinity) > facts.end),
+            describe: () => describeStay(login, measured, (leftUsecs ?? Infinity) > facts.endUsecs),
             why: () => formatUsualStay(earlier, usual),
           });
         // A long login does not raise the usual length until such logins have become a habit.
-        if (left !== undefined && (login === undefined || found.length > thresholds.habitOccasions))
+        if (
+          leftUsecs !== undefined &&
+          (login === undefined || found.length > thresholds.habitOccasions)
+        )
           [longest, ended] = [Math.max(longest, measured), ended + 1];
       });
       yield* found;

@@ -13,7 +13,7 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatTimes } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { countDays, endOf, once, startOf } from '../../../series';
+import { countDays, endUsecsOf, once, startUsecsOf } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
@@ -46,7 +46,7 @@ function reportNewAct(
   context: AuditContext,
 ): NewAct {
   const rows = activity.rows(range);
-  const days = context.countPastDays(activity.subject, startOf(rows));
+  const days = context.countPastDays(activity.subject, startUsecsOf(rows));
   return {
     rule,
     activity,
@@ -76,8 +76,8 @@ export const firstOccasions: Detector<ActionRow> = {
 
 function reportRoutineStart(found: NewAct, activity: Activity, context: AuditContext): NewAct {
   const { occasionPause } = context.thresholds;
-  const isOld = context.isEarly(activity.first);
-  const end = endOf(found.rows);
+  const isOld = context.isEarly(activity.firstUsecs);
+  const end = endUsecsOf(found.rows);
   const occasions = (): number => [...activity.runs(occasionPause, undefined, dayUsecs)].length;
   const later = (): readonly ActionRow[] => {
     const usual = context.withoutIncidents(activity);
@@ -91,7 +91,7 @@ function reportRoutineStart(found: NewAct, activity: Activity, context: AuditCon
     describe(rows) {
       const wording = found.describe(rows);
       const since = occasions() - 1;
-      if (since < 1 || startOf(rows) > end) return wording;
+      if (since < 1 || startUsecsOf(rows) > end) return wording;
       const routine = l10n.t(
         'Such work is routine, and has happened {0} since.',
         formatTimes(since),
@@ -106,7 +106,7 @@ function reportRoutineStart(found: NewAct, activity: Activity, context: AuditCon
         formatSubject(activity),
         formatActivity(activity),
         formatUsualRate(activity, context),
-        formatUtcDay(activity.first),
+        formatUtcDay(activity.firstUsecs),
       ),
   };
 }
@@ -150,20 +150,22 @@ export const newCommands: Detector<ActionRow> = {
   isCircumstantial: true,
   *find(context) {
     const { occasionPause, pastDays } = context.thresholds;
-    const unknown = new Map(context.activitiesOf(undefined).map((one) => [one.kind, one.first]));
+    const unknown = new Map(
+      context.activitiesOf(undefined).map((one) => [one.kind, one.firstUsecs]),
+    );
     for (const activity of context.activities) {
       const { subject, verb, object, times } = activity;
-      if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < activity.first)
+      if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < activity.firstUsecs)
         continue;
       if (verb === 'copy') yield findNewlyPersistentKeys(activity, context);
       const [first] = activity.runs(occasionPause, undefined, dayUsecs);
       if (first === undefined) continue;
-      if (context.countPastDays(subject, activity.first - occasionPause, pastDays) < pastDays)
+      if (context.countPastDays(subject, activity.firstUsecs - occasionPause, pastDays) < pastDays)
         continue;
       const isAsked =
         (verb === 'run' && !isStrange(activity)) ||
         (object === 'session keys' && (verb === 'export' || verb === 'import'));
-      if (!isAsked || (context.isEarly(activity.first) && context.isRegular(times))) continue;
+      if (!isAsked || (context.isEarly(activity.firstUsecs) && context.isRegular(times))) continue;
       const found = reportNewAct('unusual-command', activity, first, context);
       const why = (): string =>
         l10n.t(
@@ -188,12 +190,12 @@ function findNewlyPersistentKeys(copies: Activity, context: AuditContext): NewAc
     .activitiesOf(subject)
     .filter(({ verb }) => verb === 'create' || verb === 'import');
   // An application gets its persistent keys on its first day.
-  const firstSeen = Math.min(...creations.map((one) => one.first));
+  const firstSeen = Math.min(...creations.map((one) => one.firstUsecs));
   const from = copies.indexAt(firstSeen + dayUsecs);
   const [first] = copies.runs(copyRun.pause, { from, to: copies.count }, copyRun.length);
   if (first === undefined || first.to - first.from < bulkKeys) return undefined;
   const rows = copies.rows(first);
-  const time = startOf(rows);
+  const time = startUsecsOf(rows);
   const earlier = creations.map((one) =>
     one.times.subarray(0, one.indexAt(time - thresholds.occasionPause)),
   );
@@ -239,5 +241,5 @@ function mayBeOlder(rows: readonly ActionRow[], context: AuditContext): boolean 
   const { facts } = context;
   const user = context.subjectOf(rows[0]?.by);
   const isNewUser = typeof user === 'string' && facts.usersNamed(user)[0]?.created !== undefined;
-  return !facts.record.isFromStart && !isNewUser && context.isEarly(startOf(rows));
+  return !facts.record.isFromStart && !isNewUser && context.isEarly(startUsecsOf(rows));
 }

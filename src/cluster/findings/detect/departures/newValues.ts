@@ -73,7 +73,7 @@ export function* findNewValues(
   });
   const { startPeriod, learningPeriod, routineSpan, novelDays, patternFactor } = context.thresholds;
   const novel = starts.filter(({ use, time, pause }) => {
-    const age = time - activity.first;
+    const age = time - activity.firstUsecs;
     const isRoutine =
       use.days >= routineDays && (dayOf(use.last) - dayOf(use.began)) * dayUsecs >= routineSpan;
     return pause !== undefined || !(age < startPeriod || (age < learningPeriod && isRoutine));
@@ -83,7 +83,7 @@ export function* findNewValues(
   const hasPattern =
     (allDays <= novelDays || allDays * patternFactor <= usualDays) &&
     !(needsRepeat && usualDays < 1);
-  const workDays = activity.perDay.map((one) => dayOf(one.day));
+  const workDays = activity.perDay.map((one) => dayOf(one.dayStartUsecs));
   const daysBefore = (time: number): number => firstAtLeast(workDays, dayOf(time));
   let novelDaysSoFar = 0;
   let today = NaN;
@@ -93,15 +93,17 @@ export function* findNewValues(
     return hasPattern || novelDaysSoFar * patternFactor <= daysBefore(time) - novelDaysSoFar;
   });
   const acts = kept
-    .flatMap((start) => start.indexes.map((index) => ({ index, time: times[index] ?? 0, start })))
+    .flatMap((start) =>
+      start.indexes.map((index) => ({ index, timeUsecs: times[index] ?? 0, start })),
+    )
     .sort((one, other) => one.index - other.index);
   return splitRuns(acts, occasionPause).map((own) => {
-    const { index = 0, time = 0, start } = own[0] ?? {};
+    const { index = 0, timeUsecs = 0, start } = own[0] ?? {};
     return {
       indexes: own.map((act) => act.index),
       usual: () => [...uses.values()].flatMap(({ first }) => (first < index ? first : [])),
       earlier: index,
-      days: daysBefore(time),
+      days: daysBefore(timeUsecs),
       pause: start?.pause,
       isAdopted: own.some(
         (act) => act.start.pause === undefined && act.start.use.days >= routineDays,

@@ -11,7 +11,7 @@ import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, toStep, type Wording } from '../../activity/wording';
 import { formatLength } from '../../../phrases';
 import type { Thresholds } from '../../rules/rule';
-import { dayOf, distinct, eachInSteps, firstOfEach, startOf } from '../../../series';
+import { dayOf, distinct, eachInSteps, firstOfEach, startUsecsOf } from '../../../series';
 import type { Detector } from '../detector';
 import type { Reasons } from '../finding';
 
@@ -46,22 +46,23 @@ export class UsualHours {
 
   constructor(private readonly thresholds: Thresholds) {}
 
-  /** @param time not before any that was added */
-  add(time: number): void {
-    if (dayOf(time) !== this.today) [this.days, this.today] = [this.days + 1, dayOf(time)];
+  /** @param timeUsecs not before any that was added */
+  add(timeUsecs: number): void {
+    if (dayOf(timeUsecs) !== this.today)
+      [this.days, this.today] = [this.days + 1, dayOf(timeUsecs)];
     this.count++;
-    this.hasWeekend ||= isWeekend(time);
-    this.hours.add(hourOf(time));
+    this.hasWeekend ||= isWeekend(timeUsecs);
+    this.hours.add(hourOf(timeUsecs));
   }
 
-  /** @param time not before any that was added */
-  daysBefore(time: number): number {
-    return dayOf(time) === this.today ? this.days - 1 : this.days;
+  /** @param timeUsecs not before any that was added */
+  daysBefore(timeUsecs: number): number {
+    return dayOf(timeUsecs) === this.today ? this.days - 1 : this.days;
   }
 
   /** Whether a time is far from all those hours, and they show a pattern. */
-  isUnusual(time: number): boolean {
-    const own = hourOf(time);
+  isUnusual(timeUsecs: number): boolean {
+    const own = hourOf(timeUsecs);
     if (this.hours.has(own)) return false;
     const isNear = (other: number): boolean => areNear(own, other, this.thresholds.unusualHours);
     return this.hasPattern && ![...this.hours].some(isNear);
@@ -115,7 +116,7 @@ export function isReconnection(logins: Activity, index: number, { facts }: Audit
   if (!facts.isJoinTime(time)) return false;
   return index === 0
     ? !facts.record.isFromStart
-    : (logins.loginOf(index - 1).left ?? Infinity) > time;
+    : (logins.loginOf(index - 1).leftUsecs ?? Infinity) > time;
 }
 
 export function isAdmin(logins: Activity): boolean {
@@ -157,7 +158,7 @@ export const unusualHours: Detector<LoginRow> = {
           rows,
           measure,
           describe: describeLogins,
-          why: (own) => formatUsualHours(activity, startOf(own), days, context),
+          why: (own) => formatUsualHours(activity, startUsecsOf(own), days, context),
         };
       }
     }

@@ -8,22 +8,22 @@ export interface OlderLogins {
   /** A lower bound for the longest, in µs. */
   readonly longest: number;
   /** When the last of them ended, Unix µs. */
-  readonly left: number;
+  readonly leftUsecs: number;
 }
 
 export function* findOlderLogins(
   context: AuditContext,
 ): Steps<ReadonlyMap<ActivitySubject, OlderLogins>> {
-  const { record, to } = context.facts;
+  const { record, toUsecs } = context.facts;
   const all = new Map<ActivitySubject, OlderLogins>();
   yield* eachInSteps(record.logins.length, (at) => {
-    const { user, since, known, left = Infinity } = record.logins.at(at);
-    if (since !== undefined || left >= to) return;
+    const { user, sinceUsecs, knownUsecs, leftUsecs = Infinity } = record.logins.at(at);
+    if (sinceUsecs !== undefined || leftUsecs >= toUsecs) return;
     const subject = context.subjectOf(user);
-    const own = all.get(subject) ?? { longest: 0, left };
+    const own = all.get(subject) ?? { longest: 0, leftUsecs };
     all.set(subject, {
-      longest: Math.max(own.longest, left - known),
-      left: Math.max(own.left, left),
+      longest: Math.max(own.longest, leftUsecs - knownUsecs),
+      leftUsecs: Math.max(own.leftUsecs, leftUsecs),
     });
   });
   return all;

@@ -13,7 +13,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import { keyRules, ruleForAct } from '../../activity/actRules';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../../phrases';
-import { dayOf, eachInSteps, startOf, itemTimes } from '../../../series';
+import { dayOf, eachInSteps, startUsecsOf, itemTimesUsecs } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { findNewValues, type NewValue } from './newValues';
 
@@ -74,7 +74,7 @@ function readWrappingValue(event: EventRef, time: number, facts: RecordFacts): n
   const table = facts.record.tableOf(event);
   // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
   const isAtEdge = [0, table.length - 1].some(
-    (row) => Math.abs(table.time(row) - time) <= wrapDelayUsecs,
+    (row) => Math.abs(table.timeUsecs(row) - time) <= wrapDelayUsecs,
   );
   return isAtEdge || facts.gapsBetween(time, time + wrapDelayUsecs).length > 0 ? none : unnamed;
 }
@@ -91,11 +91,11 @@ function* findNewWrappingKeys(activity: Activity, context: AuditContext): Detect
     const entry = key === none || key >= generated ? undefined : record.keys.at(key);
     return (
       entry?.origin === 'generated' &&
-      activity.timeAt(at) - (entry.created?.time ?? -Infinity) < age
+      activity.usecsAt(at) - (entry.created?.timeUsecs ?? -Infinity) < age
     );
   };
   const read = (at: number): void => {
-    values[at] = readWrappingValue(refs.at(at), activity.timeAt(at), facts);
+    values[at] = readWrappingValue(refs.at(at), activity.usecsAt(at), facts);
     // Each account of a family generates its own keys.
     if (isOfFamily && isJustGenerated(at, thresholds.newKeyAge)) values[at] = generated;
   };
@@ -202,7 +202,7 @@ function* findOlderKeys(activity: Activity, context: AuditContext): DetectorRun<
     if (dayOf(time) !== today) [days, today] = [days + 1, dayOf(time)];
   });
   const odd = [...measures.keys()];
-  const isUsual = context.isRegular(itemTimes(odd));
+  const isUsual = context.isRegular(itemTimesUsecs(odd));
   for (const rows of context.splitOccasions(odd).slice(0, isUsual ? 1 : Infinity)) {
     const measure = rows[0] && measures.get(rows[0]);
     yield {
@@ -215,7 +215,7 @@ function* findOlderKeys(activity: Activity, context: AuditContext): DetectorRun<
           formatLength(measure?.measured ?? 0),
           formatLength(measure?.usual ?? 0),
         ),
-      lowered: [isUsual && context.isEarly(startOf(rows)) && 'from-the-start'],
+      lowered: [isUsual && context.isEarly(startUsecsOf(rows)) && 'from-the-start'],
     };
   }
 }

@@ -18,10 +18,10 @@ export function* findRecentSilence(
   context: AuditContext,
   found: readonly Finding[],
 ): Steps<SilenceNotice | undefined> {
-  const { now, facts, activities } = context;
-  if (!context.rule('routine-stopped') || facts.hsmsAt(now).length === 0) return undefined;
+  const { nowUsecs, facts, activities } = context;
+  if (!context.rule('routine-stopped') || facts.hsmsAt(nowUsecs).length === 0) return undefined;
   const work = activities.filter(({ verb }) => !['fail', 'copy', 'backup'].includes(verb));
-  const latest = work.reduce((most, { last }) => Math.max(most, last), 0);
+  const latest = work.reduce((most, { lastUsecs }) => Math.max(most, lastUsecs), 0);
   const overdue = findPausedWork(work, context);
   // The detector also sees one account that stops while others go on.
   for (const one of stoppedWork.find(context.withoutDelay()))
@@ -31,8 +31,8 @@ export function* findRecentSilence(
   const subjects = new Set(reported.map(({ activity }) => activity?.subject));
   const waiting = overdue.filter(({ subject }) => !subjects.has(subject));
   if (waiting.length === 0) return undefined;
-  const since = waiting.reduce((most, { last }) => Math.max(most, last), 0);
-  const length = formatLength(now - since);
+  const since = waiting.reduce((most, { lastUsecs }) => Math.max(most, lastUsecs), 0);
+  const length = formatLength(nowUsecs - since);
   const who = distinct(waiting.map(formatSubject));
   const fact =
     latest < since + sameStopUsecs
@@ -47,21 +47,24 @@ export function* findRecentSilence(
  * A short log is compared with its other hours.
  */
 function findPausedWork(work: readonly Activity[], context: AuditContext): Activity[] {
-  const { now, facts, thresholds, length } = context;
+  const { nowUsecs, facts, thresholds, length } = context;
   const { stopLength, stopCount, pauseFactor, pastDays } = thresholds;
   const frequent = work.filter(({ times }) => times.length >= stopCount);
   const pauseAt = (time: number): number =>
     time -
     frequent.reduce(
       (most, one) => Math.max(most, one.times[one.indexAt(time) - 1] ?? 0),
-      facts.first,
+      facts.firstUsecs,
     );
-  const pause = pauseAt(now);
+  const pause = pauseAt(nowUsecs);
   const step = length < pastDays * dayUsecs ? length / 24 : dayUsecs;
-  const earlier = Array.from({ length: 28 }, (_, at) => now - (Math.ceil(pause / step) + at) * step)
-    .filter((time) => time > facts.first)
+  const earlier = Array.from(
+    { length: 28 },
+    (_, at) => nowUsecs - (Math.ceil(pause / step) + at) * step,
+  )
+    .filter((time) => time > facts.firstUsecs)
     .map(pauseAt);
   const alike = earlier.filter((one) => pauseFactor * one > pause);
   if (pause < stopLength || 10 * alike.length >= earlier.length) return [];
-  return frequent.filter(({ last }) => last > now - pause - stopLength);
+  return frequent.filter(({ lastUsecs }) => lastUsecs > nowUsecs - pause - stopLength);
 }

@@ -61,24 +61,26 @@ function* findReturns(logins: Activity, context: AuditContext): DetectorRun<Dete
   const { retiredAfter, unusedAfter, rhythmDays, pauseFactor } = thresholds;
   const { times, user } = logins;
   const found: { readonly index: number; readonly measure: Measure }[] = [];
-  const { left: older = -Infinity } =
+  const { leftUsecs: older = -Infinity } =
     (yield* context.shared(findOlderLogins)).get(logins.subject) ?? {};
   let days = 0;
   let longest = 0;
   /** Measures the silence before a login. An account that was still logged in, or at work, was not silent. */
   const silenceBefore = (at: number, time: number): number => {
-    const created = facts.userAt(user ?? logins.loginOf(at).user, time)?.created?.time ?? -Infinity;
-    const left = at === 0 ? facts.first : (logins.loginOf(at - 1).until ?? times[at - 1] ?? 0);
+    const created =
+      facts.userAt(user ?? logins.loginOf(at).user, time)?.created?.timeUsecs ?? -Infinity;
+    const left =
+      at === 0 ? facts.firstUsecs : (logins.loginOf(at - 1).untilUsecs ?? times[at - 1] ?? 0);
     const worked = context
       .workOf(logins.subject)
-      .filter(({ first }) => first < time)
-      .map((one) => one.timeAt(one.indexAt(time) - 1));
+      .filter(({ firstUsecs }) => firstUsecs < time)
+      .map((one) => one.usecsAt(one.indexAt(time) - 1));
     const stayed = older < time || at === 0 ? older : left;
-    return time - Math.max(left, stayed, ...worked, facts.completeSince, created);
+    return time - Math.max(left, stayed, ...worked, facts.completeSinceUsecs, created);
   };
   yield* eachInSteps(times.length, (at) => {
     const time = times[at] ?? 0;
-    const before = times[at - 1] ?? facts.first;
+    const before = times[at - 1] ?? facts.firstUsecs;
     const limit =
       days >= rhythmDays
         ? Math.max(retiredAfter, pauseFactor * longest)

@@ -7,7 +7,7 @@ import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { dayOf, endOf, isMajority, startOf } from '../../../series';
+import { dayOf, endUsecsOf, isMajority, startUsecsOf } from '../../../series';
 import { findHsmSilences } from '../events/silentHsms';
 import { findOverdueLimit, measureUsualWork } from './usualWork';
 
@@ -17,16 +17,20 @@ const handover = { span: weekUsecs, acts: 3 };
 const holidayEdge = { length: 4 * hourUsecs, factor: 3 };
 
 /** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */
-export function deletionTime({ user }: Activity, time: number, { facts }: AuditContext): number {
-  const deleted = user === undefined ? undefined : facts.userAt(user, time)?.ended?.time;
-  return deleted !== undefined && deleted <= facts.end ? deleted : Infinity;
+export function deletionUsecs(
+  { user }: Activity,
+  timeUsecs: number,
+  { facts }: AuditContext,
+): number {
+  const deleted = user === undefined ? undefined : facts.userAt(user, timeUsecs)?.ended?.timeUsecs;
+  return deleted !== undefined && deleted <= facts.endUsecs ? deleted : Infinity;
 }
 
 /** The times in which some HSM logged nothing while the others did. */
 export function* findSilentHsmTimes(context: AuditContext): Steps<readonly UsecsRange[]> {
   const silences =
     context.facts.record.hsms.length < 2 ? [] : yield* context.shared(findHsmSilences);
-  return silences.map(({ rows }) => ({ from: startOf(rows), to: endOf(rows) }));
+  return silences.map(({ rows }) => ({ from: startUsecsOf(rows), to: endUsecsOf(rows) }));
 }
 
 /**
@@ -47,11 +51,11 @@ export function isExplained(
   );
   if (isMajority(lost, to - from)) return true;
   // A retired account is deleted some time after its last work, perhaps after one more login.
-  const deleted = deletionTime(activity, from, context);
+  const deleted = deletionUsecs(activity, from, context);
   if (deleted > from + dayUsecs && deleted <= to + context.thresholds.occasionPause) return true;
   if (verb === 'backup') return facts.hsmsAt(from + (to - from) / 2).length === 0;
   const isOwn = (event: EventRef): boolean => {
-    const time = facts.record.timeOf(event);
+    const time = facts.record.usecsOf(event);
     if (time < from || time > to) return false;
     const { sender, user } = new ActionRow(facts, event, time);
     return context.subjectOf(verb === 'login' ? user : sender) === subject;
@@ -59,8 +63,10 @@ export function isExplained(
   if (facts.events.withCopies(Unsuccessful.unreadable).some(isOwn)) return true;
   // Another user id is another user, but a connection may be anyone's.
   const mayBeSame = (other: Activity): boolean => {
-    if (knownBy === 'id') return other.knownBy !== 'id' && other.first > from - dayUsecs;
-    return isUnnamed ? other.first > activity.first : other.isUnnamed && other.knownBy !== 'id';
+    if (knownBy === 'id') return other.knownBy !== 'id' && other.firstUsecs > from - dayUsecs;
+    return isUnnamed
+      ? other.firstUsecs > activity.firstUsecs
+      : other.isUnnamed && other.knownBy !== 'id';
   };
   // Those that began last are the likeliest successors.
   const successor = context
@@ -153,7 +159,9 @@ export function mayBeHoliday(
  */
 export function isFirstRest(activity: Activity, { from, to }: UsecsRange, slack: number): boolean {
   const isComparable =
-    from - weekUsecs < activity.first && to - from < weekUsecs && to + weekUsecs <= activity.last;
+    from - weekUsecs < activity.firstUsecs &&
+    to - from < weekUsecs &&
+    to + weekUsecs <= activity.lastUsecs;
   return (
     isComparable && activity.countBetween(from + weekUsecs + slack, to + weekUsecs - slack) === 0
   );
@@ -163,6 +171,6 @@ export function isFirstRest(activity: Activity, { from, to }: UsecsRange, slack:
 function hasRestDay(activity: Activity, { thresholds }: AuditContext): boolean {
   const counts = Array.from({ length: 7 }, () => 0);
   for (const one of activity.perDay)
-    counts[dayOf(one.day) % 7] = (counts[dayOf(one.day) % 7] ?? 0) + one.count;
+    counts[dayOf(one.dayStartUsecs) % 7] = (counts[dayOf(one.dayStartUsecs) % 7] ?? 0) + one.count;
   return thresholds.alikeFactor * Math.min(...counts) < median(counts);
 }

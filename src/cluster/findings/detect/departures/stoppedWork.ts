@@ -15,7 +15,7 @@ import { buildAbsenceRow } from '../events/missingEvents';
 import { findRefusalSeries, type Refusal } from '../events/refusals';
 import { refusalGuidance } from '../events/refusalWording';
 import {
-  deletionTime,
+  deletionUsecs,
   isExplained,
   isFirstRest,
   isHandover,
@@ -59,8 +59,8 @@ export const stoppedWork: Detector = {
 };
 
 /** The length of a pause, in µs. One that reaches the horizon has not ended, and is measured up to now. */
-function pauseLength({ from, to }: UsecsRange, { horizon, now }: AuditContext): number {
-  return (to >= horizon ? Math.max(to, now) : to) - from;
+function pauseLength({ from, to }: UsecsRange, { horizonUsecs, nowUsecs }: AuditContext): number {
+  return (to >= horizonUsecs ? Math.max(to, nowUsecs) : to) - from;
 }
 
 /** @param due when the next act was due, Unix µs */
@@ -71,7 +71,7 @@ function describeSilence(
   context: AuditContext,
 ): Wording {
   const { from } = pause;
-  const isOpen = pause.to >= context.horizon;
+  const isOpen = pause.to >= context.horizonUsecs;
   const length = formatLength(pauseLength(pause, context));
   const what = formatActivity(activity, 'gerund', commandPhrase(activity));
   const wording = describeClause(
@@ -94,7 +94,7 @@ function describeSilence(
 }
 
 function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
-  const isOpen = pause.to >= context.horizon;
+  const isOpen = pause.to >= context.horizonUsecs;
   const length = formatLength(pauseLength(pause, context));
   const wording = describeClause(
     nameDoer(logins),
@@ -128,10 +128,10 @@ function areAllCutOff({ from, to }: UsecsRange, { facts, history }: AuditContext
   const { logins } = facts.record;
   let ended = 0;
   for (let at = 0; at < logins.length; at++) {
-    const { userType, known, until = Infinity } = logins.at(at);
-    if (userType !== 'CN_CRYPTO_USER' || known > to - sameStopUsecs) continue;
-    if (until > from + sameStopUsecs) return false;
-    if (until > from - sameStopUsecs) ended++;
+    const { userType, knownUsecs, untilUsecs = Infinity } = logins.at(at);
+    if (userType !== 'CN_CRYPTO_USER' || knownUsecs > to - sameStopUsecs) continue;
+    if (untilUsecs > from + sameStopUsecs) return false;
+    if (untilUsecs > from - sameStopUsecs) ended++;
   }
   const isAtWork = (activity: Activity): boolean =>
     activity.object.endsWith('keys') &&
@@ -142,7 +142,9 @@ function areAllCutOff({ from, to }: UsecsRange, { facts, history }: AuditContext
 /** The refusals during a silence. A slow job is refused too rarely for a finding of its own. */
 function findRefusals({ from, to }: UsecsRange, context: AuditContext): readonly Refusal[] {
   const series = [...atOnce(context.shared(findRefusalSeries)).values()].flat();
-  return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to));
+  return series.flatMap(({ rows }) =>
+    rows.filter(({ timeUsecs }) => timeUsecs > from && timeUsecs <= to),
+  );
 }
 
 /** Advises on the refusals during a silence. They have reached an HSM, so the network is not at fault. */
@@ -162,21 +164,21 @@ function reportSilence(
   context: AuditContext,
 ): Detection {
   const { from, to, index } = pause;
-  const { facts, horizon, thresholds } = context;
+  const { facts, horizonUsecs, thresholds } = context;
   const { verb, user } = activity;
-  const isOpen = to >= horizon;
+  const isOpen = to >= horizonUsecs;
   // The service backs up a cluster every day, whatever the team does.
   const limit = verb === 'backup' ? Infinity : due + thresholds.ongoingLimit;
-  const last = isOpen ? Math.min(context.now, limit) : to;
+  const lastUsecs = isOpen ? Math.min(context.nowUsecs, limit) : to;
   const next = isOpen ? undefined : activity.refs.at(activity.indexAt(to));
   const failure = context
     .activitiesOf(activity.subject)
     .find((one) => one.verb === 'fail' && one.countBetween(from, to) > 0);
   const hsms = facts.hsmsAt(from).map(({ name }) => name);
-  const row = buildAbsenceRow({ time: from, last, by: user ?? activity.rowAt(index).by, hsms }, [
-    activity.refs.at(index),
-    next,
-  ]);
+  const row = buildAbsenceRow(
+    { timeUsecs: from, lastUsecs, by: user ?? activity.rowAt(index).by, hsms },
+    [activity.refs.at(index), next],
+  );
   return {
     rule: 'routine-stopped',
     activity,
@@ -184,20 +186,21 @@ function reportSilence(
     joins: 'start',
     cause: {
       key: failure?.kind ?? 'silence',
-      until: Math.min(last, due + thresholds.startPeriod),
+      untilUsecs: Math.min(lastUsecs, due + thresholds.startPeriod),
     },
     alsoExcusedBy: undefined,
     rows: [row],
-    began: due,
+    beganUsecs: due,
     repeatKey: activity,
     size: to - from,
-    isOngoing: isOpen && horizon <= limit && deletionTime(activity, from, context) === Infinity,
+    isOngoing:
+      isOpen && horizonUsecs <= limit && deletionUsecs(activity, from, context) === Infinity,
     describe: () => describeSilence(activity, pause, due, context),
   };
 }
 
 function* findSilences(activity: Activity, context: AuditContext): DetectorRun<Detection> {
-  const { thresholds, horizon } = context;
+  const { thresholds, horizonUsecs } = context;
   const { stopLength, stopCount, overdueCount } = thresholds;
   const { times, verb } = activity;
   const overdue = findOverdueLimit(activity, thresholds);
@@ -209,10 +212,10 @@ function* findSilences(activity: Activity, context: AuditContext): DetectorRun<D
   const shortest = Math.max(stopLength, least);
   yield;
   for (const { to: next } of activity.runs(shortest - 1)) {
-    const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizon, index: next - 1 };
+    const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizonUsecs, index: next - 1 };
     if (pause.to - pause.from < shortest) continue;
     // The silence of a deleted account is reported only if it was active until its deletion.
-    const isDeleted = deletionTime(activity, pause.from, context) <= pause.to;
+    const isDeleted = deletionUsecs(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.countBetween(pause.from - dayUsecs, pause.from) < overdueCount)
       continue;
     const usual = measureMissedWork(activity, pause, { overdue, isDeleted, reported }, context);
@@ -258,8 +261,8 @@ function measureMissedWork(
     const usual = measureUsualWork(activity.times, { from, to }, comparison, context.thresholds);
     if (usual === undefined) continue;
     // Work that goes on all the time is not due at any one moment.
-    const isSteady = overdue === Infinity && usual.due - pause.from < 2 * margin;
-    return { ...usual, due: isSteady ? pause.from : usual.due, length: to - from, limit };
+    const isSteady = overdue === Infinity && usual.dueUsecs - pause.from < 2 * margin;
+    return { ...usual, dueUsecs: isSteady ? pause.from : usual.dueUsecs, length: to - from, limit };
   }
   return undefined;
 }
@@ -267,12 +270,12 @@ function measureMissedWork(
 function reportMissedWork(
   activity: Activity,
   pause: Pause,
-  { count, due, days, length, limit }: MissedWork,
+  { count, dueUsecs, days, length, limit }: MissedWork,
   context: AuditContext,
 ): Detection {
-  const isHoliday = pause.to < context.horizon && mayBeHoliday(activity, pause, context);
+  const isHoliday = pause.to < context.horizonUsecs && mayBeHoliday(activity, pause, context);
   return {
-    ...reportSilence(activity, pause, due, context),
+    ...reportSilence(activity, pause, dueUsecs, context),
     measure: { unit: 'commands', measured: 0, usual: count, limit, days },
     why: () =>
       l10n.t(
@@ -303,12 +306,12 @@ function reportOverdueBackups(backups: Activity, pause: Pause, context: AuditCon
 function areBackupsOverdue(
   { times, verb }: Activity,
   { from, to }: Pause,
-  { horizon, thresholds }: AuditContext,
+  { horizonUsecs, thresholds }: AuditContext,
 ): boolean {
   const { pauseFactor, rhythmDays } = thresholds;
   return (
     verb === 'backup' &&
-    to >= horizon &&
+    to >= horizonUsecs &&
     to - from > pauseFactor * Math.max(longestPause(times), dayUsecs) &&
     countDays(times, rhythmDays) >= rhythmDays
   );
@@ -316,21 +319,21 @@ function areBackupsOverdue(
 
 /** The times in which an account that is always logged in somewhere was not. */
 function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Detection> {
-  const { facts, thresholds, horizon } = context;
+  const { facts, thresholds, horizonUsecs } = context;
   const { times } = logins;
   const pauses: (Pause & { readonly longest: number })[] = [];
-  // It was certainly logged in up to `left`, and may have been up to `until`.
+  // It was certainly logged in up to `leftUsecs`, and may have been up to `untilUsecs`.
   let left = -Infinity;
   let until = -Infinity;
   let longest = 0;
   yield* eachInSteps(times.length, (index) => {
     if (longest >= thresholds.stopLength) return;
     const login = logins.loginOf(index);
-    left = Math.max(left, login.left ?? login.known);
-    until = Math.max(until, login.left ?? login.until ?? Infinity);
-    const to = times[index + 1] ?? horizon;
+    left = Math.max(left, login.leftUsecs ?? login.knownUsecs);
+    until = Math.max(until, login.leftUsecs ?? login.untilUsecs ?? Infinity);
+    const to = times[index + 1] ?? horizonUsecs;
     const isLong = to - until >= Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
-    if (isLong && left === until && left - logins.first >= thresholds.pastDays * dayUsecs)
+    if (isLong && left === until && left - logins.firstUsecs >= thresholds.pastDays * dayUsecs)
       pauses.push({ from: left, to, index, longest });
     else if (!context.isInSetUp(to))
       longest = Math.max(longest, to - (facts.isJoinTime(to, rejoinUsecs) ? until : left));
@@ -341,9 +344,9 @@ function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Det
       context.workOf(logins.subject).some((one) => one.countBetween(from + copyDelayUsecs, to) > 0)
     )
       continue;
-    if (deletionTime(logins, from, context) <= to || isExplained(logins, pause, [], context))
+    if (deletionUsecs(logins, from, context) <= to || isExplained(logins, pause, [], context))
       continue;
-    const days = Math.floor((from - logins.first) / dayUsecs);
+    const days = Math.floor((from - logins.firstUsecs) / dayUsecs);
     yield {
       ...reportSilence(logins, pause, from, context),
       measure: { unit: 'µs', measured: pauseLength(pause, context), usual: pause.longest, days },

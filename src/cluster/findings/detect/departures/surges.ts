@@ -24,7 +24,7 @@ export interface SurgeLimits {
   /** A surge needs this many times the earlier peak. */
   readonly factor: number;
   /** Until this time there is no past, so a window is compared with those after it. Unix µs. */
-  readonly pastFrom?: number | undefined;
+  readonly pastFromUsecs?: number | undefined;
   /** Whether a surge raises the peak at once, so that a second one like it is not reported. */
   readonly setsPeak?: boolean;
 }
@@ -38,14 +38,14 @@ export interface SurgeLimits {
 export function* findSurges(
   times: Float64Array,
   values: Int32Array | undefined,
-  { window, least, factor, pastFrom = -Infinity, setsPeak = false }: SurgeLimits,
+  { window, least, factor, pastFromUsecs = -Infinity, setsPeak = false }: SurgeLimits,
   context: AuditContext,
 ): Steps<readonly Surge[]> {
   const sizes = yield* measureWindows(times, values, window);
   const timeAt = (index: number): number => times[index] ?? Infinity;
   /** The first item that is at least a window after another. */
   const after = (index: number): number => firstAtLeast(times, timeAt(index) + window);
-  const later = once(() => largest(sizes.subarray(firstAtLeast(times, pastFrom + window))));
+  const later = once(() => largest(sizes.subarray(firstAtLeast(times, pastFromUsecs + window))));
   /** The sizes of the windows, with those of earlier surges set to 0. */
   const past = sizes.slice();
   const surges: Surge[] = [];
@@ -55,7 +55,7 @@ export function* findSurges(
   const visit = (at: number): number => {
     const start = Math.max(Math.min(at, firstAtLeast(times, timeAt(at) - window + 1)), surgeEnd);
     for (; nextPast < start; nextPast++) peak = Math.max(peak, past[nextPast] ?? 0);
-    const usual = Math.max(peak, timeAt(at) < pastFrom ? later() : 0);
+    const usual = Math.max(peak, timeAt(at) < pastFromUsecs ? later() : 0);
     const limit = Math.max(least, factor * usual);
     if ((sizes[at] ?? 0) < limit || at + 1 - start < least) return at;
     // A surge that goes on for as long as a routine is the new normal.

@@ -11,7 +11,7 @@ const minWeeks = 3;
 export interface UsualWork {
   readonly count: number;
   /** When the first act would have come, Unix µs. */
-  readonly due: number;
+  readonly dueUsecs: number;
   /** How many days it was compared with. */
   readonly days: number;
 }
@@ -77,7 +77,7 @@ export function measureUsualWork(
   if (!(median(typical.map(({ moments }) => moments)) >= needed)) return undefined;
   return {
     count: median(typical.map(({ count }) => count)),
-    due: from + median(typical.map(({ wait }) => wait)),
+    dueUsecs: from + median(typical.map(({ wait }) => wait)),
     days: compared.length,
   };
 }

@@ -17,21 +17,26 @@ export const shortLivedUsers: Detector<ActionRow> = {
     const { facts, thresholds } = context;
     for (const [at, { name, created, ended, isFirst }] of facts.record.users.entries()) {
       if (at % 1024 === 0) yield;
-      if (created === undefined || ended === undefined || isFirst || ended.time >= facts.to)
+      if (
+        created === undefined ||
+        ended === undefined ||
+        isFirst ||
+        ended.timeUsecs >= facts.toUsecs
+      )
         continue;
-      const measured = ended.time - created.time;
+      const measured = ended.timeUsecs - created.timeUsecs;
       if (measured >= thresholds.shortLife) continue;
-      const creation = new ActionRow(facts, created.event, created.time);
-      const deletion = new ActionRow(facts, ended.event, ended.time);
+      const creation = new ActionRow(facts, created.event, created.timeUsecs);
+      const deletion = new ActionRow(facts, ended.event, ended.timeUsecs);
       const subject = context.subjectOf(name);
       yield {
         rule: 'short-lived-user',
         rows: [deletion],
         evidence: [creation],
-        began: created.time,
+        beganUsecs: created.timeUsecs,
         measure: { unit: 'µs', measured, limit: thresholds.shortLife },
         repeatKey: typeof subject === 'object' ? subject : (creation.sender ?? ''),
-        lowered: [context.isInSetUp(ended.time) && 'set-up'],
+        lowered: [context.isInSetUp(ended.timeUsecs) && 'set-up'],
         describe: () => describeShortLived(name, creation, deletion),
         why: () =>
           l10n.t(
@@ -45,7 +50,10 @@ export const shortLivedUsers: Detector<ActionRow> = {
 };
 
 function describeShortLived(name: string, creation: ActionRow, deletion: ActionRow): Wording {
-  const [user, lifetime] = [formatName(name), formatLength(deletion.time - creation.time)];
+  const [user, lifetime] = [
+    formatName(name),
+    formatLength(deletion.timeUsecs - creation.timeUsecs),
+  ];
   const [creator, deleter] = [formatDoer(nameSenders([creation]), true), formatSenders([deletion])];
   return {
     ...describeClause(user, l10n.t('existed for only {0}', lifetime)),
@@ -72,17 +80,20 @@ export const deletedUserLogins: Detector<LoginRow> = {
       const entries = facts.usersNamed(user);
       // Users of different types can share a name.
       if (distinct(entries.map(({ type }) => type)).length > 1) continue;
-      const creations = entries.flatMap(({ created }) => created?.time ?? []);
+      const creations = entries.flatMap(({ created }) => created?.timeUsecs ?? []);
       let next = 0;
       for (const { ended } of entries) {
-        if (ended === undefined || ended.time < facts.completeSince) continue;
-        while ((creations[next] ?? Infinity) < ended.time) next++;
-        const login = logins.loginAfter(ended.time + copyDelayUsecs);
-        if (login === undefined || login.time + copyDelayUsecs >= (creations[next] ?? Infinity))
+        if (ended === undefined || ended.timeUsecs < facts.completeSinceUsecs) continue;
+        while ((creations[next] ?? Infinity) < ended.timeUsecs) next++;
+        const login = logins.loginAfter(ended.timeUsecs + copyDelayUsecs);
+        if (
+          login === undefined ||
+          login.timeUsecs + copyDelayUsecs >= (creations[next] ?? Infinity)
+        )
           continue;
         const action = l10n.t(
           'logged in {0} after it was deleted',
-          formatLength(login.time - ended.time),
+          formatLength(login.timeUsecs - ended.timeUsecs),
         );
         yield {
           rule: 'deleted-user-login',
@@ -94,7 +105,7 @@ export const deletedUserLogins: Detector<LoginRow> = {
           why: () =>
             l10n.t(
               'The user was deleted at {0} UTC, and no event created it again.',
-              formatUtc(ended.time),
+              formatUtc(ended.timeUsecs),
             ),
         };
       }

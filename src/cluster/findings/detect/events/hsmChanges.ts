@@ -7,7 +7,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause, type Wording, nameHsm, type Doer } from '../../activity/wording';
 import { formatLength, formatTimes, joinSentences, formatHsm } from '../../../phrases';
-import { byTime, endOf, lengthOf } from '../../../series';
+import { byTime, endUsecsOf, lengthOf } from '../../../series';
 import { formatCaller } from '../calls/callWording';
 import type { Detector } from '../detector';
 import { buildAbsenceRow } from './missingEvents';
@@ -22,11 +22,11 @@ export type TransitionRow = FactRow & { readonly transition: HsmTransition };
 function toTransitionRow(
   transition: HsmTransition,
   { name: hsm }: Hsm,
-  last = transition.time,
+  lastUsecs = transition.timeUsecs,
 ): TransitionRow {
-  const { time, ref, before } = transition;
+  const { timeUsecs, ref, before } = transition;
   return {
-    ...buildAbsenceRow({ time, last, hsm }, [before?.ref, ref]),
+    ...buildAbsenceRow({ timeUsecs, lastUsecs, hsm }, [before?.ref, ref]),
     event: ref,
     sure: 'recorded',
     transition,
@@ -37,10 +37,10 @@ function toTransitionRow(
 export function listTransitions(
   hsm: Hsm,
   what: HsmTransition['what'],
-  { to }: RecordFacts,
+  { toUsecs }: RecordFacts,
 ): TransitionRow[] {
   const turns = hsm.transitions.filter(
-    (transition) => transition.what === what && transition.time < to,
+    (transition) => transition.what === what && transition.timeUsecs < toUsecs,
   );
   return turns.sort(byTime).map((transition) => toTransitionRow(transition, hsm));
 }
@@ -53,8 +53,8 @@ export const hsmTransitions: Detector<TransitionRow> = {
     const { facts, thresholds } = context;
     for (const hsm of facts.record.hsms) {
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
-      const isJoining = ({ time }: Pick<HsmTransition, 'time'>): boolean =>
-        time - hsm.first < replacementUsecs;
+      const isJoining = ({ timeUsecs }: Pick<HsmTransition, 'timeUsecs'>): boolean =>
+        timeUsecs - hsm.firstUsecs < replacementUsecs;
       const name = nameHsm(hsm.name);
       const about = { joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of context.splitOccasions(listTransitions(hsm, 'restart', facts)))
@@ -62,13 +62,13 @@ export const hsmTransitions: Detector<TransitionRow> = {
           ...about,
           rule: 'hsm-restarted',
           rows,
-          cause: { key: 'restart', until: endOf(rows) + thresholds.startPeriod },
+          cause: { key: 'restart', untilUsecs: endUsecsOf(rows) + thresholds.startPeriod },
           mergeKey: `restarts ${hsm.name}`,
           lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
           describe: (own) => describeTransitions(name, l10n.t('restarted'), own),
         };
       const restores = listTransitions(hsm, 'restore', facts).filter(
-        ({ time }) => !context.isInSetUp(time),
+        ({ timeUsecs }) => !context.isInSetUp(timeUsecs),
       );
       for (const rows of context.splitOccasions(restores)) {
         if (!rows.every(isJoining))
@@ -109,7 +109,7 @@ export const fewHsms: Detector<TransitionRow> = {
   needs: ['whole log', 'named HSMs', 'two HSMs', 'all HSMs'],
   isCircumstantial: true,
   *find(context) {
-    const { facts, horizon } = context;
+    const { facts, horizonUsecs } = context;
     const changes = listMembershipChanges(facts);
     let left = 0;
     let most = 0;
@@ -119,12 +119,15 @@ export const fewHsms: Detector<TransitionRow> = {
       most = Math.max(most, left);
       if (transition === undefined) continue;
       const next = changes[at + 1];
-      const until = next?.time ?? horizon;
-      const size = until - transition.time;
+      const until = next?.timeUsecs ?? horizonUsecs;
+      const size = until - transition.timeUsecs;
       if (left === 1 && size < replacementUsecs) continue;
-      const earlier = Math.max(facts.first + dayUsecs, transition.time - temporaryHsmUsecs);
+      const earlier = Math.max(
+        facts.firstUsecs + dayUsecs,
+        transition.timeUsecs - temporaryHsmUsecs,
+      );
       if (left > 1 && (size < dayUsecs || facts.hsmsAt(earlier).length <= left)) continue;
-      const members = facts.hsmsAt(transition.time - replacementUsecs);
+      const members = facts.hsmsAt(transition.timeUsecs - replacementUsecs);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;
       yield {
@@ -168,7 +171,7 @@ function describeShortage(
     deletion === undefined
       ? l10n.t('{0}, after {1} ended.', wording.headline, name)
       : l10n.t('{0}, after {1} deleted {2}.', wording.headline, formatCaller(deletion), name);
-  const now = facts.hsmsAt(facts.end).length;
+  const now = facts.hsmsAt(facts.endUsecs).length;
   if (now < 2) return { ...wording, sentence };
   const advice = l10n.t(
     'Check CloudTrail for who called DeleteHsm. The cluster now has {0} HSMs.',
@@ -188,23 +191,24 @@ function formatRisk(left: number, most: number): string {
 /** When each HSM joined, and when it ended. One whose first events have expired was always there. */
 function listMembershipChanges(
   facts: RecordFacts,
-): readonly { hsm: Hsm; time: number; transition?: HsmTransition }[] {
+): readonly { hsm: Hsm; timeUsecs: number; transition?: HsmTransition }[] {
   return facts.record.hsms
     .flatMap((hsm) => {
       const transition =
-        hsm.transitions.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
-        findUnmarkedEnd(facts, hsm);
-      const joined = { hsm, time: facts.lacksBeginning(hsm) ? -1 : hsm.first };
+        hsm.transitions.findLast(
+          ({ what, timeUsecs }) => what === 'end' && timeUsecs === hsm.endedUsecs,
+        ) ?? findUnmarkedEnd(facts, hsm);
+      const joined = { hsm, timeUsecs: facts.lacksBeginning(hsm) ? -1 : hsm.firstUsecs };
       return transition === undefined
         ? [joined]
-        : [joined, { hsm, time: transition.time, transition }];
+        : [joined, { hsm, timeUsecs: transition.timeUsecs, transition }];
     })
-    .filter(({ time }) => time < facts.to)
+    .filter(({ timeUsecs }) => timeUsecs < facts.toUsecs)
     .sort(byTime);
 }
 
 /** Builds the end of an HSM whose deletion is only in CloudTrail. It cites the HSM's last event. */
 function findUnmarkedEnd(facts: RecordFacts, hsm: Hsm): HsmTransition | undefined {
-  const time = facts.endOf(hsm);
-  return time > facts.end ? undefined : { what: 'end', time, ref: hsm.lastEvent };
+  const timeUsecs = facts.endUsecsOf(hsm);
+  return timeUsecs > facts.endUsecs ? undefined : { what: 'end', timeUsecs, ref: hsm.lastEvent };
 }

@@ -55,7 +55,8 @@ function describeSetbacks(hsm: string, rows: readonly TransitionRow[]): Wording 
 /** How far the time went back at most, in µs. */
 function largestSetback(rows: readonly TransitionRow[]): number {
   return rows.reduce(
-    (most, { transition }) => Math.max(most, (transition.before?.time ?? 0) - transition.time),
+    (most, { transition }) =>
+      Math.max(most, (transition.before?.timeUsecs ?? 0) - transition.timeUsecs),
     0,
   );
 }

@@ -6,8 +6,8 @@ import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatHexRange, formatLength, formatName } from '../../../phrases';
-import { incidentIdTime, type Review } from '../../rules/rule';
-import { byTime, distinct, endOf, lengthOf, type Timed } from '../../../series';
+import { incidentIdUsecs, type Review } from '../../rules/rule';
+import { byTime, distinct, endUsecsOf, lengthOf, type Timed } from '../../../series';
 import type { Detector } from '../detector';
 import { isHsmName } from '../../../../log/syntax/hsmId';
 import { hourUsecs, secondUsecs } from '../../../../log/time/units';
@@ -20,14 +20,14 @@ interface Absence extends Required<Timed> {
 
 /** Builds the row for a time in which something is missing. It cites the events on either side. */
 export function buildAbsenceRow(
-  { time, last, hsm, hsms = distinct([hsm]), by }: Absence,
+  { timeUsecs, lastUsecs, hsm, hsms = distinct([hsm]), by }: Absence,
   around: readonly (EventRef | undefined)[],
 ): FactRow {
   const events = distinct(around);
   const value = (column: string): string | undefined =>
     column === 'hsm' ? hsm : column === 'by' ? by : undefined;
   const involved = { users: [by], hsms };
-  return { time, last, event: events[0], events, involved, value, sure: 'inferred' };
+  return { timeUsecs, lastUsecs, event: events[0], events, involved, value, sure: 'inferred' };
 }
 
 type GapRow = FactRow & { readonly gap: HsmGap };
@@ -38,18 +38,20 @@ export const filterExplanation =
 const lookFiltered = (rows: readonly GapRow[]) => rows.every(({ gap }) => gap.looksFiltered);
 
 /** Whether a gap was left by events that are known not to have been read. */
-function isGapOf({ hsm, from, inGap = NaN, lastSequence }: ExpiredTime, gap: HsmGap): boolean {
+function isGapOf({ hsm, from, inGapUsecs = NaN, lastSequence }: ExpiredTime, gap: HsmGap): boolean {
   if (hsm !== gap.hsm) return false;
   // Sequence numbers recur after a restart, so the times must agree roughly too.
   const isNear = gap.from - hourUsecs <= from && from <= gap.to + hourUsecs;
-  return (gap.from <= inGap && inGap <= gap.to) || (isNear && lastSequence === gap.first - 1n);
+  return (
+    (gap.from <= inGapUsecs && inGapUsecs <= gap.to) || (isNear && lastSequence === gap.first - 1n)
+  );
 }
 
 export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
-    const { record, to: end } = context.facts;
+    const { record, toUsecs: end } = context.facts;
     const expired = record.logs.flatMap((log) => log.expired ?? []);
     const hasExpired = (gap: HsmGap): boolean =>
       gap.isBeginning || expired.some((time) => isGapOf(time, gap));
@@ -80,7 +82,7 @@ export const gapsInLogs: Detector<GapRow> = {
           size,
           repeatKey: hsm,
           joins: 'hsm',
-          cause: { key: 'gap', until: endOf(rows) },
+          cause: { key: 'gap', untilUsecs: endUsecsOf(rows) },
           mergeKey: 'gaps',
           describe: describeGaps,
           why: (some) => (lookFiltered(some) ? l10n.t(filterExplanation) : undefined),
@@ -92,9 +94,9 @@ export const gapsInLogs: Detector<GapRow> = {
 
 function toGapRows(gaps: readonly HsmGap[]): readonly GapRow[] {
   const rows = gaps.map((gap): GapRow => {
-    const time = Math.min(gap.from, gap.to);
+    const timeUsecs = Math.min(gap.from, gap.to);
     return {
-      ...buildAbsenceRow({ time, last: gap.to, hsm: gap.hsm }, [gap.after, gap.before]),
+      ...buildAbsenceRow({ timeUsecs, lastUsecs: gap.to, hsm: gap.hsm }, [gap.after, gap.before]),
       sure: 'recorded',
       amounts: { missing: Number(countMissingEvents([gap])) },
       gap,
@@ -109,7 +111,7 @@ function countMissing(rows: readonly GapRow[]): number {
 
 /** Whether a review may cover a guessed HSM's gap. Up to version 0.3.0 that was an incident, and so it stays one. */
 function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: HsmGap): boolean {
-  const [began, time] = [incidentIdTime(incident), Math.min(from, to)];
+  const [began, time] = [incidentIdUsecs(incident), Math.min(from, to)];
   const isNamedAfterGap = began <= time && time < began + secondUsecs;
   return isNamedAfterGap || (covers?.missing !== undefined && began <= time && time < through);
 }

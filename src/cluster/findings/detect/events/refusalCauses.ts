@@ -4,18 +4,19 @@ import { dayUsecs, weekUsecs } from '../../../../log/time/units';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RuleId } from '../../rules/rule';
-import { endOf, startOf } from '../../../series';
+import { endUsecsOf, startUsecsOf } from '../../../series';
 import type { FindingAlias, Finding } from '../finding';
 import type { Refusal, RefusalSeries } from './refusals';
 
 /** The last change of a user's password before a series, unless its responses show another cause. */
 export function findPasswordChange(
-  { user, time, rows }: RefusalSeries,
+  { user, timeUsecs, rows }: RefusalSeries,
   { facts }: AuditContext,
 ): Change | undefined {
   if (!rows.some((one) => one.mayBeGuess)) return undefined;
-  const { passwords = [], activated } = facts.userAt(user, time) ?? {};
-  const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
+  const { passwords = [], activated } = facts.userAt(user, timeUsecs) ?? {};
+  const change =
+    passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.timeUsecs ?? 0, timeUsecs)];
   // No client has a password from before the cluster's activation.
   return change === activated ? undefined : change;
 }
@@ -23,13 +24,17 @@ export function findPasswordChange(
 /** Lists aliases for old reviews: up to version 0.3.0, a finding began with the first failed login of any cause. */
 export function listFormerAliases(
   own: FindingAlias,
-  { user, time }: RefusalSeries,
+  { user, timeUsecs }: RefusalSeries,
   context: AuditContext,
 ): FindingAlias[] {
   const all = context.facts.refusedLogins.secondLogins.get(user) ?? [];
   const run =
-    context.splitOccasions([...all.filter((one) => one.time < time), { time }]).at(-1) ?? [];
-  return [startOf(run), time].flatMap((at) => (at < own.time ? { ...own, time: at } : []));
+    context
+      .splitOccasions([...all.filter((one) => one.timeUsecs < timeUsecs), { timeUsecs }])
+      .at(-1) ?? [];
+  return [startUsecsOf(run), timeUsecs].flatMap((at) =>
+    at < own.timeUsecs ? { ...own, timeUsecs: at } : [],
+  );
 }
 
 /**
@@ -46,9 +51,9 @@ export function linkRefusals(
   if (first === undefined || rule === 'password-spray') return {};
   const isAdmin = isAdminRefusal(refusals);
   // Do not blame the change of an admin's password: the admin may first log in weeks later.
-  const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
+  const reason = facts.deletionOf(first.user, first.timeUsecs) ?? (isAdmin ? undefined : change);
   return {
-    cause: isAdmin ? { key: 'refused admins', until: endOf(refusals) } : undefined,
+    cause: isAdmin ? { key: 'refused admins', untilUsecs: endUsecsOf(refusals) } : undefined,
     ...(rule === 'refused-logins' && {
       causedBy: reason?.event,
       mergeKey: isAdmin && !reason ? 'refused admins' : `refusals ${first.user}`,
@@ -61,29 +66,32 @@ export function linkRefusals(
  * Either the user had been deleted, or an application did nothing for a long time in which it usually works.
  */
 export function isOutage(
-  { user, time, last, rows }: RefusalSeries,
+  { user, timeUsecs, lastUsecs, rows }: RefusalSeries,
   context: AuditContext,
 ): boolean {
   const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
-  if (context.facts.deletionOf(user, time) !== undefined) return true;
-  if (last - time < stopLength || rows.length < least || isAdminRefusal(rows)) return false;
+  if (context.facts.deletionOf(user, timeUsecs) !== undefined) return true;
+  if (lastUsecs - timeUsecs < stopLength || rows.length < least || isAdminRefusal(rows))
+    return false;
   const work = context.workOf(context.subjectOf(user));
   const countAt = (from: number, shift: number): number =>
-    work.reduce((sum, one) => sum + one.countBetween(from - shift, last - shift), 0);
+    work.reduce((sum, one) => sum + one.countBetween(from - shift, lastUsecs - shift), 0);
   const logins = context.history.logins.get(user);
   const isLoggedIn = (at: number): boolean =>
     logins !== undefined &&
-    logins.first < at &&
-    (logins.loginOf(logins.indexAt(at) - 1).until ?? Infinity) > at;
+    logins.firstUsecs < at &&
+    (logins.loginOf(logins.indexAt(at) - 1).untilUsecs ?? Infinity) > at;
   // Connections that were open may finish their work.
-  const middle = (time + last) / 2;
+  const middle = (timeUsecs + lastUsecs) / 2;
   if (countAt(middle, 0) > 0) return false;
   // A server that stays logged in may leave no other trace of its work.
   const wasAtWork = (shift: number): boolean =>
-    countAt(time, shift) >= least || (isLoggedIn(middle - shift) && !isLoggedIn(middle));
-  return (time - dayUsecs < context.facts.first ? [last - time] : [dayUsecs, weekUsecs]).some(
-    wasAtWork,
-  );
+    countAt(timeUsecs, shift) >= least || (isLoggedIn(middle - shift) && !isLoggedIn(middle));
+  return (
+    timeUsecs - dayUsecs < context.facts.firstUsecs
+      ? [lastUsecs - timeUsecs]
+      : [dayUsecs, weekUsecs]
+  ).some(wasAtWork);
 }
 
 function isAdminRefusal([first]: readonly Refusal[]): boolean {

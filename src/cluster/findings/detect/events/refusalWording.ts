@@ -17,7 +17,7 @@ import {
   formatHsmNames,
 } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
-import { distinct, endOf, lengthOf, startOf } from '../../../series';
+import { distinct, endUsecsOf, lengthOf, startUsecsOf } from '../../../series';
 import type { Refusal, RefusalCause } from './refusals';
 
 /** Limits the evidence for a login to the first refusal and the most recent ones. */
@@ -28,7 +28,7 @@ export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): st
   const hsms = distinct(
     rows.flatMap(({ event }) => (event === undefined ? [] : facts.refusingHsms(event))),
   );
-  const all = distinct([...facts.hsmsAt(endOf(rows)).map(({ name }) => name), ...hsms]);
+  const all = distinct([...facts.hsmsAt(endUsecsOf(rows)).map(({ name }) => name), ...hsms]);
   if (all.length < 2) return undefined;
   if (hsms.length < all.length) return l10n.t('on {0}', formatHsmNames(hsms.sort()));
   return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
@@ -69,11 +69,11 @@ export function describeGuessedLogin(
   hasLoginsBetween: boolean,
   facts: RecordFacts,
 ): Wording {
-  const { time, event } = login;
+  const { timeUsecs, event } = login;
   const user = formatName(login.user);
   const count = formatInteger(refusals.length);
   const tried = distinct([refusals[0], ...refusals.slice(1 - maxEvents)]).map((one) => one.event);
-  const pause = formatLength(time - (refusals.at(-1)?.time ?? time));
+  const pause = formatLength(timeUsecs - (refusals.at(-1)?.timeUsecs ?? timeUsecs));
   const sure = 'recorded';
   const when = hasLoginsBetween ? l10n.t('between and after') : l10n.t('after');
   return {
@@ -89,14 +89,14 @@ export function describeGuessedLogin(
     events: [...tried, event],
     steps: [
       {
-        time: startOf(refusals),
+        timeUsecs: startUsecsOf(refusals),
         sentence: describeRefusals(refusals, facts).sentence,
         events: tried,
         event: tried[0] ?? event,
         sure,
       },
       {
-        time,
+        timeUsecs,
         sentence: l10n.t('{0} logged in {1} after the last of these refusals.', user, pause),
         events: [event],
         event,
@@ -119,14 +119,14 @@ export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wor
 
 /** Returns a sentence if all refusals are of one account that had been deleted or never existed. */
 export function formatAbsentUser(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
-  const [{ user, time } = { user: '', time: 0 }] = rows;
+  const [{ user, timeUsecs } = { user: '', timeUsecs: 0 }] = rows;
   if (rows.some((row) => row.user !== user)) return undefined;
-  const ended = facts.deletionOf(user, time);
+  const ended = facts.deletionOf(user, timeUsecs);
   if (ended !== undefined)
     return l10n.t(
       '{0} had deleted this user {1} earlier.',
       formatSender(facts.record.senderOf(ended.event).name),
-      formatLength(time - ended.time),
+      formatLength(timeUsecs - ended.timeUsecs),
     );
   const isUnknown = facts.showsAllUsers && facts.usersNamed(user).length === 0;
   return isUnknown ? l10n.t('The cluster has never had a user of this name.') : undefined;
@@ -143,7 +143,7 @@ export function formatPasswordChange(
     l10n.t(
       '{0} changed the password {1} before the first refusal.',
       formatSender(record.senderOf(change.event).name),
-      formatLength(startOf(refusals) - change.time),
+      formatLength(startUsecsOf(refusals) - change.timeUsecs),
     )
   );
 }
@@ -155,8 +155,8 @@ export function formatNextLogin(
   facts: RecordFacts,
 ): string {
   if (login === undefined) return l10n.t('It has not logged in since.');
-  const pause = formatLength(login.time - endOf(refusals));
-  return facts.creationOf(login) > startOf(refusals)
+  const pause = formatLength(login.timeUsecs - endUsecsOf(refusals));
+  return facts.creationUsecsOf(login) > startUsecsOf(refusals)
     ? l10n.t(
         'A login succeeded {0} after the last, to an account that was created in the meantime.',
         pause,
@@ -194,7 +194,7 @@ export function refusalGuidance(
   const isAbsent = formatAbsentUser(rows, facts) !== undefined;
   const isCreated = facts
     .usersNamed(user)
-    .some(({ created }) => (created?.time ?? 0) > endOf(rows));
+    .some(({ created }) => (created?.timeUsecs ?? 0) > endUsecsOf(rows));
   if (isAbsent ? isCreated : isOver) {
     const repair = isAbsent
       ? l10n.t('{0} has since been created. Check that it has its keys.', formatName(user))

@@ -11,13 +11,13 @@ import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import type { FactValue } from '../../rules/values';
 import {
-  endOf,
+  endUsecsOf,
   flatMapInSteps,
   lengthOf,
   longestPause,
   splitRuns,
-  startOf,
-  itemTimes,
+  startUsecsOf,
+  itemTimesUsecs,
   type Timed,
 } from '../../../series';
 
@@ -31,7 +31,7 @@ export class Refusal implements FactRow {
   constructor(
     private readonly facts: RecordFacts,
     readonly event: EventRef,
-    readonly time: number,
+    readonly timeUsecs: number,
     readonly user: string,
   ) {}
 
@@ -40,7 +40,9 @@ export class Refusal implements FactRow {
     if (response?.responseCode === wrongPasswordCode) return 'wrong password';
     if (response === undefined || knownResponse(response)?.login !== 'no such user') return 'other';
     // An HSM gives one response for an unknown name and for a known name under another role.
-    const roles = this.facts.usersAt(this.user, this.time).map(({ type }) => roleOfUserType(type));
+    const roles = this.facts
+      .usersAt(this.user, this.timeUsecs)
+      .map(({ type }) => roleOfUserType(type));
     const claimed = roleOfUserType(response.userType);
     const isOther = (role: string | null): boolean => role !== null && role !== claimed;
     return claimed !== null && roles.length > 0 && roles.every(isOther)
@@ -80,8 +82,8 @@ export interface RefusalSeries {
   readonly user: string;
   readonly rows: readonly Refusal[];
   /** The times of the first and last refusal, Unix µs. */
-  readonly time: number;
-  readonly last: number;
+  readonly timeUsecs: number;
+  readonly lastUsecs: number;
   /** The user's first login after the last refusal, however late. */
   readonly nextLogin: LoginRow | undefined;
   /** Whether more refusals were to be expected at the end of the period. */
@@ -96,18 +98,27 @@ export function* findRefusalSeries(
   const { logins } = context.history;
   const all = new Map<string, readonly RefusalSeries[]>();
   for (const [user, own] of facts.refusedLogins.byUser) {
-    const refusals = yield* flatMapInSteps(own, ({ ref, time }) => {
-      const refusal = new Refusal(facts, ref, time, user);
+    const refusals = yield* flatMapInSteps(own, ({ ref, timeUsecs }) => {
+      const refusal = new Refusal(facts, ref, timeUsecs, user);
       // An HSM that lacks a user refuses a login that the others accept.
-      const next = logins.get(user)?.loginAfter(time - copyDelayUsecs)?.time ?? Infinity;
-      return next >= time + copyDelayUsecs || refusal.cause !== 'no such user' ? [refusal] : [];
+      const next = logins.get(user)?.loginAfter(timeUsecs - copyDelayUsecs)?.timeUsecs ?? Infinity;
+      return next >= timeUsecs + copyDelayUsecs || refusal.cause !== 'no such user'
+        ? [refusal]
+        : [];
     });
-    const resting = findRestStart(refusals, logins.get(user)?.last, context);
+    const resting = findRestStart(refusals, logins.get(user)?.lastUsecs, context);
     const seriesOf = (rows: readonly Refusal[]): RefusalSeries => {
-      const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
+      const nextLogin = logins.get(user)?.loginAfter(endUsecsOf(rows));
       const isOngoing =
-        endOf(rows) === resting || isStillGoing(rows, nextLogin !== undefined, context);
-      return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
+        endUsecsOf(rows) === resting || isStillGoing(rows, nextLogin !== undefined, context);
+      return {
+        user,
+        rows,
+        timeUsecs: startUsecsOf(rows),
+        lastUsecs: endUsecsOf(rows),
+        nextLogin,
+        isOngoing,
+      };
     };
     all.set(user, context.splitOccasions(refusals).map(seriesOf));
   }
@@ -124,13 +135,14 @@ function findRestStart(
   context: AuditContext,
 ): number | undefined {
   const { refusalsWithoutLogin, habitOccasions } = context.thresholds;
-  const unresolved = refusals.filter(({ time }) => time > (lastLogin ?? -Infinity));
+  const unresolved = refusals.filter(({ timeUsecs }) => timeUsecs > (lastLogin ?? -Infinity));
   const recent = splitRuns(unresolved, dayUsecs).at(-1) ?? [];
   const series = context
     .splitOccasions(recent)
     .filter(({ length }) => length >= refusalsWithoutLogin);
-  const isResting = context.horizon - endOf(recent) <= longestPause(itemTimes(recent));
-  return isResting && series.length > habitOccasions ? endOf(series.flat()) : undefined;
+  const isResting =
+    context.horizonUsecs - endUsecsOf(recent) <= longestPause(itemTimesUsecs(recent));
+  return isResting && series.length > habitOccasions ? endUsecsOf(series.flat()) : undefined;
 }
 
 /**
@@ -140,11 +152,11 @@ function findRestStart(
 export function isStillGoing(
   rows: readonly Timed[],
   hasSucceeded: boolean,
-  { horizon, thresholds }: AuditContext,
+  { horizonUsecs, thresholds }: AuditContext,
 ): boolean {
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
   const maxWait = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
-  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, maxWait);
+  return horizonUsecs - endUsecsOf(rows) <= Math.min(thresholds.occasionPause, maxWait);
 }

@@ -10,7 +10,7 @@ import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes, joinSentences } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { byTime, endOf, lengthOf, splitRuns, startOf } from '../../../series';
+import { byTime, endUsecsOf, lengthOf, splitRuns, startUsecsOf } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { findPasswordChange, listFormerAliases, isOutage, linkRefusals } from './refusalCauses';
 import {
@@ -121,9 +121,10 @@ function findOldPasswords(
     const change = findPasswordChange(one, context);
     // A job that runs every few hours is still down if it has not logged in since.
     const goesOn =
-      outage?.series.at(-1) === before && (before?.nextLogin?.time ?? Infinity) > one.time;
+      outage?.series.at(-1) === before &&
+      (before?.nextLogin?.timeUsecs ?? Infinity) > one.timeUsecs;
     if (outage !== undefined && goesOn && outage.change === change) outage.series.push(one);
-    else if (change !== undefined && one.time - change.time <= oldPasswordWindow)
+    else if (change !== undefined && one.timeUsecs - change.timeUsecs <= oldPasswordWindow)
       outages.push({ change, series: [one] });
   }
   return outages.flatMap(({ change, series }): Detection<Refusal> | [] => {
@@ -135,7 +136,8 @@ function findOldPasswords(
     const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
     // If only some clients still have the old password, the others log in between the refusals.
     const isDown =
-      (context.history.logins.get(user)?.countBetween(startOf(rows), last.last) ?? 0) === 0;
+      (context.history.logins.get(user)?.countBetween(startUsecsOf(rows), last.lastUsecs) ?? 0) ===
+      0;
     const isLoss =
       isLockedOut ||
       rows.length >= manyFailures * (isDown ? 1 : 2) ||
@@ -171,8 +173,8 @@ function findSprays(
     .filter((one) => typeof context.subjectOf(one.user) === 'string' || !endsInLogin(one, context))
     .map((one) => ({
       one,
-      time: one.time,
-      last: splitRuns(one.rows, sprayPause, sprayReachUsecs)[0]?.at(-1)?.time,
+      timeUsecs: one.timeUsecs,
+      lastUsecs: splitRuns(one.rows, sprayPause, sprayReachUsecs)[0]?.at(-1)?.timeUsecs,
     }))
     .sort(byTime);
   return splitRuns(spans, sprayPause).flatMap((run): Detection<Refusal> | [] => {
@@ -194,10 +196,10 @@ function findSprays(
 }
 
 export function endsInLogin(
-  { nextLogin, last }: RefusalSeries,
+  { nextLogin, lastUsecs }: RefusalSeries,
   { thresholds }: AuditContext,
 ): boolean {
-  return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
+  return (nextLogin?.timeUsecs ?? Infinity) - lastUsecs <= thresholds.occasionPause;
 }
 
 /** Reports a series as a login after guesses, as refused logins, or as both. */
@@ -207,7 +209,7 @@ function findGuesses(
   context: AuditContext,
 ): readonly Refusals[] {
   const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
-  const { rows, isOngoing, time } = series;
+  const { rows, isOngoing, timeUsecs } = series;
   if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
   const isSprayed = reported.has(series);
   const found: Refusals[] = [];
@@ -221,8 +223,10 @@ function findGuesses(
   found.push({
     ...reportRefusedSeries(series, isDown, context),
     aliases: [
-      ...(success && !isGuess ? [{ rule: 'login-after-failures', time: success.login.time }] : []),
-      ...listFormerAliases({ rule: 'refused-logins', time }, series, context),
+      ...(success && !isGuess
+        ? [{ rule: 'login-after-failures', timeUsecs: success.login.timeUsecs }]
+        : []),
+      ...listFormerAliases({ rule: 'refused-logins', timeUsecs }, series, context),
     ],
     isOngoing: isOngoing && !isOther,
     lowered: [isFew && 'few'],
@@ -249,8 +253,8 @@ function classifySeries(series: RefusalSeries, context: AuditContext) {
 /** Finds the last password change before a series, unless the user has logged in between the two. */
 function findUnusedChange(series: RefusalSeries, context: AuditContext): Change | undefined {
   const change = findPasswordChange(series, context);
-  const login = change && context.history.logins.get(series.user)?.loginAfter(change.time);
-  return (login?.time ?? Infinity) > series.time ? change : undefined;
+  const login = change && context.history.logins.get(series.user)?.loginAfter(change.timeUsecs);
+  return (login?.timeUsecs ?? Infinity) > series.timeUsecs ? change : undefined;
 }
 
 function reportGuessedLogin(
@@ -259,20 +263,22 @@ function reportGuessedLogin(
   context: AuditContext,
 ): Refusals {
   const { facts, history, thresholds } = context;
-  const { user, time } = series;
+  const { user, timeUsecs } = series;
   const { login, refusals, among } = success;
   const least = thresholds.refusalsBeforeLogin;
   const change = findUnusedChange(series, context);
-  const between = history.logins.get(user)?.countBetween(startOf(refusals), endOf(refusals)) ?? 0;
+  const between =
+    history.logins.get(user)?.countBetween(startUsecsOf(refusals), endUsecsOf(refusals)) ?? 0;
   const wasReset =
-    (findPasswordChange({ ...series, time: login.time }, context)?.time ?? -Infinity) > time;
+    (findPasswordChange({ ...series, timeUsecs: login.timeUsecs }, context)?.timeUsecs ??
+      -Infinity) > timeUsecs;
   return {
     ...reportRefusals('login-after-failures', refusals, least, context, change),
     rows: [login],
     evidence: refusals,
-    began: startOf(refusals),
+    beganUsecs: startUsecsOf(refusals),
     aliases: listFormerAliases(
-      { rule: 'login-after-failures', time: startOf(refusals) },
+      { rule: 'login-after-failures', timeUsecs: startUsecsOf(refusals) },
       series,
       context,
     ),
@@ -335,12 +341,16 @@ function findSuccess(series: RefusalSeries, context: AuditContext): Success | un
   const isBack = endsInLogin(series, context);
   const runs = isBack
     ? [rows]
-    : groupBy(rows, ({ time }) => logins?.loginAfter(time)?.time).values();
+    : groupBy(rows, ({ timeUsecs }) => logins?.loginAfter(timeUsecs)?.timeUsecs).values();
   const all = [...runs].flatMap((among) => {
-    const login = logins?.loginAfter(endOf(among));
-    if (login === undefined || (!isBack && login.time === nextLogin?.time)) return [];
-    const created = context.facts.creationOf(login);
-    return { login, among, refusals: among.filter((one) => one.time > created && one.mayBeGuess) };
+    const login = logins?.loginAfter(endUsecsOf(among));
+    if (login === undefined || (!isBack && login.timeUsecs === nextLogin?.timeUsecs)) return [];
+    const created = context.facts.creationUsecsOf(login);
+    return {
+      login,
+      among,
+      refusals: among.filter((one) => one.timeUsecs > created && one.mayBeGuess),
+    };
   });
   return all.sort((one, other) => other.refusals.length - one.refusals.length)[0];
 }

@@ -10,7 +10,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import { type Wording, formatDoer, nameHsm } from '../../activity/wording';
 import { formatLength } from '../../../phrases';
-import { byTime, isMajority, lengthOf, startOf, visitInSteps } from '../../../series';
+import { byTime, isMajority, lengthOf, startUsecsOf, visitInSteps } from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
 import { buildAbsenceRow } from './missingEvents';
@@ -37,7 +37,7 @@ function describeSilence(
     : l10n.t('{0} was silent for {1}', name, length);
   const sentence = l10n.t('{0}, while the other HSMs kept logging.', headline);
   if (successor === undefined) return { headline, sentence };
-  const later = formatLength(successor.first - startOf(rows.slice(-1)));
+  const later = formatLength(successor.firstUsecs - startUsecsOf(rows.slice(-1)));
   const joined = l10n.t(
     '{0} joined {1} after its last event, and may have replaced it.',
     formatDoer(nameHsm(successor.name), true),
@@ -67,60 +67,71 @@ export const stillSilentHsms: Detector<SilenceRow> = {
 export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[]> {
   const { facts, thresholds } = context;
   const { loginTimes } = context.history;
-  const { record, end, isPart } = facts;
+  const { record, endUsecs, isPart } = facts;
   const found: Silence[] = [];
   for (const member of record.hsms) {
-    const { name: hsm, ended, restarts, pauses } = member;
+    const { name: hsm, endedUsecs, restartsUsecs, pauses } = member;
     const expired = record.logs.flatMap(
       (log) => log.expired?.filter((one) => one.hsm === hsm) ?? [],
     );
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
-      const time = before.time;
-      const last = after?.time ?? end;
-      const from = firstAtLeast(loginTimes, time + copyDelayUsecs);
+      const timeUsecs = before.timeUsecs;
+      const lastUsecs = after?.timeUsecs ?? endUsecs;
+      const from = firstAtLeast(loginTimes, timeUsecs + copyDelayUsecs);
       // Expired events may have ended the silence, or the HSM.
-      const unknownFrom = expired.filter((one) => one.to > time).map((one) => one.from);
-      const until = Math.min(after?.time ?? Infinity, ...unknownFrom);
+      const unknownFrom = expired.filter((one) => one.to > timeUsecs).map((one) => one.from);
+      const until = Math.min(after?.timeUsecs ?? Infinity, ...unknownFrom);
       const to = firstAtLeast(loginTimes, until - copyDelayUsecs);
       if (to - from < thresholds.silenceLogins) return;
       // Running clients log in to an HSM that has just joined, and to no other.
       const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));
       const length = (missed.at(-1) ?? 0) - (missed[0] ?? 0);
       if (missed.length < thresholds.silenceLogins || length <= thresholds.silenceLength) return;
-      if (facts.gapsBetween(time + 1, last - 1, hsm).length > 0) return;
+      if (facts.gapsBetween(timeUsecs + 1, lastUsecs - 1, hsm).length > 0) return;
       // Only unbroken sequence numbers prove that nothing was left unloaded.
-      if (isPart && (after === undefined || restarts.some((at) => at > time && at <= last))) return;
+      if (
+        isPart &&
+        (after === undefined || restartsUsecs.some((at) => at > timeUsecs && at <= lastUsecs))
+      )
+        return;
       rows.push({
-        ...buildAbsenceRow({ time, last, hsm }, [before.ref, after?.ref]),
+        ...buildAbsenceRow({ timeUsecs, lastUsecs, hsm }, [before.ref, after?.ref]),
         logins: to - from,
         isOpen: after === undefined,
       });
     };
     const setbacks = listTransitions(member, 'setback', facts);
-    let latest = member.last < facts.to ? { ref: member.lastEvent, time: member.last } : undefined;
+    let latest =
+      member.lastUsecs < facts.toUsecs
+        ? { ref: member.lastEvent, timeUsecs: member.lastUsecs }
+        : undefined;
     yield* visitInSteps(pauses, ({ before, after }) => {
       // If the clock went back by most of a pause within a day, it may only have jumped ahead.
       const isUndone = ({
-        transition: { time, before: { time: from } = after },
+        transition: { timeUsecs, before: { timeUsecs: from } = after },
       }: TransitionRow): boolean =>
-        from >= after.time &&
-        from < after.time + dayUsecs &&
-        isMajority(from - time, after.time - before.time);
-      if (before.time >= facts.to || setbacks.some(isUndone)) return;
-      if (after.time < facts.to) test(before, after);
+        from >= after.timeUsecs &&
+        from < after.timeUsecs + dayUsecs &&
+        isMajority(from - timeUsecs, after.timeUsecs - before.timeUsecs);
+      if (before.timeUsecs >= facts.toUsecs || setbacks.some(isUndone)) return;
+      if (after.timeUsecs < facts.toUsecs) test(before, after);
       else latest = before;
     });
-    const gone = facts.endOf(member);
-    if (latest !== undefined && gone >= facts.to) test(latest, undefined);
+    const gone = facts.endUsecsOf(member);
+    if (latest !== undefined && gone >= facts.toUsecs) test(latest, undefined);
     // It was deleted without an end marker, so the silence lasts only until the call of DeleteHsm.
-    else if (latest !== undefined && ended === undefined && !isPart)
-      test(latest, { ...latest, time: Math.min(gone, end) });
+    else if (latest !== undefined && endedUsecs === undefined && !isPart)
+      test(latest, { ...latest, timeUsecs: Math.min(gone, endUsecs) });
     for (const own of context.splitOccasions(rows.sort(byTime))) {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
-      const { isOpen = false, time = 0 } = own.at(-1) ?? {};
+      const { isOpen = false, timeUsecs = 0 } = own.at(-1) ?? {};
       const successor = record.hsms.find(
-        ({ first }) => isOpen && first > time && first < time + dayUsecs && first <= end,
+        ({ firstUsecs }) =>
+          isOpen &&
+          firstUsecs > timeUsecs &&
+          firstUsecs < timeUsecs + dayUsecs &&
+          firstUsecs <= endUsecs,
       );
       found.push({
         rule: 'hsm-silent',

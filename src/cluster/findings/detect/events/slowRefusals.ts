@@ -3,7 +3,7 @@ import type { Steps } from '../../../../log/collections/slices';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { formatLength, formatTimes, joinSentences } from '../../../phrases';
-import { byTime, endOf, startOf, itemTimes, type Timed } from '../../../series';
+import { byTime, endUsecsOf, startUsecsOf, itemTimesUsecs, type Timed } from '../../../series';
 import { surgeMeasure, findSurges, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import { linkRefusals } from './refusalCauses';
@@ -36,7 +36,7 @@ export const slowRefusals: Detector<Refusal> = {
       const logins = context.history.logins.get(own[0]?.user ?? '');
       for (const surge of yield* findSlowSurges(all, undefined, spreeOccasions, context)) {
         const rows = all.slice(surge.from, surge.to);
-        const hasSucceeded = logins?.loginAfter(startOf(rows)) !== undefined;
+        const hasSucceeded = logins?.loginAfter(startUsecsOf(rows)) !== undefined;
         yield {
           ...reportSlowSurge('refused-logins', rows, surge, context),
           ...linkRefusals('refused-logins', rows, context),
@@ -80,7 +80,7 @@ function reportSlowSurge(
 
 /** Counts the user's other refusals in the same time. They belong to series that are findings of their own. */
 function formatOthers(rows: readonly Refusal[], { refusedLogins }: RecordFacts): string | false {
-  const { from, to } = refusedLogins.during(rows[0]?.user, startOf(rows), endOf(rows));
+  const { from, to } = refusedLogins.during(rows[0]?.user, startUsecsOf(rows), endUsecsOf(rows));
   const others = to - from - rows.length;
   return others > 0 && l10n.t('The user was also refused {0} between them.', formatTimes(others));
 }
@@ -93,7 +93,7 @@ function* findSlowSurges(
   context: AuditContext,
 ): Steps<readonly Surge[]> {
   const { spreeWindow: window, spreeFactor: factor } = context.thresholds;
-  const times = Float64Array.from(itemTimes(items));
+  const times = Float64Array.from(itemTimesUsecs(items));
   const all = yield* findSurges(times, values, { window, least, factor }, context);
   return all.filter(({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0));
 }

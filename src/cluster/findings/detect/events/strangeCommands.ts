@@ -48,7 +48,7 @@ function* reportOccasions(
     alsoExcusedBy: 'unusual-command',
     describe,
   } as const;
-  const isOld = isRoutine && context.isEarly(activity.first);
+  const isOld = isRoutine && context.isEarly(activity.firstUsecs);
   const rest = (): readonly ActionRow[] => activity.rows({ from: first.to, to: activity.count });
   yield {
     ...found,
@@ -82,19 +82,19 @@ export const insertedKeys: Detector<ActionRow> = {
   needs: ['whole log', 'named HSMs'],
   *find(context) {
     const { facts } = context;
-    const unseen = context.history.unseenCopies;
+    const unseen = context.history.unseenCopiesUsecs;
     // Copies on several days suggest an HSM whose log is absent. On a single day, they may be an attack.
     const explained = new Set(countDays(unseen, 2) > 1 ? unseen : []);
     for (const activity of yield* context.shared(findForeignInsertions)) {
       const foreign = activity.filter((at) => areOtherLogsCurrent(activity.rowAt(at), context));
       for (const found of reportOccasions('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
-        const isCopy = rows.every(({ time }) => explained.has(time));
+        const isCopy = rows.every(({ timeUsecs }) => explained.has(timeUsecs));
         // Handles are reused, so a key that another user inserts may be a different key.
         const isRepair = rows.every(
-          ({ keyDeletion, time, by }) =>
+          ({ keyDeletion, timeUsecs, by }) =>
             keyDeletion !== undefined &&
-            time - facts.record.timeOf(keyDeletion) < repairWindowUsecs &&
+            timeUsecs - facts.record.usecsOf(keyDeletion) < repairWindowUsecs &&
             (by === undefined || by === facts.senders.of(keyDeletion)),
         );
         const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;
@@ -110,7 +110,9 @@ export const insertedKeys: Detector<ActionRow> = {
   *undecided(context) {
     const open = (yield* context.shared(findForeignInsertions))
       .flatMap((activity) => activity.rows())
-      .filter((row) => context.facts.isInPeriod(row.time) && !areOtherLogsCurrent(row, context));
+      .filter(
+        (row) => context.facts.isInPeriod(row.timeUsecs) && !areOtherLogsCurrent(row, context),
+      );
     if (open.length === 0) return undefined;
     return l10n.t(
       'It cannot be decided for {0}, because the log of another HSM may lack events from that time.',
@@ -122,14 +124,16 @@ export const insertedKeys: Detector<ActionRow> = {
 /** The insertions that neither an HSM's copy nor a gap in the logs explains. */
 function* findForeignInsertions(context: AuditContext): Steps<readonly Activity[]> {
   const extractions = yield* context.shared(readExtractionTimes);
-  const isUnexplained = ({ time, key, hsm: own }: ActionRow): boolean => {
+  const isUnexplained = ({ timeUsecs, key, hsm: own }: ActionRow): boolean => {
     // An HSM's first copy of a key that another HSM created is not from outside, whatever the clocks say.
-    const received = key?.created && key.marks.find(({ hsm }) => hsm.name === own)?.time;
+    const received = key?.created && key.marks.find(({ hsm }) => hsm.name === own)?.timeUsecs;
     const isKnown =
       key === undefined
-        ? isNear(extractions, time)
-        : time - (received ?? -Infinity) < copyDelayUsecs;
-    return !isKnown && context.facts.gapsBetween(time - copyDelayUsecs, time).length === 0;
+        ? isNear(extractions, timeUsecs)
+        : timeUsecs - (received ?? -Infinity) < copyDelayUsecs;
+    return (
+      !isKnown && context.facts.gapsBetween(timeUsecs - copyDelayUsecs, timeUsecs).length === 0
+    );
   };
   return context.activities
     .filter(({ detail }) => isInsertion(detail))
@@ -141,15 +145,15 @@ function* findForeignInsertions(context: AuditContext): Steps<readonly Activity[
  * quiet, or lacks a later login, its log may end early.
  */
 function areOtherLogsCurrent(
-  { time, hsm: own }: ActionRow,
+  { timeUsecs, hsm: own }: ActionRow,
   { facts, history }: AuditContext,
 ): boolean {
   const lastLogin = history.loginTimes.at(-1) ?? -Infinity;
-  const isIdle = ({ last }: Hsm): boolean =>
-    facts.end - last < idleUsecs && lastLogin <= last + copyDelayUsecs;
+  const isIdle = ({ lastUsecs }: Hsm): boolean =>
+    facts.endUsecs - lastUsecs < idleUsecs && lastLogin <= lastUsecs + copyDelayUsecs;
   return facts
-    .hsmsAt(time)
-    .every((hsm) => hsm.name === own || facts.wroteAfter(hsm, time) || isIdle(hsm));
+    .hsmsAt(timeUsecs)
+    .every((hsm) => hsm.name === own || facts.wroteAfter(hsm, timeUsecs) || isIdle(hsm));
 }
 
 function describeInsertions(rows: readonly ActionRow[], isRepair: boolean): Wording {

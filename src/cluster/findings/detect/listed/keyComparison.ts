@@ -11,13 +11,13 @@ import {
   compareKey,
   creatorOf,
   endsBeforeListing,
-  firstSeen,
+  firstSeenUsecs,
   type ComparedKey,
 } from '../../../record/names/listedKeys';
 import { commandOf, opcodesWithVerbs } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
 import type { KeyEntry } from '../../../record/tables/keys';
-import { findInitialisation } from '../../activity/auditContext';
+import { findInitialisationUsecs } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { dayOf, once } from '../../../series';
 import { firstDayReason, explainLack, oneHsmReason } from '../needs';
@@ -48,7 +48,7 @@ export function findUnloggedKeys(
   listing: ComparedListing,
 ): readonly KeyComparison[] {
   const { record } = facts;
-  const isWhole = record.isFromStart && findInitialisation(facts) > -Infinity;
+  const isWhole = record.isFromStart && findInitialisationUsecs(facts) > -Infinity;
   const reason = isWhole
     ? (explainBlindSpot(facts, -Infinity, listing) ?? explainEarlyEnd(facts, listing))
     : firstDayReason();
@@ -79,7 +79,9 @@ export function findUndeletedKeys(
   return persistentKeys(listing).flatMap(({ handle, entry, inLog }) => {
     if (inLog !== 'deleted' || entry?.ended === undefined || entry.kind === 'session') return [];
     // A new key may have been given the handle.
-    return explainBlindSpot(facts, entry.ended.time, listing) ?? { handle, entry, listing, doubt };
+    return (
+      explainBlindSpot(facts, entry.ended.timeUsecs, listing) ?? { handle, entry, listing, doubt }
+    );
   });
 }
 
@@ -104,9 +106,10 @@ export function findVanishedKeys(
   const usedLater = once(() => findKeysUsedLater(at, facts));
   for (const entry of listing.unlisted) {
     const { handle, marks, ended } = entry;
-    const seen = marks.at(-1)?.time ?? -Infinity;
+    const seen = marks.at(-1)?.timeUsecs ?? -Infinity;
     // It may be newer than the listing, or it was still there afterwards.
-    if (ended !== undefined || (entry.created?.time ?? -Infinity) >= from || seen > at) continue;
+    if (ended !== undefined || (entry.created?.timeUsecs ?? -Infinity) >= from || seen > at)
+      continue;
     const kind = record.names.kindOf(entry);
     if (kind === 'session' || later.some(({ keys }) => keys.has(handle))) continue;
     if (usedLater().has(handle)) continue;
@@ -139,7 +142,7 @@ export function findVanishedKeys(
 function findKeysUsedLater(time: number, facts: RecordFacts): ReadonlySet<ExactNumber> {
   const uses = opcodesWithVerbs(['export', 'share', 'modify']).flatMap((opcode) =>
     Array.from(facts.events.withCopies(opcode)).filter(
-      (event) => facts.record.timeOf(event) > time,
+      (event) => facts.record.usecsOf(event) > time,
     ),
   );
   return new Set(uses.flatMap((event) => facts.keysOf(event)));
@@ -154,7 +157,7 @@ export function findInconsistentKeys(
   return persistentKeys(listing).flatMap(({ handle, entry, facts }) => {
     if (facts.inconsistent === undefined) return l10n.t('It needs a list made with --verbose.');
     const isSettled =
-      (entry?.ended?.time ?? -Infinity) > listing.time.from ||
+      (entry?.ended?.timeUsecs ?? -Infinity) > listing.time.from ||
       later.some(({ keys }) => keys.get(handle)?.facts.inconsistent !== undefined);
     return isSettled || facts.inconsistent.length === 0
       ? []
@@ -173,14 +176,14 @@ function explainMissingKey(
   areFewListed: boolean,
 ): (entry: KeyEntry) => string | undefined {
   const newest = listing.keys.reduce(
-    (most, { entry }) => Math.max(most, entry ? firstSeen(entry) : most),
+    (most, { entry }) => Math.max(most, entry ? firstSeenUsecs(entry) : most),
     -Infinity,
   );
   const doubt = areFewListed
     ? l10n.t('The list has so few of the keys that it may have been made with --filter.')
     : explainBusyCluster(facts, listing);
   return (entry) =>
-    listing.time.source === 'assumed' && firstSeen(entry) > newest
+    listing.time.source === 'assumed' && firstSeenUsecs(entry) > newest
       ? l10n.t(
           'The list has no date, and may be older than the key. Put its date in the file name, or set its time.',
         )
@@ -195,13 +198,13 @@ function explainBusyCluster(
   { record }: RecordFacts,
   { time }: ComparedListing,
 ): string | undefined {
-  if (time.source !== 'assumed' && record.last >= time.at) return undefined;
+  if (time.source !== 'assumed' && record.lastUsecs >= time.at) return undefined;
   const days = new Set<number>();
   for (let at = record.keys.length - 1; at >= 0 && days.size < busyDays; at--) {
     const entry = record.keys.at(at);
-    if (firstSeen(entry) < record.last - 7 * dayUsecs) break;
+    if (firstSeenUsecs(entry) < record.lastUsecs - 7 * dayUsecs) break;
     if (entry.created !== undefined && entry.kind !== 'session')
-      days.add(dayOf(entry.created.time));
+      days.add(dayOf(entry.created.timeUsecs));
   }
   return days.size < busyDays
     ? undefined
@@ -242,6 +245,6 @@ export function explainEarlyEnd(
   return l10n.t(
     'It needs the log up to the list of {0}, and the log ends on {1}.',
     formatUtcDay(time.at),
-    formatUtcDay(record.last),
+    formatUtcDay(record.lastUsecs),
   );
 }

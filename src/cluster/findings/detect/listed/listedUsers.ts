@@ -6,8 +6,8 @@ import { formatUsers } from '../../activity/actionWording';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { formatNames } from '../../../phrases';
 import { isSerious } from '../../rules/rule';
-import { distinct, endOf } from '../../../series';
-import { listInvolved, findingTime, type Finding } from '../finding';
+import { distinct, endUsecsOf } from '../../../series';
+import { listInvolved, findingStartUsecs, type Finding } from '../finding';
 import { explainLack } from '../needs';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import { explainEarlyEnd } from './keyComparison';
@@ -101,7 +101,7 @@ function findUnloggedUsers(
       else if (
         listing.time.source !== 'assumed' &&
         ended !== undefined &&
-        ended.time < listing.time.from
+        ended.timeUsecs < listing.time.from
       )
         deleted.set(subject, member);
     }
@@ -130,12 +130,12 @@ function findLockedUsers(
         refusalRules.has(rule.id) &&
         isSerious(level) &&
         exception === undefined &&
-        endOf(rows) >= facts.from,
+        endUsecsOf(rows) >= facts.fromUsecs,
     )
     .map((one) => ({
       users: listInvolved(one).users,
-      time: findingTime(one),
-      last: endOf(one.rows),
+      time: findingStartUsecs(one),
+      last: endUsecsOf(one.rows),
     }));
   const isExplained = ({ user, listing }: UserMember): boolean => {
     const login = lastLogin(facts, user);
@@ -145,7 +145,7 @@ function findLockedUsers(
   };
   const locked = users
     .filter((one) => one.isLocked === true && !(lastLogin(facts, one.user) > one.listing.time.at))
-    .map((one) => ({ ...one, since: lastUnlocked(facts, one), amounts: { lockouts: 1 } }));
+    .map((one) => ({ ...one, sinceUsecs: lastUnlocked(facts, one), amounts: { lockouts: 1 } }));
   const describe = describer((who, own) =>
     own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
   );
@@ -164,8 +164,9 @@ function findLockedUsers(
 /** When a user last logged in, or was given a new password, which ends a lockout. Unix µs. */
 function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMember): number {
   const { passwords = [] } = facts.userAt(user, listing.time.at) ?? {};
-  const reset = passwords.findLast(({ time }) => time < listing.time.from)?.time ?? -Infinity;
-  return Math.max(reset, ...events.map((event) => facts.record.timeOf(event)));
+  const reset =
+    passwords.findLast(({ timeUsecs }) => timeUsecs < listing.time.from)?.timeUsecs ?? -Infinity;
+  return Math.max(reset, ...events.map((event) => facts.record.usecsOf(event)));
 }
 
 function describer(clause: (who: string, members: readonly UserMember[]) => string) {
@@ -186,7 +187,7 @@ function listNewestUsers(
     for (const listed of listing.users) {
       const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
       const { created, ended } = facts.userAt(user, newest) ?? {};
-      if (ended !== undefined && ended.time > listing.time.from) continue;
+      if (ended !== undefined && ended.timeUsecs > listing.time.from) continue;
       // Cite the last login, because any lockout came after it.
       const event = facts.lastLoginOf(user)?.event ?? created?.event;
       const events = event === undefined ? [] : [event];
@@ -198,5 +199,5 @@ function listNewestUsers(
 
 function lastLogin(facts: RecordFacts, user: string): number {
   const { event } = facts.lastLoginOf(user) ?? {};
-  return event === undefined ? -Infinity : facts.record.timeOf(event);
+  return event === undefined ? -Infinity : facts.record.usecsOf(event);
 }

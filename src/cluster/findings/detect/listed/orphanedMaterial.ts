@@ -12,7 +12,10 @@ import type { ObservedItem, ObservationGroup, SourceCheck } from '../observation
 const rule = 'kms-material-left';
 
 /** The KMS keys that were deleted without their material: one finding for each day. */
-export function observeKeyStore({ record, from }: RecordFacts, keyStore: KeyStore): SourceCheck {
+export function observeKeyStore(
+  { record, fromUsecs }: RecordFacts,
+  keyStore: KeyStore,
+): SourceCheck {
   const { calls, keys, isAmbiguous, listing } = keyStore;
   const failures = calls.filter(({ isMaterialLeft }) => isMaterialLeft);
   const listed = new Map(
@@ -22,20 +25,20 @@ export function observeKeyStore({ record, from }: RecordFacts, keyStore: KeyStor
         : [],
     ),
   );
-  const members = failures.map(({ arn, time, handle }) => {
+  const members = failures.map(({ arn, timeUsecs, handle }) => {
     const { created, handle: paired } = keys.get(arn) ?? {};
     const key = (listed.get(arn)?.handle ?? paired ?? handle)?.toString();
-    return { subject: arn, time, key, events: created && [created.event] };
+    return { subject: arn, timeUsecs, key, events: created && [created.event] };
   });
   const groups = Array.from(
-    groupBy(members, ({ time }) => dayOf(time)).values(),
+    groupBy(members, ({ timeUsecs }) => dayOf(timeUsecs)).values(),
     (own): ObservationGroup => ({ rule, members: own, sure: 'recorded', describe }),
   );
   const reason = joinSentences(
     isAmbiguous &&
       l10n.t('The CloudTrail events are of several clusters, and the logs do not name theirs.'),
     listing.lookUp?.unread,
-    Math.max(from, record.first) < (listing.lookUp?.from ?? -Infinity) &&
+    Math.max(fromUsecs, record.firstUsecs) < (listing.lookUp?.from ?? -Infinity) &&
       l10n.t(
         'CloudTrail’s event history has only the last 90 days. For older events, add the files of a trail.',
       ),

@@ -37,7 +37,7 @@ describe('the Findings view', () => {
     atOnce(auditLogs(new LogSet(logs), readRules('{}'), options));
 
   function explore(rules = '{}', now = Date.UTC(2026, 3, 18), namedLogs = logs): ExplorerModel {
-    const model = new ExplorerModel({ now: () => now, locale: 'en-GB' });
+    const model = new ExplorerModel({ nowMs: () => now, locale: 'en-GB' });
     atOnce(model.setLogs(namedLogs.map(toExploredLog)));
     atOnce(model.replay());
     atOnce(model.checkRules(readRules(rules)));

@@ -7,7 +7,7 @@ import { logsOf, onEach } from '../../../cluster/findings/detect/scripts';
 const script = [onEach('ab', 100), '150 a 0.0 -', onEach('ab', 200), onEach('ab', 300)];
 
 function buildExplorer(isGuessed: boolean): ExplorerModel {
-  const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' });
+  const model = new ExplorerModel({ nowMs: () => 0, locale: 'en-GB' });
   atOnce(model.setLogs(logsOf(script, { isGuessed })));
   atOnce(model.replay());
   atOnce(model.checkRules());

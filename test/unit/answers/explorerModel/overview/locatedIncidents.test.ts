@@ -16,7 +16,7 @@ import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 import { generateSampleStreams } from '../../../../../generators/sample/story';
 
 function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
-  const model = new ExplorerModel({ now: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });
+  const model = new ExplorerModel({ nowMs: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });
   atOnce(model.setLogs(logs.map(toExploredLog)));
   atOnce(model.replay());
   atOnce(model.checkRules(readRules(rules)));

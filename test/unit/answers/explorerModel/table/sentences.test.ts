@@ -12,7 +12,7 @@ import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 
 /** The sentences of the rows, oldest first. */
 function rowSentences(...lines: readonly string[]): readonly string[] {
-  const model = new ExplorerModel({ now: () => scriptStartUsecs / 1000, locale: 'en-GB' });
+  const model = new ExplorerModel({ nowMs: () => scriptStartUsecs / 1000, locale: 'en-GB' });
   atOnce(model.setLogs(scriptedLogs(...lines)));
   atOnce(model.replay());
   model.sort('oldest');
@@ -63,7 +63,7 @@ describe("the explorer's rows", () => {
   });
 
   it('merge a disconnection logged by three HSMs, and keep another user’s separate', () => {
-    const model = new ExplorerModel({ now: () => scriptStartUsecs / 1000, locale: 'en-GB' });
+    const model = new ExplorerModel({ nowMs: () => scriptStartUsecs / 1000, locale: 'en-GB' });
     const logs = scriptedLogs(
       ...['0 a 1.3 LOGIN bob', '0.02 b 1.3 LOGIN bob', '0.04 c 1.3 LOGIN bob'],
       ...['30 a 2.3 LOGIN eve', '60 a 1.3 APP_FINALIZE bob', '60.01 a 2.3 APP_FINALIZE eve'],

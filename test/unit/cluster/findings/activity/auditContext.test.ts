@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { findInitialisation } from '../../../../../src/cluster/findings/activity/auditContext';
+import { findInitialisationUsecs } from '../../../../../src/cluster/findings/activity/auditContext';
 import { formatUsualRate } from '../../../../../src/cluster/findings/activity/rates';
 import { listRoutines } from '../../../../../src/cluster/findings/activity/routine';
 import { atOnce } from '../../../../../src/log/collections/slices';
@@ -26,8 +26,8 @@ describe('a listed routine', () => {
       what: 'exports persistent keys',
       howOften: 'about once a day',
       count: 8,
-      first: atSecond(60),
-      last: atSecond(7 * daySeconds + 60),
+      firstUsecs: atSecond(60),
+      lastUsecs: atSecond(7 * daySeconds + 60),
     });
     assert.deepEqual([secondsOf(context.facts, events), perDay.length], [days, 8]);
     assert.deepEqual(
@@ -194,14 +194,14 @@ describe('the set-up of a cluster', () => {
 
   it('is not assumed if the HSM is initialised after a login', () => {
     assert.deepEqual(
-      [[init], [login, init]].map((lines) => findInitialisation(contextOfLines(lines).facts)),
+      [[init], [login, init]].map((lines) => findInitialisationUsecs(contextOfLines(lines).facts)),
       [atSecond(10), -Infinity],
     );
   });
 
   it('is not assumed if the HSM is restored from a backup before the first login', () => {
     const restoredAt = (at: number) =>
-      findInitialisation(
+      findInitialisationUsecs(
         contextOfLines([
           init,
           `${at} a 0.1 RESTORE_BEGIN`,

@@ -49,7 +49,9 @@ describe('the history of a cluster', () => {
       scriptedLogs(login, '50 a 1.1 WRAP_KEY 7', '20 a 1.1 WRAP_KEY 8', '30 a 1.1 WRAP_KEY 9'),
     );
     assert.deepEqual(
-      history.activities[0]?.rows().map(({ time, handles }) => `${secondOf(time)} ${handles[0]}`),
+      history.activities[0]
+        ?.rows()
+        .map(({ timeUsecs, handles }) => `${secondOf(timeUsecs)} ${handles[0]}`),
       ['20 8', '30 9', '50 7'],
     );
   });
@@ -217,7 +219,7 @@ describe('an activity', () => {
   it('returns only the rows and runs within a given range', () => {
     const acts = exportsOf([1, 2, 3, 4].map((at) => `${at} a 1.1 WRAP_KEY 7`));
     assert.deepEqual(
-      acts.rows({ from: 1, to: 3 }).map(({ time }) => secondOf(time)),
+      acts.rows({ from: 1, to: 3 }).map(({ timeUsecs }) => secondOf(timeUsecs)),
       [2, 3],
     );
     assert.deepEqual([...acts.runs(dayUsecs, { from: 1, to: 3 })], [{ from: 1, to: 3 }]);
@@ -226,7 +228,9 @@ describe('an activity', () => {
   it('finds the first login that is later than a time, if there is one', () => {
     const logins = contextOfLines([login, '60 a 2.1 LOGIN bob']).history.logins.get('bob')!;
     assert.deepEqual(
-      [atSecond(0) - 1, atSecond(0), atSecond(60)].map((time) => logins.loginAfter(time)?.time),
+      [atSecond(0) - 1, atSecond(0), atSecond(60)].map(
+        (time) => logins.loginAfter(time)?.timeUsecs,
+      ),
       [atSecond(0), atSecond(60), undefined],
     );
     assert.equal(logins.loginRowAt(-1), undefined);

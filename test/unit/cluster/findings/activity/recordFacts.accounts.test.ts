@@ -105,8 +105,8 @@ describe('the wrong passwords before a login', () => {
     return {
       facts,
       logins,
-      failures: Array.from(logins.times, (time) =>
-        facts.failuresBefore({ user: 'signing_app', time }),
+      failures: Array.from(logins.times, (timeUsecs) =>
+        facts.failuresBefore({ user: 'signing_app', timeUsecs }),
       ),
     };
   });
@@ -119,9 +119,9 @@ describe('the wrong passwords before a login', () => {
       }
     });
     const [previous, login] = history.logins.get('signing_app')!.times;
-    const { events } = facts.failuresBefore({ user: 'signing_app', time: login! });
+    const { events } = facts.failuresBefore({ user: 'signing_app', timeUsecs: login! });
     assert.deepEqual(
-      events.map((event) => facts.record.timeOf(event) > previous!),
+      events.map((event) => facts.record.usecsOf(event) > previous!),
       [true, true, true],
     );
   });
@@ -138,20 +138,20 @@ describe('the wrong passwords before a login', () => {
   });
 
   it('include an attempt at the very start of a given time window', () => {
-    const { count, first } = scenario().failures[0]!;
-    const within = scenario().logins.first - first!;
+    const { count, firstUsecs } = scenario().failures[0]!;
+    const within = scenario().logins.firstUsecs - firstUsecs!;
     assert.deepEqual([count(within), count(within - 1)], [2, 1]);
   });
 
   it('are cleared from the moment of the login', () => {
     const { facts, logins } = scenario();
-    const { first } = logins;
+    const { firstUsecs } = logins;
     const pendingAttempts = (time: number) =>
       [...facts.refusedLogins.byUser.keys()]
         .map((user) => facts.refusedLogins.sinceLastLogin(user, time))
         .map(({ attempts, nextLogin }) => [attempts.length, nextLogin]);
-    assert.deepEqual([first - 1, first, facts.end].flatMap(pendingAttempts), [
-      [2, first],
+    assert.deepEqual([firstUsecs - 1, firstUsecs, facts.endUsecs].flatMap(pendingAttempts), [
+      [2, firstUsecs],
       [0, logins.times[1]],
       [1, Infinity],
     ]);
@@ -176,22 +176,26 @@ describe('the facts about users', () => {
     const { facts } = scenario();
     const { created, ended } = facts.usersNamed('backup_officer')[0]!;
     assert.deepEqual(
-      [created!.time - 1, created!.time, ended!.time - 1, ended!.time, facts.end].map((time) =>
-        facts.countOfficers(time),
-      ),
+      [
+        created!.timeUsecs - 1,
+        created!.timeUsecs,
+        ended!.timeUsecs - 1,
+        ended!.timeUsecs,
+        facts.endUsecs,
+      ].map((time) => facts.countOfficers(time)),
       [2, 3, 3, 2, 2],
     );
-    assert.equal(facts.countOfficers(facts.end, 'admin'), 1);
+    assert.equal(facts.countOfficers(facts.endUsecs, 'admin'), 1);
   });
 
   it('treat a name as deleted only until it is used again', () => {
     const { facts } = scenario();
     const [first, second] = facts.usersNamed('backup_officer');
     const moments = [
-      first!.ended!.time,
-      first!.ended!.time + 1,
-      second!.created!.time - 1,
-      second!.created!.time,
+      first!.ended!.timeUsecs,
+      first!.ended!.timeUsecs + 1,
+      second!.created!.timeUsecs - 1,
+      second!.created!.timeUsecs,
     ];
     assert.deepEqual(
       moments.map((time) => facts.deletionOf('backup_officer', time) !== undefined),
@@ -212,7 +216,7 @@ describe('the facts about users', () => {
   it('measure a quorum’s age from the moment that it is set', () => {
     const { facts } = scenario();
     assert.deepEqual(
-      [-1, 0, 5].map((later) => facts.quorumAge(facts.firstQuorum + later)),
+      [-1, 0, 5].map((later) => facts.quorumAge(facts.firstQuorumUsecs + later)),
       [undefined, 0, 5],
     );
   });
@@ -302,7 +306,10 @@ describe('the facts about a period', () => {
     const acts = ({ history }: Verdict) =>
       history.activities.filter(({ verb }) => verb === 'export');
     const whole = auditEvents(events);
-    const [time, login] = [acts(whole)[0]!.first, whole.history.logins.get('payments_app')!.first];
+    const [time, login] = [
+      acts(whole)[0]!.firstUsecs,
+      whole.history.logins.get('payments_app')!.firstUsecs,
+    ];
     assert.deepEqual(
       [time, time + 1].map((to) => acts(auditEvents(events, {}, { to })).length),
       [0, 1],
@@ -315,7 +322,7 @@ describe('the facts about a period', () => {
     );
     const { facts } = auditEvents(events, {}, { from: login, to: time });
     assert.deepEqual(
-      [login - 1, login, facts.end, time].map((one) => facts.isInPeriod(one)),
+      [login - 1, login, facts.endUsecs, time].map((one) => facts.isInPeriod(one)),
       [false, true, true, false],
     );
   });
@@ -344,16 +351,16 @@ describe('the facts about a period', () => {
 
   it('count an HSM as a member from its first event, and as joining just after a restart', () => {
     const { facts } = auditScenario((cluster) => cluster.restart(cluster.hsms[1]!));
-    const { first } = facts.record.hsms.at(-1)!;
-    assert.equal(facts.hsmsAt(first).length, facts.hsmsAt(first - 1).length + 1);
-    const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
+    const { firstUsecs } = facts.record.hsms.at(-1)!;
+    assert.equal(facts.hsmsAt(firstUsecs).length, facts.hsmsAt(firstUsecs - 1).length + 1);
+    const [restart = NaN] = facts.record.hsms.flatMap(({ restartsUsecs }) => restartsUsecs);
     assert.deepEqual(
       [-1, 0, hourUsecs - 1, hourUsecs].map((later) =>
         facts.isJoinTime(restart + later, hourUsecs),
       ),
       [false, true, true, false],
     );
-    assert.equal(facts.isJoinTime(first, hourUsecs), false);
+    assert.equal(facts.isJoinTime(firstUsecs, hourUsecs), false);
   });
 
   it('show every user only if the log is complete from the cluster’s first day', () => {

@@ -55,7 +55,7 @@ describe('the estimated delivery of a log group’s events', () => {
     const record = scriptedRecord(...heartbeat(0, 'ab'), ...heartbeat(4.5 * hourSeconds));
     const delivery = estimateDelivery(record, atSecond(5 * hourSeconds), hourUsecs);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
-    assert.equal(facts.caughtUp, atSecond(4 * hourSeconds));
+    assert.equal(facts.caughtUpUsecs, atSecond(4 * hourSeconds));
     assert.deepEqual(
       [3, 4].map((hours) => facts.wroteAfter(record.hsms[1]!, atSecond(hours * hourSeconds))),
       [true, false],
@@ -140,7 +140,7 @@ describe('a range of time', () => {
       cluster.pass(hourSeconds);
       cluster.restart(cluster.hsms[0]!);
     });
-    const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
+    const [restart = NaN] = facts.record.hsms.flatMap(({ restartsUsecs }) => restartsUsecs);
     assert.deepEqual(
       [restart - hourUsecs, restart].map((time) => facts.isComplete(time, time)),
       [false, true],
@@ -152,7 +152,7 @@ describe('the time since which all logins are in the log', () => {
   const completeSince = (lines: readonly string[], scope?: Scope) =>
     secondOf(
       factsOf([...heartbeat(0), ...gap(100, 200), ...heartbeat(900), ...lines], scope)
-        .completeSince,
+        .completeSinceUsecs,
     );
   const logOfB = (first: number, last: number) => [
     ...heartbeat(first, 'b'),
@@ -197,7 +197,9 @@ describe('the beginning of a log', () => {
 
   it('may have expired for an HSM whose first events are missing, if it appears within three days', () => {
     assert.deepEqual(
-      [3 * daySeconds - 1, 3 * daySeconds].map((at) => secondOf(factsWithLateB(at).expiredUntil)),
+      [3 * daySeconds - 1, 3 * daySeconds].map((at) =>
+        secondOf(factsWithLateB(at).expiredUntilUsecs),
+      ),
       [3 * daySeconds - 1, 0],
     );
   });
@@ -205,7 +207,7 @@ describe('the beginning of a log', () => {
   it('does not count as expired just because of a later gap', () => {
     const facts = factsOf([...heartbeat(0), ...gap(100, 200)]);
     assert.deepEqual(
-      [facts.expiredUntil, facts.lacksBeginning(facts.record.hsms[0]!)],
+      [facts.expiredUntilUsecs, facts.lacksBeginning(facts.record.hsms[0]!)],
       [atSecond(0), false],
     );
   });

@@ -88,7 +88,7 @@ describe('the facts of a record', () => {
 
   it('date the quorum from the first time that it was set', () => {
     assert.equal(
-      factsOf([login, '100 a 1.1 SET_M_VALUE', '200 a 1.1 SET_M_VALUE']).firstQuorum,
+      factsOf([login, '100 a 1.1 SET_M_VALUE', '200 a 1.1 SET_M_VALUE']).firstQuorumUsecs,
       atSecond(100),
     );
   });
@@ -137,7 +137,7 @@ describe('the facts of a record', () => {
       '300 a 1.1 CREATE_USER ann',
     ]);
     assert.deepEqual(
-      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', atSecond(at))!.created!.time)),
+      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', atSecond(at))!.created!.timeUsecs)),
       [100, 100, 300],
     );
   });
@@ -166,13 +166,15 @@ describe('the wrong passwords of a user', () => {
       '40 a 3.1 LOGIN ann !163',
       '60 a 4.1 LOGIN bob',
     ]);
-    assert.equal(facts.failuresBefore({ user: 'bob', time: atSecond(60) }).count(), 1);
+    assert.equal(facts.failuresBefore({ user: 'bob', timeUsecs: atSecond(60) }).count(), 1);
   });
 
   it('belong to a login at the same moment, and not to the next', () => {
     const facts = factsOf(['60 a 1.1 LOGIN bob !163', '60 a 2.1 LOGIN bob', '90 a 3.1 LOGIN bob']);
     assert.deepEqual(
-      [60, 90].map((at) => facts.failuresBefore({ user: 'bob', time: atSecond(at) }).first),
+      [60, 90].map(
+        (at) => facts.failuresBefore({ user: 'bob', timeUsecs: atSecond(at) }).firstUsecs,
+      ),
       [atSecond(60), undefined],
     );
     assert.deepEqual(facts.refusedLogins.sinceLastLogin('bob', atSecond(60)).attempts, []);

@@ -9,7 +9,7 @@ const login = '0 a 1.1 LOGIN bob';
 
 describe('the copies to an HSM whose log is absent', () => {
   const unseenCopyTimes = (lines: readonly string[], isPart = false) =>
-    contextOfLines([login, ...lines, ...heartbeat(900)], { isPart }).history.unseenCopies.map(
+    contextOfLines([login, ...lines, ...heartbeat(900)], { isPart }).history.unseenCopiesUsecs.map(
       secondOf,
     );
   const copyAt = (at: number) => [

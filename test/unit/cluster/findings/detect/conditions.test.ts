@@ -184,7 +184,7 @@ describe('the condition of a built-in rule', () => {
       '100 a 1.1 CREATE_USER bob',
       onEach('ab', 5000),
     ]);
-    assert.deepEqual([secondOf(one?.began), one?.who], [100, 'bob']);
+    assert.deepEqual([secondOf(one?.beganUsecs), one?.who], [100, 'bob']);
     assert.match(one?.headline ?? '', /^bob /);
   });
 

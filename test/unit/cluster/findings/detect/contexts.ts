@@ -15,15 +15,22 @@ export interface Scope {
   /** Unix µs. */
   readonly from?: number;
   readonly to?: number;
-  readonly readAt?: number;
+  readonly readAtUsecs?: number;
   readonly listings?: readonly NamedListing[];
 }
 
 export function contextOfLogs(logs: readonly RecordLog[], scope: Scope = {}): AuditContext {
-  const { rules = {}, isPart = false, from = -Infinity, to = Infinity, listings, readAt } = scope;
+  const {
+    rules = {},
+    isPart = false,
+    from = -Infinity,
+    to = Infinity,
+    listings,
+    readAtUsecs,
+  } = scope;
   const record = new ClusterRecord(logs, undefined, listings);
   const facts = atOnce(RecordFacts.read(record, from, to, isPart));
-  return atOnce(readContext(facts, readRules(JSON.stringify(rules)), readAt));
+  return atOnce(readContext(facts, readRules(JSON.stringify(rules)), readAtUsecs));
 }
 
 /** A second of a scripted log, in Unix µs. */

@@ -9,7 +9,7 @@ import {
   isNotable,
   laterRowsOf,
   listReasons,
-  findingTime,
+  findingStartUsecs,
   withRows,
 } from '../../../../../src/cluster/findings/detect/finding';
 import {
@@ -27,14 +27,14 @@ import { contextOfScript, findingsOf, newKey, onEach, auditScript, type Script }
 
 describe('a finding that loses rows', () => {
   const whole = finding('refused-logins', [1, 2, 3], {
-    began: atHour(0),
+    beganUsecs: atHour(0),
     occasions: () => 4,
     isOngoing: true,
     level: 'high',
   });
   const afterSlicing = (from: number, to: number) => {
     const part = withRows(whole, whole.rows.slice(from, to));
-    return [findingTime(part), part.occasions?.(), part.isOngoing, part.level];
+    return [findingStartUsecs(part), part.occasions?.(), part.isOngoing, part.level];
   };
 
   it('begins later, and drops its count of occasions, if it loses its first row', () => {
@@ -52,7 +52,11 @@ describe('a finding', () => {
   });
 
   it('involves each user, key, HSM and login once', () => {
-    const [one, other] = [1, 2].map((time) => ({ user: 'bob', time, event: toEventRef(0, time) }));
+    const [one, other] = [1, 2].map((timeUsecs) => ({
+      user: 'bob',
+      timeUsecs,
+      event: toEventRef(0, timeUsecs),
+    }));
     const rows = [
       row(1, { users: ['bob', undefined], keys: ['7'], hsms: ['a'], login: one }),
       row(2, { users: ['bob', 'carol'], keys: ['7', '8'], hsms: ['a', 'b'], login: { ...one! } }),
@@ -220,8 +224,8 @@ describe('a finding from a source other than the audit log', () => {
   it('is dated only if it has a time, and is otherwise placed at the end of the log', () => {
     assert.deepEqual(
       [atSecond(50), undefined]
-        .flatMap((time) => observedFindings({ time }))
-        .map(({ time, plain }) => [time, plain.anchor]),
+        .flatMap((timeUsecs) => observedFindings({ timeUsecs }))
+        .map(({ timeUsecs, plain }) => [timeUsecs, plain.anchor]),
       [
         [atSecond(50), { subject: 'a', isDated: true, isGroup: false }],
         [atSecond(100), { subject: 'a', isDated: false, isGroup: false }],

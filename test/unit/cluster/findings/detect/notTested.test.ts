@@ -222,18 +222,18 @@ describe('the notes on a log group', () => {
     auditScript([...tenDays, ...script], scope).notes;
 
   it('say until when silences are measured, unless only a part is loaded', () => {
-    const readAt = atSecond(10 * daySeconds + 3 * hourSeconds);
-    assert.deepEqual(notes([], { readAt }), [
+    const readAtUsecs = atSecond(10 * daySeconds + 3 * hourSeconds);
+    assert.deepEqual(notes([], { readAtUsecs }), [
       'The log group has no later event, so silences are measured until 2026-03-12 11:00 UTC.',
     ]);
-    assert.deepEqual(notes([], { readAt, isPart: true }), [
+    assert.deepEqual(notes([], { readAtUsecs, isPart: true }), [
       'Only a part of the logs is loaded, so findings that the rest could explain are left out.',
     ]);
   });
 
   it('name the HSMs whose events have not arrived yet', () => {
     assert.deepEqual(
-      notes([onEach('a', 10 * daySeconds + 600)], { readAt: atSecond(10 * daySeconds + 660) }),
+      notes([onEach('a', 10 * daySeconds + 600)], { readAtUsecs: atSecond(10 * daySeconds + 660) }),
       [
         'From 2026-03-12 08:00:00 UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of hsm-bbbbbbbbbbb, for at most 1 hour.',
       ],

@@ -95,10 +95,10 @@ describe('findings from sources other than the audit log', () => {
   });
 
   it('belong to the period that includes their time, or to every period if they have none', () => {
-    const to = auditScenario(quiet).facts.end;
+    const to = auditScenario(quiet).facts.endUsecs;
     const scope = scopeOf([
-      observation('early', { time: 0 }),
-      observation('late', { time: to }),
+      observation('early', { timeUsecs: 0 }),
+      observation('late', { timeUsecs: to }),
       observation('always'),
     ]);
     const { findings } = auditScenario(quiet, {}, { ...scope, from: to - 1e9, to });

@@ -67,7 +67,7 @@ export function batches(
   const work = new Activity(facts, subject, act);
   for (const [days, count] of all.toSorted(([one], [other]) => one - other))
     for (let at = 0; at < count; at++)
-      work.add(toEventRef(0, 0), facts.first + Math.round(days * 24 * hourUsecs) + at * 1e6);
+      work.add(toEventRef(0, 0), facts.firstUsecs + Math.round(days * 24 * hourUsecs) + at * 1e6);
   return work;
 }
 

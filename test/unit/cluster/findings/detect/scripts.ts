@@ -119,7 +119,7 @@ export function eventLabels(
   return events.map((event) =>
     event === undefined
       ? ''
-      : `${facts.hsmOf(event).at(-1)} ${secondOf(facts.record.timeOf(event))}`,
+      : `${facts.hsmOf(event).at(-1)} ${secondOf(facts.record.usecsOf(event))}`,
   );
 }
 

@@ -6,7 +6,10 @@ import type {
   Involved,
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { countCovered, listRowEnds } from '../../../../../src/cluster/findings/incidents/coverage';
+import {
+  countCovered,
+  listRowEndsUsecs,
+} from '../../../../../src/cluster/findings/incidents/coverage';
 import { listNews, type SeenExtent } from '../../../../../src/cluster/findings/incidents/news';
 import { byTime, once } from '../../../../../src/cluster/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
@@ -38,7 +41,7 @@ function playSteps(
   });
   const rows = context.activities
     .flatMap((one) => (one.verb === verb ? one.rows() : []))
-    .filter(({ time }) => time > start)
+    .filter(({ timeUsecs }) => timeUsecs > start)
     .sort(byTime);
   assert.equal(rows.length, steps.length);
   /** What the last of the given steps adds to a review of the earlier ones. */
@@ -48,14 +51,18 @@ function playSteps(
     auditContext = context,
   ) => {
     const some = indexes.map((index) => rows[index]!);
-    return listNews({ through: some.at(-1)!.time }, [finding('burst', some, more)], auditContext);
+    return listNews(
+      { throughUsecs: some.at(-1)!.timeUsecs },
+      [finding('burst', some, more)],
+      auditContext,
+    );
   };
   /** The same, if the later steps are repeats of the first. */
   const newsOfHabit = ([first, ...later]: readonly number[], extent: Partial<SeenExtent> = {}) => {
     const habit = finding('burst', [rows[first!]!], {
       laterRows: () => later.map((index) => rows[index]!),
     });
-    return listNews({ through: rows[later.at(-1)!]!.time, ...extent }, [habit], context);
+    return listNews({ throughUsecs: rows[later.at(-1)!]!.timeUsecs, ...extent }, [habit], context);
   };
   return { context, rows, old, news, newsOfHabit };
 }
@@ -149,7 +156,7 @@ describe('a command after a review', () => {
     const { rows, context } = deleteSteps();
     const after = (count: number) =>
       listNews(
-        { through: rows[2]!.time },
+        { throughUsecs: rows[2]!.timeUsecs },
         [finding('failed-commands', rows.slice(0, count), failing)],
         context,
       );
@@ -198,15 +205,20 @@ describe('the list of what is new since a review', () => {
     rows: readonly FactRow[],
     extent: Partial<SeenExtent> = {},
     more: Partial<Finding> = {},
-  ) => listNews({ through: atHour(10), ...extent }, [finding('burst', rows, more)], quietContext());
+  ) =>
+    listNews(
+      { throughUsecs: atHour(10), ...extent },
+      [finding('burst', rows, more)],
+      quietContext(),
+    );
   const rowWithAmounts = (hours: number, amounts: FactRow['amounts'], involved?: Involved) => ({
     ...row(hours, involved),
     amounts,
   });
-  const state = (involved: Involved, since?: number): FactRow => ({
+  const state = (involved: Involved, sinceUsecs?: number): FactRow => ({
     ...row(99, involved),
     event: undefined,
-    since,
+    sinceUsecs,
   });
 
   it('names the keys and HSMs of a state finding only if it began after the review, and not those of a login', () => {
@@ -228,9 +240,9 @@ describe('the list of what is new since a review', () => {
   });
 
   it('ignores the time of a state finding, which moves with the end of the log', () => {
-    const lasting = { ...row(1), last: atHour(2) };
+    const lasting = { ...row(1), lastUsecs: atHour(2) };
     assert.deepEqual(
-      [state(alice), lasting].map((one) => listRowEnds(finding('burst', [one]))),
+      [state(alice), lasting].map((one) => listRowEndsUsecs(finding('burst', [one]))),
       [[], [atHour(2)]],
     );
   });
@@ -269,7 +281,7 @@ describe('the list of what is new since a review', () => {
   });
 
   it('does not include a gap that spans the review if only one event is missing, or the review has its count', () => {
-    const gap = (missing: number) => [{ ...rowWithAmounts(9, { missing }), last: atHour(11) }];
+    const gap = (missing: number) => [{ ...rowWithAmounts(9, { missing }), lastUsecs: atHour(11) }];
     assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
   });
 
@@ -305,7 +317,7 @@ describe('a new key that reuses the handle of a reviewed key', () => {
     const context = contextOfLines(['0 a 1.1 LOGIN bob', ...life(10), ...life(90)]);
     const rows = commandsIn(context).filter(({ verb }) => verb === 'export');
     const findings = [finding('burst', rows)];
-    assert.deepEqual(listNews({ through: rows[1]!.time }, findings, context), ['key 6']);
+    assert.deepEqual(listNews({ throughUsecs: rows[1]!.timeUsecs }, findings, context), ['key 6']);
     assert.equal(countCovered(findings, context).keys, 1);
   });
 });

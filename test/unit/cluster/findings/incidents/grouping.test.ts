@@ -224,7 +224,7 @@ describe('the reviews and baselines of version 0.3.0 for three incidents that ar
   });
 
   it('close the incident in a period that has only reviewed parts', () => {
-    const from = auditScenario(failingJob).incidents[0]!.findings.at(-1)!.time;
+    const from = auditScenario(failingJob).incidents[0]!.findings.at(-1)!.timeUsecs;
     assert.deepEqual(
       headlines(auditScenario(failingJob, { reviews: reviews.slice(2) }, { from })),
       [],

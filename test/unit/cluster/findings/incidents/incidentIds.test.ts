@@ -9,7 +9,7 @@ import {
   idFromTime,
   buildIncidentId,
 } from '../../../../../src/cluster/findings/incidents/incidentIds';
-import { incidentIdTime, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
+import { incidentIdUsecs, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atHour, finding, quietContext, row } from '../madeUpFindings';
 import { actsAt, verdictOfFindings } from '../madeUpStages';
@@ -29,13 +29,13 @@ describe('the id of an incident', () => {
     const id = idFor(finding('burst', [1.5]));
     assert.match(id, /^20300101-013000-[\da-f]{4}$/);
     assert.deepEqual(
-      [incidentIdTime(id), incidentIdTime('log-changed-5d41402a')],
+      [incidentIdUsecs(id), incidentIdUsecs('log-changed-5d41402a')],
       [atHour(1.5), NaN],
     );
   });
 
   it('is taken from a login at most an hour earlier', () => {
-    const login = { user: 'alice', time: atHour(0), event: toEventRef(0, 0) };
+    const login = { user: 'alice', timeUsecs: atHour(0), event: toEventRef(0, 0) };
     assert.deepEqual(
       [1, 1.5].map((hours) => idFor(finding('burst', [row(hours, { login })]))),
       [idFromTime(atHour(0)), idFromTime(atHour(1.5))],
@@ -70,18 +70,20 @@ describe('the id of an incident', () => {
   });
 
   it('has the time of the last evidence for a finding about a state', () => {
-    const { event, time } = quietContext()
+    const { event, timeUsecs } = quietContext()
       .activities.findLast(({ verb }) => verb === 'createUser')!
       .rowAt(0);
     const id = idFor(
       finding('few-officers', [{ ...stateAt(1), events: [toEventRef(0, 0), event] }]),
     );
-    assert.equal(incidentIdTime(id), time - (time % 1e6));
+    assert.equal(incidentIdUsecs(id), timeUsecs - (timeUsecs % 1e6));
   });
 
   it('has the time of the last command before a silence', () => {
     assert.equal(
-      incidentIdTime(idFor(finding('routine-stopped', [1], { joins: 'start', began: atHour(3) }))),
+      incidentIdUsecs(
+        idFor(finding('routine-stopped', [1], { joins: 'start', beganUsecs: atHour(3) })),
+      ),
       atHour(1),
     );
   });
@@ -104,7 +106,7 @@ describe('the id of an incident', () => {
   it('stays as it was when reviewed, unless another incident now has that id', () => {
     const [id, login] = [
       idFromTime(atHour(2)),
-      { user: 'alice', time: atHour(2), event: toEventRef(0, 1) },
+      { user: 'alice', timeUsecs: atHour(2), event: toEventRef(0, 1) },
     ];
     const idsOf = (...findings: Finding[]) =>
       verdictOfFindings(findings, [
@@ -176,8 +178,11 @@ describe('the findings of one incident', () => {
   });
 
   it('include a finding about a state only if its start is known', () => {
-    const sizesWithState = (began?: number) =>
-      sizes(finding('burst', [row(1, alice)]), finding('few-officers', [stateAt(1.5)], { began }));
+    const sizesWithState = (beganUsecs?: number) =>
+      sizes(
+        finding('burst', [row(1, alice)]),
+        finding('few-officers', [stateAt(1.5)], { beganUsecs }),
+      );
     assert.deepEqual([sizesWithState(atHour(1.5)), sizesWithState()], [[2], [1, 1]]);
   });
 
@@ -185,10 +190,10 @@ describe('the findings of one incident', () => {
     const silence = (start: number) =>
       finding(
         'routine-stopped',
-        [{ ...row(start, { users: [`app${start}`] }), last: atHour(99) }],
+        [{ ...row(start, { users: [`app${start}`] }), lastUsecs: atHour(99) }],
         {
           joins: 'start',
-          cause: { key: 'silence', until: atHour(start + 12) },
+          cause: { key: 'silence', untilUsecs: atHour(start + 12) },
         },
       );
     assert.deepEqual(

@@ -38,7 +38,7 @@ describe('two findings', () => {
 
   it('are linked by a login however far apart they are', () => {
     assert.ok(
-      areLinked(500, [{ login: { user: 'alice', time: atHour(0), event: toEventRef(0, 1) } }]),
+      areLinked(500, [{ login: { user: 'alice', timeUsecs: atHour(0), event: toEventRef(0, 1) } }]),
     );
   });
 
@@ -66,7 +66,7 @@ describe('two findings', () => {
   });
 
   it('are linked by a shared cause within an hour', () => {
-    const cause = { cause: { key: 'silence', until: atHour(0) } };
+    const cause = { cause: { key: 'silence', untilUsecs: atHour(0) } };
     assert.deepEqual(
       [areLinked(1, [{}], cause, cause), areLinked(2, [{}], cause, cause)],
       [true, false],
@@ -119,7 +119,7 @@ describe('two findings', () => {
 
   it('are linked only within an hour of its start if one is about a state', () => {
     const alice = { users: ['alice'] };
-    const state = { rows: [{ ...row(99, alice), event: undefined }], began: atHour(0) };
+    const state = { rows: [{ ...row(99, alice), event: undefined }], beganUsecs: atHour(0) };
     assert.deepEqual(
       [areLinked(1, [alice], state), areLinked(1.01, [alice], state)],
       [true, false],
@@ -128,7 +128,7 @@ describe('two findings', () => {
 
   it('are linked only near its start if one is a silence, and never if one summarises a long period', () => {
     const alice = { users: ['alice'] };
-    const rows = [{ ...row(0, alice), last: atHour(9) }];
+    const rows = [{ ...row(0, alice), lastUsecs: atHour(9) }];
     assert.deepEqual(
       [
         areLinked(5, [alice], { rows }),

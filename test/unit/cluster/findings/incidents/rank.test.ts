@@ -130,7 +130,7 @@ describe('the lists of a verdict', () => {
       finding('burst', [on(2)]),
     ]).incidents;
     assert.deepEqual(
-      [incident?.time, incident?.last, incident?.level, incident?.isOngoing],
+      [incident?.timeUsecs, incident?.lastUsecs, incident?.level, incident?.isOngoing],
       [atHour(1), atHour(5), 'high', true],
     );
   });
@@ -140,7 +140,7 @@ describe('the lists of a verdict', () => {
       summariseChanges(times(count, (index) => describedFinding('key-created', [9 - index])));
     assert.equal(summaryOf(8).length, 8);
     assert.deepEqual(
-      summaryOf(9).map(({ latest, count }) => [latest.time, count]),
+      summaryOf(9).map(({ latest, count }) => [latest.timeUsecs, count]),
       [[atHour(9), 9]],
     );
   });

@@ -197,7 +197,7 @@ describe('the review of an incident that has happened several times', () => {
     const { steps, findings } = recurringIncident(
       auditAfterRuns(13, withReview('', recurringIncident(auditAfterRuns(12)), 'Known')),
     );
-    assert.equal(steps.at(-1)?.time, findings.at(-1)?.time);
+    assert.equal(steps.at(-1)?.timeUsecs, findings.at(-1)?.timeUsecs);
   });
 
   it('covers no repeat if it gives only a time or only a number', () => {

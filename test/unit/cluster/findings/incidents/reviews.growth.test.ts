@@ -24,7 +24,12 @@ describe('what is new since a review', () => {
     rows: readonly FactRow[],
     extent: Partial<SeenExtent> = {},
     more: Partial<Finding> = {},
-  ) => listNews({ through: atHour(10), ...extent }, [finding('burst', rows, more)], quietContext());
+  ) =>
+    listNews(
+      { throughUsecs: atHour(10), ...extent },
+      [finding('burst', rows, more)],
+      quietContext(),
+    );
 
   it('includes an event at exactly the end of the reviewed time', () => {
     assert.deepEqual(
@@ -89,7 +94,8 @@ describe('what is new since a review', () => {
 
   it('includes a gap that ends after a review without counts, or three days after one of version 0.1.0', () => {
     const isNew = (last: number, isStart: boolean) =>
-      news([{ ...rowWithAmounts(9, { missing: 2 }), last: atHour(last) }], { isStart }).length > 0;
+      news([{ ...rowWithAmounts(9, { missing: 2 }), lastUsecs: atHour(last) }], { isStart })
+        .length > 0;
     assert.deepEqual(
       [isNew(9.99, false), isNew(10, false), isNew(81.99, true), isNew(82, true)],
       [false, true, false, true],
@@ -261,23 +267,23 @@ describe('a finding that a baseline has reported', () => {
   const before: BaselineEntry = {
     rule: 'burst',
     level: 'medium',
-    last: atHour(2),
-    through: atHour(1),
+    lastUsecs: atHour(2),
+    throughUsecs: atHour(1),
     incident: 'a',
     covers: {},
   };
   const [plain, old] = [finding('burst', [1]), { ...before, isOfFirstVersion: true }];
-  const recurred = { last: atHour(9), through: atHour(9) };
+  const recurred = { lastUsecs: atHour(9), throughUsecs: atHour(9) };
   const raised = { ...plain, rule: { ...plain.rule, isLevelSet: true } };
 
   for (const [expected, when, one, now, then] of [
-    ['unchanged', 'the same occasion goes on', plain, { last: atHour(3) }, before],
+    ['unchanged', 'the same occasion goes on', plain, { lastUsecs: atHour(3) }, before],
     ['updated', 'it has a further occasion', plain, recurred, before],
     [
       'unchanged',
       'only another finding of its incident has a further occasion',
       plain,
-      { through: atHour(9) },
+      { throughUsecs: atHour(9) },
       before,
     ],
     [
@@ -292,7 +298,7 @@ describe('a finding that a baseline has reported', () => {
       'it grows and had no incident',
       plain,
       recurred,
-      { ...before, through: undefined },
+      { ...before, throughUsecs: undefined },
     ],
     ['updated', 'its level has risen', plain, { level: 'high' }, before],
     ['unchanged', 'its level has fallen', plain, { level: 'low' }, before],
@@ -301,14 +307,14 @@ describe('a finding that a baseline has reported', () => {
       'updated',
       'it has grown and risen since version 0.1.0',
       plain,
-      { level: 'high', last: atHour(3) },
+      { level: 'high', lastUsecs: atHour(3) },
       old,
     ],
     [
       'unchanged',
       'it has risen since version 0.1.0 only because it is ongoing',
       { ...plain, isOngoing: true, lowered: ['harmless'] },
-      { level: 'high', last: atHour(3) },
+      { level: 'high', lastUsecs: atHour(3) },
       old,
     ],
     [
@@ -326,7 +332,7 @@ describe('a finding that a baseline has reported', () => {
 
   it('covers a circumstantial finding that began before it ended, and a surge that was over by then', () => {
     const covers = (hours: number[], more: Partial<Finding>) =>
-      isCovered(finding('burst', hours, more), [before, { ...before, last: atHour(0) }]);
+      isCovered(finding('burst', hours, more), [before, { ...before, lastUsecs: atHour(0) }]);
     assert.deepEqual(
       [[2, 9], [2.1]].map((hours) => covers(hours, { isCircumstantial: true })),
       [true, false],

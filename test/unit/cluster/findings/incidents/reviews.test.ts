@@ -42,7 +42,7 @@ function newsOf(members: readonly Finding[], ...reviews: Review[]): string {
   const state = applyReviews(
     members,
     reviews.map((one) => [one]),
-    contextWithLimits({ expiredUntil: atHour(0) }),
+    contextWithLimits({ expiredUntilUsecs: atHour(0) }),
   );
   return state.review === undefined ? state.news.join('; ') : 'holds';
 }
@@ -150,7 +150,7 @@ describe('a review', () => {
   });
 
   it('covers the surge that it names even if that now begins later, but no further occasion', () => {
-    const login = { user: 'alice', time: atHour(1), event: toEventRef(0, 1) };
+    const login = { user: 'alice', timeUsecs: atHour(1), event: toEventRef(0, 1) };
     const newsOfFlood = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
       newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
     const first = row(1.2, { login });
@@ -247,7 +247,7 @@ describe('a review', () => {
 describe('the id under which an incident was reviewed', () => {
   const idsOf = (findings: readonly Finding[], reviews: readonly Review[]) =>
     atOnce(
-      groupFindings(findings, reviews, contextWithLimits({ expiredUntil: atHour(0) })),
+      groupFindings(findings, reviews, contextWithLimits({ expiredUntilUsecs: atHour(0) })),
     ).incidents.map(({ id }) => id);
 
   it('is matched by the incident’s last event, if the first has expired', () => {
@@ -272,7 +272,7 @@ describe('the id under which an incident was reviewed', () => {
       matchReviewsByEnd(
         [finding('burst', [1, 2])],
         [reviewOf(-1, 0, { through })],
-        contextWithLimits({ expiredUntil: atHour(0) }),
+        contextWithLimits({ expiredUntilUsecs: atHour(0) }),
       ).length === 1;
     assert.deepEqual(
       [0, 1, secondUsecs, secondUsecs + 1].map((after) => isFound(atHour(2) + after)),
@@ -310,8 +310,8 @@ describe('the baseline’s entry for a finding whose first event has expired', (
   const before: BaselineEntry = {
     rule: 'flood',
     level: 'medium',
-    last: atHour(2),
-    through: atHour(1),
+    lastUsecs: atHour(2),
+    throughUsecs: atHour(1),
     incident: idFromTime(atHour(-1)),
     covers: { keys: 1 },
   };
@@ -328,13 +328,13 @@ describe('the baseline’s entry for a finding whose first event has expired', (
       finding('flood', [1, 2, 3], more),
       same,
       ofRule,
-      contextWithLimits({ expiredUntil: atHour(0) }),
+      contextWithLimits({ expiredUntilUsecs: atHour(0) }),
     );
 
   it('is matched by its last event, and is returned with the expired entry’s level and no counts', () => {
     assert.deepEqual(
       expiredEntryOf([
-        { ...before, last: atHour(0.5) },
+        { ...before, lastUsecs: atHour(0.5) },
         { ...low, incident: undefined },
       ]),
       {
@@ -343,7 +343,7 @@ describe('the baseline’s entry for a finding whose first event has expired', (
         covers: undefined,
       },
     );
-    assert.equal(expiredEntryOf([{ ...before, last: atHour(0.5) }]), undefined);
+    assert.equal(expiredEntryOf([{ ...before, lastUsecs: atHour(0.5) }]), undefined);
   });
 
   it('is found only if an expired entry has at least the finding’s level', () =>
@@ -381,8 +381,8 @@ describe('a reported finding that has become ongoing', () => {
     const before: BaselineEntry = {
       rule: 'flood',
       level: 'medium',
-      last: atHour(1),
-      through: atHour(1),
+      lastUsecs: atHour(1),
+      throughUsecs: atHour(1),
       incident: 'a',
       covers: {},
     };

@@ -44,7 +44,7 @@ describe('a command that is in several findings', () => {
         finding('burst', [1, 2], exportActivity()),
         finding('spree', [hours], exportActivity()),
       )[0]!.aliases;
-    assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', time: atHour(1) }], []]);
+    assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', timeUsecs: atHour(1) }], []]);
   });
 
   it('is kept in the same finding even if the other is raised because it is ongoing', () => {

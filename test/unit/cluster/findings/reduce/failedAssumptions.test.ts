@@ -27,7 +27,7 @@ function fold(
   assumptions: readonly Partial<Assumption>[] = [{}],
   exceptions: readonly Exception[] = [],
 ): readonly Finding[] {
-  const context = contextWithLimits({ from: atHour(0) });
+  const context = contextWithLimits({ fromUsecs: atHour(0) });
   return foldFailedAssumptions(
     findings,
     assumptions.map((one) => ({ ...gaps, ...one })),

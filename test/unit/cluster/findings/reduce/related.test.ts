@@ -39,7 +39,7 @@ function findingAbout(
 
 /** For each finding, the indexes of its acts. */
 function indexesIn(acts: Activity, findings: readonly Finding[]): readonly (readonly number[])[] {
-  return findings.map(({ rows }) => rows.map(({ time }) => acts.indexAt(time)));
+  return findings.map(({ rows }) => rows.map(({ timeUsecs }) => acts.indexAt(timeUsecs)));
 }
 
 describe('the other work in the login of a finding', () => {
@@ -182,7 +182,7 @@ describe('the routine changes to users around a finding', () => {
   /** A row so many days after that midnight. */
   const rowAfterDays = (days: number) => ({
     ...row(0),
-    time: (dayOf(resets().last) + days) * dayUsecs,
+    timeUsecs: (dayOf(resets().lastUsecs) + days) * dayUsecs,
   });
   const findingOnDays = (days: readonly number[], more: Partial<Finding> = {}) =>
     finding('flood', days.map(rowAfterDays), more);
@@ -211,7 +211,7 @@ describe('the routine changes to users around a finding', () => {
   it('are added throughout a long finding, but only at the start of a silence or a state', () => {
     const state = findingOnDays([], {
       rows: [{ ...rowAfterDays(3), event: undefined }],
-      began: rowAfterDays(-3).time,
+      beganUsecs: rowAfterDays(-3).timeUsecs,
     });
     assert.deepEqual(
       [findingOnDays([-3, 3]), findingOnDays([-3, 3], { joins: 'start' }), state].map((one) =>

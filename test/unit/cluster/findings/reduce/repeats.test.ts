@@ -19,7 +19,7 @@ function fold(findings: readonly Finding[], context = quietContext()): readonly 
 /** The days of the findings that keep their level. */
 function unloweredDays(findings: readonly Finding[]): readonly number[] {
   return findings.flatMap(({ level, rows }) =>
-    level === 'low' ? [] : (rows[0]!.time - atHour(0)) / (atHour(24) - atHour(0)),
+    level === 'low' ? [] : (rows[0]!.timeUsecs - atHour(0)) / (atHour(24) - atHour(0)),
   );
 }
 
@@ -56,7 +56,7 @@ describe('a finding that keeps coming back', () => {
     const findings = [finding('flood', [0, 0.5], { repeatKey: 'app' }), ...onDays([3, 7])];
     const folded = foldRepeats(
       findings,
-      (_, { time }) => (time === atHour(0) ? exception : undefined),
+      (_, { timeUsecs }) => (timeUsecs === atHour(0) ? exception : undefined),
       quietContext(),
     );
     assert.deepEqual(unloweredDays(folded), [0]);
@@ -73,7 +73,7 @@ describe('a finding that keeps coming back', () => {
       unloweredDays(
         fold(
           findingsWithSizes({ 0: 10, 1: 30, 4: later, 8: later }),
-          contextWithLimits({ first: atHour(24 * firstDay) }),
+          contextWithLimits({ firstUsecs: atHour(24 * firstDay) }),
         ),
       );
     assert.deepEqual([after(15, -12), after(14, -12), after(15, -13)], [[0], [0, 1], [0, 1]]);

@@ -17,11 +17,11 @@ import { contextWithLimits } from '../madeUpContext';
 
 describe('while the events of an HSM are late', () => {
   const reportedFindings = (...findings: Finding[]) =>
-    summaries(dropWaiting(findings, contextWithLimits({ caughtUp: atHour(10) })));
+    summaries(dropWaiting(findings, contextWithLimits({ caughtUpUsecs: atHour(10) })));
 
   it('a silence is held back, unless it began before that HSM’s events stopped', () => {
     const silence = (hours: number) =>
-      finding('routine-stopped', [1], { question: 'stopped', began: atHour(hours) });
+      finding('routine-stopped', [1], { question: 'stopped', beganUsecs: atHour(hours) });
     assert.deepEqual(
       [reportedFindings(silence(9.99)), reportedFindings(silence(10))],
       [['medium routine-stopped 1'], []],
@@ -52,8 +52,10 @@ describe('while the events of an HSM are late', () => {
     const acts = context.activitiesOf('payments_app').find((one) => one.verb === verb)!;
     const last = finding('surge', [acts.rowAt(acts.count - 1)], { activity: acts });
     return (
-      dropWaiting([last], contextWithLimits({ caughtUp: acts.last - seconds * 1e6 }, context))
-        .length === 0
+      dropWaiting(
+        [last],
+        contextWithLimits({ caughtUpUsecs: acts.lastUsecs - seconds * 1e6 }, context),
+      ).length === 0
     );
   };
 
@@ -93,8 +95,8 @@ describe('while the events of an HSM are late', () => {
         activity: activity(user, 'create', 'session keys'),
       });
       return (
-        dropWaiting([created], contextWithLimits({ caughtUp: acts.first - 1 }, context)).length ===
-        0
+        dropWaiting([created], contextWithLimits({ caughtUpUsecs: acts.firstUsecs - 1 }, context))
+          .length === 0
       );
     };
     assert.deepEqual(['payments_app', 'signing_app'].map(isCreationHeldBack), [false, true]);

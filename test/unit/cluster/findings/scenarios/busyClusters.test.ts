@@ -109,13 +109,13 @@ for (const [what, recipes, planted, least] of sets) {
       const incident = verdict.incidents.find(({ headline }) =>
         /\b\d+ (keys|times)/.test(headline),
       );
-      const { headline, time, last, steps } = incident ?? assert.fail();
+      const { headline, timeUsecs, lastUsecs, steps } = incident ?? assert.fail();
       for (const change of [
         { headline: headline.replace(/\b\d+/, (count) => String(Number(count) - 1)) },
-        { steps: steps.map((step) => ({ ...step, time: step.time + 1 })) },
+        { steps: steps.map((step) => ({ ...step, timeUsecs: step.timeUsecs + 1 })) },
         { steps: steps.map((step) => ({ ...step, why: 'It took 3 tries.' })) },
       ]) {
-        const incidents = [{ headline, time, last, steps, ...change }];
+        const incidents = [{ headline, timeUsecs, lastUsecs, steps, ...change }];
         assert.notDeepEqual(recount(name, events, { incidents, routine: [] }).faults, []);
       }
     });
@@ -130,7 +130,7 @@ for (const [what, recipes, planted, least] of sets) {
         const baseline = { ...describeAuditScope(earlier, []), results, converted: new Map() };
         const again = buildAlerts(verdict, baseline).filter(
           ({ finding, novelty }) =>
-            novelty !== 'unchanged' && finding.level !== 'low' && finding.time < to,
+            novelty !== 'unchanged' && finding.level !== 'low' && finding.timeUsecs < to,
         );
         assert.deepEqual(
           again.map(({ finding }) => finding.headline),
@@ -206,10 +206,12 @@ for (const [what, recipes, planted, least] of sets) {
         const baseline = parseBaseline(gunzipSync(readReleasedFile(`${name}.sarif.gz`)).toString());
         const rules = readRules(readReleasedFile(`${name}.json`).toString());
         const known = atOnce(buildVerdict(record, rules)).incidents.filter(({ review }) => review);
-        const times = new Set(known.flatMap(({ findings }) => findings.map(({ time }) => time)));
+        const times = new Set(
+          known.flatMap(({ findings }) => findings.map(({ timeUsecs }) => timeUsecs)),
+        );
         const news = buildAlerts(verdict, upgradeBaseline(baseline, verdict)).filter(
           ({ finding, novelty }) =>
-            novelty !== 'unchanged' && finding.level !== 'low' && times.has(finding.time),
+            novelty !== 'unchanged' && finding.level !== 'low' && times.has(finding.timeUsecs),
         );
         assert.deepEqual(
           news.map(({ finding }) => finding.sentence),

@@ -182,7 +182,7 @@ describe('an incident', () => {
   it('keeps its id and its steps in a period that includes only its end', () => {
     const { events } = play(theft);
     const [whole = assert.fail()] = auditEvents(events).incidents;
-    const verdict = auditEvents(events, {}, { from: whole.last });
+    const verdict = auditEvents(events, {}, { from: whole.lastUsecs });
     const [late] = verdict.incidents;
     assert.deepEqual(
       [late?.id, late?.headline, late?.steps.length, late?.part?.findings.length],

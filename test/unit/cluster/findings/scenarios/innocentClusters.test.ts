@@ -32,14 +32,14 @@ const factRules: ReadonlySet<string> = new Set<RuleId>([
  * if two replacements coincide: each HSM has then ended, or has yet to write its first event.
  */
 function claimsFault(
-  { rule, plain, time, last }: DescribedFinding,
+  { rule, plain, timeUsecs, lastUsecs }: DescribedFinding,
   logs: readonly (readonly KnownEvent[])[],
 ): boolean {
   if (rule.id !== 'few-hsms') return factRules.has(rule.id);
   const showsAbsence = ({ text, usecs }: KnownEvent): boolean =>
     text.includes('END_MARKER')
-      ? usecs <= time
-      : /Sequence No\s*: 0x0\b/.test(text) && usecs >= last;
+      ? usecs <= timeUsecs
+      : /Sequence No\s*: 0x0\b/.test(text) && usecs >= lastUsecs;
   const left = plain.measure!.measured;
   return left === 0 ? !logs.every((log) => log.some(showsAbsence)) : left === 1;
 }
@@ -57,7 +57,9 @@ function falseStatements(seed: number): readonly string[] {
   const printed = new Set(logs.flat().map(({ usecs }) => Number(usecs)));
   // A silence is dated when the work was due, and a state at the end of the log.
   const dated = findings.filter(({ rule, isState }) => !isState && rule.id !== 'routine-stopped');
-  const derived = new Set(findings.filter((one) => !dated.includes(one)).map(({ time }) => time));
+  const derived = new Set(
+    findings.filter((one) => !dated.includes(one)).map(({ timeUsecs }) => timeUsecs),
+  );
   const steps = incidents.flatMap((one) => one.steps);
   return [
     ...findings
@@ -65,15 +67,16 @@ function falseStatements(seed: number): readonly string[] {
       .map(({ rule, sentence }) => `did not happen, ${rule.id}: ${sentence}`),
     ...dated
       .filter(
-        ({ time, allEvents }) => !allEvents.some((one) => Number(eventAt(one)?.usecs) === time),
+        ({ timeUsecs, allEvents }) =>
+          !allEvents.some((one) => Number(eventAt(one)?.usecs) === timeUsecs),
       )
       .map(({ sentence }) => `not at a printed time: ${sentence}`),
     ...steps
-      .filter(({ time }) => !printed.has(time) && !derived.has(time))
+      .filter(({ timeUsecs }) => !printed.has(timeUsecs) && !derived.has(timeUsecs))
       .map(({ sentence }) => `a step at no printed time: ${sentence}`),
     ...steps
       .flatMap(({ events }) => events)
-      .filter((event) => facts.record.timeOf(event) !== Number(eventAt(event)?.usecs))
+      .filter((event) => facts.record.usecsOf(event) !== Number(eventAt(event)?.usecs))
       .map((event) => `evidence at another time: ${eventAt(event)?.text}`),
     ...logs.flatMap((log, number) =>
       log.flatMap(({ by, text }, row) => {

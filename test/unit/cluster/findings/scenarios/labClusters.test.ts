@@ -29,7 +29,9 @@ function sentences(rule: string, ...lines: readonly string[]): readonly string[]
 
 function usersAtEnd(...lines: readonly string[]): readonly string[] {
   const record = scriptedRecord(...lines);
-  return buildClusterState(record, record.last).users.map(({ name, role }) => `${name}: ${role}`);
+  return buildClusterState(record, record.lastUsecs).users.map(
+    ({ name, role }) => `${name}: ${role}`,
+  );
 }
 
 /** The lines of newer firmware about the user that a command is on. */
@@ -99,7 +101,7 @@ describe('a cluster whose HSMs are added and deleted', () => {
       '110 b 0.1 END_MARKER_OPCODE',
       '200 c 0.1 RESTORE_BEGIN',
     );
-    assert.deepEqual(buildClusterState(record, record.last).users.at(-1)?.on, [hsmC]);
+    assert.deepEqual(buildClusterState(record, record.lastUsecs).users.at(-1)?.on, [hsmC]);
   });
 
   it('keeps the users if INIT_TOKEN is part of a restore, but not if it comes hours later', () => {
@@ -231,7 +233,7 @@ describe('the keys of a lab cluster', () => {
 
   it('are shown as gone, not as deleted, when a new key gets their handle', () => {
     const record = scriptedRecord(...begin, at(1, 'GENERATE_KEY 6'), at(60, 'GENERATE_KEY 6'));
-    const { keys } = listStateChanges(record, record.first, record.last);
+    const { keys } = listStateChanges(record, record.firstUsecs, record.lastUsecs);
     assert.deepEqual(
       keys.map(({ change }) => change),
       ['made', 'gone', 'made'],
@@ -252,7 +254,7 @@ describe('the keys of a lab cluster', () => {
         `bob deleted key ${newer} or ${older}.`,
       ]);
       const record = scriptedRecord(...lines);
-      assert.deepEqual(buildClusterState(record, record.last).keys, []);
+      assert.deepEqual(buildClusterState(record, record.lastUsecs).keys, []);
     }
   });
 

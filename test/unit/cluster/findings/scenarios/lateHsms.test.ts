@@ -32,7 +32,7 @@ function playWithLateHsm(
     hsmEvents.filter(({ usecs }) => at !== late || usecs <= cut),
   );
   return (minutes: number, rules = {}) =>
-    auditEvents(events, rules, { readAt: Number(cluster.now) + minutes * 60e6 });
+    auditEvents(events, rules, { readAtUsecs: Number(cluster.now) + minutes * 60e6 });
 }
 
 describe('an HSM whose stream is late', () => {

@@ -245,7 +245,7 @@ describe('an outage', () => {
       }),
     );
     assert.deepEqual(
-      incidents.map(({ time }) => new Date(time / 1000).getUTCDay()),
+      incidents.map(({ timeUsecs }) => new Date(timeUsecs / 1000).getUTCDay()),
       [1],
     );
   });

@@ -220,8 +220,10 @@ describe('a simulated cluster on other hardware @slow', () => {
       const verdict = audit(logs, otherHardware[name]);
       assert.ok(failedAssumptions(verdict).includes(id), failedAssumptions(verdict).join());
       const isKnown = (time: number, last: number): boolean =>
-        known.incidents.some((one) => one.time <= last && time <= one.last);
-      const further = verdict.incidents.filter(({ time, last }) => !isKnown(time, last));
+        known.incidents.some((one) => one.timeUsecs <= last && time <= one.lastUsecs);
+      const further = verdict.incidents.filter(
+        ({ timeUsecs, lastUsecs }) => !isKnown(timeUsecs, lastUsecs),
+      );
       assert.ok(further.length <= 3, further.map(({ headline }) => headline).join('; '));
       if (name === 'lostEvents') return;
       const [{ record }, truth] = [verdict.facts, known.facts.record];

@@ -89,7 +89,7 @@ describe('work that stops', () => {
   it('is reported in a log group with no later events, measured up to an hour before it was read', () => {
     const { events, now } = play((cluster) => logInHourly(cluster, 6 * 24));
     const readAfter = (hours: number, to?: number): Verdict =>
-      auditEvents(events, {}, { readAt: Number(now) + hours * hourSeconds * 1e6, to });
+      auditEvents(events, {}, { readAtUsecs: Number(now) + hours * hourSeconds * 1e6, to });
     assert.deepEqual(alarms(auditEvents(events)), []);
     assert.deepEqual(alarms(readAfter(2)), []);
     assert.deepEqual(alarms(readAfter(6)), ['high routine-stopped']);

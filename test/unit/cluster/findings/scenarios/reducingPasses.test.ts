@@ -18,7 +18,7 @@ import {
   isOpen,
   laterRowsOf,
   listReasons,
-  findingTime,
+  findingStartUsecs,
   type Finding,
 } from '../../../../../src/cluster/findings/detect/finding';
 import {
@@ -178,7 +178,7 @@ describe('the pass for repeats', () => {
     const exception = { rule: 'refused-logins', where: {}, reason: 'Known', until: atHour(1) };
     const folded = foldRepeats(
       onDays([0, 1, 4, 8]),
-      (_, { time }) => (time < atHour(1) ? exception : undefined),
+      (_, { timeUsecs }) => (timeUsecs < atHour(1) ? exception : undefined),
       quietContext(),
     );
     assert.deepEqual(
@@ -304,7 +304,7 @@ describe('the pass for exceptions', () => {
   it('gives a later occasion its own reason, and not the aliases of the first', () => {
     const more = {
       laterRows: () => [by('escrow', 49)],
-      aliases: [{ rule: 'burst', time: atHour(1) }],
+      aliases: [{ rule: 'burst', timeUsecs: atHour(1) }],
     };
     const [, rest] = run(finding('key-exported', [by('escrow', 1)], more));
     assert.deepEqual(
@@ -370,16 +370,16 @@ describe('the pass for the period', () => {
   const run = (...findings: Finding[]) => cutToPeriod(findings, atHour(10));
 
   it('drops findings that ended before the period, and trims those that reach into it', () => {
-    const whole = finding('burst', [9, 10, 11], { began: atHour(8) });
+    const whole = finding('burst', [9, 10, 11], { beganUsecs: atHour(8) });
     const cut = run(finding('spree', [1, 9.9]), whole, finding('flood', [12]));
     assert.deepEqual(summaries(cut), ['high burst 10,11', 'medium flood 12']);
-    assert.deepEqual([cut[0]!.whole, findingTime(cut[0]!)], [whole, atHour(10)]);
+    assert.deepEqual([cut[0]!.whole, findingStartUsecs(cut[0]!)], [whole, atHour(10)]);
   });
 
   it('keeps a silence that began before the period and lasts into it', () => {
     const until = (hours: number) =>
       summaries(
-        run(finding('hsm-silent', [{ ...row(5), last: atHour(hours) }], { level: 'medium' })),
+        run(finding('hsm-silent', [{ ...row(5), lastUsecs: atHour(hours) }], { level: 'medium' })),
       );
     assert.deepEqual([until(9.9), until(10)], [[], ['medium hsm-silent 5']]);
   });

@@ -40,7 +40,7 @@ describe('the cluster of a review @slow', () => {
     const { incidents, facts } = audit('{}', reviewedNames[0]);
     for (const { cluster, extent } of incidents) {
       const present = facts.record.hsms.filter(
-        ({ first, last }) => first <= extent.through && extent.through <= last,
+        ({ firstUsecs, lastUsecs }) => firstUsecs <= extent.through && extent.through <= lastUsecs,
       );
       assert.deepEqual(
         cluster.slice(0, present.length).sort(),

@@ -352,7 +352,7 @@ describe('a review', () => {
     const { incidents, history } = auditScenario(jobPauses);
     const creations = history.activities.find(({ verb }) => verb === 'create')!;
     const newsWithIdFrom = (act: number): readonly string[] => {
-      const incident = idFromTime(creations.timeAt(act), 'routine-stopped');
+      const incident = idFromTime(creations.usecsAt(act), 'routine-stopped');
       assert.notEqual(incident, incidents[0]?.id);
       return news(
         auditScenario(jobPauses, {

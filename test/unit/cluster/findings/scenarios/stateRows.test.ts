@@ -44,7 +44,7 @@ describe('a user’s row in the users table', () => {
     const { row, facts } = rowOfAnn([...createdOnlyOnA, '200 a 2.1 LOGIN ann']);
     assert.equal(row.sentence, `ann exists on ${hsmA}, but not on ${hsmB}.`);
     assert.deepEqual(
-      [row.since, row.time, row.sure, row.involved, secondsOf(facts, row.events)],
+      [row.sinceUsecs, row.timeUsecs, row.sure, row.involved, secondsOf(facts, row.events)],
       [atSecond(100), atSecond(900), 'inferred', { users: ['ann'], hsms: [hsmB] }, [100]],
     );
   });
@@ -59,7 +59,7 @@ describe('a user’s row in the users table', () => {
     assert.match(adapted.sentence!, /^ann has not logged in for 10 ?m/);
     assert.deepEqual(
       [
-        adapted.since,
+        adapted.sinceUsecs,
         adapted.value('silence'),
         adapted.value('role'),
         secondsOf(facts, adapted.events),
@@ -149,7 +149,7 @@ describe('a user’s row in the users table', () => {
   it('says where it still exists after its deletion, and is dated from the deletion', () => {
     const { row, facts } = rowOfAnn(halfDeleted);
     assert.deepEqual(
-      [row.sentence, row.since, secondsOf(facts, row.events)],
+      [row.sentence, row.sinceUsecs, secondsOf(facts, row.events)],
       [`ann was deleted, but still exists on ${hsmB}.`, atSecond(500), [100, 500]],
     );
   });
@@ -271,7 +271,7 @@ describe('a new key’s row in the keys table', () => {
       ['token', 'generated', 'bob', 1],
     );
     assert.deepEqual(
-      [row.involved, row.time, row.sure, secondsOf(facts, [...row.events, row.event!])],
+      [row.involved, row.timeUsecs, row.sure, secondsOf(facts, [...row.events, row.event!])],
       [
         { users: ['bob'], keys: ['7'], hsms: [hsmA, hsmB] },
         atSecond(1000),

@@ -110,19 +110,26 @@ describe('the note on an earlier incident', () => {
     noteFormerIncidents({ incidents, context: quietContext(), notTested: [] }, [id]);
 
   it('is given only if the log covers its time', () => {
-    const { first, end } = quietContext().facts;
+    const { firstUsecs, endUsecs } = quietContext().facts;
     assert.deepEqual(
-      [first - 1e6, first, end, end + 1e6].map((time) => notes(idFromTime(time)).length),
+      [firstUsecs - 1e6, firstUsecs, endUsecs, endUsecs + 1e6].map(
+        (time) => notes(idFromTime(time)).length,
+      ),
       [0, 1, 1, 0],
     );
   });
 
   it('is not given if the incident still exists, under that id or another', () => {
-    const { end } = quietContext().facts;
-    const rows = [end - 1e6, end].map((time) => ({ ...row(0, { users: ['alice'] }), time }));
+    const { endUsecs } = quietContext().facts;
+    const rows = [endUsecs - 1e6, endUsecs].map((timeUsecs) => ({
+      ...row(0, { users: ['alice'] }),
+      timeUsecs,
+    }));
     const { incidents } = verdictOfFindings(rows.map((one) => finding('burst', [one])));
     assert.deepEqual(
-      [end - 2e6, end - 1e6, end].map((time) => notes(idFromTime(time), incidents).length),
+      [endUsecs - 2e6, endUsecs - 1e6, endUsecs].map(
+        (time) => notes(idFromTime(time), incidents).length,
+      ),
       [1, 0, 0],
     );
   });

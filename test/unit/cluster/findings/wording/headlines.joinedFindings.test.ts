@@ -265,7 +265,7 @@ describe('a step of an incident', () => {
       describedFinding('burst', [index], { mergeKey: 'a', level: 'low' }),
     );
     assert.equal(
-      steps(...minor, describedFinding('burst', [20], { mergeKey: 'a' })).at(-1)?.time,
+      steps(...minor, describedFinding('burst', [20], { mergeKey: 'a' })).at(-1)?.timeUsecs,
       atHour(20),
     );
   });
@@ -274,7 +274,7 @@ describe('a step of an incident', () => {
     const ownSteps = [1, 3].map((hours) => describedFinding('burst', [hours]).steps[0]!);
     const long = describedFinding('burst', [1, 3], wordingOf('ann', 'acted', { steps: ownSteps }));
     assert.deepEqual(
-      steps(long, describedFinding('flood', [2])).map(({ time }) => time),
+      steps(long, describedFinding('flood', [2])).map(({ timeUsecs }) => timeUsecs),
       [1, 2, 3].map(atHour),
     );
   });

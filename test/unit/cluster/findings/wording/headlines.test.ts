@@ -53,7 +53,7 @@ describe('a headline', () => {
   it('leaves out a finding with the same event or the same time', () => {
     const rows = [
       { ...row(4), event: row(5).event },
-      { ...row(4), time: atHour(5) },
+      { ...row(4), timeUsecs: atHour(5) },
     ];
     for (const one of rows)
       assert.equal(headlineWith(describedFinding('key-shared', [one])), 'alice exported');

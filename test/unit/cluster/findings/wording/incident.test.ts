@@ -38,7 +38,7 @@ describe('an incident', () => {
   it('lists its findings by level and then by time, and is explained by the first', () => {
     const { findings, lead, why } = incidentOf(minor, late, early);
     assert.deepEqual(
-      [findings.map(({ time }) => time), lead?.time, why],
+      [findings.map(({ timeUsecs }) => timeUsecs), lead?.timeUsecs, why],
       [[atHour(1), atHour(2), atHour(0)], atHour(1), 'Early. Many.'],
     );
   });
@@ -191,7 +191,7 @@ describe('a described finding', () => {
 
   it('also has the identities of the findings that it has as aliases', () => {
     assert.deepEqual(
-      describedFinding('burst', [2], { aliases: [{ rule: 'flood', time: atHour(1) }] })
+      describedFinding('burst', [2], { aliases: [{ rule: 'flood', timeUsecs: atHour(1) }] })
         .otherIdentities,
       [describedFinding('flood', [1]).identity],
     );

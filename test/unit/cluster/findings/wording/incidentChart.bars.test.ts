@@ -19,8 +19,8 @@ function chartOf(
     ...more,
   });
   const facts = Object.create(quietContext().facts, {
-    first: { value: atHour(0) },
-    end: { value: atHour(end) },
+    firstUsecs: { value: atHour(0) },
+    endUsecs: { value: atHour(end) },
   }) as Verdict['facts'];
   const context = Object.create(quietContext(), { facts: { value: facts } }) as Verdict['context'];
   return buildIncidentChart({ lead }, { context, isPart: false });

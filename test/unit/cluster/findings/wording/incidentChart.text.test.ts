@@ -27,7 +27,7 @@ function chartOf(
   const context = contextOfLines([...visits, ...heartbeat(end * hourSeconds)]);
   const rows = incidentHours.map((hours) => ({
     ...row(0, { users: ['bob'] }),
-    time: atSecond(hours * hourSeconds),
+    timeUsecs: atSecond(hours * hourSeconds),
   }));
   return buildIncidentChart(
     { lead: describedFinding(id, rows, { activity: context.history.activities[0], ...more }) },

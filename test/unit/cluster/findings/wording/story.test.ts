@@ -94,7 +94,7 @@ describe('the story of an incident', () => {
     assert.equal(
       sentences(
         describedFinding('burst', [1]),
-        describedFinding('hsm-silent', [{ ...row(1), last: atHour(2) }]),
+        describedFinding('hsm-silent', [{ ...row(1), lastUsecs: atHour(2) }]),
       ).length,
       2,
     );

@@ -201,7 +201,7 @@ describe('the labels and names from key and user lists', () => {
         Object.defineProperty(countedRecord, member, { get: () => (count++, value) });
       }
       assert.equal(
-        buildNamedState(countedRecord, countedRecord.last).users.filter((user) => user.locked)
+        buildNamedState(countedRecord, countedRecord.lastUsecs).users.filter((user) => user.locked)
           .length,
         length,
       );

@@ -147,7 +147,7 @@ describe('client lines that are recognised by a pattern', () => {
     piecesIn(lines, text)
       .flatMap((piece) => Array.from(piece.kinds, (_, row) => piece.line(row)))
       .forEach((line, row) => {
-        assert.equal(log.times[row], (line.time ?? NaN) * 1000, log.text(row));
+        assert.equal(log.times[row], (line.timeMs ?? NaN) * 1000, log.text(row));
         assert.deepEqual(facts(log.samples[log.kinds[row]!]!), facts(line));
       });
     assert.deepEqual(log.failures, failuresIn(lines, text));
@@ -218,7 +218,7 @@ describe('client lines that are recognised by a pattern', () => {
     assert.ok(dated.filter((_, row) => log.pattern(row) !== undefined).length > 1000);
     assert.deepEqual(
       [...log.times],
-      dated.map((line) => (decodeClientLines(line)[0]?.time ?? NaN) * 1000),
+      dated.map((line) => (decodeClientLines(line)[0]?.timeMs ?? NaN) * 1000),
     );
   });
 

@@ -25,7 +25,7 @@ describe('a line of a client log', () => {
         const { time, ...others } = parts;
         const line = decodeClientLine(clientRecord(parts));
         assert.equal(line.kind, 'record');
-        assert.equal(line.time, Date.parse(time));
+        assert.equal(line.timeMs, Date.parse(time));
         for (const [name, value] of Object.entries(others)) {
           assert.deepEqual(line[name as keyof typeof others], value, name);
         }
@@ -46,7 +46,7 @@ describe('a line of a client log', () => {
       JSON.stringify({ timestamp: 1, message: record }),
     ]) {
       const decodeSummary = decodeClientLine(line);
-      assert.equal(decodeSummary.time, Date.parse('2026-03-12T03:12:07.140Z'), line);
+      assert.equal(decodeSummary.timeMs, Date.parse('2026-03-12T03:12:07.140Z'), line);
       assert.equal(decodeSummary.process, 4711, line);
       assert.equal(decodeSummary.message, message, line);
     }
@@ -66,7 +66,7 @@ describe('a line of a client log', () => {
   it('is read as far as possible if its beginning is missing', () => {
     const record = clientRecord();
     const cut = decodeClientLine(record.slice(5));
-    assert.equal(cut.time, undefined);
+    assert.equal(cut.timeMs, undefined);
     assert.equal(cut.level, 'ERROR');
     assert.equal(cut.codes[0]?.name, 'CKR_FUNCTION_FAILED');
     assert.equal(decodeClientLine(record.slice(0, 40)).kind, 'other');

@@ -14,8 +14,8 @@ const indentJson = (value: unknown): string => JSON.stringify(value, undefined, 
 function timesIn(text: string): (number | undefined)[] {
   const log = atOnce(indexClientLog(text));
   const rows = [...log.kinds.keys()].filter((row) => log.text(row).includes('it failed'));
-  for (const row of rows) assert.equal(log.times[row], (log.line(row).time ?? NaN) * 1000);
-  return rows.map((row) => log.line(row).time);
+  for (const row of rows) assert.equal(log.times[row], (log.line(row).timeMs ?? NaN) * 1000);
+  return rows.map((row) => log.line(row).timeMs);
 }
 
 const lines: Readonly<Record<string, string>> = {
@@ -102,7 +102,7 @@ describe('the time of an application’s line', () => {
 
   it('is the fetched event’s time, unless the record has its own', () => {
     const log = atOnce(indexClientLog(`${morning}\n${exception}`, (line) => timeMs + line));
-    assert.deepEqual([log.line(0).time, log.line(1).time], [morningMs, timeMs + 2]);
+    assert.deepEqual([log.line(0).timeMs, log.line(1).timeMs], [morningMs, timeMs + 2]);
   });
 
   it('is in the zone of the SDK’s records if it has none', () => {
@@ -127,7 +127,7 @@ describe('the time of an application’s line', () => {
 
   it('is not in the future if the log has no year', () => {
     const clock = inferLogClock('', Date.parse('2027-01-02T00:00Z'));
-    assert.equal(readLineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, timeMs);
+    assert.equal(readLineStamp('May  4 14:30:00 host a[1]: b', clock)?.timeMs, timeMs);
   });
 
   it('is placed in the last leap year if a log without years has 29 February', () => {
@@ -135,7 +135,7 @@ describe('the time of an application’s line', () => {
     const datesBelow = (head: string) =>
       lines.map((line) => {
         const stamp = readLineStamp(line, inferLogClock(head, Date.parse('2027-06-01')));
-        return new Date(stamp?.time ?? 0).toISOString().slice(0, 10);
+        return new Date(stamp?.timeMs ?? 0).toISOString().slice(0, 10);
       });
     assert.deepEqual(datesBelow(lines.join('\n')), ['2024-02-28', '2024-02-29', '2024-03-01']);
     assert.equal(datesBelow('')[1], '2024-02-29');

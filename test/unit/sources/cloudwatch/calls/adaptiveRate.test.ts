@@ -18,12 +18,12 @@ async function load(
   service: Quotas,
   seconds: number,
 ): Promise<Load> {
-  const end = clock.now() + seconds * 1000;
+  const end = clock.nowMs() + seconds * 1000;
   let [taken, refused] = [0, 0];
   for (;;) {
     await rate.acquire();
-    if (clock.now() >= end) return { taken, refused };
-    const sentAt = clock.now();
+    if (clock.nowMs() >= end) return { taken, refused };
+    const sentAt = clock.nowMs();
     try {
       service.take('GetLogEvents', sentAt);
       taken++;
@@ -144,7 +144,7 @@ describe('the rate of requests', () => {
   it('never falls under one request a second', () => {
     for (let request = 0; request < 20; request++) {
       clock.time += 1000;
-      rate.throttled(clock.now());
+      rate.throttled(clock.nowMs());
     }
 
     assert.equal(rate.perSecond, 1);

@@ -43,7 +43,7 @@ describe('an alarm on an expression', () => {
 
   it('is not estimated to be in ALARM just because a metric exceeds the expression’s threshold', () => {
     assert.ok(alarm);
-    const series = [{ hsm: 'hsm-a', times: [0, 10], values: [6, 7] }];
+    const series = [{ hsm: 'hsm-a', timesMs: [0, 10], values: [6, 7] }];
     assert.deepEqual(estimateAlarmTimes(alarm, series, 10, { from: 0, to: 20 }), []);
   });
 

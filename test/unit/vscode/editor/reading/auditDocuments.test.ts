@@ -35,7 +35,7 @@ class FakeDocument {
 function documentsOf(onPause: (pause: number) => void = () => undefined): AuditDocuments {
   let pauses = 0;
   const slicing = {
-    now: () => 0,
+    nowMs: () => 0,
     sliceMs: 0,
     pause: () => {
       onPause(++pauses);

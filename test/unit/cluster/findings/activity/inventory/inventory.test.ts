@@ -81,7 +81,7 @@ describe('a lockout', () => {
       inventory([...start, ...fiveFailures]),
     ];
     const lines = (one: typeof before, other: typeof before) =>
-      renderStateDocument(one, { first: 0, last: 0 }, other).match(
+      renderStateDocument(one, { firstUsecs: 0, lastUsecs: 0 }, other).match(
         /^ {2}(?:Name +Role|admin) .*/gm,
       );
     assert.match(lines(before, after)?.[0] ?? '', /Locked$/);

@@ -66,7 +66,7 @@ describe('the row of a command', () => {
   it('lists its sender, key, wrapping key, HSM and login as involved', () => {
     const { users, keys, hsms, login: involvedLogin } = commandIn(theft).involved;
     assert.deepEqual(
-      [users, keys, hsms, involvedLogin?.user, involvedLogin?.time],
+      [users, keys, hsms, involvedLogin?.user, involvedLogin?.timeUsecs],
       [['bob', undefined], ['7', '6'], [hsmA], 'bob', atSecond(10)],
     );
   });
@@ -88,7 +88,7 @@ describe('the row of a command', () => {
 
   it('has the time of the login as the first HSM recorded it', () => {
     assert.equal(
-      commandIn([login, '10.03 b 1.1 LOGIN bob', '20 b 1.1 WRAP_KEY 7']).login?.time,
+      commandIn([login, '10.03 b 1.1 LOGIN bob', '20 b 1.1 WRAP_KEY 7']).login?.timeUsecs,
       atSecond(10),
     );
   });
@@ -120,7 +120,7 @@ describe('the row of a command', () => {
       const event = commandIn(['15 a 1.1 GENERATE_KEY 7', ...lines], '*INSERT*').keyDeletion;
       return (
         event &&
-        secondOf(contextOfLines(['15 a 1.1 GENERATE_KEY 7', ...lines]).facts.record.timeOf(event))
+        secondOf(contextOfLines(['15 a 1.1 GENERATE_KEY 7', ...lines]).facts.record.usecsOf(event))
       );
     };
     assert.deepEqual(['TOMBSTONE_OBJECT', 'DESTROY_OBJECT', 'WRAP_KEY'].map(deletion), [
@@ -235,11 +235,11 @@ describe('the row of a login', () => {
   });
 
   it('lists its user, its HSM and itself as involved', () => {
-    const { involved, time, event } = rows()[0]!;
+    const { involved, timeUsecs, event } = rows()[0]!;
     assert.deepEqual(involved, {
       users: ['admin'],
       hsms: [hsmA],
-      login: { user: 'admin', time, event },
+      login: { user: 'admin', timeUsecs, event },
     });
   });
 });

@@ -336,7 +336,7 @@ describe('the deletion of an HSM in CloudTrail', () => {
 
   it('is rated low for the last HSM if few-hsms reports the empty cluster within an hour', () => {
     const emptyClusterFinding = (hours: number, more: Partial<Finding> = {}): Finding =>
-      finding('few-hsms', [{ ...row(0), time: atDay(6 + hours / 24) }], {
+      finding('few-hsms', [{ ...row(0), timeUsecs: atDay(6 + hours / 24) }], {
         measure: { unit: 'HSMs', measured: 0 },
         ...more,
       });
@@ -373,7 +373,7 @@ describe('regular calls in CloudTrail', () => {
 
   it('get an undated finding only for backup shares that may have begun before the saved events', () => {
     const isDated = (from: number, calls: readonly object[]): boolean =>
-      observe([savedTrail(calls, [from, 21])]).groups[0]?.members[0]?.time !== undefined;
+      observe([savedTrail(calls, [from, 21])]).groups[0]?.members[0]?.timeUsecs !== undefined;
     const shares = days.map((day) => share(day));
     const additions = days.map((day) => call(day, 'CreateHsm', { clusterId }));
     assert.deepEqual(
@@ -407,7 +407,7 @@ describe('regular calls in CloudTrail', () => {
     const undated = { ...deleteBackup(3), eventTime: 'unknown' };
     const { groups, routine } = observe([savedTrail([...days.map(deleteBackup), undated])]);
     assert.deepEqual(
-      [groups.map(({ members }) => members.map(({ time }) => time)), routine[0]?.count],
+      [groups.map(({ members }) => members.map(({ timeUsecs }) => timeUsecs)), routine[0]?.count],
       [[[undefined]], 3],
     );
   });

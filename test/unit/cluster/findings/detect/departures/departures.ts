@@ -96,7 +96,7 @@ export function workAt(
 /** A quiet cluster with only this work, whose log is known up to an hour. */
 export function contextWithWork(work: readonly Activity[], end = 0): AuditContext {
   const { facts, history, thresholds } = contextOfScenario(() => undefined);
-  const readAt = onHour(end) + thresholds.deliveryDelay;
-  const input = { facts, history, rules: readRules('{}'), families: new Map(), readAt };
+  const readAtUsecs = onHour(end) + thresholds.deliveryDelay;
+  const input = { facts, history, rules: readRules('{}'), families: new Map(), readAtUsecs };
   return new AuditContext(input, work, work);
 }

@@ -128,7 +128,7 @@ describe('logins that one HSM refuses and another accepts', () => {
         resetPassword(cluster);
       });
       const { causedBy, rows } = onlyFinding(differingHsms, context);
-      const { created, passwords } = context.facts.userAt(user, rows[0]!.time)!;
+      const { created, passwords } = context.facts.userAt(user, rows[0]!.timeUsecs)!;
       return [created, ...passwords].findIndex((change) => change?.event === causedBy);
     },
     [

@@ -101,7 +101,7 @@ describe('a series of failures', () => {
     'can be linked to other findings by its cause, unless it is short or a refused attempt',
     (failures: Failures) => {
       const { cause, activity, rows } = seriesFinding(failures);
-      return cause && [cause.key === activity!.kind, cause.until === rows.at(-1)?.time];
+      return cause && [cause.key === activity!.kind, cause.untilUsecs === rows.at(-1)?.timeUsecs];
     },
     [
       [{ count: 10, code: tooBusy }, [true, true]],

@@ -42,7 +42,10 @@ describe('the finding for a long login', () => {
     const hours = [size, measure!.measured, measure!.usual, measure!.limit].map((one) =>
       (one! / hourUsecs).toFixed(1),
     );
-    assert.deepEqual([question, rows.map(({ time }) => time)], ['longer', [activity?.last]]);
+    assert.deepEqual(
+      [question, rows.map(({ timeUsecs }) => timeUsecs)],
+      ['longer', [activity?.lastUsecs]],
+    );
     assert.deepEqual(
       [measure!.unit, measure!.days, hours],
       ['µs', 5, ['3.0', '3.0', '0.5', '2.5']],

@@ -47,7 +47,7 @@ describe('the finding for an unusual hour', () => {
     const { question, measure, rows, activity, repeatKey } = eveningFinding(user, user);
     assert.deepEqual(measure, { unit: 'logins', measured: 2, usual: 0, days: 10 });
     assert.deepEqual(
-      rows.map(({ time }) => time),
+      rows.map(({ timeUsecs }) => timeUsecs),
       [...activity!.times.slice(-2)],
     );
     assert.equal(question, 'off-hours');
@@ -60,8 +60,14 @@ describe('the finding for an unusual hour', () => {
     assert.match(why, /days, the admins never logged in/);
     assert.deepEqual(
       steps,
-      [rows[0]!, rows[2]!].map(({ time, events, event, sure, user: name }) => {
-        return { time, events, event, sure, sentence: `${name} logged in at an unusual hour.` };
+      [rows[0]!, rows[2]!].map(({ timeUsecs, events, event, sure, user: name }) => {
+        return {
+          timeUsecs,
+          events,
+          event,
+          sure,
+          sentence: `${name} logged in at an unusual hour.`,
+        };
       }),
     );
   });

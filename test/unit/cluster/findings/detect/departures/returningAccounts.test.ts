@@ -68,8 +68,8 @@ describe('the finding for an account that returns', () => {
       Math.round(one / dayUsecs),
     );
     assert.deepEqual(
-      [question, activity?.user, rows.map(({ time }) => time)],
-      ['back', user, [activity?.last]],
+      [question, activity?.user, rows.map(({ timeUsecs }) => timeUsecs)],
+      ['back', user, [activity?.lastUsecs]],
     );
     assert.deepEqual([measure!.unit, measure!.days, inDays], ['µs', 7, [20, 2, 14]]);
   });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Activity } from '../../../../../../src/cluster/findings/activity/activity';
 import {
-  deletionTime,
+  deletionUsecs,
   isExplained,
   isFirstRest,
   isHandover,
@@ -56,10 +56,10 @@ describe('a silence', () => {
     'is explained if the account is deleted between a day after it begins and an hour after it ends',
     ([from, to]: readonly [number, number]) => {
       const context = contextOfScenario(remove);
-      const { end } = context.facts;
+      const { endUsecs } = context.facts;
       return isExplained(
         job(),
-        { from: end + from * hourUsecs, to: end + to * hourUsecs },
+        { from: endUsecs + from * hourUsecs, to: endUsecs + to * hourUsecs },
         [],
         context,
       );
@@ -74,7 +74,8 @@ describe('a silence', () => {
 
   it('is not explained by a deletion after the audited period', () => {
     const isDeleted = [contextOfScenario(remove), contextBefore(() => undefined, remove)].map(
-      (context) => deletionTime(job(), context.facts.first + 24 * hourUsecs, context) < Infinity,
+      (context) =>
+        deletionUsecs(job(), context.facts.firstUsecs + 24 * hourUsecs, context) < Infinity,
     );
     assert.deepEqual(isDeleted, [true, false]);
   });
@@ -108,8 +109,8 @@ describe('a silence', () => {
     'is explained by an unreadable command from the same account during it',
     ([name, from, to]: readonly [string, number, number]) => {
       const context = unreadableContext();
-      const { end } = context.facts;
-      const silence = { from: end + from * hourUsecs, to: end + to * hourUsecs };
+      const { endUsecs } = context.facts;
+      const silence = { from: endUsecs + from * hourUsecs, to: endUsecs + to * hourUsecs };
       return isExplained(workAt(name, [0]), silence, [], context);
     },
     [
@@ -248,7 +249,7 @@ describe('a holiday', () => {
   function isHoliday(hours: readonly number[], ...others: readonly Activity[]): boolean {
     const work = workAt(user, hours);
     const next = work.indexAt(onHour(holiday + 11.5));
-    const pause = { from: work.timeAt(next - 1), to: work.timeAt(next) };
+    const pause = { from: work.usecsAt(next - 1), to: work.usecsAt(next) };
     return mayBeHoliday(work, pause, contextWithWork([work, ...others]));
   }
   const colleague = (hours: readonly number[], name = 'signing_app'): Activity =>

@@ -159,7 +159,7 @@ describe('steady work that stops', () => {
     'lasts until now, but links other findings for 12 hours at most',
     (hours: number) => {
       const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
-      return [hoursAfter(rows[0]?.last), hoursAfter(cause?.until), size! / hourUsecs];
+      return [hoursAfter(rows[0]?.lastUsecs), hoursAfter(cause?.untilUsecs), size! / hourUsecs];
     },
     [
       [5, [6, 6, 5]],
@@ -168,8 +168,8 @@ describe('steady work that stops', () => {
   );
 
   it('stops being ongoing a week after the work was due', () => {
-    const { rows, began } = silence(last + 200, workAt(user, hourly));
-    assert.equal(rows[0]!.last! - began!, 7 * 24 * hourUsecs);
+    const { rows, beganUsecs } = silence(last + 200, workAt(user, hourly));
+    assert.equal(rows[0]!.lastUsecs! - beganUsecs!, 7 * 24 * hourUsecs);
   });
 
   it('is linked only to findings at its start, and is a repeat of earlier silences of the same work', () => {
@@ -268,7 +268,7 @@ describe('the description of a job that stops', () => {
       every(cluster, 20 * 60, 8 * 72, () => asUser(cluster, user));
       cluster.pass(2 * daySeconds);
     });
-    assert.equal(found!.began, found!.rows[0]!.time);
+    assert.equal(found!.beganUsecs, found!.rows[0]!.timeUsecs);
     assert.match(found!.sentence, /This was the last time before the pause/);
   });
 

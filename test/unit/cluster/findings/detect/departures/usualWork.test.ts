@@ -30,7 +30,7 @@ describe('the usual work for a quiet time of day', () => {
     lastDays(days).filter((ago) => !quiet.includes(ago));
 
   it('gives the number of commands on other days, and when the first was due', () => {
-    assert.deepEqual(usualOn(lastDays(8)), { count: 2, due: atHour(1), days: 8 });
+    assert.deepEqual(usualOn(lastDays(8)), { count: 2, dueUsecs: atHour(1), days: 8 });
   });
 
   it('is measured only if there are five other days to compare with', () => {
@@ -160,7 +160,7 @@ describe('a surge within a one-hour window', () => {
 
   it('is compared with later windows if there are no earlier ones', () => {
     const peaksWithLaterBatch = (later: number) =>
-      surges([...batch(0, 12), ...batch(48, later)], { pastFrom: atHour(24) }).map(
+      surges([...batch(0, 12), ...batch(48, later)], { pastFromUsecs: atHour(24) }).map(
         ({ peak }) => peak,
       );
     assert.deepEqual([4, 5].map(peaksWithLaterBatch), [[4], []]);

@@ -48,7 +48,7 @@ describe('a user who existed only briefly', () => {
     const verdict = auditScript([admins, create(100), remove(700, 'bob', 2)]);
     const [one = assert.fail()] = findingsOf('short-lived-user', verdict);
     assert.deepEqual(
-      [one.headline, one.why, secondOf(one.time), secondOf(one.last)],
+      [one.headline, one.why, secondOf(one.timeUsecs), secondOf(one.lastUsecs)],
       [
         'bob existed for only 10 minutes',
         'bob was deleted 10 minutes later. A temporary account can hide who did something.',
@@ -58,8 +58,8 @@ describe('a user who existed only briefly', () => {
     );
     assert.deepEqual(eventLabels(verdict, one.events), ['a 0', 'a 100', 'a 1', 'a 700']);
     assert.deepEqual(
-      one.steps.map(({ time, sentence, event, events }) => [
-        secondOf(time),
+      one.steps.map(({ timeUsecs, sentence, event, events }) => [
+        secondOf(timeUsecs),
         sentence,
         eventLabels(verdict, [event, ...events]).join(),
       ]),
@@ -70,7 +70,7 @@ describe('a user who existed only briefly', () => {
     );
     assert.deepEqual(one.plain.measure, { unit: 'µs', measured: 600e6, limit: daySeconds * 1e6 });
     assert.deepEqual(
-      one.plain.evidence?.map(({ time }) => secondOf(time)),
+      one.plain.evidence?.map(({ timeUsecs }) => secondOf(timeUsecs)),
       [100],
     );
   });

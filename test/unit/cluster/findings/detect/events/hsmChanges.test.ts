@@ -59,7 +59,7 @@ describe('a restart', () => {
     ]);
     assert.deepEqual(
       [joins, repeatKey, cause, why],
-      ['hsm', hsmIdOf('a'), { key: 'restart', until: atSecond(5100 + 12 * hourSeconds) }, ''],
+      ['hsm', hsmIdOf('a'), { key: 'restart', untilUsecs: atSecond(5100 + 12 * hourSeconds) }, ''],
     );
     const keys = transitionFindings([onEach('b', 0), restart(9000), restart(9000, 'b')]).map(
       (one) => one.mergeKey,
@@ -214,9 +214,12 @@ describe('a shortage of HSMs', () => {
 
   it('begins when an HSM ends, and involves the HSMs of the hour before', () => {
     const verdict = auditScript([onEach('abc', 0), end('c', 9000), ...oneLeft]);
-    const [{ plain, time, last, involvement } = assert.fail()] = findingsOf('few-hsms', verdict);
+    const [{ plain, timeUsecs, lastUsecs, involvement } = assert.fail()] = findingsOf(
+      'few-hsms',
+      verdict,
+    );
     assert.deepEqual(
-      [secondOf(time), secondOf(last), involvement.hsms],
+      [secondOf(timeUsecs), secondOf(lastUsecs), involvement.hsms],
       [10_000, 17_200, ['a', 'b', 'c'].map(hsmIdOf)],
     );
     assert.deepEqual(
@@ -247,7 +250,7 @@ describe('a shortage of HSMs', () => {
 
   it('is measured in a log group up to an hour before it was read', () => {
     assert.deepEqual(
-      shortageFindings(oneLeft, { readAt: atSecond(23_600) }).map(({ size }) => size),
+      shortageFindings(oneLeft, { readAtUsecs: atSecond(23_600) }).map(({ size }) => size),
       [10_000e6],
     );
   });
@@ -278,7 +281,7 @@ describe('a shortage of HSMs', () => {
         onEach('c', 2100),
         end('c', 3000),
       ];
-      return shortageFindings(script, { readAt: atSecond(3000 + length + hourSeconds) }).map(
+      return shortageFindings(script, { readAtUsecs: atSecond(3000 + length + hourSeconds) }).map(
         ({ isOngoing }) => isOngoing,
       );
     },
@@ -317,7 +320,7 @@ describe('a shortage of HSMs', () => {
     const verdict = auditScript(script, { listings: [hsmDeletion('b', 10_000)] });
     const [one] = findingsOf('few-hsms', verdict);
     assert.deepEqual(
-      [one?.sentence, secondOf(one?.time), eventLabels(verdict, one?.events)],
+      [one?.sentence, secondOf(one?.timeUsecs), eventLabels(verdict, one?.events)],
       [
         'The cluster has only one HSM left, after operator deleted hsm-bbbbbbbbbbb.',
         10_000,
@@ -329,14 +332,14 @@ describe('a shortage of HSMs', () => {
   it('begins at the last event of a deleted HSM if that comes after the call', () => {
     const script = [onEach('ab', 0), onEach('ab', 9000), onEach('a', 17_200)];
     const verdict = auditScript(script, { listings: [hsmDeletion('b', 8700)] });
-    assert.equal(secondOf(findingsOf('few-hsms', verdict)[0]?.time), 9000);
+    assert.equal(secondOf(findingsOf('few-hsms', verdict)[0]?.timeUsecs), 9000);
   });
 
   it('ignores a deletion that CloudTrail shows after the end of the log', () => {
     assert.deepEqual(
       shortageFindings([onEach('ab', 0)], {
         listings: [hsmDeletion('b', 100)],
-        readAt: atSecond(daySeconds),
+        readAtUsecs: atSecond(daySeconds),
       }),
       [],
     );

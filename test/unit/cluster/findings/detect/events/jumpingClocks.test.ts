@@ -106,6 +106,6 @@ describe('a clock that jumps', () => {
   it('does not change the time of the HSM’s last event', () => {
     const logs = recordLogs(shiftClock(events, second, 180, before[20]));
     const record = new ClusterRecord(logs);
-    assert.equal(record.hsms[1]?.last, logs[1]?.table.time(logs[1].table.length - 1));
+    assert.equal(record.hsms[1]?.lastUsecs, logs[1]?.table.timeUsecs(logs[1].table.length - 1));
   });
 });

@@ -50,7 +50,7 @@ describe('missing events', () => {
       [one.size, one.measure, one.rows.map(({ amounts }) => amounts?.missing)],
       [5, { unit: 'commands', measured: 5 }, [2, 3]],
     );
-    assert.deepEqual(one.cause, { key: 'gap', until: atSecond(700) });
+    assert.deepEqual(one.cause, { key: 'gap', untilUsecs: atSecond(700) });
   });
 
   it('give one finding for each HSM, with that HSM as its repeat key', () => {
@@ -90,7 +90,7 @@ describe('missing events', () => {
         .replace(`usecs:${atSecond(160)}`, `usecs:${atSecond(40)}`)
         .replace('08:02:40', '08:00:40');
     assert.deepEqual(
-      gapFindings([gapLines('a', 100)], { edit }).map(({ rows }) => secondOf(rows[0]?.time)),
+      gapFindings([gapLines('a', 100)], { edit }).map(({ rows }) => secondOf(rows[0]?.timeUsecs)),
       [40],
     );
   });
@@ -118,8 +118,8 @@ describe('missing events', () => {
     'do not include a gap whose events are known to have expired',
     ([hsm, at]: readonly [string, number]) => {
       const expired = [
-        { hsm: hsmIdOf('c'), from: 0, to: 1, inGap: 0 },
-        { hsm: hsmIdOf(hsm), from: 0, to: Infinity, inGap: atSecond(at) },
+        { hsm: hsmIdOf('c'), from: 0, to: 1, inGapUsecs: 0 },
+        { hsm: hsmIdOf(hsm), from: 0, to: Infinity, inGapUsecs: atSecond(at) },
       ];
       const logs = logsOf([gapLines('a', 100)]).map((log) => ({ ...log, expired }));
       return detectorFindings(gapsInLogs, contextOfLogs(logs)).length;
@@ -224,7 +224,7 @@ describe('gaps in a log whose HSMs are guessed from session handles', () => {
 
 describe('the row for a gap or a silence', () => {
   it('has the columns “hsm” and “by” for exceptions to match', () => {
-    const row = buildAbsenceRow({ time: 1, last: 2, hsm: 'hsm-a', by: 'bob' }, []);
+    const row = buildAbsenceRow({ timeUsecs: 1, lastUsecs: 2, hsm: 'hsm-a', by: 'bob' }, []);
     assert.deepEqual(
       ['hsm', 'by', 'user'].map((column) => row.value(column)),
       ['hsm-a', 'bob', undefined],

@@ -61,7 +61,7 @@ describe('a refusal', () => {
     const context = contextFor(login('bob', 999));
     const isOngoing = (...before: readonly number[]): boolean =>
       isStillGoing(
-        before.map((seconds) => ({ time: atSecond(1000 - seconds) })),
+        before.map((seconds) => ({ timeUsecs: atSecond(1000 - seconds) })),
         true,
         context,
       );
@@ -236,7 +236,7 @@ describe('refused logins', () => {
   it('that end in a login are dated from the first refusal, and not merged with others', () => {
     const [one] = findingsFor(refusalLines('bob', 100, 5), login('bob', 200));
     assert.deepEqual(
-      [one?.began, one?.evidence?.length, one?.mergeKey, one?.repeatKey],
+      [one?.beganUsecs, one?.evidence?.length, one?.mergeKey, one?.repeatKey],
       [atSecond(100), 5, undefined, 'bob'],
     );
   });
@@ -364,7 +364,7 @@ describe('a login among refusals', () => {
       'login-after-failures',
     ]);
     assert.deepEqual(after(10)[0]?.aliases, [
-      { rule: 'login-after-failures', time: atSecond(9000) },
+      { rule: 'login-after-failures', timeUsecs: atSecond(9000) },
     ]);
   });
 

@@ -32,7 +32,9 @@ const pastSilences = (script: Script, scope?: ScriptScope) =>
 const ongoingSilences = (script: Script, scope?: ScriptScope) =>
   detectorFindings(stillSilentHsms, contextOfScript(script, scope));
 const spans = (all: ReturnType<typeof pastSilences>) =>
-  all.map(({ rows }) => rows.map(({ time, last }) => `${secondOf(time)}-${secondOf(last)}`).join());
+  all.map(({ rows }) =>
+    rows.map(({ timeUsecs, lastUsecs }) => `${secondOf(timeUsecs)}-${secondOf(lastUsecs)}`).join(),
+  );
 
 describe('a silence that is over', () => {
   it('says how long it lasted and how many logins the HSM missed', () => {

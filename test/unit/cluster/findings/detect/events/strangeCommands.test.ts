@@ -16,8 +16,8 @@ import {
 } from '../scripts';
 
 const login = onEach('ab', 0, '1.1 LOGIN bob');
-const secondsOf = (rows: readonly { time: number }[] = []) =>
-  rows.map(({ time }) => secondOf(time));
+const secondsOf = (rows: readonly { timeUsecs: number }[] = []) =>
+  rows.map(({ timeUsecs }) => secondOf(timeUsecs));
 
 describe('an unknown command', () => {
   const send = (at: number, hsm = 'a'): string => `${at} ${hsm} 1.1 MADE_UP`;

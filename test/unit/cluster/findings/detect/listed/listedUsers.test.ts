@@ -70,7 +70,7 @@ describe('a locked user', () => {
       const script = [login(500), ...resets.map((at) => onEach('ab', at, '9.1 CHANGE_PSWD bob'))];
       const [row] =
         findingsOf('user-locked', audit([lockedUsers('bob', 5000)], script))[0]?.plain.rows ?? [];
-      return [secondOf(row?.since), row?.amounts?.lockouts];
+      return [secondOf(row?.sinceUsecs), row?.amounts?.lockouts];
     },
     [
       [[400], [500, 1]],

@@ -48,7 +48,7 @@ describe('key material that AWS KMS could not delete', () => {
       /^AWS KMS could not delete the material of KMS key 00000001\S*$/,
     );
     assert.deepEqual(
-      [one?.sentence, one?.sure, one?.time],
+      [one?.sentence, one?.sure, one?.timeUsecs],
       [`${one?.headline}.`, 'recorded', atSecond(1000)],
     );
   });
@@ -81,7 +81,7 @@ describe('key material that AWS KMS could not delete', () => {
   it('is one finding for each day', () => {
     const all = findingsFor(
       trail(failure(1, 1000), failure(2, 9000), failure(3, daySeconds)),
-    ).toSorted((one, other) => one.time - other.time);
+    ).toSorted((one, other) => one.timeUsecs - other.timeUsecs);
     assert.deepEqual(
       all.map(({ count }) => count),
       [2, 1],
