@@ -113,7 +113,7 @@ describe('a document that holds a part of its stream', () => {
     assert.match(shown[2]!.title, /Showing the newest 250 events\. Open older events$/);
   });
 
-  it('has lenses that a file lacks: a file only offers decoding', async () => {
+  it('differs from a file, whose only lens opens the decoded view', async () => {
     assert.deepEqual(await lenses(undefined), [
       { atEnd: false, title: '$(table) Open log decoded', command: 'cloudhsm.openDecoded' },
     ]);

@@ -48,7 +48,7 @@ describe('a series of times', () => {
     );
   });
 
-  it('counts work past midnight as one day, for up to six hours', () => {
+  it('counts work that continues past midnight as one day if it lasts under six hours', () => {
     assert.deepEqual(
       [
         [0, 23.9],
@@ -69,7 +69,7 @@ describe('a series of times', () => {
     assert.deepEqual([isMajority(2, 4), isMajority(3, 5)], [false, true]);
   });
 
-  it('counts the start of a range and of a day, but not the end', () => {
+  it('includes an entry at the start of a range or a day, and excludes one at its end', () => {
     const acts = actsAt([0, 23.9, 24, 72]);
     assert.equal(acts.countBetween(atHour(0), atHour(24)), 2);
     assert.deepEqual(

@@ -89,7 +89,7 @@ describe('pages of get-log-events @slow', () => {
     });
   }
 
-  it('are not completed by a copy without tokens', async () => {
+  it('are still reported as incomplete beside a copy that has no page tokens', async () => {
     const copy = JSON.stringify({ events: eventsFrom(0, fullPageEvents) });
     assert.ok(await reportsMissingPage({ [hsm]: json(0, fullPageEvents), copy }));
   });
@@ -123,7 +123,7 @@ describe('pages of get-log-events @slow', () => {
     );
   });
 
-  it('count as full with 10,000 events, but not one event below or above the size limit', async () => {
+  it('are reported as incomplete with 10,000 events, but not if their size is just under or over the limit', async () => {
     for (const count of [10_000, fullPageEvents - 1, fullPageEvents + 1])
       assert.equal(await reportsMissingPage({ [hsm]: json(0, count) }), count === 10_000);
   });

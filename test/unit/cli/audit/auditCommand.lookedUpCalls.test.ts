@@ -43,7 +43,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
     assert.match(untested[0]!.reason, /only the last 90 days/);
   });
 
-  it('keep one incident for a daily share whose oldest call expires', async () => {
+  it('keep the incident id of a daily backup share when its oldest call expires', async () => {
     const { trail } = endpoint.surroundings;
     const shareCall = (day: number) =>
       trailCall(today - 89.5 + day, 'PutResourcePolicy', { resourceArn: arnOf(`backup-${day}`) });

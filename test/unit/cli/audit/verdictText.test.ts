@@ -150,7 +150,7 @@ describe('the three groups of an audit @slow', () => {
       );
   });
 
-  it('says that --fail-on counts more than the incident that is shown', async () => {
+  it('says that --fail-on counts all incidents, even with --incident', async () => {
     const args = ['audit', '--sample', '--incident', '7a3b', '--fail-on', 'high'];
     const { code, stderr } = await runOnDisk(args);
     assert.equal(code, 1);

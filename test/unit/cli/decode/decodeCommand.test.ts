@@ -216,7 +216,7 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('names an event’s HSM only if it has a prefix, since files may have been joined', async () => {
+  it('takes an HSM name from an event’s own prefix, and does not apply it to neighbouring events', async () => {
     const prefixedEvent = `2026-03-12T03:12:08.000000+00:00 hsm-bbbbbbbbbbb ${event}`;
     const { stdout } = await runDecode(
       { 'a.log': event + prefixedEvent + event },

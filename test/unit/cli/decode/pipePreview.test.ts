@@ -88,7 +88,7 @@ describe('decode on a pipe that stalls', function () {
     ['prefixed', forms.prefixed, 1],
     ['raw', forms.raw, 11],
   ] as const) {
-    it(`repeats a row of ${form} text only if it stalls before the last line of a key pair`, async () => {
+    it(`prints a row of ${form} text twice only if the pipe stalls within a key pair’s last line`, async () => {
       const whole = await decode(text, undefined);
       const repeated: number[] = [];
       for await (const { at, stdout, code, stderr } of decodeWithStalls(text, step)) {

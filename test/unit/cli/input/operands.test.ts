@@ -48,7 +48,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
   });
 
   for (const cache of [id, `./${id}/cache/`]) {
-    it(`is still the cluster after --cache ${cache} has created the folder`, async () => {
+    it(`is still read as the cluster after --cache ${cache} has created the folder`, async () => {
       const args = ['audit', id, '--cache', cache, '--no-cloudtrail'];
       const first = await run(...args);
       assert.equal(first.code, 0);

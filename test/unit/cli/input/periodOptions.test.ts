@@ -71,7 +71,7 @@ describe('--since and --until', () => {
     });
   }
 
-  it('date a time of day from the log in state, but from today in audit, so a stale log fails', async () => {
+  it('put a bare time on the log’s day in state, but on today in audit, which fails on a stale log', async () => {
     assert.match((await runLine('state --until=03:05')).stdout, /^At 2026-03-12T03:04:59Z/);
     const { code, stderr } = await runLine('audit --since=03:05 --fail-on=critical');
     assert.equal(code, 1);

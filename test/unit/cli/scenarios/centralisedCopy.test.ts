@@ -34,7 +34,7 @@ describe('a copy of a log group in another account @slow', () => {
     assert.doesNotMatch((await audit('--no-cloudtrail')).stdout, /may be a copy/);
   });
 
-  it('stays in the baseline through a run with --no-cloudtrail', async () => {
+  it('is not reported again after a run with --no-cloudtrail has rewritten the baseline', async () => {
     endpoint.surroundings.clusters.length = 0;
     const auditWithBaseline = async (baseline: string, ...args: string[]): Promise<string> =>
       (await group.run(['audit', '--baseline', 'baseline', ...args], { baseline })).stdout;
@@ -48,7 +48,7 @@ describe('a copy of a log group in another account @slow', () => {
     assert.match(await auditWithBaseline(frequentBaseline), /No new incidents/);
   });
 
-  it('counts as the original after a successful call on the cluster, not a failed or backup call', async () => {
+  it('is taken for the original if CloudTrail shows a successful CreateHsm, but not a failed call or DeleteBackup', async () => {
     const { trail } = endpoint.surroundings;
     const createHsmCall = (day: number, more = {}) =>
       trailCall(today - day, 'CreateHsm', { clusterId: ownCluster }, {}, more);

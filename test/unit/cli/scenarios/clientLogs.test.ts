@@ -87,7 +87,7 @@ describe('client logs', () => {
     assert.deepEqual(printed, ['first', 'event', 'second', ...burst, ...messages.slice(2)]);
   });
 
-  it('have their failures listed by summary without an audit log', async () => {
+  it('have their failures listed by the summary command, even without an audit log', async () => {
     const { stdout } = await runCommand(['summary', 'client.log'], files);
     assert.match(stdout, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
   });
@@ -118,7 +118,7 @@ describe('client logs', () => {
     assert.match(many, /1,000 lines.*1,000 attempts.*1,000 times/s);
   });
 
-  it('get a time in the heading of state only if one was asked for', async () => {
+  it('have a time in the heading of the state command only with --at', async () => {
     assert.match((await runCommand(['state', 'client.log'], files)).stdout, /^Failures of/);
     const { stdout } = await runCommand(['state', '--at=2026-03-13', 'client.log'], files);
     assert.match(stdout, /^At 2026-03-13/);

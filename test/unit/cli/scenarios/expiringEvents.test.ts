@@ -105,7 +105,7 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
   const codeWith = async (baseline: string, files = logs(1, 31)) =>
     (await audit({ ...files, baseline })).code;
 
-  it('is not new, but a further export is', async () => {
+  it('passes against the baseline, but fails once there is a further export', async () => {
     const baseline = await sarif(logs(0, 30));
     assert.deepEqual(
       [

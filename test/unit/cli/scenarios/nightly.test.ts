@@ -98,7 +98,7 @@ describe('the nightly job @slow', () => {
     assert.match(eventful.stderr, /New since the baseline.* key 5[^]*\[key-exported\]/);
   });
 
-  it('passes a day without events, and reports those that arrive a night late', async () => {
+  it('passes a night without events, and reports their key export when they arrive a night late', async () => {
     deliver();
     steal(9, 'archive_app');
     work(1);

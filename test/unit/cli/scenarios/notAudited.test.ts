@@ -123,7 +123,7 @@ describe('input that could hide a command', () => {
       assert.match(excused.stdout, /known exceptions: 1\./);
     });
 
-  it('includes a clock event that has lost its opcode, which a baseline then closes', async () => {
+  it('includes a command that was rewritten as a clock event, and passes once that is in the baseline', async () => {
     const files = editEvents(
       /^Command Type[^]*/m,
       'Command Type(hex) : TIME_INFO_CMD (0xeee2)',
@@ -166,7 +166,7 @@ describe('input that could hide a command', () => {
     assert.equal(await faultWith({ ...first, 'logs/2.json': page(3) }), undefined);
   });
 
-  it('is only a minor change if sequence numbers repeat on a guessed HSM', async () => {
+  it('gives no incident, but is still recorded as a fault, if sequence numbers repeat on a guessed HSM', async () => {
     const twin = login(3).text.replace('CN_LOGIN (0xd)', 'CN_LOGOUT (0xe)');
     const texts = cluster.hsms.flatMap(({ events }) => events.map(({ text }) => text));
     const text = [...texts, twin]
@@ -252,7 +252,7 @@ describe('a data fault that was reported before', () => {
       assert.equal(await codeOf({ ...before, ...more }), 1);
     });
 
-    it(`does not let its ${name} excuse an unreadable file`, async () => {
+    it(`still exits with 2 if a file is unreadable, despite its ${name}`, async () => {
       assert.equal(await codeOf({ ...before, 'logs/secret': systemError('EACCES') }), 2);
     });
   }

@@ -66,7 +66,7 @@ describe('repeated sessions folded into one row', () => {
 });
 
 describe('the number of events in a report @slow', () => {
-  it('adds up to the summary’s total once the certificate events are included', async () => {
+  it('is 889 for the sample, with a note that 11 certificate events are not counted', async () => {
     const { stdout } = await runOnDisk(['audit', '--sample', '--format', 'md']);
     assert.match(stdout, /889 events from 3 HSMs[^]*Not counted: 11 certificate events\./);
   });
@@ -109,11 +109,11 @@ describe('a synchronised key', () => {
     ]);
   });
 
-  it('is not marked as undelivered if the search hides the receiving HSM', () => {
+  it('is still shown as synchronised if the search hides the receiving HSM', () => {
     assert.deepEqual(explorerRows(copy(0, 7), 'hsm:aaaa'), ['nobody: Synchronised key 7']);
   });
 
-  it('does not hide a repeat that reached no HSM', () => {
+  it('is not shown as synchronised twice if the second copy reached no HSM', () => {
     assert.match(explorerRows([...copy(0, 7), ...copy(60, 7)]).join(), /Synchronised key 7 2×/);
     assert.match(explorerRows([...copy(0, 7), copy(60, 7)[0]!]).join(), /for another HSM 2×/);
   });

@@ -278,7 +278,7 @@ describe('checkpoint', () => {
       assert.equal((await verifyRanges(rawFiles(restarted.slice(0, -1)), stdout))[0], 1);
     });
 
-    it('gives a late event a block of its own', async () => {
+    it('hashes a late event in a new block, and leaves the earlier block unchanged', async () => {
       const { previous, stdout } = await continueCheckpoint(withoutEvents(5), events);
       const [first, late] = bootsIn(stdout)[0]!.blocks;
       assert.deepEqual([first, late?.events], [bootsIn(previous)[0]!.blocks[0], 1]);

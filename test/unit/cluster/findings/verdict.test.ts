@@ -61,7 +61,7 @@ describe('a verdict', () => {
     );
   });
 
-  it('applies a rule on observations only if some source tests it', () => {
+  it('lists a rule that needs input other than the log as tested only if that input was read', () => {
     const observed = [{ rules: ['log-deleted'] }, { rules: [] }];
     const { rules, rulesWithoutInput } = audit([login], { observed });
     const idsAmong = (all: Verdict['rulesWithoutInput']) =>
@@ -219,7 +219,7 @@ describe('a verdict', () => {
     assert.deepEqual([verdict.incidents.length, exportCount(verdict)], [1, 20]);
   });
 
-  it('counts a login as usual even if a team’s rule matches its commands', () => {
+  it('keeps a login in the user’s usual activity even if a custom rule reports one of its commands', () => {
     const rules = [
       {
         id: 'own',

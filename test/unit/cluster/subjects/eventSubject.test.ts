@@ -67,7 +67,7 @@ describe('the subject of an event', () => {
     assert.equal(findSubjectOfKind(log, 0, 'key'), undefined);
   });
 
-  it('is located in each of its events at the decoder’s positions @slow', () => {
+  it('is found in each of its events, at the same positions as the decoder reports @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);
@@ -92,7 +92,7 @@ describe('the subject of an event', () => {
     );
   });
 
-  it('has its opcode at the decoder’s position', () => {
+  it('locates the opcode at the same position in the text as the decoder does', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);

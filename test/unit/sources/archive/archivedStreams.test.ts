@@ -125,7 +125,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     });
   }
 
-  it('gives each further loss a new digest, and stops reporting once .damaged files are deleted', async () => {
+  it('reports each further loss with a new hash, until the .damaged files are deleted', async () => {
     const loseAll = async (): Promise<string | undefined> => {
       for (const file of ['.text', '.index'].flatMap(filesEnding)) fs.rmSync(file);
       return (await read()).damage[0]!.sha256;
@@ -218,7 +218,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.equal((await read()).messages, '');
   });
 
-  it('reports no lapse within the retention period, even if events are missing', async () => {
+  it('reports no expired events within the retention period, even if events are missing', async () => {
     retain(14);
     append(70, 3);
     assert.deepEqual((await read()).lapses, []);
@@ -230,7 +230,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.equal((await read()).lapses.length, 1);
   });
 
-  it('reports no lapse with unknown retention if another stream still has older events', async () => {
+  it('reports no expired events if the retention is unknown and another stream still has older ones', async () => {
     denyRetention();
     endpoint.store.seed(group, 'hsm-b', numberedEvents(1, clock.time - 11 * dayMs, 0));
     append(70, 3);
@@ -274,7 +274,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     );
   });
 
-  it('reports a lapse in the next run, at whatever step the run that found it failed', async () => {
+  it('reports events that expired uncached in the next run, wherever the first run failed', async () => {
     retain(7);
     append(70, 25);
     endpoint.store.seed(group, 'hsm-b', numberedEvents(30, clock.time, 1000));

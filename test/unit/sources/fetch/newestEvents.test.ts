@@ -31,7 +31,7 @@ async function read(last: LastEvents, changes: Partial<WindowReader> = {}) {
 }
 
 describe('reading a log from its end', () => {
-  it('reads one window with just the wanted events', async () => {
+  it('returns exactly the last 20 events from a single time window', async () => {
     const { found, windows } = await read({ count: 20 });
     assert.deepEqual(found, times.slice(-20));
     assert.equal(windows.length, 1);

@@ -161,7 +161,7 @@ describe('client lines in the explorer', () => {
     );
   });
 
-  it('take the banner from an earlier incident while they still fail, and are listed in Findings', () => {
+  it('put an ongoing connection failure above an earlier incident, and list all failures in Findings', () => {
     const cluster = smallCluster();
     const client = cluster.connect().logIn('payments_app');
     client.exportKey(client.makeTokenKey(), client.makeTokenKey());

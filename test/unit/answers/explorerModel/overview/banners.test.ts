@@ -79,7 +79,7 @@ describe('the banners and chart of the explorer', () => {
     assert.doesNotMatch(kinds(`-hsm:${hsm.name}`), /end|start/);
   });
 
-  it('steps from the count of missing events to each gap in turn, whatever the search', () => {
+  it('goes to each gap in turn from the “2 missing” link, whatever the search', () => {
     const cluster = clusterStory();
     const { events } = cluster.hsms[0]!;
     const lost = [events.at(-3), events[20]];
@@ -140,7 +140,7 @@ describe('the banners and chart of the explorer', () => {
     assert.equal(link?.text, `the login at ${lines[0]?.time}`);
   });
 
-  it('numbers the raw text by repeats of the action, not by its copies on other HSMs', () => {
+  it('titles the raw text “3 of 3” for three logins, without counting their copies on other HSMs', () => {
     const cluster = smallCluster();
     for (let count = 0; count < 3; count++) cluster.connect().logIn('backup_officer');
     const model = exploredCluster(cluster);

@@ -84,7 +84,7 @@ describe('a listed routine', () => {
     );
   });
 
-  it('counts the commands of incidents too if only one day of usual work is left', () => {
+  it('is described by its total count if all but one of its days belong to incidents', () => {
     const context = contextOfLines(lines);
     const activity = context.routines[0]!;
     context.markIncidentActs([{ activity, rows: activity.rows().slice(1) }]);
@@ -101,7 +101,7 @@ describe('a listed routine', () => {
     );
   });
 
-  it('derives its rate from its whole count and date range, including the cluster’s set-up', () => {
+  it('computes its rate from all its commands, including those during the cluster’s set-up', () => {
     const later = [200, 201, 202, 203, 215].map((at) => `${at * daySeconds} a 1.1 WRAP_KEY 7`);
     const first = times(9, (at) => `${at + 9} a 1.1 WRAP_KEY 7`);
     const context = contextOfLines(['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN bob', ...first, ...later]);
@@ -109,7 +109,7 @@ describe('a listed routine', () => {
     assert.deepEqual([count, howOften], [14, 'about 6 a quarter']);
   });
 
-  it('has a rate from its second day on', () => {
+  it('is given a rate, such as “about once a day”, from its second day on', () => {
     const context = contextOfLines(lines);
     assert.equal(
       formatUsualRate(context.routines[0]!, context, atSecond(2 * daySeconds)),
@@ -173,7 +173,7 @@ describe('the earlier activity of a user', () => {
     );
   });
 
-  it('keeps a command that is only cited by a finding about another activity', () => {
+  it('still counts an export that a finding about deletions merely cites', () => {
     const context = contextOfLines([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
     const [exports, deletions] = context.activitiesOf('bob');
     context.markIncidentActs([{ activity: deletions, rows: exports!.rows() }]);

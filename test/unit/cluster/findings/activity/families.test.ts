@@ -85,7 +85,7 @@ describe('the accounts of a job', () => {
     assert.equal(activities[1]!.loginRowAt(1)?.user, 'ci_3');
   });
 
-  it('count as having a random suffix only if at least two, and a quarter, have a letter after a digit', () => {
+  it('are grouped by a random suffix only if two names, and a quarter of all, have a letter after a digit', () => {
     const isFamily = (mixed: number, count: number) => {
       const names = times(count, (at) => `ci_${'ghijklmnopqr'[at]}${at < mixed ? '1' : 'y'}z`);
       const lines = names.map((name, at) => `${(at + 1) * 7200} a 1.1 CREATE_USER ${name}`);
@@ -115,7 +115,7 @@ describe('the accounts of a job', () => {
       '14405 a 3.1 DESTROY_OBJECT 6',
     ]).activities.some((one) => one.verb === verb && one.object === 'persistent keys');
 
-  it('are assumed to export a session key if the key is their own and other members export session keys', () => {
+  it('are assumed to export a session key if they created it and similar accounts export session keys', () => {
     assert.deepEqual(
       [{}, { key: 7 }, { earlier: 'MODIFY_OBJECT' }, { by: 'bob' }].map((more) =>
         isPersistent('export', more),
@@ -124,7 +124,7 @@ describe('the accounts of a job', () => {
     );
   });
 
-  it('are not assumed to create session keys, nor to export them if the accounts are long-lived', () => {
+  it('are assumed to create persistent keys, and to export persistent keys if the accounts are long-lived', () => {
     assert.deepEqual(
       [isPersistent('export', { deleted: 0 }), isPersistent('create')],
       [true, true],

@@ -363,7 +363,7 @@ describe('the facts about a period', () => {
     assert.equal(facts.isJoinTime(firstUsecs, hourUsecs), false);
   });
 
-  it('show every user only if the log is complete from the cluster’s first day', () => {
+  it('claim to know all users only if the log is complete from the cluster’s first day', () => {
     const { events } = play((cluster) => asUser(cluster, 'signing_app'));
     const verdicts = [
       auditEvents(events),

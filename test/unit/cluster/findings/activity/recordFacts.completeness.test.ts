@@ -51,7 +51,7 @@ describe('the estimated delivery of a log group’s events', () => {
     assert.deepEqual([waitsForB(10, 9000), waitsForB(11, 9000)], [true, false]);
   });
 
-  it('has caught up only as far as its slowest HSM, and judges that HSM’s silence only up to then', () => {
+  it('counts as complete only up to an hour ago if one HSM lags, and assumes nothing later for that HSM', () => {
     const record = scriptedRecord(...heartbeat(0, 'ab'), ...heartbeat(4.5 * hourSeconds));
     const delivery = estimateDelivery(record, atSecond(5 * hourSeconds), hourUsecs);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
@@ -181,7 +181,7 @@ describe('the time since which all logins are in the log', () => {
     );
   });
 
-  it('must be the cluster’s first day for the log to count as showing every user', () => {
+  it('lets the audit claim to know all users if one HSM has a gap, but not if all HSMs do', () => {
     const showsAllUsers = (hsmsWithGap: number) =>
       auditScenario((cluster) => {
         asUser(cluster, 'signing_app');
@@ -195,7 +195,7 @@ describe('the beginning of a log', () => {
   const factsWithLateB = (at: number) =>
     factsOf([...heartbeat(0), `${at - 1} b 0.1 -`, ...heartbeat(at, 'b')]);
 
-  it('may have expired for an HSM whose first events are missing, if it appears within three days', () => {
+  it('counts as expired up to an HSM’s first event if earlier ones are missing and it is in the first three days', () => {
     assert.deepEqual(
       [3 * daySeconds - 1, 3 * daySeconds].map((at) =>
         secondOf(factsWithLateB(at).expiredUntilUsecs),
@@ -220,7 +220,7 @@ describe('the beginning of a log', () => {
     );
   });
 
-  it('does not count as an HSM joining, unlike an HSM’s first event over an hour later', () => {
+  it('is not taken for a new HSM joining, unless the HSM’s first event comes over an hour later', () => {
     const joins = (at: number) =>
       factsOf([...heartbeat(0), ...heartbeat(at, 'b')]).isJoinTime(atSecond(at + 5), hourUsecs);
     assert.deepEqual([hourSeconds, hourSeconds + 1].map(joins), [false, true]);

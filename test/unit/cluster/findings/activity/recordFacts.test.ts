@@ -169,7 +169,7 @@ describe('the wrong passwords of a user', () => {
     assert.equal(facts.failuresBefore({ user: 'bob', timeUsecs: atSecond(60) }).count(), 1);
   });
 
-  it('belong to a login at the same moment, and not to the next', () => {
+  it('are attributed to a successful login with the same timestamp, not to the next login', () => {
     const facts = factsOf(['60 a 1.1 LOGIN bob !163', '60 a 2.1 LOGIN bob', '90 a 3.1 LOGIN bob']);
     assert.deepEqual(
       [60, 90].map(
@@ -180,7 +180,7 @@ describe('the wrong passwords of a user', () => {
     assert.deepEqual(facts.refusedLogins.sinceLastLogin('bob', atSecond(60)).attempts, []);
   });
 
-  it('count from the moment of each attempt', () => {
+  it('are counted from the timestamp of the attempt, and not before it', () => {
     const { refusedLogins } = factsOf(['60 a 1.1 LOGIN bob !163']);
     assert.deepEqual(
       [59, 60].map((at) => refusedLogins.sinceLastLogin('bob', atSecond(at)).attempts.length),

@@ -186,7 +186,7 @@ describe('an unnamed sender’s work that a named user takes over', () => {
     );
   });
 
-  it('is counted as that user’s even if brief, if it is early in the log and a routine follows within a day', () => {
+  it('is counted as that user’s even if brief, if it is in the first 14 days and the user’s routine starts within a day', () => {
     assert.deepEqual(
       [
         isJoined([13], [14, 18, 22]),
@@ -244,14 +244,14 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
     );
   });
 
-  it('continues a slower routine after an older gap', () => {
+  it('is attributed to a less frequent routine even if the gap was three days earlier', () => {
     assert.deepEqual(
       [17, 16.99].map((at) => isJoined([1, 5, 10], at)),
       [true, false],
     );
   });
 
-  it('continues that routine if an earlier gap only made the sender of a logged login uncertain', () => {
+  it('is attributed to that user if it comes from the user’s older connection, whose login precedes a gap', () => {
     const lines = [
       '0 a 2.1 LOGIN bob',
       '5 a 1.1 LOGIN bob',
@@ -263,7 +263,7 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
     assert.deepEqual(counts('export', lines), ['bob 10']);
   });
 
-  it('continues that routine even without a gap if nothing distinguishes its sender from others', () => {
+  it('is attributed to that user even without a gap if it is only FIND_OBJECTS', () => {
     const searches = [...exportsOn(everyDay, 2), ...exportsOn([20], 1)].map((line) =>
       line.replace('WRAP_KEY 7', 'FIND_OBJECTS'),
     );

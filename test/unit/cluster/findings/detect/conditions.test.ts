@@ -77,7 +77,7 @@ describe('the condition of a built-in rule', () => {
     seconds.map((at, index) => `${at} a ${index + 2}.1 LOGIN admin`),
   ];
 
-  it('says that the rules file asks for it only if the rule also has a detector', () => {
+  it('gives “The rules file asks for every such finding” as its reason only if the rule also has a detector', () => {
     assert.deepEqual(
       [
         conditionFindings('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.why,
@@ -98,7 +98,7 @@ describe('the condition of a built-in rule', () => {
     );
   });
 
-  it('gives a finding for each sender, with a shared merge key but separate repeat keys', () => {
+  it('gives each sender its own finding, which can be merged with the others but is no repeat of them', () => {
     const [one, other] = conditionFindings(
       'key-exported',
       [...keys, wrap(100, 7), wrap(110, 8, 'a 2.1')],
@@ -167,7 +167,7 @@ describe('the condition of a built-in rule', () => {
     ]);
   });
 
-  it('does not count a match during the set-up when it looks for repeats', () => {
+  it('does not treat a later match as a repeat of one during the set-up', () => {
     const all = conditionFindings('shared-account', [
       '-1 a 0.0 INIT_TOKEN',
       ...adminLogins(100, 2 * daySeconds),

@@ -64,7 +64,7 @@ describe('what a detector finds', () => {
     );
   });
 
-  it('shares a merge key with the same work of other senders', () => {
+  it('can be merged with the finding for another sender’s export of the same key', () => {
     const script = [
       login,
       onEach('ab', 1, '2.1 LOGIN carol'),
@@ -78,7 +78,7 @@ describe('what a detector finds', () => {
     assert.deepEqual(keys, [keys[0], keys[0]]);
   });
 
-  it('has no merge key if it is about work that stopped', () => {
+  it('is never merged with other findings if it is about work that stopped', () => {
     const work = times(200, (at) => [
       `${at * hourSeconds + 10} a 1.1 GENERATE_KEY ${at + 1}`,
       `${at * hourSeconds + 11} a 1.1 DESTROY_OBJECT ${at + 1}`,
@@ -114,7 +114,7 @@ describe('a burst', () => {
     assert.deepEqual(ownGuidance(firstFinding('burst', script)), adviceOf('surge'));
   });
 
-  it('differs from a plain key-created finding, which has only its own rule’s advice', () => {
+  it('has extra advice that the finding for a single new key does not get', () => {
     assert.equal(
       ownGuidance(firstFinding('key-created', [login, newKey(9 * daySeconds, 7)])),
       undefined,
@@ -151,7 +151,7 @@ describe('an exported key that a list shows', () => {
     ],
   );
 
-  it('gets no such note in the finding about its creation', () => {
+  it('gets no note on wrapping keys in the finding about its creation', () => {
     assert.equal(note('key-created', {}), undefined);
   });
 });

@@ -37,11 +37,11 @@ describe('a finding that loses rows', () => {
     return [findingStartUsecs(part), part.occasions?.(), part.isOngoing, part.level];
   };
 
-  it('begins later, and drops its count of occasions, if it loses its first row', () => {
+  it('starts at its next row, and no longer counts occasions, if its first row is removed', () => {
     assert.deepEqual(afterSlicing(1, 3), [atHour(2), undefined, true, 'high']);
   });
 
-  it('is no longer ongoing, and drops to its normal level, if it loses its last row', () => {
+  it('is no longer ongoing, and returns to its normal level, if its last row is removed', () => {
     assert.deepEqual(afterSlicing(0, 2), [atHour(0), 4, false, 'medium']);
   });
 });
@@ -92,7 +92,7 @@ describe('a finding', () => {
     );
   });
 
-  it('keeps its later occasions only if it is above low, even after it is cut to the period', () => {
+  it('lists its later occasions only if it is above low, even after it is trimmed to the period', () => {
     const laterRows = () => [row(30)];
     const [serious, low] = (['high', 'low'] as const).map((level) =>
       finding('key-exported', [1], { level, laterRows }),
@@ -104,7 +104,7 @@ describe('a finding', () => {
     );
   });
 
-  it('counts as having actions unless it is about logins, failures or HSMs that differ', () => {
+  it('is about commands unless it concerns logins, failures or HSMs that differ', () => {
     const verbs = (['export', 'login', 'fail'] as const).map((verb) => ({
       activity: activity('bob', verb, 'cluster'),
     }));
@@ -242,7 +242,7 @@ describe('a finding from a source other than the audit log', () => {
     assert.deepEqual([one === same, one === other], [true, false]);
   });
 
-  it('counts as tested if its source gives an empty reason', () => {
+  it('has its rule listed as not tested only if the source gives a reason', () => {
     const causes = ['', 'Not read.'].map((reason) => {
       const observed = [{ rules: [rule], notTested: [{ rule, reason }] }];
       return auditScript(script, { observed }).notTested.find((one) => one.rule.id === rule)?.cause;

@@ -104,7 +104,7 @@ describe('the requirement of a detector', () => {
     assert.notEqual(findUnmetNeed([() => context.length + 1], context), undefined);
   });
 
-  it('is reported as a shortfall if the required and the actual length would print the same', () => {
+  it('says “1 hour short” if the required and the actual length of the log both round to 90 days', () => {
     assert.match(
       lengthReason(90 * dayUsecs, 90 * dayUsecs - hourUsecs) ?? '',
       /the log is 1 hour short\.$/,

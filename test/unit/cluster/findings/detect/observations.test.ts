@@ -79,7 +79,7 @@ describe('findings from sources other than the audit log', () => {
     assert.deepEqual(ruleAlarms({ levels: { [rule]: 'off' } }), []);
   });
 
-  it('keep the identity of their group when exceptions leave only one member', () => {
+  it('keep the id of their group when exceptions leave only one of its members', () => {
     const members = [
       { subject: 'a', key: '7' },
       { subject: 'b', key: '8' },

@@ -64,7 +64,7 @@ describe('a rule on the current keys that cannot be decided', () => {
   });
 
   tableTest(
-    'has the cause “input” for keys older than the log only if it tests what only a list shows',
+    'blames missing input for keys older than the log if it tests a label, and the log if it tests an age',
     (where: object) => untestedCause(where, tenDays).replace(/ It needs the output .*/, ''),
     [
       [

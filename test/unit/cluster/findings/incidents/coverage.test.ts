@@ -98,7 +98,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is covered if it exports its sender’s own new key, but only if it repeats a habit of doing so', () => {
+  it('is covered if it exports a key that its sender just created, provided that the review saw this as a habit', () => {
     const { news, newsOfHabit, rows } = exportSteps();
     assert.deepEqual(
       [newsOfHabit([4, 5]), news([4, 5]), newsOfHabit([0, 5])],
@@ -163,7 +163,7 @@ describe('a command after a review', () => {
     assert.deepEqual([after(3), after(4)], [[], ['2 more refusals']]);
   });
 
-  it('is covered if it creates a key, unless the rules file asks for each', () => {
+  it('is covered if it creates a key, unless the rules file sets the level of key-created', () => {
     const create = (client: SimulatedClient) => client.makeTokenKey();
     const { news, rows } = playSteps('create', 'payments_app', [create, create]);
     assert.deepEqual(
@@ -221,7 +221,7 @@ describe('the list of what is new since a review', () => {
     sinceUsecs,
   });
 
-  it('names the keys and HSMs of a state finding only if it began after the review, and not those of a login', () => {
+  it('names the keys and HSMs of a state that began after the review, but not of an earlier state or a login', () => {
     const involved = { keys: ['7'], hsms: ['hsm-a'] };
     assert.deepEqual(
       [state(involved, atHour(10)), state(involved, atHour(9)), row(11, involved)].map((one) =>
@@ -256,7 +256,7 @@ describe('the list of what is new since a review', () => {
     assert.match(news([lockout(1), lockout(11)]).join(), /^another lockout of .*alice$/);
   });
 
-  it('names missing events instead of the HSM that lacks them', () => {
+  it('says “1 more missing event” for a new gap, without naming the HSM', () => {
     const gap = { ...rowWithAmounts(11, { missing: 1 }), value: () => 'hsm-a' };
     assert.deepEqual(news([gap], {}, { joins: 'hsm' }), ['1 more missing event']);
   });
@@ -267,7 +267,7 @@ describe('the list of what is new since a review', () => {
     assert.deepEqual([after(9), after(11)], [[], ['user bob']]);
   });
 
-  it('adds up the repeats of a habit, but not their refusals for a review of version 0.1.0', () => {
+  it('counts the missing events and refusals of later occasions, but no refusals for a 0.1.0 review', () => {
     const after = (amounts: FactRow['amounts'], isStart: boolean) =>
       news(
         [rowWithAmounts(1, amounts)],
@@ -280,7 +280,7 @@ describe('the list of what is new since a review', () => {
     );
   });
 
-  it('does not include a gap that spans the review if only one event is missing, or the review has its count', () => {
+  it('omits a gap that spans the review’s time if it lacks one event, or as many as the review recorded', () => {
     const gap = (missing: number) => [{ ...rowWithAmounts(9, { missing }), lastUsecs: atHour(11) }];
     assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
   });

@@ -122,7 +122,7 @@ describe('the id of an incident', () => {
     );
   });
 
-  it('in earlier versions may come from any command within an hour of a burst’s start, or three days of a spree’s', () => {
+  it('may, if an earlier version wrote it, come from a command within an hour of a burst’s start, or three days of a spree’s', () => {
     const hours = [27, 28, 98.5, 99, 100, 101, 101.5];
     const possibleHours = (more: Partial<Finding>) => {
       const ids = listPossibleIds(
@@ -186,7 +186,7 @@ describe('the findings of one incident', () => {
     assert.deepEqual([sizesWithState(atHour(1.5)), sizesWithState()], [[2], [1, 1]]);
   });
 
-  it('are linked by a lasting cause only until an hour after the cause expires', () => {
+  it('are linked by a shared cause, such as a silence, until an hour after that cause ends', () => {
     const silence = (start: number) =>
       finding(
         'routine-stopped',

@@ -172,7 +172,7 @@ describe('the lists of a verdict', () => {
     assert.deepEqual([incidents[0]?.findings.length, changes.length, findings.length], [2, 0, 1]);
   });
 
-  it('keep an observation without an event under a search only if it names no user or key', () => {
+  it('keep a finding without events despite a search that matches nothing, unless it names a user or key', () => {
     const kept = [{}, { users: ['alice'] }, { keys: ['7'] }].map((involved) => {
       const observation = finding(
         'log-changed',

@@ -200,7 +200,7 @@ describe('the review of an incident that has happened several times', () => {
     assert.equal(steps.at(-1)?.timeUsecs, findings.at(-1)?.timeUsecs);
   });
 
-  it('covers no repeat if it gives only a time or only a number', () => {
+  it('leaves later occasions open if it records only a time or only a number of findings', () => {
     const incident = auditAfterRuns(1).incidents[0]?.id;
     for (const limit of [{ findings: 9 }, { through: '2099-01-01T00:00:00Z' }]) {
       const verdict = auditAfterRuns(3, { reviews: [{ incident, reason: 'Known', ...limit }] });

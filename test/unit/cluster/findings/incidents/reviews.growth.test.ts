@@ -114,7 +114,7 @@ describe('what is new since a review', () => {
     assert.deepEqual([after(89), after(91)], [[], ['user bob']]);
   });
 
-  it('includes another HSM, unless the review saw a routine', () => {
+  it('includes the same finding on another HSM, unless it was already routine when reviewed', () => {
     const on = (hours: number, hsm: string) => ({ ...row(hours), value: () => hsm });
     const after = (...earlier: number[]) =>
       news(
@@ -151,14 +151,14 @@ describe('the reviews of an incident', () => {
     });
   });
 
-  it('cover only findings that began before their end', () => {
+  it('cover only findings that began before their “through” time', () => {
     assert.deepEqual(
       [atHour(2), atHour(2) + 1].map((through) => holds(two, { through, covers: {} })),
       [false, true],
     );
   });
 
-  it('add up if incidents have merged', () => {
+  it('together cover an incident into which their incidents have merged', () => {
     assert.deepEqual(
       [holds(two, { findings: 1 }), holds(two, { findings: 1 }, { findings: 1 })],
       [false, true],
@@ -192,7 +192,7 @@ describe('the reviews of an incident', () => {
     });
   });
 
-  it('cover an extra low finding in the reviewed time, but list the findings if a serious one is added', () => {
+  it('still apply if a low finding is added within the reviewed time, but not if a medium one is', () => {
     const news = (level: Finding['level']) =>
       applyReviews(
         [finding('burst', [1]), finding('flood', [2], { level })],

@@ -90,7 +90,7 @@ describe('a review', () => {
     assert.deepEqual([newsFrom(-0.5), newsFrom(-0.2)], ['further users (1)', 'holds']);
   });
 
-  it('whose first event has expired still applies only if the incident has its last event', () => {
+  it('whose first event has expired still applies only if the incident contains the last reviewed event', () => {
     const [early, last] = [finding('burst', [1]), finding('flood', [2])];
     const habit = { ...early, laterRows: () => [row(2)] };
     assert.deepEqual(
@@ -118,7 +118,7 @@ describe('a review', () => {
   it('covers a finding that continues without a pause and adds nothing new', () =>
     assert.equal(newsOf([finding('burst', [1, 1.5])], reviewOf(1, 1)), 'holds'));
 
-  it('of a merged incident’s earlier part covers its continuation only for refusals, or if it has no counts', () => {
+  it('covers later events of its finding after two incidents merge only if they are refusals, or it has no counts', () => {
     const newsAfterMerge = (rows: readonly (number | FactRow)[], more: Partial<Review> = {}) =>
       newsOf([finding('burst', rows), finding('flood', [2])], reviewOf(1, 1, more), reviewOf(2, 2));
     assert.deepEqual(
@@ -149,7 +149,7 @@ describe('a review', () => {
     );
   });
 
-  it('covers the surge that it names even if that now begins later, but no further occasion', () => {
+  it('still covers a surge that now starts later in the same login, but not a further occasion', () => {
     const login = { user: 'alice', timeUsecs: atHour(1), event: toEventRef(0, 1) };
     const newsOfFlood = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
       newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
@@ -165,7 +165,7 @@ describe('a review', () => {
     );
   });
 
-  it('without a time includes low findings when it compares its count', () => {
+  it('without a time lapses if there are more findings than it recorded, counting low ones', () => {
     const members = [finding('burst', [1]), finding('key-created', [2])];
     const newsWithCount = (findings: number) =>
       newsOf(members, reviewOf(1, 1, { through: undefined, findings }));
@@ -209,7 +209,7 @@ describe('a review', () => {
         reviewOf(1, 1, { covers: undefined, through }),
       );
 
-    it('covers a whole occasion if its time is the second in which the occasion began', () => {
+    it('covers a whole burst if the review’s time is within a second of the burst’s start', () => {
       assert.deepEqual(
         [after(atHour(1) + secondUsecs), after(atHour(1) + secondUsecs + 1)],
         ['holds', 'user bob'],
@@ -331,7 +331,7 @@ describe('the baseline’s entry for a finding whose first event has expired', (
       contextWithLimits({ expiredUntilUsecs: atHour(0) }),
     );
 
-  it('is matched by its last event, and is returned with the expired entry’s level and no counts', () => {
+  it('is the entry with the same last event, returned with the level of the expired entry and without counts', () => {
     assert.deepEqual(
       expiredEntryOf([
         { ...before, lastUsecs: atHour(0.5) },
@@ -352,7 +352,7 @@ describe('the baseline’s entry for a finding whose first event has expired', (
       [undefined, undefined, undefined],
     ));
 
-  it('is found without an expired entry if the finding is a low repeat', () => {
+  it('needs no expired entry if the finding is a repeat that is rated low', () => {
     const isFound = (more: Partial<Finding>) => expiredEntryOf([recent], more) !== undefined;
     assert.deepEqual(
       [
@@ -364,7 +364,7 @@ describe('the baseline’s entry for a finding whose first event has expired', (
     );
   });
 
-  it('replaces the finding’s own entry only if that is lower, and the finding is over', () => {
+  it('is used instead of the finding’s own entry only if that has a lower level and the finding is over', () => {
     assert.deepEqual(
       [
         expiredEntryOf([before], {}, low),

@@ -14,7 +14,7 @@ const keptSummaries = (...findings: Finding[]) => summaries(run(...findings));
 const exportActivity = () => ({ activity: activity('app', 'export', 'persistent keys') });
 
 describe('a command that is in several findings', () => {
-  it('is kept in the finding for a silence that follows it', () => {
+  it('stays both in a burst and in the routine-stopped finding that begins with it', () => {
     const silence = finding('routine-stopped', [1], { ...exportActivity(), question: 'stopped' });
     assert.deepEqual(keptSummaries(finding('burst', [1], exportActivity()), silence), [
       'high burst 1',
@@ -47,7 +47,7 @@ describe('a command that is in several findings', () => {
     assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', timeUsecs: atHour(1) }], []]);
   });
 
-  it('is kept in the same finding even if the other is raised because it is ongoing', () => {
+  it('is not assigned to a finding whose level is higher only because it is ongoing', () => {
     const ongoing = {
       ...exportActivity(),
       level: 'high',
@@ -94,13 +94,13 @@ describe('a finding of a fallback rule', () => {
     );
   });
 
-  it('is kept for the keys rather than the logins, if both surge', () => {
+  it('reports a surge of key commands, and drops a surge of logins in the same hour', () => {
     assert.deepEqual(keptSummaries(finding('surge', [10], onSessionKeys('login')), surge(10.5)), [
       'medium surge 10.5',
     ]);
   });
 
-  it('is kept for the exports, if shares or changes of persistent keys surge too', () => {
+  it('reports a surge of exports, and drops surges of shares and key changes in the same hour', () => {
     const on = (verb: Act['verb'], hours: number) =>
       surge(hours, { activity: activity('app', verb, 'persistent keys') });
     assert.deepEqual(keptSummaries(on('share', 10), on('modify', 10.2), on('export', 10.5)), [
@@ -117,7 +117,7 @@ describe('a finding that exists because the rules file sets its rule’s level',
       finding('key-exported', [2], { rule, why: () => 'It is new.' }),
     ]).flatMap((one) => listReasons(one));
 
-  it('takes the reason of the detector’s finding about the same event, and replaces only that one', () =>
+  it('replaces the detector’s finding about the same event, keeps its reason, and leaves other findings alone', () =>
     assert.deepEqual(reasonsFor(ruleWithLevelSet('key-exported')), ['It is rare.', 'It is new.']));
 
   it('replaces nothing if the level is not set, or the rule has no detector', () => {

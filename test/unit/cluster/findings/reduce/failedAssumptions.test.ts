@@ -81,7 +81,7 @@ describe('an assumption that fails', () => {
     );
   });
 
-  it('is reported together with another that has the same explanations', () => {
+  it('shares one finding with another failed assumption that has the same possible explanations', () => {
     assert.deepEqual(
       [gaps.readings, 'Other.'].map(
         (readings) => fold([], [{}, { id: 'end-markers', readings }]).length,
@@ -145,6 +145,6 @@ describe('an assumption that fails', () => {
       );
     });
 
-  it('involves the keys of what it replaces', () =>
+  it('lists the keys of the findings that it replaces', () =>
     assert.deepEqual(listInvolved(fold([gapOnHsm('hsm-a')])[0]!).keys, ['7']));
 });

@@ -157,7 +157,7 @@ describe('the other work in the login of a finding', () => {
       return indexesIn(acts, findSameLoginWork([findingAbout(acts, [1, 4])], oldLoginContext()));
     };
 
-    it('is limited to the exports during the finding whose wrapping key is unknown', () =>
+    it('is limited to exports that happen during the finding and have no known wrapping key', () =>
       assert.deepEqual([addedIndexesOf('export'), addedIndexesOf('delete')], [[[2]], []]));
   });
 });

@@ -65,7 +65,7 @@ describe('a finding that keeps coming back', () => {
   const findingsWithSizes = (sizes: Record<number, number>) =>
     Object.entries(sizes).flatMap(([day, size]) => onDays([Number(day)], { size }));
 
-  it('keeps its level once when it grows, and not on every later occasion', () =>
+  it('is reported at full level again when it triples, but not when it stays at that size', () =>
     assert.deepEqual(unloweredDays(fold(findingsWithSizes({ 0: 10, 3: 30, 7: 30 }))), [0, 3]));
 
   it('stays low if it grows in the log’s first two weeks and later occasions are at least half as large', () => {
@@ -95,7 +95,7 @@ describe('a finding that keeps coming back', () => {
     );
   });
 
-  it('describes only the requested rows of its merged repeats', () => {
+  it('counts in its sentence only those merged repeats that it is asked to describe', () => {
     const merged = fold(onDays([0, 2, 4, 6, 8]))[1]!;
     assert.deepEqual(
       [2, 3].map((from) => merged.describe(merged.rows.slice(from)).sentence),
@@ -118,7 +118,7 @@ describe('a habit that began before the audited period', () => {
     ]);
   });
 
-  it('does not pass its incident on to a repeat if it was low', () => {
+  it('leaves its repeats unchanged, and in no incident, if it was rated low', () => {
     const [first, ...repeats] = fold(onDays([0, 5, 7], { level: 'low' }));
     assert.deepEqual(
       cutToPeriod([{ ...first!, incident: 'id' }, ...repeats], atHour(100)),

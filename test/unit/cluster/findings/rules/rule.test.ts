@@ -105,7 +105,7 @@ describe('a condition on a value', () => {
 describe('the level of a finding', () => {
   const { rule } = finding('burst', [0]);
 
-  it('is lowered to medium for five of the reasons, and to low for the others', () => {
+  it('is lowered to medium for harmless, several, habit, over and some-left, and to low for other reasons', () => {
     const levels = loweringNames.map((name) => [name, gradeFinding(rule, [name]).level]);
     assert.deepEqual(
       levels.filter(([, level]) => level !== 'low'),

@@ -75,14 +75,18 @@ describe('failed commands', () => {
     every(cluster, 4 * daySeconds, 3, (index) =>
       fail(cluster, index < 2 ? usual : count, opcodes.wrapKey),
     );
-  cases('that are routine stop being a repeat at ten', afterRoutine(1), [
+  cases('that are routine are reported at full level again once there are ten', afterRoutine(1), [
     [9, repeat],
     [10, failed],
   ]);
-  cases('that are routine stop being a repeat at three times their peak', afterRoutine(4), [
-    [11, [repeat, repeat, repeat].join(', ')],
-    [12, [repeat, repeat, failed].join(', ')],
-  ]);
+  cases(
+    'that are routine are reported at full level again at three times their peak',
+    afterRoutine(4),
+    [
+      [11, [repeat, repeat, repeat].join(', ')],
+      [12, [repeat, repeat, failed].join(', ')],
+    ],
+  );
   cases(
     'that become routine keep their level the first time, unless they began in the first 14 days',
     (cluster, days) => {

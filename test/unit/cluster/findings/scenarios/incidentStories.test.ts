@@ -62,7 +62,7 @@ describe('the headline of an incident', () => {
     assert.deepEqual([keys.length, steps.length], [6, 1]);
   });
 
-  it('says how often a habit has happened', () => {
+  it('gives the number of occasions if the same kind of export recurs', () => {
     const { headline } = firstIncident((cluster) => {
       cluster.pass(20 * daySeconds);
       daily(cluster, 9, (at) => exportKeys(cluster, [100 + at], 77));

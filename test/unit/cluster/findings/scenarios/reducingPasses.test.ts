@@ -105,7 +105,7 @@ describe('the pass for duplicates', () => {
     );
   });
 
-  it('keeps the match that a rules file asks for, with the reason from the detector', () => {
+  it('keeps a finding that the rules file requests, and gives it the reason of the detector’s duplicate', () => {
     const rule = { ...finding('key-exported', []).rule, isLevelSet: true };
     const kept = dropRequested([
       finding('key-exported', [1, 2], { rule, isByCondition: true }),
@@ -279,7 +279,7 @@ describe('the pass for exceptions', () => {
     assert.equal(run(finding('key-exported', [by('escrow', 1)]), [all, known])[0]!.exception, all);
   });
 
-  it('reports the first occasion of a routine that is not excused', () => {
+  it('reports a recurring export from its first occasion that no exception covers', () => {
     const laterRows = () => [25, 49, 73].map((hours) => by('escrow', hours));
     const [, rest] = run(finding('key-exported', [by('escrow', 1)], { laterRows }));
     assert.deepEqual(
@@ -288,7 +288,7 @@ describe('the pass for exceptions', () => {
     );
   });
 
-  it('reports no later occasion if part of the first is still open, or if exceptions cover all', () => {
+  it('adds no later occasion if the first is still partly open, or if exceptions cover every occasion', () => {
     const parts = (first: string, later: number) =>
       summaries(
         run(
@@ -301,7 +301,7 @@ describe('the pass for exceptions', () => {
     assert.deepEqual(parts('escrow', 25), ['high key-exported 1,2']);
   });
 
-  it('gives a later occasion its own reason, and not the aliases of the first', () => {
+  it('says of a later occasion that an exception covers only the start, and drops the aliases of the first', () => {
     const more = {
       laterRows: () => [by('escrow', 49)],
       aliases: [{ rule: 'burst', timeUsecs: atHour(1) }],
@@ -392,7 +392,7 @@ describe('the pass for the period', () => {
     ]);
   });
 
-  it('reports a routine that began before the period by its later rows, until it is reviewed', () => {
+  it('reports the occasions within the period of a routine that began before it, unless it was reviewed', () => {
     const routine = finding('key-exported', [1], {
       incident: 'id',
       laterRows: () => [row(5), row(15)],
@@ -408,7 +408,7 @@ describe('the pass for the period', () => {
     ]);
   });
 
-  it('gives the first repeat in the period the level and the incident of its habit', () => {
+  it('gives the first repeat in the period the level and the incident id of the original finding', () => {
     const repeat = (hours: number) =>
       finding('flood', [hours], { level: 'low', repeatOf: 'habit' });
     const cut = run(

@@ -346,7 +346,7 @@ describe('a review', () => {
     assert.deepEqual(news(verdict), ['payments_app has stopped logging in']);
   });
 
-  it('closes a silence if its id comes from the last command of another kind, but not from an earlier one', () => {
+  it('closes a routine-stopped incident under an id from the job’s last key creation, but not an earlier one', () => {
     const jobPauses: Scenario = (cluster) =>
       daily(cluster, 27, (at) => (at < 21 || at > 24) && makeKeys(cluster, 1));
     const { incidents, history } = auditScenario(jobPauses);

@@ -212,7 +212,7 @@ describe('a departure from routine', () => {
     });
   }
 
-  it('in a large job that is regular from the start is only one incident, lowered as a habit', () => {
+  it('gives one incident, lowered as a habit, for a bulk export that runs weekly from the start', () => {
     const verdict = auditScenario((cluster) => {
       const keys = makeKeys(cluster, 12);
       daily(cluster, 15, (day) => day % 7 === 0 && exportKeys(cluster, keys, 77));

@@ -99,7 +99,7 @@ describe('the tables that a rule can query', () => {
     assert.match(sentence(2, 'actions', command), /after 2 wrong passwords\.$/);
   });
 
-  it('have every new key, unless the rule asks for persistent ones', () => {
+  it('include new session keys too, unless the rule asks for persistent keys', () => {
     const keys: Scenario = (cluster) =>
       asUser(cluster, 'payments_app', (client) => [
         client.makeTokenKey(),

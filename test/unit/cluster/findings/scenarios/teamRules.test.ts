@@ -89,7 +89,7 @@ describe('a rules file of the released version', () => {
     );
   });
 
-  it('keeps a theft out of the routine even if the file asks for every export', () => {
+  it('does not count stolen keys as routine exports, even if the file sets the level of key-exported', () => {
     const scenario: Scenario = (cluster) => {
       daily(cluster, 12, () => exportKeys(cluster, [7], 77));
       exportKeys(cluster, [8, 9, 10], 77);

@@ -22,7 +22,7 @@ describe('a finding as front ends show it', () => {
     assert.deepEqual(byUsers(...names).subject, {});
   });
 
-  it('proposes no user if one sender is unknown', () => {
+  it('proposes no exception for a user if the sender of one command is unknown', () => {
     assert.deepEqual(describedFinding('burst', [row(1, { users: ['alice'] }), 2]).subject, {});
   });
 

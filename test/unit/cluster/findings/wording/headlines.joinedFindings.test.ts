@@ -109,7 +109,7 @@ describe('the headline of several findings', () => {
     );
   });
 
-  it('uses its short form next to a password reset, or a command on which the HSMs differ', () => {
+  it('shortens “was refused a new password” to “was refused” after a password reset or a command that HSMs lack', () => {
     const main = describedFinding(
       'burst',
       [1],
@@ -153,7 +153,7 @@ describe('the headline of several findings', () => {
 });
 
 describe('the topic of a recurring activity', () => {
-  it('drops its count of occasions once all the repeats are merged into it', () => {
+  it('omits the number of occasions once all the repeats are merged into it', () => {
     const occasions = (...repeats: (string | undefined)[]) =>
       groupTopics([
         describedFinding('burst', [0], { mergeKey: 'a', occasions: () => 3 }),
@@ -213,7 +213,7 @@ describe('a step of an incident', () => {
     );
   });
 
-  it('keeps the other finding’s sentence as a reason only if it is about a login after a silence', () => {
+  it('gives the sentence of a second finding as its reason only if that is a login after a long absence', () => {
     const logins = activity('bob', 'login', 'cluster');
     const back = describedFinding(
       'unusual-login',

@@ -189,7 +189,7 @@ describe('a described finding', () => {
     assert.deepEqual([true, false].map(isSame), [false, true]);
   });
 
-  it('also has the identities of the findings that it has as aliases', () => {
+  it('can also be identified by the findings that it replaced as duplicates', () => {
     assert.deepEqual(
       describedFinding('burst', [2], { aliases: [{ rule: 'flood', timeUsecs: atHour(1) }] })
         .otherIdentities,

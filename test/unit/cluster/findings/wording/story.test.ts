@@ -62,7 +62,7 @@ describe('the story of an incident', () => {
     );
   });
 
-  it('explains a low finding only if it is circumstantial', () => {
+  it('gives a reason for a low finding only if that finding is circumstantial', () => {
     const whyOf = (isCircumstantial: boolean) =>
       story(describedFinding('key-created', [1], { why: () => 'Rare.', isCircumstantial })).steps[0]
         ?.why;

@@ -10,7 +10,7 @@ function order(...findings: DescribedFinding[]): readonly string[] {
 }
 
 describe('the topics of an incident', () => {
-  it('merge findings with the same key, in time order and with each event once', () => {
+  it('merge findings with the same mergeKey, in time order and with each event once', () => {
     const same = { mergeKey: 'exports' };
     assert.deepEqual(
       order(
@@ -34,7 +34,7 @@ describe('the topics of an incident', () => {
     assert.deepEqual([isOngoing(true), isOngoing(false)], [true, false]);
   });
 
-  it('list one topic of every rule before a second of any', () => {
+  it('are ordered so that every rule appears once before any appears twice', () => {
     assert.deepEqual(
       order(
         describedFinding('burst', [1]),

@@ -55,7 +55,7 @@ describe('a failed assumption', () => {
     ],
   );
 
-  it('about key handles explains the findings of its other rules, except HSMs that differ only in users', () => {
+  it('about key handles accounts for key-inserted and for HSMs that differ in keys, but not only in users', () => {
     const users = ['admin', 'bob'];
     const all = [
       finding('key-inserted', [row(1, { users })]),

@@ -252,7 +252,7 @@ describe('the time that CloudTrail covers', () => {
     assert.equal(untestedReason([...empty, ...files([0, 0.1])], scope), '');
   });
 
-  it('gets no day of tolerance at its start if it comes from the event history', () => {
+  it('is incomplete if the event history starts even half a day later than the log', () => {
     assert.equal(untestedReason([eventHistory(-1)]), '');
     assert.match(untestedReason([eventHistory(0.5)]), /only the last 90 days/);
   });
@@ -371,7 +371,7 @@ describe('regular calls in CloudTrail', () => {
     );
   });
 
-  it('get an undated finding only for backup shares that may have begun before the saved events', () => {
+  it('are reported without a date only if they are backup shares that may predate the saved events', () => {
     const isDated = (from: number, calls: readonly object[]): boolean =>
       observe([savedTrail(calls, [from, 21])]).groups[0]?.members[0]?.timeUsecs !== undefined;
     const shares = days.map((day) => share(day));

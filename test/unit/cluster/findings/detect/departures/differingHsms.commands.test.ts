@@ -133,7 +133,7 @@ describe('a command that some HSMs lack', () => {
     [[1, differ]],
   );
   cases(
-    'is not reported between a restart of that HSM and ten seconds before its last earlier event',
+    'is not reported if that HSM stops logging within ten seconds and later restarts',
     (cluster, seconds) => {
       const third = cluster.hsms[2]!;
       const client = cluster.connect(cluster.hsms[0]).logIn('security_officer');

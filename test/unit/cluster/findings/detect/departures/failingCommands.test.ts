@@ -86,7 +86,7 @@ describe('a series of failures', () => {
     ],
   );
 
-  it('is measured by its count, the earlier peak and the limit', () => {
+  it('records its number of commands, the earlier peak and the threshold', () => {
     const found = detectorFindings(failingCommands, (cluster) => onDays(cluster, 4, [4, 1, 12]));
     assert.deepEqual(
       found.map(({ question, rows, measure }) => [question, rows.length, measure]),

@@ -247,7 +247,7 @@ describe('a spree', () => {
   const spreesOf = (all: Batches, act = onKeys('export'), subject: ActivitySubject = user) =>
     detectorFindings(sprees, contextWithWork([batches(subject, act, ...all)]));
 
-  it('includes every command, but is measured in occasions', () => {
+  it('lists all 20 commands, but compares its 10 occasions with the threshold', () => {
     const [found] = spreesOf(spreeOn(20));
     assert.equal(found?.rows.length, 20);
     assert.deepEqual(found.measure, {

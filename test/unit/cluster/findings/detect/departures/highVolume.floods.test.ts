@@ -54,7 +54,7 @@ describe('a flood', () => {
     ],
   );
   tableTest(
-    'needs an account that is five days old, and a surge needs five days of work',
+    'is reported once the account is five days old, and as a surge too after five days of work',
     (days: readonly number[]) =>
       rulesOf([...days.map((one) => [one, 1] as const), [30, 100]], login),
     [
@@ -75,7 +75,7 @@ describe('a flood', () => {
   });
 
   tableTest(
-    'of logins has exceptions that also cover a surge of the same logins',
+    'of logins shares its exceptions with a surge of the same logins',
     (act: Act) =>
       floodFindings(batches(user, act, ...afterQuietDays(100))).map((one) => one.alsoExcusedBy),
     [
@@ -190,7 +190,7 @@ describe('a surge in the first days of an account', () => {
     ],
   );
 
-  it('is not compared with a later window that overlaps those first days', () => {
+  it('is still reported if a busy day that overlaps those first days follows', () => {
     assert.equal(rulesOf([[2, 20], ...eachDay(3, 6), [6.99, 10], [7.01, 1], [10, 1]]), surge);
   });
 

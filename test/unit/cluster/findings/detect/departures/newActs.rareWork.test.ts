@@ -63,7 +63,7 @@ describe('the first occasion of work on keys', () => {
     ],
   );
 
-  it('counts a routine without a pause as one occasion a day', () => {
+  it('counts work that runs every half hour for eight days as eight occasions', () => {
     assert.equal(firstOf(halfHourly(20, 8)).occasions?.(), 8);
   });
 
@@ -122,7 +122,7 @@ describe('the description of a routine that begins', () => {
     ],
   );
 
-  it('includes later occasions in its count even if they are incidents', () => {
+  it('counts the later occasions, even those that are incidents themselves', () => {
     const context = contextOfScenario(routine);
     const activity = context.routines.find(({ verb }) => verb === 'export')!;
     context.markIncidentActs([{ activity, rows: activity.rows().slice(-1) }]);
@@ -144,7 +144,7 @@ describe('the description of a routine that begins', () => {
     );
   });
 
-  it('mentions no routine for rare work, or if only later commands are described', () => {
+  it('does not say “routine” for a single export, or in a sentence about only the later commands', () => {
     const context = contextOfScenario(routine);
     const found = detectorFindings(firstOccasions, context).find(
       ({ rule }) => rule === 'key-exported',
@@ -255,7 +255,7 @@ describe('the reason why work is rare', () => {
     assert.equal(usual, 'deletes session keys, about once a day');
   });
 
-  it('mentions the most significant routine if none does the same kind of work', () => {
+  it('names the account’s routine exports if it has no routine of the same kind as the rare work', () => {
     const usual = usualWorkIn(
       (client) => {
         const key = createKey(client);

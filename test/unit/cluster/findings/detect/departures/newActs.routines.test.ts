@@ -174,7 +174,7 @@ describe('a routine that always uses the same keys', () => {
     ],
   );
   cases(
-    'is no longer reported for new wrapping keys if three of its ten days bring one',
+    'is no longer reported for new wrapping keys if it uses a new one on three of ten days',
     (cluster, count) =>
       wrapWith(cluster, [77, ...times(count, (index) => 80 + index), ...usual(6)]),
     [
@@ -183,7 +183,7 @@ describe('a routine that always uses the same keys', () => {
     ],
   );
   cases(
-    'is still reported for new wrapping keys if four times as many days bring none',
+    'is still reported for three days with new wrapping keys if twelve other days have none',
     (cluster, days) => wrapWith(cluster, [77, 80, 81, 82, ...usual(days)]),
     [
       [11, ''],

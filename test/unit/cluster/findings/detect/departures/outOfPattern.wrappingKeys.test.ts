@@ -180,7 +180,7 @@ describe('another wrapping key', () => {
     [[77, ...usual(5, 78), 77, 77, ...usual(18, 78), 77], exported],
   ]);
   cases(
-    'counts as returning even in a new routine if the rules file retires keys sooner',
+    'is reported when it is used again after eight days, if retiredAfter is six days',
     wrapDaily,
     [[[...usual(3), ...usual(8, 78), 77], exported]],
     { rules: { thresholds: { retiredAfter: '6d' } } },
@@ -311,7 +311,7 @@ describe('another wrapping key for session keys', () => {
     [[500, rotation]],
   );
   cases(
-    'is not reported if the log does not even show a connection',
+    'is not reported if the events have no session handle to identify their sender',
     (cluster, isKnown) => {
       if (isKnown) sendAs(cluster, user);
       const send = senderOn(cluster, isKnown ? cluster.hsms[0]!.handle(900, 3) : 0);
@@ -328,7 +328,7 @@ describe('another wrapping key for session keys', () => {
     ],
   );
   cases(
-    'is reported only if at least one day brought no new wrapping key',
+    'is reported only if the same wrapping key was used on at least two days',
     (cluster, keys: readonly number[]) =>
       every(cluster, 4 * daySeconds, keys.length, (index) => exportWith(cluster, [keys[index]!])),
     [

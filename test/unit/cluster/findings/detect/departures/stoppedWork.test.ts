@@ -156,7 +156,7 @@ describe('steady work that stops', () => {
     ],
   );
   tableTest(
-    'lasts until now, but links other findings for 12 hours at most',
+    'is measured up to now, but is linked only to findings in its first 12 hours',
     (hours: number) => {
       const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
       return [hoursAfter(rows[0]?.lastUsecs), hoursAfter(cause?.untilUsecs), size! / hourUsecs];
@@ -172,7 +172,7 @@ describe('steady work that stops', () => {
     assert.equal(rows[0]!.lastUsecs! - beganUsecs!, 7 * 24 * hourUsecs);
   });
 
-  it('is linked only to findings at its start, and is a repeat of earlier silences of the same work', () => {
+  it('is linked only to findings near the time it stopped, and repeats earlier stops of the same work', () => {
     const work = workAt(user, hourly);
     const { joins, repeatKey } = silence(last + 5, work);
     assert.equal(joins, 'start');

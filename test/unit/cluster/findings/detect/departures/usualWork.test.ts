@@ -166,7 +166,7 @@ describe('a surge within a one-hour window', () => {
     assert.deepEqual([4, 5].map(peaksWithLaterBatch), [[4], []]);
   });
 
-  it('raises the usual peak only if it becomes routine', () => {
+  it('is reported each time, unless it recurs on three days that span a week', () => {
     const onDays = (...days: readonly number[]) =>
       surges(days.flatMap((one) => batch(24 * one, 10))).map(({ laterDays }) => laterDays);
     assert.deepEqual([onDays(0, 3, 6), onDays(0, 3, 7)], [[0, 0, 0], [2]]);

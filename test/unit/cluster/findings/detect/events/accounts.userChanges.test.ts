@@ -100,7 +100,7 @@ describe('a user who existed only briefly', () => {
     );
   });
 
-  it('has the admin who created it as its repeat key', () => {
+  it('counts as a repeat of other short-lived users that the same admin created', () => {
     assert.equal(findingsFor([create(100), remove(700, 'bob', 2)])[0]?.repeatKey, 'admin');
   });
 

@@ -52,7 +52,7 @@ describe('a restart', () => {
     assert.equal(one?.plain.isCircumstantial, true);
   });
 
-  it('is grouped by its HSM, and shares a cause with the restarts of the next twelve hours', () => {
+  it('is merged only with restarts of the same HSM, and linked to any restart in the next twelve hours', () => {
     const [{ joins, repeatKey, cause, mergeKey, why } = assert.fail()] = transitionFindings([
       restart(5000),
       restart(5100),
@@ -175,7 +175,7 @@ describe('a clock that goes back', () => {
     );
   });
 
-  it('is a circumstantial finding about its HSM', () => {
+  it('is reported as clock-jumped for its HSM, and marked as circumstantial', () => {
     const [one] = atOnce(runDetectors(contextWith(1000, 700)));
     assert.deepEqual(
       [one?.rule.id, one?.joins, one?.repeatKey, one?.isCircumstantial],
@@ -271,7 +271,7 @@ describe('a shortage of HSMs', () => {
   });
 
   tableTest(
-    'is ongoing once the cluster has been without an HSM for as long as ever before',
+    'is ongoing once the time without an HSM equals the longest earlier one',
     (length: number) => {
       const script = [
         onEach('a', 0),

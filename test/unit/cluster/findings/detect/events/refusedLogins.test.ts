@@ -261,7 +261,7 @@ describe('a spray', () => {
   const others = ['cy', 'di', 'ed', 'flo'].map((name, at) => refusalLines(name, 200 + at, 1));
   const spray = [refusalLines('bob', 100, 5), ...others];
 
-  it('absorbs the repeated refusals of one name, unless password-spray is off', () => {
+  it('is the only finding if one of its names is refused repeatedly, unless password-spray is off', () => {
     assert.equal(rulesOf(findingsFor(...spray)), 'password-spray');
     assert.equal(
       rulesOf(detectorFindings(refusedLogins, contextFor(spray, off('password-spray')))),
@@ -276,7 +276,7 @@ describe('a spray', () => {
     );
   });
 
-  it('that is slow is not reported again for one of its names', () => {
+  it('that is slow is the only finding, even if one of its names is refused ten times', () => {
     const names = times(10, (at) =>
       refusalLines(`${'abcdefghij'[at]}name`, (at + 1) * 3 * hourSeconds, 1),
     );
@@ -291,7 +291,7 @@ describe('a spray', () => {
 });
 
 describe('slow refusals', () => {
-  it('of an admin are not tied to those of other admins by their time', () => {
+  it('of an admin are not linked to those of other admins just because they coincide', () => {
     const [one] = detectorFindings(
       slowRefusals,
       contextFor([refusalLines('admin2', 100, 10, 3 * hourSeconds)]),
@@ -314,7 +314,7 @@ describe('slow refusals', () => {
 });
 
 describe('a login among refusals', () => {
-  it('is measured by the longest run of refusals before it', () => {
+  it('takes its size from the longest run of refusals before a login', () => {
     const [one] = findingsFor(
       refusalLines('bob', 100, 1),
       login('bob', 150),

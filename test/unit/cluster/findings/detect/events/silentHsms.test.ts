@@ -255,7 +255,7 @@ describe('a silence before an HSM was deleted', () => {
 
 describe('a silence during which events may have expired before they were read', () => {
   tableTest(
-    'is reported only if it was long enough before those events began',
+    'is not reported if that HSM’s events expired soon after the silence began',
     ([hsm, from]: readonly [string, number]) => {
       const expired = [{ hsm: hsmIdOf(hsm), from: atSecond(from), to: atSecond(from + 10) }];
       const logs = logsOf(silenceStart).map((log) => ({ ...log, expired }));
