@@ -59,7 +59,10 @@ export class HsmGuesses {
     };
   }
 
-  /** A record's stream, unless it is a refuted guess, or the same guess throughout a file named after another HSM. */
+  /**
+   * A record's stream, unless it is a refuted guess. If all records of a file have the same guessed id, and the file
+   * is named after another HSM, the name wins, because the id may be a fixed tag that was added to every record.
+   */
   private keptStream(file: FileNames, stream: string | undefined): string | undefined {
     const guesses = this.files.get(file)?.guesses;
     if (!guesses?.has(stream)) return stream;

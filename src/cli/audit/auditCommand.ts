@@ -60,10 +60,10 @@ export const auditCommand: CliCommand = {
   exits: () => [
     l10n.t('all files were read, and no finding reaches the level of --fail-on'),
     l10n.t(
-      'a finding reaches that level (the gaps of an excerpt count as high), the log differs from --checkpoint, the period lies outside the log, or a file has no audit events',
+      'a finding reaches that level, the log differs from --checkpoint, the log covers none of the period, or a file has no audit events. Missing events count as high, even if the log may be an excerpt',
     ),
     l10n.t(
-      'a file could not be read completely or compared with --checkpoint, the arguments are invalid, or, with --fail-on, a rule could not be tested or at least a tenth of the results are unreadable. A fault in the data counts only until it is reviewed or in the baseline',
+      'the arguments are invalid, or a file could not be read completely or compared with --checkpoint. With --fail-on, also if a rule could not be tested, or at least a tenth of the responses are unreadable. Damaged input no longer counts once its finding is reviewed or in the baseline',
     ),
   ],
   isGate: () => true,

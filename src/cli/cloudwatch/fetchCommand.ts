@@ -60,7 +60,7 @@ export const fetchCommand: CliCommand = {
     l10n.t('all requested events were printed'),
     l10n.t('some of the log could not be read'),
     l10n.t(
-      'the arguments are invalid, or --output left an earlier file in place because the log has no events',
+      'the arguments are invalid, or the log has no events, so an existing --output file was not replaced',
     ),
   ],
   validate: (args) =>

@@ -23,7 +23,7 @@ const output: CliOption = {
   selects: true,
   about: () =>
     l10n.t(
-      'write to this file, completely or not at all; an ending such as .csv replaces a default format of text or table',
+      'write to this file, replacing it only when the command has finished; an ending such as .csv replaces a default format of text or table',
     ),
   validate: (file) =>
     formats.test(file) || file.startsWith('--')
