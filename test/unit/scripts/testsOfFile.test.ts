@@ -10,6 +10,7 @@ interface FoundTests {
 }
 
 const project = {
+  'generators/grammar.ts': '',
   'scripts/pack.mjs': '',
   'src/log/read.ts': "import {\n  cut,\n} from './cut';\nimport type { Shape } from './shape';",
   'src/log/readAll.ts': "await import(/* webpackChunkName: 'late' */ './late.js');",
