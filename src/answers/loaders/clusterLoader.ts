@@ -57,9 +57,9 @@ export interface ClusterLoaderHost extends ClusterAccess {
 }
 
 /**
- * Where the search for new events stands.
+ * How far the fetching of new events has got.
  * - `due`: the next read fetches them, because the tab has just opened, or Reload or Live was chosen.
- * - `fetching`: a read has begun to. If it is cancelled, the next one goes on.
+ * - `fetching`: a read is fetching them. If it is cancelled, the next one goes on.
  * - `done`: they are fetched, and the cache has been compared with the log group.
  */
 type RefreshState = 'due' | 'fetching' | 'done';

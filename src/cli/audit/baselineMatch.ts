@@ -17,6 +17,7 @@ import type { EarlierAudit } from './sarifBaseline';
 export interface FindingReport {
   readonly finding: DescribedFinding;
   readonly fingerprint: string;
+  /** What this run reports, and so what the next baseline will hold. */
   readonly reported: BaselineEntry;
 }
 

@@ -33,21 +33,21 @@ export function validateTimeRange(args: CommandArgs): string | undefined {
 
 /**
  * The period as a range to ask CloudWatch for.
- * @param since the default start, in Unix ms. It moves back with an end in the past.
+ * @param sinceMs the default start, in Unix ms. It moves back with an end in the past.
  * @param waits whether an end such as `17:00` means the next one after the default start, as for `tail`
  */
 export function resolveFetchRange(
   args: CommandArgs,
   nowMs: number,
-  since = allTime.from,
+  sinceMs = allTime.from,
   waits = false,
 ): MsRange {
   const { time } = parsePeriodArgs(args, nowMs);
   if (time.from !== -Infinity) return toMsRange(time);
   const { to } = toMsRange(
-    waits ? parsePeriodArgs(args, nowMs, { startUsecs: msToUsecs(since) }).time : time,
+    waits ? parsePeriodArgs(args, nowMs, { startUsecs: msToUsecs(sinceMs) }).time : time,
   );
-  return { from: Math.max(allTime.from, since + Math.min(0, to - nowMs)), to };
+  return { from: Math.max(allTime.from, sinceMs + Math.min(0, to - nowMs)), to };
 }
 
 /** Prints how the times were interpreted, unless the range is the whole log. */

@@ -138,6 +138,7 @@ export interface LogSource {
   settings?(cluster: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined>;
   /** The current rate limit of `read`, if any. */
   readonly pace?: ReadingPace;
+  /** Yields at least one page, even for a range without events. */
   read(stream: KnownStream, options: StreamReadOptions): AsyncIterable<EventPage>;
   /**
    * Streams a cluster's events until the service ends the session. Throws an `unavailable` error if

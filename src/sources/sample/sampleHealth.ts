@@ -27,7 +27,7 @@ import {
 } from './sampleFiles';
 
 /** The sample's fixed current time: the evening of its last day. */
-export const sampleNow = Date.UTC(2026, 3, 17, 18, 40);
+export const sampleNowMs = Date.UTC(2026, 3, 17, 18, 40);
 
 const trailPageSize = 50;
 
@@ -86,7 +86,7 @@ export class SampleHealth implements HealthSource {
   private series: readonly StoredSeries[] | undefined;
 
   nowMs(): number {
-    return sampleNow;
+    return sampleNowMs;
   }
 
   async metrics(cluster: Cluster, range: MsRange, signal?: AbortSignal): Promise<ClusterMetrics> {
@@ -146,7 +146,7 @@ export class SampleHealth implements HealthSource {
 
   async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     signal?.throwIfAborted();
-    const { from, to } = range ?? { from: -Infinity, to: sampleNow };
+    const { from, to } = range ?? { from: -Infinity, to: sampleNowMs };
     const records = readSampleTrail()
       .filter(({ eventTime, eventName }) => {
         const time = Date.parse(String(eventTime));

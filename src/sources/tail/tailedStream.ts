@@ -44,7 +44,7 @@ const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
 /** One read of a stream, from its read position towards the present. */
 interface Pass {
   /**
-   * - `unfinished`: more pages follow. A pass that fails or is abandoned ends in this state.
+   * - `unfinished`: more pages follow. A pass ends in this state if it fails, or is abandoned before its last page.
    * - `caughtUp`: everything that was ingested before the pass began has been read.
    * - `startMoved`: the first response moved the start of the tail back, so the pass is repeated.
    */

@@ -3,7 +3,7 @@ import { readFile, rm } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { FrameLocator, Locator } from 'playwright-core';
 import { spanLengthMs } from '../../../src/vscode/health/healthPage';
-import { sampleNow } from '../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../src/sources/sample/sampleHealth';
 import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineScale';
 import { assertAccessible } from '../accessibility';
 import type { PaintedCanvas } from '../paintedCanvas';
@@ -158,7 +158,7 @@ describe('the health of a cluster in the window', () => {
     await window().page.keyboard.press('End');
     const last = await ariaValueText(timeline);
     const [, day = '', time = '', lane = ''] = /^(.+?) ([\d:.]+) UTC, .* · (\w+)$/.exec(last) ?? [];
-    const shown = { from: sampleNow - spanLengthMs.month, to: sampleNow };
+    const shown = { from: sampleNowMs - spanLengthMs.month, to: sampleNowMs };
     const x = new TimelineScale(box.width, shown).xOf(Date.parse(`${day} ${time} UTC`));
     const y = (['Failures', 'Users', 'Keys', 'Backups'].indexOf(lane) + 0.5) * laneHeight;
     await timeline.hover({ position: { x, y } });

@@ -59,7 +59,7 @@ export function findExpiredEntry(
 
 /**
  * Gives an entry of version 0.1.0 the finding's present level, because that version had other levels.
- * It keeps its own if the finding has since grown and risen, or if the rules file sets the level.
+ * The entry keeps its old level if the finding has since grown and risen, or if the rules file sets the level.
  */
 export function regradeEntry(
   finding: Finding,

@@ -3,7 +3,7 @@ import { CloudWatchHealth } from '../../../../src/sources/cloudwatch/cloudWatchH
 import type { AwsConnection } from '../../../../src/sources/model/connection';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { Cluster } from '../../../../src/sources/model/logGroup';
-import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';
 import { cluster, lastDay, hourMs, ServedHealth } from './servedHealth';
@@ -61,7 +61,7 @@ describe('cluster health from CloudWatch', () => {
   it('returns the metrics of a linked account’s cluster only if the connection includes linked accounts', async () => {
     const monitoring = await startEndpoint({ clock: served.clock });
     const account = '444455556666';
-    const point = [sampleNow - 5 * 60_000, 1] as const;
+    const point = [sampleNowMs - 5 * 60_000, 1] as const;
     for (const HsmId of ['hsm-a', 'hsm-b']) {
       monitoring.surroundings.metrics.push({
         namespace: 'AWS/CloudHSM',
@@ -119,14 +119,14 @@ describe('cluster health from CloudWatch', () => {
         eventID: `id-${String(index).padStart(4, '0')}`,
         eventName: 'DescribeClusters',
         eventSource: 'cloudhsm.amazonaws.com',
-        eventTime: new Date(sampleNow - index * 60_000).toISOString(),
+        eventTime: new Date(sampleNowMs - index * 60_000).toISOString(),
       });
     }
     many.surroundings.trail.push({
       eventID: 'other',
       eventName: 'RunInstances',
       eventSource: 'ec2.amazonaws.com',
-      eventTime: new Date(sampleNow - 1000).toISOString(),
+      eventTime: new Date(sampleNowMs - 1000).toISOString(),
     });
 
     const records: string[] = [];
@@ -141,7 +141,7 @@ describe('cluster health from CloudWatch', () => {
   });
 
   it('rejects a range older than CloudTrail’s history without making a request', async () => {
-    const pages = served.source().trail({ range: { from: 0, to: sampleNow - 91 * 24 * hourMs } });
+    const pages = served.source().trail({ range: { from: 0, to: sampleNowMs - 91 * 24 * hourMs } });
     await assert.rejects(
       pages[Symbol.asyncIterator]().next(),
       /goes back 90 days, and this range is older/,
@@ -162,7 +162,7 @@ describe('cluster health from CloudWatch', () => {
           }),
       },
     });
-    for await (const page of counting.trail({ range: { from: 0, to: sampleNow } })) {
+    for await (const page of counting.trail({ range: { from: 0, to: sampleNowMs } })) {
       assert.deepEqual(page, { records: [], hasMore: false });
     }
     assert.deepEqual(startTimes, [served.clock.time - 90 * 24 * hourMs]);
@@ -278,7 +278,7 @@ describe('cluster health from CloudWatch', () => {
       rule('inner', `NOT OK(${arn.replace('logs', 'cloudwatch').split(':log')[0]}:alarm:by-arn)`),
       rule('foreign', 'ALARM(by-arnold) OR ALARM(other)'),
     );
-    const time = new Date(sampleNow - hourMs);
+    const time = new Date(sampleNowMs - hourMs);
     alarmHistory.push({
       AlarmName: 'all',
       AlarmType: 'CompositeAlarm',
@@ -299,13 +299,13 @@ describe('cluster health from CloudWatch', () => {
       ],
     );
     const times = await served.source().alarmTimes(typedAlarms, lastDay);
-    assert.deepEqual(times, [{ alarm: 'all', from: time.getTime(), to: sampleNow }]);
+    assert.deepEqual(times, [{ alarm: 'all', from: time.getTime(), to: sampleNowMs }]);
     compositeAlarms.length = 0;
     logAlarms.length = 0;
   });
 
   it('returns a cluster’s network type and the rollback deadline for its HSM type', async () => {
-    const until = sampleNow + 24 * hourMs;
+    const until = sampleNowMs + 24 * hourMs;
     const { clusters } = served.endpoint.surroundings;
     clusters.push({
       ClusterId: 'cluster-moved',
@@ -313,7 +313,7 @@ describe('cluster health from CloudWatch', () => {
       HsmType: 'hsm2m.medium',
       HsmTypeRollbackExpiration: new Date(until),
       NetworkType: 'DUALSTACK',
-      CreateTimestamp: new Date(sampleNow),
+      CreateTimestamp: new Date(sampleNowMs),
       Hsms: [{ HsmId: 'hsm-a', State: 'ACTIVE', EniIpV6: '2001:db8::7' }],
     });
     const moved = { ...cluster, logGroup: '/aws/cloudhsm/cluster-moved' };

@@ -1,7 +1,7 @@
 import type { HealthSource } from '../../../../src/sources/model/healthSource';
 import { CloudWatchHealth } from '../../../../src/sources/cloudwatch/cloudWatchHealth';
 import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
-import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import type { Clock } from '../../../endpoint/clock';
 import { fillWithHealth } from '../../../endpoint/sampleData';
@@ -16,11 +16,11 @@ export const cluster = {
 };
 export const hourMs = 60 * 60 * 1000;
 /** The sample's last day. */
-export const lastDay = { from: sampleNow - 24 * hourMs, to: sampleNow };
+export const lastDay = { from: sampleNowMs - 24 * hourMs, to: sampleNowMs };
 
 /** A clock whose `sleep` returns immediately. */
 class QuickClock implements Clock {
-  time = sampleNow;
+  time = sampleNowMs;
   nowMs = (): number => this.time;
   sleep = (milliseconds: number): Promise<void> => {
     this.time += milliseconds;

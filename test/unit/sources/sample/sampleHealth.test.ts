@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { metricNames } from '../../../../src/log/reference/metrics';
 import type { MetricSeries } from '../../../../src/sources/model/healthSource';
-import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../../fixtures/listedItems';
 
@@ -37,12 +37,12 @@ describe('the health of the sample cluster', () => {
   it('has every metric of the HSMs that are in the cluster @slow', async () => {
     for (const metric of metricNames) {
       for (const hsm of [first, replacement]) {
-        const { timesMs } = await series(metric, hsm, sampleNow - hourMs, sampleNow);
+        const { timesMs } = await series(metric, hsm, sampleNowMs - hourMs, sampleNowMs);
         assert.equal(timesMs.length, 60, `${metric} of ${hsm}`);
       }
     }
     assert.deepEqual(
-      (await series('HsmUnhealthy', failed, sampleNow - hourMs, sampleNow)).timesMs,
+      (await series('HsmUnhealthy', failed, sampleNowMs - hourMs, sampleNowMs)).timesMs,
       [],
     );
   });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { loadHealthParts, type LoadedParts } from '../../../../src/vscode/health/pageLoading';
 import { HumanError } from '../../../../src/sources/humanError';
-import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { minuteMs } from '../../../fixtures/healthPages';
 import { waitForever, lastOf } from '../../../fixtures/lastOf';
@@ -9,7 +9,7 @@ import { listedItems } from '../../../fixtures/listedItems';
 
 describe('the parts of a health page', () => {
   const source = new SampleSource();
-  const range = { from: sampleNow - 24 * 60 * minuteMs, to: sampleNow };
+  const range = { from: sampleNowMs - 24 * 60 * minuteMs, to: sampleNowMs };
 
   async function load(denied: readonly string[], from = range.from) {
     const health = await source.health();
@@ -86,7 +86,7 @@ describe('the parts of a health page', () => {
 
   it('have the same summary of the current state, however long the charted range is', async () => {
     for (const denied of [[], ['facts']]) {
-      const month = await load(denied, sampleNow - 30 * 24 * 60 * minuteMs);
+      const month = await load(denied, sampleNowMs - 30 * 24 * 60 * minuteMs);
       assert.deepEqual(month.summary, (await load(denied)).summary);
     }
   });

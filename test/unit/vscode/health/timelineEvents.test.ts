@@ -5,7 +5,7 @@ import { parseTrailEvent } from '../../../../src/log/trail/trailEvent';
 import { buildTimelineEvents } from '../../../../src/vscode/health/timelineEvents';
 import { loadTimelineEvents } from '../../../../src/vscode/health/timelineLoading';
 import { HumanError } from '../../../../src/sources/humanError';
-import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { trailRecords } from '../../../../generators/sample/trailStory';
 import { minuteMs } from '../../../fixtures/healthPages';
@@ -14,7 +14,7 @@ import { listedItems } from '../../../fixtures/listedItems';
 
 describe('the timeline of a health view', () => {
   const source = new SampleSource();
-  const month = { from: sampleNow - 45 * 24 * 60 * minuteMs, to: sampleNow };
+  const month = { from: sampleNowMs - 45 * 24 * 60 * minuteMs, to: sampleNowMs };
 
   async function load(from: SampleSource = source) {
     const [cluster] = await listedItems(from.clusters());

@@ -3,7 +3,7 @@ import type { GetMetricDataOutput, MetricDataResult } from '@aws-sdk/client-clou
 import { metricNames } from '../../../../../src/log/reference/metrics';
 import type { ClusterMetrics, MetricSeries } from '../../../../../src/sources/model/healthSource';
 import type { CloudWatchHealth } from '../../../../../src/sources/cloudwatch/cloudWatchHealth';
-import { sampleNow } from '../../../../../src/sources/sample/sampleHealth';
+import { sampleNowMs } from '../../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../../endpoint/server';
 import { cluster, lastDay, hourMs, ServedHealth } from '../servedHealth';
 
@@ -190,7 +190,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     const dimensions = { ClusterId: 'cluster-sampledemo2', HsmId: 'hsm-a' };
     const minuteMs = 60_000;
     const points = [0, 1, 2, 7, 8].map(
-      (step) => [sampleNow - hourMs + step * minuteMs, step] as const,
+      (step) => [sampleNowMs - hourMs + step * minuteMs, step] as const,
     );
     other.surroundings.metrics.push(
       { namespace: 'AWS/CloudHSM', name: 'HsmSessionCount', dimensions, points },
@@ -199,8 +199,8 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     );
 
     const { series, periodMs } = await served.source({}, other.url).metrics(cluster, {
-      from: sampleNow - hourMs,
-      to: sampleNow,
+      from: sampleNowMs - hourMs,
+      to: sampleNowMs,
     });
 
     assert.equal(periodMs, minuteMs);
@@ -213,11 +213,11 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
 
   it('finds a deleted HSM’s points by its log stream when CloudWatch no longer lists it', async () => {
     const other = await startEndpoint({ clock: served.clock });
-    const points = [[sampleNow - 20 * 24 * hourMs, 7]] as const;
+    const points = [[sampleNowMs - 20 * 24 * hourMs, 7]] as const;
     const dimensionsOf = (hsm: string) => ({ ClusterId: 'cluster-sampledemo2', HsmId: hsm });
     const base = { namespace: 'AWS/CloudHSM', name: 'HsmSessionCount' };
     other.surroundings.metrics.push(
-      { ...base, dimensions: dimensionsOf('hsm-a4tzqk7wnme'), points: [[sampleNow - hourMs, 4]] },
+      { ...base, dimensions: dimensionsOf('hsm-a4tzqk7wnme'), points: [[sampleNowMs - hourMs, 4]] },
       { ...base, dimensions: dimensionsOf('hsm-b6jx3rfdhyu'), points },
     );
     const listing = served.source(
@@ -241,8 +241,8 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     );
 
     const { series } = await listing.metrics(cluster, {
-      from: sampleNow - 28 * 24 * hourMs,
-      to: sampleNow,
+      from: sampleNowMs - 28 * 24 * hourMs,
+      to: sampleNowMs,
     });
 
     assert.deepEqual(series.map(({ hsm }) => hsm).sort(), ['hsm-a4tzqk7wnme', 'hsm-b6jx3rfdhyu']);
@@ -251,7 +251,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
 
   it('fetches a full cluster in one call, and splits a request that exceeds the limit', async () => {
     const all = await startEndpoint({ clock: served.clock });
-    const points = [[sampleNow - hourMs, 7]] as const;
+    const points = [[sampleNowMs - hourMs, 7]] as const;
     const names = Array.from({ length: 28 }, (_, index) => `hsm-${index}`);
     for (const HsmId of names) {
       for (const name of metricNames) {
@@ -259,7 +259,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
         all.surroundings.metrics.push({ namespace: 'AWS/CloudHSM', name, dimensions, points });
       }
     }
-    const range = { from: sampleNow - 3 * hourMs, to: sampleNow };
+    const range = { from: sampleNowMs - 3 * hourMs, to: sampleNowMs };
     const full = served.source({ hsms: () => Promise.resolve(names) }, all.url);
     assert.equal((await full.metrics(cluster, range)).series.length, 280);
     const calls = (): number =>
