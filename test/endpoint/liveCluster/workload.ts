@@ -4,7 +4,7 @@ import { logTypes, opcodes, userTypes } from '../../../generators/sample/codes';
 import { newerForm } from '../../../generators/sample/eventText';
 import { seededRandom } from '../../../generators/sample/random';
 import { RecordedHsm } from '../../../generators/sample/recordedHsm';
-import { msToUsecs, SampleCluster } from '../../../generators/sample/sampleCluster';
+import { roundToUsecs, SampleCluster } from '../../../generators/sample/sampleCluster';
 import { hsms } from './resources';
 
 export const minuteMs = 60_000;
@@ -33,7 +33,7 @@ export class Workload {
   /** Sets the cluster up within an hour of its creation. */
   constructor(created: number) {
     const after = (minutes: number) =>
-      this.cluster.after(msToUsecs(created + minutes * minuteMs), 5);
+      this.cluster.after(roundToUsecs(created + minutes * minuteMs), 5);
     this.activate(after(20));
     this.addSecondHsm(after(30));
     this.addUsersAndKey(after(45));
@@ -43,7 +43,7 @@ export class Workload {
   work(minuteStartMs: number): void {
     const { cluster } = this;
     const key = this.nextKey++;
-    const start = cluster.after(msToUsecs(minuteStartMs), 16);
+    const start = cluster.after(roundToUsecs(minuteStartMs), 16);
     const client = cluster.connect(start);
     client.login(application, start);
     const made = client.runOnKeys(cluster.after(start, 14), opcodes.generateKey, key);
@@ -54,7 +54,7 @@ export class Workload {
   }
 
   backUp(time: number): void {
-    this.cluster.backUp(this.cluster.after(msToUsecs(time), 5));
+    this.cluster.backUp(this.cluster.after(roundToUsecs(time), 5));
   }
 
   private activate(start: bigint): void {
@@ -62,11 +62,11 @@ export class Workload {
     const [first] = this.hsms;
     cluster.members = [first];
     cluster.runServiceCommand(first, start, opcodes.initToken);
-    cluster.runServiceCommand(first, start + msToUsecs(210), opcodes.createApplianceUser, {
+    cluster.runServiceCommand(first, start + roundToUsecs(210), opcodes.createApplianceUser, {
       logType: logTypes.users,
       details: { kind: 'user', user: users.appliance },
     });
-    cluster.runServiceCommand(first, start + msToUsecs(340), opcodes.initDone);
+    cluster.runServiceCommand(first, start + roundToUsecs(340), opcodes.initDone);
     let now = cluster.after(start, 240);
     const client = cluster.connect(now);
     now = client.login(users.preOfficer, now);
