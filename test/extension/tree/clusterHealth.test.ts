@@ -177,11 +177,11 @@ describe('the health of a cluster in the tree', () => {
     const node = await health();
     const firstLabel = async () => item((await children(node))[0]!).label;
     endpoint.faults.add({ kind: 'expiredToken' });
-    assert.equal(await firstLabel(), 'Keys expired');
+    assert.equal(await firstLabel(), 'AWS credentials expired');
     endpoint.faults.clear();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
     await tree.retryFailed(() => false);
-    assert.equal(await firstLabel(), 'Keys expired');
+    assert.equal(await firstLabel(), 'AWS credentials expired');
     await tree.retryFailed(() => true);
     assert.match((await rows(node)).join(), /Not read: the alarms/);
     endpoint.faults.clear();

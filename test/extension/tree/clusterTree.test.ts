@@ -442,12 +442,12 @@ describe('the tree of clusters', () => {
       [
         'expiredToken',
         /^The AWS credentials of the environment have expired\. Put new ones into/,
-        'Keys expired / Renew them, restart VS Code',
+        'AWS credentials expired / Renew them, restart VS Code',
       ],
       [
         'unrecognizedClient',
         /^AWS does not accept the access key/,
-        'Keys rejected in this region / Renew them, then try again / Change the region…',
+        'AWS credentials rejected / Renew them, then try again / Change the region…',
       ],
       [
         'throttling',

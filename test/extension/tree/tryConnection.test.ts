@@ -148,7 +148,7 @@ describe('a connection that is added or moved to another region', () => {
   it('drops the error row of its failed test when any request succeeds', async () => {
     endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
     await add('eu-west-1');
-    assert.equal((await rows())[0], 'Keys expired');
+    assert.equal((await rows())[0], 'AWS credentials expired');
     const changes = sidebar.changed.length;
     await listClusters();
     assert.deepEqual(await rows(), ['cluster-a']);

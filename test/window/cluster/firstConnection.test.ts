@@ -159,7 +159,7 @@ describe('connecting to AWS in the sidebar', () => {
     await window.pick('us-east-1');
     await waitForText('The name to show in the sidebar');
     await window.page.keyboard.press('Enter');
-    const failure = await window.treeRow('Keys expired');
+    const failure = await window.treeRow('AWS credentials expired');
     endpoint.faults.clear();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
     await window.expandTreeRow('cluster-troubled');
@@ -188,7 +188,7 @@ describe('connecting to AWS in the sidebar', () => {
     seed('us-west-2', 'cluster-a');
     const cases = [
       ['noperm', 'prod', 'eu-west-1', 'No permission', 'Allow logs:DescribeLogGroups'],
-      ['temp', 'prod', 'eu-west-2', 'Keys expired', 'Renew them, then try again'],
+      ['temp', 'prod', 'eu-west-2', 'AWS credentials expired', 'Renew them, then try again'],
       ['offline', 'prod', 'eu-west-3', 'Network not responding', 'Check it, then try again'],
       ['corp', 'sso', 'us-east-1', 'Sign-in expired', 'Sign in…'],
       ['new', 'blank', 'us-east-1', 'No credentials', 'Sign in…'],

@@ -149,7 +149,7 @@ export function explainExpiredCredentials(
         ),
         remedy: 'retry',
         summary: {
-          cause: l10n.t('Keys expired'),
+          ...summarizeAwsError('expiredCredentials'),
           retryLabel: l10n.t('Renew them, restart VS Code'),
         },
       };
