@@ -109,7 +109,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
     note('These thresholds no longer have an effect: {0}.', retired.join(', '));
   if (facts.isPart)
     note(
-      'Only a part of the logs is loaded, so findings that the rest could explain are left out.',
+      'Only a part of the logs is loaded. The rest could explain some of the findings, or reveal others.',
     );
   else if (expired.length > 0)
     note(

@@ -218,7 +218,7 @@ describe('the notes on a verdict', () => {
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
     assert.match(notes(6.9), /Learning what is routine needs 7 days/);
     assert.equal(notes(7.1), '');
-    assert.match(notes(6.9, { isPart: true }), /^Only a part of the logs is loaded[^.]*\.$/);
+    assert.match(notes(6.9, { isPart: true }), /^Only a part of the logs .* reveal others\.$/);
   });
 
   it('name only the retired thresholds that the rules file sets', () => {

@@ -227,7 +227,7 @@ describe('the notes on a log group', () => {
       'The log group has no later event, so silences are measured until 2026-03-12 11:00 UTC.',
     ]);
     assert.deepEqual(notes([], { readAtUsecs, isPart: true }), [
-      'Only a part of the logs is loaded, so findings that the rest could explain are left out.',
+      'Only a part of the logs is loaded. The rest could explain some of the findings, or reveal others.',
     ]);
   });
 
