@@ -352,7 +352,7 @@ export class ExplorerModel {
   }
 
   /** Typed times are relative to now if events can still arrive, otherwise to the last audit event. */
-  private get searchClock(): SearchClock {
+  get searchClock(): SearchClock {
     const { format, state, events } = this.facts;
     const now = msToUsecs(format.nowMs());
     const [firstUsecs, last] = findTimeEnds(this.facts) ?? [now, now];

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { dayMs, msToUsecs, secondUsecs, usecsToMs } from '../../log/time/units';
+import { dayMs, msToUsecs, secondUsecs, usecsToMs, usecsToSeconds } from '../../log/time/units';
 import type { RichText } from './viewModel';
 import { isDate, ZoneDays } from './zoneDays';
 
@@ -160,6 +160,11 @@ export class TimeFormatter {
   shortMoment(usecs: number): string {
     const isThisYear = isDate(usecs) && this.isThisYear(usecs);
     return isThisYear ? `${this.shortDate(usecs)} ${this.minute(usecs)}` : this.shortDate(usecs);
+  }
+
+  /** How many minutes the zone is ahead of UTC. */
+  offsetMinutes(usecs: number): number {
+    return isDate(usecs) ? this.days.offsetAt(usecsToSeconds(usecs)) / 60 : 0;
   }
 
   /** The preceding midnight, Unix µs. */

@@ -80,8 +80,8 @@ export class ZoneDays {
     return Math.floor((second + this.offsetAt(second)) / daySeconds);
   }
 
-  /** In seconds. */
-  private offsetAt(second: number): number {
+  /** How many seconds the zone is ahead of UTC. */
+  offsetAt(second: number): number {
     const name = this.offsetName(secondsToUsecs(second));
     const [hours = 0, minutes = 0, seconds = 0] = name.slice('UTC+'.length).split(':').map(Number);
     return (name.includes('-') ? -1 : 1) * (hours * hourSeconds + minutes * 60 + seconds);

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { parseTimeRange } from '../../log/time/timeRange';
 import {
   dayMs,
@@ -71,4 +72,14 @@ export function parseTypedRange(text: string, moments: ReferenceTimes): MsRange 
   });
   if (span === undefined || span.from < 0) return undefined;
   return { from: Math.floor(usecsToMs(span.from)), to: Math.ceil(usecsToMs(span.to + 1)) };
+}
+
+/** Says what to type instead of a range that does not parse. */
+export function describeInvalidRange(text: string): string {
+  return (
+    ambiguousTimeMessage(text) ??
+    l10n.t(
+      'Type two times, the earlier one first, with “to” between them; a day; or one time for everything since.',
+    )
+  );
 }

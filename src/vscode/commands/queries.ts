@@ -3,7 +3,6 @@ import { formatBytes } from '../../log/text/quantities';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { isoTime } from '../../log/time/moments';
-import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { dayMs, hourMs, type MsRange } from '../../log/time/units';
 import { baseName } from '../addresses/tabName';
 import { insightsLanguage } from '../platform/languageIds';
@@ -27,7 +26,11 @@ import {
   formatQueryDocument,
 } from '../../sources/insights/queryDocument';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
-import { rangePresets, parseTypedRange } from '../../sources/model/rangeChoice';
+import {
+  describeInvalidRange,
+  rangePresets,
+  parseTypedRange,
+} from '../../sources/model/rangeChoice';
 import { allTime, endOfTimeMs } from '../../sources/model/timeRange';
 import { offerRemedy } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
@@ -329,11 +332,7 @@ async function pickRange(title: string, nowMs: number): Promise<MsRange | undefi
       read.set(rangeLabel(range), range);
       return rangeLabel(range);
     },
-    describeInvalid: (text) =>
-      ambiguousTimeMessage(text) ??
-      vscode.l10n.t(
-        'Type two times, the earlier one first, with “to” between them; or one time for a range that ends now.',
-      ),
+    describeInvalid: describeInvalidRange,
   });
   return answer === undefined ? undefined : read.get(answer);
 }

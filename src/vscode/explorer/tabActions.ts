@@ -70,6 +70,7 @@ export class TabActions {
     else if (id === showGapAction) table.showGap();
     else if (id === leaveScopeId) await this.parts.leaveScope();
     else if (id === 'saveSearch') await searches.save();
+    else if (id === 'otherTime') await searches.askForTime();
     else if (id === 'openInLog') await executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await executeCommand('cloudhsm.mergeLogs');
     else if (id === 'writeReport') await executeCommand('cloudhsm.writeAuditReport');

@@ -9,7 +9,10 @@ import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';
 import type { TabContext } from './tabView';
 import { askText } from '../ui/prompts';
-import { withTerm } from '../../log/search/searchEdits';
+import { withTerm, withTime } from '../../log/search/searchEdits';
+import { searchOfTime } from '../../log/search/searchText';
+import { describePeriod, parseTypedPeriod } from '../../answers/explorerModel/typedPeriod';
+import { describeInvalidRange } from '../../sources/model/rangeChoice';
 
 type SearchMessage = Extract<
   FromPage,
@@ -77,6 +80,30 @@ export class TabSearches {
       .filter(({ insert }) => !saved.some((one) => one.insert === insert));
     const items = text === '' ? [...saved, ...recent, ...values] : [...values, ...saved, ...recent];
     return { type: 'suggestions', text, from, items };
+  }
+
+  /** Asks for a period, which replaces that of the search. */
+  async askForTime(): Promise<void> {
+    const { model } = this.tab;
+    const { format } = model.facts;
+    const parse = (text: string) => parseTypedPeriod(text, model.searchClock, format);
+    const typed = await askText({
+      title: vscode.l10n.t('Show Another Time'),
+      placeHolder: '2026-03-12 03:00 to 04:00',
+      prompt: vscode.l10n.t(
+        'Type a range, a day, or a duration such as 2h. The time zone is {0}.',
+        format.zone ?? 'UTC',
+      ),
+      validateInput: (text) => {
+        if (text.trim() === '') return undefined;
+        const period = parse(text);
+        if (period === undefined) return withoutLinks(describeInvalidRange(text));
+        const severity = vscode.InputBoxValidationSeverity.Info;
+        return { message: describePeriod(period, format), severity };
+      },
+    });
+    const period = typed === undefined ? undefined : parse(typed);
+    if (period !== undefined) this.text.set(withTime(this.text.get(), searchOfTime(period)));
   }
 
   /** Asks for a name, and saves the search under it. */

@@ -269,14 +269,14 @@ class Page {
   }
 
   private showTimes({ times }: Overview): void {
-    const { strings, search, send } = this;
+    const { strings, links, send } = this;
     const any = { label: strings.anyTime, term: '', isChosen: !times.some((one) => one.isChosen) };
     this.times.show([
       ...[any, ...times].map((one) => ({
         ...one,
         choose: () => send({ type: 'time', term: one.term }),
       })),
-      { label: strings.otherTime, isChosen: false, choose: () => search.begin('since:') },
+      { label: strings.otherTime, isChosen: false, choose: () => links.act('otherTime') },
     ]);
   }
 

@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { themeSetting } from '../../host/themeSetting';
+import { until } from '../../host/until';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
@@ -28,6 +29,23 @@ describe('a search in the window', () => {
     await diagnosis.getByRole('button', { name: /-user:payments_app$/ }).click();
     await explorer.waitForCoverage(/^12 of 900 /);
     assert.equal(await explorer.search.inputValue(), 'failed login or logout -user:payments_app');
+  });
+
+  it('asks for another time, and replaces the period of the search with it', async () => {
+    await openSample();
+    await explorer.find('failed since:1h');
+    await explorer.page.getByRole('button', { name: 'Time: Last hour' }).click();
+    await explorer.page.getByText('Other Time…').click();
+    const prompt = window().page.locator('.quick-input-widget');
+    await prompt.getByText('The time zone is UTC').first().waitFor();
+    await prompt.locator('input[type="text"]').fill('soon');
+    await prompt.getByText('Type two times').first().waitFor();
+    await prompt.locator('input[type="text"]').fill('2026-03-12 03:00 to 04:00');
+    await prompt.getByText('From March 12, 2026, 03:00:00 UTC to').first().waitFor();
+    await takePicture(window(), 'other-time');
+    await window().enter('2026-03-12');
+    const wanted = 'failed since:2026-03-12T00:00:00Z until:2026-03-13T00:00:00Z';
+    await until('the day is set', async () => (await explorer.search.inputValue()) === wanted);
   });
 
   it('explains why a regular expression finds nothing, and offers an equivalent search', async () => {
