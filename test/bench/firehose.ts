@@ -23,7 +23,8 @@ interface Delivery {
   write(records: readonly string[]): string | Uint8Array;
   /** Prints the records in the file `input`. */
   readonly unpack: string;
-  readonly hasGoal?: true;
+  /** The most time that `summary` should take, as a multiple of the pipeline's. */
+  readonly goalRatio: number;
 }
 
 function packedLines(wrap: (data: string) => object): Delivery['write'] {
@@ -36,26 +37,29 @@ const deliveries: readonly Delivery[] = [
     what: 'Firehose, one gzipped file',
     write: (records) => gzipSync(records.join('')),
     unpack: 'gunzip < input',
-    hasGoal: true,
+    goalRatio: 1,
   },
   {
     what: 'Firehose, each record gzipped',
     write: (records) => Buffer.concat(records.map((one) => gzipSync(one))),
     unpack: 'gunzip < input',
+    goalRatio: 1.3,
   },
   {
     what: 'Lambda',
     write: packedLines((data) => ({ awslogs: { data } })),
     unpack: 'jq -r .awslogs.data input | base64 -d | gunzip',
+    goalRatio: 1.3,
   },
   {
     what: 'Kinesis',
     write: packedLines((data) => ({ Records: [{ kinesis: { partitionKey: '1', data } }] })),
     unpack: `jq -r '.Records[].kinesis.data' input | base64 -d | gunzip`,
+    goalRatio: 1.3,
   },
 ];
 
-function measure(folder: string, { what, unpack, hasGoal }: Delivery, hasJq: boolean): Figure {
+function measure(folder: string, { what, unpack, goalRatio }: Delivery, hasJq: boolean): Figure {
   const run = (script: string) => runProcess('sh', ['-c', `cd '${folder}' && ${script}`])!;
   const summary = `'${process.execPath}' '${cliFile}' summary --format json input`;
   const pipeline = `${unpack} | ${countOpcodes}`;
@@ -68,7 +72,7 @@ function measure(folder: string, { what, unpack, hasGoal }: Delivery, hasJq: boo
   return {
     ...timeFigure(what, ours),
     beside: ratio(ours, 'the pipeline', theirs),
-    ...(hasGoal && { goal: { words: 'ahead of it', met: ours < theirs } }),
+    goal: { words: `at most ${goalRatio} times`, met: ours <= goalRatio * theirs },
   };
 }
 

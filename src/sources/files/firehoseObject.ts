@@ -3,7 +3,6 @@
  * every other form, and streaming, would take several times as long as reading their events.
  */
 import { readFileSync, statSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { createUnwrapper } from '../../log/containers/containers';
 import { json } from '../../log/containers/json/jsonRecords';
 import { ReadResult } from '../../log/containers/notes/readResult';
@@ -12,11 +11,12 @@ import type { LogSeries } from '../../log/table/indexLog';
 import type { LogPart } from '../../log/table/logPart';
 import { readBytesAt } from './byteChunks';
 import { openBytes, type StoredFile } from './fileBytes';
-import { isGzip, gunzipRecord, type ZlibResult } from './gunzip';
+import { isGzip, gunzipRecord } from './gunzip';
+import { gunzipMembers } from './memberRuns';
 import { namesInPath } from './pathNames';
 
 const maxFileBytes = 1 << 15;
-const zlibOptions = { info: true, maxOutputLength: 1 << 18 };
+const maxTextBytes = 1 << 18;
 
 /** A subscription record whose first message is an audit event. */
 const recordStart =
@@ -53,9 +53,9 @@ function unpack(stored: StoredFile): { bytes: Buffer; isCompressed: boolean } | 
     const isCompressed = isGzip(bytes);
     // Firehose may compress the records a second time.
     for (let depth = 0; depth < 2 && isGzip(bytes); depth++) {
-      const { buffer, engine } = gunzipSync(bytes, zlibOptions) as unknown as ZlibResult;
-      if (engine.bytesWritten < bytes.length) return undefined;
-      bytes = buffer;
+      const unpacked = gunzipMembers(bytes, maxTextBytes);
+      if (unpacked === undefined) return undefined;
+      bytes = unpacked;
     }
     const isRecord = recordStart.test(bytes.toString('latin1', 0, 1024)) && !bytes.includes(0);
     return isRecord ? { bytes, isCompressed } : undefined;

@@ -10,6 +10,7 @@ import {
 } from 'node:zlib';
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { ByteQueue } from './byteQueue';
+import { MemberRuns, type ZlibResult } from './memberRuns';
 
 /** Limits against decompression bombs. */
 export interface GunzipLimits {
@@ -75,17 +76,19 @@ export async function* gunzipChunks(
   const start = input.offset;
   let unpacked = 0;
   let pausedAt = 0;
+  const runs = new MemberRuns(input);
   const isTooMuch = (): boolean =>
     unpacked > limits.size ||
     (unpacked > limits.ratioFrom && unpacked > limits.ratio * (input.offset - start));
   try {
     for (let isReported = true; await findMember(input, isReported, onDamage);) {
+      const run = runs.take();
       const member = new GzipMember(input, limits.kept, again);
-      if (!(await member.readHeader())) {
+      if (run === undefined && !(await member.readHeader())) {
         onDamage('cut', input.offset);
         return;
       }
-      for await (const chunk of member.chunks()) {
+      for await (const chunk of run === undefined ? member.chunks() : [run]) {
         unpacked += chunk.length;
         if (isTooMuch()) {
           onDamage('bomb', input.offset);
@@ -305,12 +308,6 @@ class GzipMember {
       await input.close();
     }
   }
-}
-
-/** What zlib returns with the option `info`. */
-export interface ZlibResult {
-  readonly buffer: Buffer;
-  readonly engine: InflateRaw;
 }
 
 /**
