@@ -149,12 +149,17 @@ export class LogLists {
 
   /**
    * @param logGroup a name or an ARN
+   * @param keepsTrying whether to retry after the SDK has given up
    * @throws HumanError if the group is one of `choice.arns`, and the connection does not see it
    */
-  async findGroup(logGroup: string, signal?: AbortSignal): Promise<LogGroup | undefined> {
+  async findGroup(
+    logGroup: string,
+    signal?: AbortSignal,
+    keepsTrying = true,
+  ): Promise<LogGroup | undefined> {
     const name = logGroupNameOf(logGroup);
     let named: readonly LogGroup[] = [];
-    for await (const { items } of this.listGroups(name, signal, { logGroup })) {
+    for await (const { items } of this.listGroups(name, signal, { logGroup }, keepsTrying)) {
       named = items.filter(({ logGroupName }) => logGroupName === name);
       break; // an exact match sorts first
     }
@@ -203,6 +208,7 @@ export class LogLists {
     logGroupNamePrefix: string,
     signal: AbortSignal | undefined,
     target?: { readonly logGroup: string },
+    keepsTrying = true,
   ): AsyncIterable<ListPage<LogGroup>> {
     const linked = this.isLinked && { includeLinkedAccounts: true };
     const request = { logGroupNamePrefix, limit: listPageSize, ...linked };
@@ -212,7 +218,7 @@ export class LogLists {
       request,
       signal,
       ({ logGroups = [] }) => logGroups,
-      this.newRetries(),
+      keepsTrying ? this.newRetries() : undefined,
     );
     if (this.isLinked) yield { items: await collectPages(pages), hasMore: false };
     else yield* pages;

@@ -6,6 +6,7 @@ import * as path from 'node:path';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import type { SeedEvent } from '../../../endpoint/store';
 import { clusterStory, simulateWork } from '../../../fixtures/cluster/clusterStory';
+import { useShortBackoff } from '../../../fixtures/shortBackoff';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from '../fakeIo';
@@ -109,6 +110,20 @@ describe('--cache @slow', () => {
     const expected = await runUncached();
     assert.notDeepEqual(first, expected);
     assert.deepEqual(await runCached(), expected);
+  });
+
+  describe('while the retention is throttled', () => {
+    useShortBackoff();
+
+    for (const command of ['state', 'audit'])
+      it(`lets ${command} go on as soon as the SDK has given up`, async () => {
+        endpoint.faults.add({ kind: 'throttling' }, { operation: 'DescribeLogGroups' });
+        endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+        const { code, stderr } = await runCached([command]);
+        const asked = endpoint.requests.filter((one) => one.operation === 'DescribeLogGroups');
+        assert.deepEqual([code, stderr], [0, '']);
+        assert.ok(asked.length > 0 && asked.length <= 8, `${asked.length} requests`);
+      });
   });
 
   it('does not answer from the cache alone when new events cannot be fetched', async () => {
