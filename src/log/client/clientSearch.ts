@@ -89,7 +89,8 @@ function buildKindTest(
 ): (sample: ClientLine, kind: number) => KindMatch {
   // The lines of a pattern have the same address and codes.
   const lineOf = (row: number): ClientLine =>
-    (wanted.kind === 'key' ? undefined : log.pattern(row)?.sample) ?? log.line(row);
+    (wanted.kind === 'key' || wanted.kind === 'anyKey' ? undefined : log.pattern(row)?.sample) ??
+    log.line(row);
   const byLine =
     (test: (line: ClientLine) => boolean) =>
     (sample: ClientLine, kind: number): KindMatch =>
@@ -132,6 +133,8 @@ function buildKindTest(
       return (sample, kind) =>
         (sample.key !== undefined || log.isMixed(kind)) && ((row) => test(log.line(row)));
     }
+    case 'anyKey':
+      return byLine(({ key = 0 }) => Number(key) !== 0);
     case 'hsm': {
       if (wanted.values.some(({ text, isQuoted }) => isQuoted && text === stream))
         return () => true;

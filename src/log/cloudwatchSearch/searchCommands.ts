@@ -95,9 +95,11 @@ function translateCondition(
     case 'key':
       if (wanted.labels !== undefined) return undefined;
       return isOneOf(
-        ['privateKey', 'publicKey', 'key', 'certificate'],
+        keyFields,
         wanted.numbers.map((key) => `0*${key}`),
       );
+    case 'anyKey':
+      return isOneOf(keyFields, ['0*[1-9][0-9]*']);
     case 'session':
       return isOneOf(['sessionHandle'], wanted.numbers.map(hex));
     case 'connection':
@@ -119,6 +121,8 @@ function translateCondition(
       return undefined;
   }
 }
+
+const keyFields = ['privateKey', 'publicKey', 'key', 'certificate'];
 
 const certificateIs = (comparison: '=' | '!='): string =>
   `(ispresent(certificateResponse) and certificateResponse ${comparison} "OK")`;

@@ -1,5 +1,6 @@
 /** Recognises what people copy from a log into a search: a line of an event, or a time with its date. */
 import { fieldLabels, labelPattern, type FieldLabel, type ValueForm } from '../syntax/labels';
+import { isMonthName } from '../time/calendarNames';
 import { searchFieldOf } from './searchFields';
 
 export interface PastedText {
@@ -33,6 +34,14 @@ const valuePatterns: Readonly<Record<ValueForm, RegExp>> = {
 const labelled = new RegExp(String.raw`(${labelPattern(fieldLabels)})(\s*):\s*`, 'iy');
 const labels = new Map(fieldLabels.map((label) => [label.text.toLowerCase(), label]));
 
+const monthWord = new RegExp(String.raw`\b${month}`, 'i');
+
+/** `mark 13` and `2 decrypt` only begin like a month. */
+function hasFalseMonth(time: string): boolean {
+  const word = monthWord.exec(time)?.[0] ?? '';
+  return word.length > 3 && word.toLowerCase() !== 'sept' && !isMonthName(word);
+}
+
 /** The pasted text that begins at an offset, if any. */
 export function readPastedText(text: string, from: number): PastedText | undefined {
   labelled.lastIndex = from;
@@ -41,7 +50,8 @@ export function readPastedText(text: string, from: number): PastedText | undefin
   const pattern = valuePatterns[label?.form ?? 'time'];
   pattern.lastIndex = from + head.length;
   const value = pattern.exec(text)?.[0];
-  if (value === undefined) return undefined;
+  if (value === undefined || (pattern === valuePatterns.time && hasFalseMonth(value)))
+    return undefined;
   // `opcode:login` and `response: 163` are fields of the search.
   const isField = gap === '' && searchFieldOf(name) !== undefined;
   if (isField && (head.endsWith(':') || !value.includes(' '))) return undefined;

@@ -62,6 +62,8 @@ export type TermCondition =
   | { readonly kind: 'time'; readonly time: UsecsRange }
   | { readonly kind: 'user' | 'by' | 'hsm' | 'what'; readonly values: readonly TypedValue[] }
   | KeyCondition
+  /** `key:*`. The handle 0 stands for no key. */
+  | { readonly kind: 'anyKey' }
   | IncidentCondition
   | {
       readonly kind: 'session' | 'connection' | 'seq' | 'start';

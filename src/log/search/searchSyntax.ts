@@ -45,7 +45,7 @@ export function parseSyntax(text: string): readonly SyntaxNode[] | undefined {
 
 /** The tokens of a search. An operator that lacks a side has become a word. */
 export function readSearchTokens(text: string): readonly SearchToken[] {
-  const all = [...tokenizeSearch(text)];
+  const all = dropDanglingOperators(text, tokenizeSearch(text));
   const tokens: SearchToken[] = [];
   for (const [at, token] of all.entries()) {
     const [before, after] = [tokens.at(-1)?.kind, all[at + 1]];
@@ -65,6 +65,18 @@ export function readSearchTokens(text: string): readonly SearchToken[] {
       tokens.push(wordToken(text, token));
   }
   return tokens;
+}
+
+/** Leaves one operator of those that end a search or a group, so that `a AND NOT` is read as `a AND` is. */
+function dropDanglingOperators(text: string, tokens: readonly SearchToken[]): SearchToken[] {
+  const typed = (token: SearchToken | undefined) => token && text.slice(token.from, token.to);
+  const kept: SearchToken[] = [];
+  for (const [at, token] of [...tokens.entries()].reverse()) {
+    const isLast = (kept.at(-1)?.kind ?? 'close') === 'close';
+    const followsOperator = /^(?:AND|OR|NOT)$/.test(typed(tokens[at - 1]) ?? '');
+    if (!isLast || !followsOperator || !/^(?:AND|NOT)$/.test(typed(token) ?? '')) kept.push(token);
+  }
+  return kept.reverse();
 }
 
 /** What `not` negates, if it is an operator before this token. In `not found` it is a word. */

@@ -66,6 +66,7 @@ export function parseValues(
       };
     }
     case 'key': {
+      if (values.some(({ typed }) => /^\*+$/.test(typed))) return { kind: 'anyKey' };
       const numbers = values.flatMap(({ text }) => parseTypedNumber(text) ?? []);
       const labels = values.filter(({ text }) => parseTypedNumber(text) === undefined);
       return { kind: field, numbers, ...(labels.length > 0 && { labels }) };

@@ -143,6 +143,10 @@ function compileCondition(
       const labelled = labelTest(table, wanted.labelled ?? []);
       return (shape) => either([numberTest(table, shape, keys, { keys: true }), labelled(shape)]);
     }
+    case 'anyKey':
+      return ({ privateKey, publicKey, key }) =>
+        Math.max(privateKey, publicKey, key) >= 0 &&
+        ((_piece, _at, row) => table.hasKey(row, (handle) => handle !== 0));
     case 'incident': {
       const { events } = wanted;
       return () => events !== undefined && ((_piece, _at, row) => events.has(table, row));

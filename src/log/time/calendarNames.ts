@@ -22,6 +22,12 @@ export function parseMonthName(word: string): number | undefined {
   return found.length === 1 ? found[0] : undefined;
 }
 
+/** Whether a word is the whole name of a month. */
+export function isMonthName(word: string): boolean {
+  known ??= buildCalendarNames();
+  return known.months.flat().includes(normaliseName(word));
+}
+
 /** Whether a word names a day of the week: `Donnerstag`, `Do`, `木`. */
 export function isWeekday(word: string): boolean {
   const name = normaliseName(word);

@@ -95,6 +95,7 @@ function isDecidedByKind({ wanted }: Term): boolean {
     case 'text':
     case 'time':
     case 'key':
+    case 'anyKey':
     case 'session':
     case 'connection':
     case 'seq':

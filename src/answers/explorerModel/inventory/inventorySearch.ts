@@ -63,6 +63,8 @@ function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTe
       return ({ keys }) =>
         keys.some(({ handle, label }) => handles.has(handle) || labels.has(label));
     }
+    case 'anyKey':
+      return ({ keys }) => keys.length > 0;
     default:
       return undefined;
   }

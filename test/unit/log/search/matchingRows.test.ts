@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { findMatchingRows } from '../../../../src/log/search/matchingRows';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
+import { needsLabels } from '../../../../src/log/search/search';
+import { loginText } from '../../../fixtures/loginText';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { AuditLog } from '../../../../src/log/table/auditLog';
@@ -143,5 +145,20 @@ describe('a search in a log @slow', () => {
         assert.deepEqual([...actual], expected, search);
       }),
     );
+  });
+});
+
+describe('key:*', () => {
+  it('finds the events with any handle but 0, and needs no key list', () => {
+    const handles = [
+      '',
+      'Priv/Secret Key Handle : 7\nPublic Key Handle : 0\n',
+      'Priv/Secret Key Handle : 0\nPublic Key Handle : 0\n',
+      'Priv/Secret Key Handle : 0\nPublic Key Handle : 18446744073709551615\n',
+    ];
+    const text = handles.map((lines, sequence) => `${loginText({ sequence }).trim()}\n${lines}`);
+    assert.deepEqual(searchRows(text.join(''), 'key:*'), [1, 3]);
+    assert.deepEqual(searchRows(text.join(''), '-key:5,*'), [0, 2]);
+    assert.equal(needsLabels(parseSearch('key:*', clock)), false);
   });
 });

@@ -49,6 +49,12 @@ describe('the search syntax', () => {
     ['or a |', 'or a |'],
     ['AND', 'AND'],
     ['a AND', 'a'],
+    ['a AND NOT', 'a'],
+    ['(a AND NOT NOT) b', 'a b'],
+    ['a OR NOT', 'a OR'],
+    ['-mark 13', '-mark 13'],
+    ['2 decrypt marc 13', '2 decrypt marc 13'],
+    ['March 13 sept 2', '{time: [March 13]} {time: [sept 2]}'],
     ['--help -or', '--help -or'],
     ['*', '[]'],
   ] as const) {

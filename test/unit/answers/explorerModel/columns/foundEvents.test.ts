@@ -43,6 +43,7 @@ describe("a search in the explorer's columns", () => {
         const picked = pick % log.length;
         const numbers = [
           ['key:', 0],
+          ['key:', '*'],
           ['key:', table.privateKey(picked)],
           ['key:', table.key(picked) ?? table.publicKey(picked)],
           ['session:', table.sessionHandle(picked)],
