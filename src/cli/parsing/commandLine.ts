@@ -183,7 +183,8 @@ function explainUnknownOption(
   const fact = l10n.t('there is no option {0}', quoted(typed));
   const answer = answerOtherOption(typed, next, command);
   if (answer !== undefined) return `${fact}. ${answer}`;
-  const spellings = Object.entries(command.options).flatMap(([name, { choices }]) => [
+  const known = { ...optionsOf(command), ...commonOptions };
+  const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
     `--${name}`,
     ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
   ]);

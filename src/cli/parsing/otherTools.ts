@@ -1,6 +1,7 @@
 /** Answers the words of tail, grep, kubectl, journalctl, the AWS CLI and trivy with ours. */
 import * as l10n from '@vscode/l10n';
 import type { CliCommand } from '../command';
+import { commonOptions } from '../options/commonOptions';
 
 /**
  * Their options, and ours that do the same. The first that the command has is offered; one that begins with
@@ -86,8 +87,9 @@ const commands: Readonly<Record<string, string>> = {
 export function answerOtherOption(
   typed: string,
   next: string | undefined,
-  { name, options: known }: CliCommand,
+  { name, options: own }: CliCommand,
 ): string | undefined {
+  const known = { ...own, ...commonOptions };
   const formats = Object.keys(known.format?.choices?.() ?? {});
   // To trivy, `-f` is the format.
   const wanted = typed === '-f' ? next : typed.slice(2);

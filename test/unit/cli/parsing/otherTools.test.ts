@@ -31,6 +31,8 @@ describe('the options and commands of other tools', () => {
     ['decode a -c 100', 'This command has nothing like it.'],
     ['count a -c', 'This command has nothing like it.'],
     ['logs a', 'Use “cloudhsm-logs fetch GROUP”.'],
+    ['decode a --no-color', 'Use --color never.'],
+    ['tail a --colour', 'Did you mean "--color"?'],
     ['decode a --hold', undefined],
   ] as const) {
     it(`rejects “${line}” with ${answer ?? 'no suggestion'}`, () => {
