@@ -1,5 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { describeAuditName, explainOpcode } from '../../cluster/describe/describeAuditName';
+import {
+  describeAuditName,
+  explainOpcode,
+  explainUnknownOpcode,
+} from '../../cluster/describe/describeAuditName';
 import { describeRule } from '../../cluster/findings/rules/ruleWording';
 import { ClientFailures } from '../../log/client/clientFailures';
 import { clientOutcome } from '../../log/client/lineRoles';
@@ -79,6 +83,7 @@ class ExplainedText {
   /** By title: the opcodes and responses of audit events, and what other harmless lines mean. */
   private readonly audit = new Map<string, Description>();
   private readonly others = new Map<string, Description>();
+  private readonly unknownOpcodes = new Map<string, Description>();
   private isOtherExplained = false;
   /** The sample lines already described. One stands for all lines of its pattern. */
   private readonly seen = new WeakSet<ClientLine>();
@@ -103,6 +108,9 @@ class ExplainedText {
     const opcodes = isFailed ? [] : (line.message.match(/\bCN_\w+\b(?<!_CMD)/g) ?? []);
     const target = line.kind === 'other' ? audit : others;
     for (const one of opcodes.flatMap((word) => describeCode(word))) target.set(one.title, one);
+    const unknown = explainUnknownOpcode(line.message);
+    if (unknown !== undefined && this.unknownOpcodes.size < maxOthers)
+      this.unknownOpcodes.set(unknown.title, unknown);
     const description = isFailed || others.size >= maxOthers ? undefined : describeClientLine(line);
     if (description !== undefined) {
       const isResponse = /^\s*Response\s*:/.test(line.message) && audit.size < maxOthers;
@@ -124,7 +132,7 @@ class ExplainedText {
     const rest = [...audit, ...(failed.length > 0 ? [] : this.others.values())];
     const hasOpcode = /\bCN_\w+/;
     return {
-      descriptions: [...failed, ...rest],
+      descriptions: [...failed, ...this.unknownOpcodes.values(), ...rest],
       isExplained:
         failed.length > 0
           ? isExplained
@@ -140,10 +148,14 @@ function explainCodes(words: readonly string[], set?: ClientCode['set']): Explan
   const note = l10n.t(
     'The meaning depends on where the number appears. A PKCS #11 code follows “returning” or a CKR_ name; an HSM code follows “Response”, “Internal error code” or “Cfm… returned”; an opcode follows its name.',
   );
+  const unknownCodes = words.filter((_, index) => known[index]?.length === 0);
   return {
-    descriptions: known.flat(),
+    descriptions: [
+      ...known.flat(),
+      ...unknownCodes.flatMap((word) => explainUnknownOpcode(word) ?? []),
+    ],
     isExplained: known.some(({ length }) => length > 0),
-    unknownCodes: words.filter((_, index) => known[index]?.length === 0),
+    unknownCodes,
     note: known.some(({ length }) => length > 1) ? note : undefined,
   };
 }

@@ -7,6 +7,10 @@ import { logTypes } from '../../log/reference/logTypes';
 import type { UserNameMeaning, Opcode } from '../../log/reference/opcode';
 import { formatHex } from '../../log/text/exactNumber';
 import { findFieldLabel } from '../../log/syntax/labels';
+import { opcodeByName, opcodeByStem } from '../../log/reference/opcodes';
+import { userTypeByName } from '../../log/reference/userTypes';
+import { joinPhrases } from '../../log/text/phrase';
+import { describeUnknownOpcode } from './describeName';
 
 /** A command type, a log type or a label, alone or as its line prints it: `Log type : USER_AUTH_LOG (7)`. */
 export function describeAuditName(text: string): Description | undefined {
@@ -21,6 +25,25 @@ export function describeAuditName(text: string): Description | undefined {
   const isOfValue = label?.form === 'time' || label?.form === 'response' || label?.form === 'named';
   const fact = label && (!isOfValue || label.id === 'operation') ? fieldFacts[label.id] : undefined;
   return fact && { title: fact.name, facts: [], ...factSentences(fact) };
+}
+
+const opcodeText = /^(?:Opcode\s*:\s*|(?=CN_))([A-Z]\w{0,99})(?:\s*\((0x[\da-f]{1,16})\))?$/i;
+
+/** What the hover says of an opcode that no table has, given its line or its name: `Opcode : CN_NEW (0x1f4)`. */
+export function explainUnknownOpcode(text: string): Description | undefined {
+  const [, typed, hex] = opcodeText.exec(text.trim()) ?? [];
+  const name = typed?.toUpperCase();
+  if (name === undefined || name.endsWith('_CMD')) return undefined;
+  if (opcodeByName(name) ?? opcodeByStem(name) ?? userTypeByName(name)) return undefined;
+  const code = hex === undefined ? undefined : BigInt(hex);
+  const { reference, page } = describeUnknownOpcode({ name, code });
+  const parts = joinPhrases(reference).map((part) => part.text);
+  return {
+    title: l10n.t('Unknown opcode {0}', hex === undefined ? name : `${name} (${hex})`),
+    sentences: [parts.join('')],
+    facts: [],
+    link: page?.url,
+  };
 }
 
 const namedUsers: Readonly<Record<UserNameMeaning, string>> = {

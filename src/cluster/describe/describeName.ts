@@ -65,7 +65,10 @@ function commandsSentence({ causedBy = {} }: Opcode): Phrase {
     : prose('Sent by {0}; in Client SDK 3, by {1}.', current, older);
 }
 
-function describeUnknownOpcode({ name, code }: NamedField): HoverDescription {
+export function describeUnknownOpcode({
+  name,
+  code,
+}: Pick<NamedField, 'name' | 'code'>): HoverDescription {
   const byCode = code === undefined ? undefined : opcodeByCode(code);
   const guess = classifyUnknownOpcode(name);
   return {

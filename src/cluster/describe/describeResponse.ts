@@ -11,7 +11,12 @@ import {
   warningPhrase,
   type HoverDescription,
 } from '../../log/reference/hoverDescription';
-import { responseByCode, responseByText, type HsmResponse } from '../../log/reference/responses';
+import {
+  responseByCode,
+  responseByText,
+  unknownResponseAdvice,
+  type HsmResponse,
+} from '../../log/reference/responses';
 import { formatHex } from '../../log/text/exactNumber';
 import type { Phrase } from '../../log/text/phrase';
 
@@ -19,9 +24,7 @@ export function responseOf({ code, text }: ResponseField): HsmResponse | undefin
   return (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
 }
 
-const unknownFailure = {
-  whatToDo: 'Look the code up with the “Error2String” command of key_mgmt_util.',
-};
+const unknownFailure = { whatToDo: unknownResponseAdvice };
 
 /** A response: for a failure, what usually causes it and what to do. The opcode says what was done. */
 export function describeResponse(response: ResponseField): HoverDescription {

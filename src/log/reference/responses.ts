@@ -26,6 +26,9 @@ const userCheck =
 export const existingUserAdvice =
   'Check with “user list” that every HSM has the user. Then choose another name, or keep the user and set a new password with “user change-password”.';
 
+export const unknownResponseAdvice =
+  'AWS does not publish this code. See what the client logged at that time, in /opt/cloudhsm/run, or ask AWS Support.';
+
 export const wrongUserAdvice = {
   usualCause:
     'The command needs another user. Only admins manage users and only crypto users work with keys. Only its owner can delete, export, share or change a key, except that an admin marks it as trusted.',

@@ -69,10 +69,11 @@ export const userTypes: readonly UserType[] = freezeRows<UserType>([
     name: 'PCO',
     code: 3n,
     short: 'PCO',
-    role: 'partition crypto officer',
-    meaning: 'A partition crypto officer is the officer of one partition of an HSM.',
+    role: 'primary crypto officer',
+    meaning:
+      'The primary crypto officer is the first admin of a cluster, with the same rights as any other.',
     provenance:
-      "The name in an audit log is not known; this one is from the vendor's tool. An AWS page shows PCO as the type of the user admin in listUsers.",
+      "The name in an audit log is not known; this one is from the vendor's tool. The meaning is from an older edition of AWS's guide, and an AWS page shows PCO as the type of the user admin in listUsers.",
     link: userGuide('quorum-authentication-crypto-officers'),
     ...vendorTool,
   },

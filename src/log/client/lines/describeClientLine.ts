@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { adviceFacts, factSentences, type Description } from '../../reference/description';
-import { responseByCode, responseByText } from '../../reference/responses';
+import { responseByCode, responseByText, unknownResponseAdvice } from '../../reference/responses';
 import { printable } from '../../text/printable';
 import { reportsError } from './clientCodes';
 import { memoizeByLine, type ClientCode, type ClientLine } from './clientLine';
@@ -203,7 +203,7 @@ function describeClientCode(code: ClientCode, fact = factOf(code)): Description 
   const unknown =
     code.set === 'pkcs11'
       ? l10n.t('The standard has no return value of this number.')
-      : l10n.t('This code is not known. Try the command Error2String of key_mgmt_util.');
+      : l10n.t(unknownResponseAdvice);
   return { title, sentences: [unknown], facts: [], link: undefined };
 }
 

@@ -23,6 +23,22 @@ describe('the explain command', () => {
     assert.match(stdout, /It is read as CN_CLOSE_SESSION\.\s+Closes one session/);
   });
 
+  it('says what the hover says of an unknown opcode, and exits with 1', async () => {
+    const line = 'Opcode : CN_WRAP_KEY3 (0x1f4)';
+    for (const text of [line, 'cn_wrap_key3', `Sequence No : 0x1\n${line}\n${line}`]) {
+      const { code, stdout } = await explain([text]);
+      assert.equal(code, 1);
+      assert.equal(stdout.match(/^Unknown opcode CN_WRAP_KEY3/gm)?.length, 1);
+      assert.match(stdout, /AWS does not list this opcode\. Category: key \(a guess, from KEY/);
+    }
+    assert.doesNotMatch((await explain(['CN_CRYPTO_USER'])).stdout, /opcode/);
+  });
+
+  it('says where to look for a response that AWS does not publish', async () => {
+    const { stdout } = await explain(['Response : 201:HSM Error: Some new error']);
+    assert.match(stdout, /AWS does not publish this code\. See what the client logged/);
+  });
+
   it('explains a rule by its id', async () => {
     const { code, stdout } = await explain(['few-hsms']);
     assert.equal(code, 0);

@@ -54,7 +54,7 @@ describe('the hover of a field', () => {
       'shows an unknown error response as a failure',
       'Response : 999:HSM Error: NEW',
       'response',
-      /^\*\*Failed[^]*Error2String[^]*0x3e7/,
+      /^\*\*Failed[^]*AWS does not publish this code[^]*0x3e7/,
     ],
     ['says that a label is unknown', 'Shiny new : 1', 'unknown', /Unknown field\*\* · `Shiny new`/],
     [
