@@ -29,7 +29,7 @@ import { watchLargeTabs } from './editor/largeTabs';
 import { watchVisibleEvents } from './editor/colours/visibleEvents';
 import type { ExplorerDocument } from './explorer/explorerSource';
 import { lazy, nextTurn } from './platform/lazy';
-import { registerServers } from './assistants/serverProvider';
+import { registerServers, trackSharing } from './assistants/serverProvider';
 import { LazyTree } from './tree/lazyTree';
 import { waitForSelectedRow } from './tree/selectedRow';
 import { formatErrorForLog } from '../sources/errorText';
@@ -222,6 +222,7 @@ export async function activate({
         await (await workbench()).run('offerExplorer', [uri, head, onEvents]);
     }, logError),
     sharing,
+    trackSharing(workspaceState, sharing.event),
     registerServers(workspaceState, sharing.event, async () =>
       (await workbench()).assistants.buildLaunches(),
     ),

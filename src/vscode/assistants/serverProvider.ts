@@ -39,6 +39,21 @@ export function canRegisterServers(): boolean {
   return hasFunction && !vscode.version.startsWith('1.100.');
 }
 
+/** Keeps the context key that offers Stop Sharing in the palette. */
+export function trackSharing(
+  state: vscode.Memento,
+  onDidChange: vscode.Event<void>,
+): vscode.Disposable {
+  const update = (): void =>
+    void vscode.commands.executeCommand('setContext', 'cloudhsm.isSharing', isSharing(state));
+  if (isSharing(state)) update();
+  return onDidChange(update);
+}
+
+function isSharing(state: vscode.Memento): boolean {
+  return state.get(sharedKey, []).length > 0;
+}
+
 /**
  * Tells VS Code of the servers for shared logs. There are none in Restricted Mode.
  * @param launches called only if something is shared
@@ -52,7 +67,7 @@ export function registerServers(
   return api.lm.registerMcpServerDefinitionProvider(sharedKey, {
     onDidChangeMcpServerDefinitions: onDidChange,
     async provideMcpServerDefinitions() {
-      if (!vscode.workspace.isTrusted || state.get(sharedKey, []).length === 0) return [];
+      if (!vscode.workspace.isTrusted || !isSharing(state)) return [];
       return (await launches()).map(
         ({ label, command, args, env }) =>
           new api.McpStdioServerDefinition(label, command, args, env),

@@ -36,7 +36,7 @@ import { offerRemedy } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from '../ui/progress';
-import { pickCluster } from './pickers/clusterPick';
+import { chooseCluster } from './pickers/clusterPick';
 import { tryOrWarn } from './errorReporting';
 import { confirm, pickItem } from '../ui/prompts';
 import { rangeBetween } from '../platform/openTexts';
@@ -50,7 +50,7 @@ export const queryInsights: CommandFactory =
   async (node?: ClusterNode): Promise<void> => {
     const picked =
       node === undefined
-        ? await pickCluster(context, {
+        ? await chooseCluster(context, {
             title: vscode.l10n.t('Query which cluster?'),
             withSample: false,
           })

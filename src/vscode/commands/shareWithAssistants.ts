@@ -7,7 +7,8 @@ import { mergedName } from '../addresses/tabName';
 import { canRegisterServers } from '../assistants/serverProvider';
 import { connectionNodeOf } from '../tree/nodes';
 import type { CommandFactory, CommandContext } from './context';
-import { withCancellableProgress } from '../ui/progress';
+import { findActiveClusterUri } from './pickers/activeCluster';
+import { lookUpCluster } from './pickers/clusterPick';
 import {
   decodedAddressOf,
   askForLogs,
@@ -15,8 +16,7 @@ import {
   resolveExplorerTarget,
 } from './views/explorerTarget';
 import { confirm, pickItem } from '../ui/prompts';
-import { collectPages } from '../../sources/model/listPage';
-import { type Cluster, clusterFromLogGroup, clusterLabel } from '../../sources/model/logGroup';
+import { type Cluster, clusterLabel } from '../../sources/model/logGroup';
 
 export const shareWithAssistants: CommandFactory = (context) => async (chosen?: LogArgument) => {
   if (!vscode.workspace.isTrusted) {
@@ -25,10 +25,8 @@ export const shareWithAssistants: CommandFactory = (context) => async (chosen?: 
     );
   }
   const title = vscode.l10n.t('Share which logs with assistants?');
-  const logs = await findSharedLogs(
-    context,
-    chosen ? [chosen] : await askForLogs(context, { title }),
-  );
+  const one = chosen ?? (await findActiveClusterUri(context));
+  const logs = await findSharedLogs(context, one ? [one] : await askForLogs(context, { title }));
   if (logs === undefined || !(await askForConsent(context, logs))) return;
   if (!usesRegisteredServers()) {
     await offerConfiguration(context, logs);
@@ -81,15 +79,8 @@ async function findSharedLogs(
   }
   const sources = chosen.flatMap((one) => decodedAddressOf(one).sources);
   const address = parseExplorerUri((await resolveExplorerTarget({ sources, search: '' })).uri);
-  if (address?.kind === 'cluster') {
-    const { connection, logGroup } = address;
-    const clusters = await withCancellableProgress(
-      vscode.l10n.t('Listing the clusters of {0}', connection),
-      (signal) => collectPages(context.sourceOf(connection).clusters(signal)),
-    );
-    const listed = clusters.find((cluster) => cluster.logGroup === logGroup);
-    return sharedCluster(connection, listed ?? clusterFromLogGroup(logGroup));
-  }
+  if (address?.kind === 'cluster')
+    return sharedCluster(address.connection, await lookUpCluster(context, address));
   const files = address?.sources;
   if (files === undefined || files.some(({ scheme }) => scheme !== 'file'))
     throw new HumanError(vscode.l10n.t('Only a cluster, or files on a disk, can be shared.'));

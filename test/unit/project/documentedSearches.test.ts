@@ -36,7 +36,7 @@ const pages = ['README.md', ...readdirSync('docs').map((page) => `docs/${page}`)
 /** The walkthrough introduces a search with “type:”. */
 const ofWalkthrough = Object.entries(JSON.parse(read('package.nls.json')) as Record<string, string>)
   .filter(([key]) => key.startsWith('walkthrough.'))
-  .flatMap(([, text]) => captureAll(text, /\btype: (.+?)\.?$/gm));
+  .flatMap(([, text]) => captureAll(text, /\btype: (.+)$/gm));
 
 async function exploredSample(): Promise<ExplorerModel> {
   const source = new SampleSource();

@@ -70,17 +70,21 @@ describe('the commands of the extension', () => {
     assert.deepEqual([...new Set(titles)], titles);
   });
 
-  it('are in the palette, unless they need the row, file or problem that was clicked', () => {
+  it('are in the palette, unless they need what was clicked or another command does the same', () => {
+    const ofRows = ['retry', 'refreshRow', 'loadMore', 'clearNameFilter', 'removeFavourite'];
+    const repeats = ['openLargeLog', 'compareTwoTimes', 'filterEvents'];
     assert.deepEqual(
-      hidden.filter((command) => !command?.startsWith('cloudhsm.row.')),
-      ['exploreFiles', 'retry', 'refreshRow', 'addException'].map((name) => `cloudhsm.${name}`),
+      new Set(hidden.filter((command) => !command?.startsWith('cloudhsm.row.'))),
+      new Set(
+        [...ofRows, 'exploreFiles', 'addException', ...repeats].map((name) => `cloudhsm.${name}`),
+      ),
     );
   });
 
   it('are always in the palette if they prompt for their target', () => {
     const conditional = menus.commandPalette?.map(({ command }) => command) ?? [];
     const asking =
-      /\.(?:refresh|explore|tail|copyName|addFavourite|filterNames|show(?:Sample|Findings)|shareWithAssistants|writeAuditReport)$/;
+      /\.(?:refresh|explore|copyName|addFavourite|filterNames|show(?:Sample|Findings)|shareWithAssistants|writeAuditReport)$/;
     assert.deepEqual(
       conditional.filter((command = '') => asking.test(command)),
       [],

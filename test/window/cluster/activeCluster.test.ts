@@ -41,7 +41,7 @@ describe('the cluster of the active tab', () => {
     await window().enter('');
   }
 
-  it('is listed first in pickers when the tab shows its health, a raw stream or decoded text', async () => {
+  it('is taken by commands about a cluster, and listed first by those that open a stream', async () => {
     await window().runCommand('CloudHSM: Show Health');
     await window().pick('cluster-b');
     await waitForActiveTab('Health of cluster-b');
@@ -56,24 +56,38 @@ describe('the cluster of the active tab', () => {
     await window().runCommand('CloudHSM: Show as Text');
     await window().waitForEditor('.hsmdecoded');
     await window().runCommand('CloudHSM: Show Health');
-    await pickFirst('cluster-b');
     await waitForActiveTab('Health of cluster-b');
     await window().runCommand('CloudHSM: Why Are There No Logs?');
-    await pickFirst('cluster-b');
     await waitForActiveTab('cluster-b logs');
   });
 
-  it('is listed first in pickers, as is its connection, when the tab shows its CloudTrail events', async () => {
+  it('is taken from its health for the explorer, Live, alarms and queries', async () => {
+    const explorer = new ExplorerPage(window);
+    const waitForPrompt = (hasText: string) =>
+      window().page.locator('.quick-input-title', { hasText }).waitFor();
+    await window().runCommand('CloudHSM: Show Health');
+    await window().pick('cluster-b');
+    await waitForActiveTab('Health of cluster-b');
+    await window().runCommand('CloudHSM: Show Users');
+    await window().page.locator('.tab.active[data-resource-name="cluster-b"]').waitFor();
+    await window().runCommand('CloudHSM: Show Live Events');
+    await explorer.page.locator('.live[aria-pressed="true"]').waitFor();
+    await window().runCommand('CloudHSM: Write Recommended Alarms…');
+    await waitForPrompt('cluster-b');
+    await window().closePrompts();
+    await window().runCommand('CloudHSM: Query with Logs Insights…');
+    await waitForPrompt('Query cluster-b');
+  });
+
+  it('is taken from its CloudTrail events, and for them', async () => {
     await window().runCommand('CloudHSM: Open CloudTrail Events');
     await window().pick('prod');
     await until('the clusters are listed', async () => (await window().pickRows()).length > 2);
     await window().pick('cluster-b');
     await waitForActiveTab('cluster-b CloudTrail');
+    await window().runCommand('CloudHSM: Show Health');
+    await waitForActiveTab('Health of cluster-b');
     await window().runCommand('CloudHSM: Open CloudTrail Events');
-    await until('the connections are listed', async () =>
-      (await window().pickRows()).includes('prod'),
-    );
-    await window().enter('');
-    await pickFirst('cluster-b');
+    await waitForActiveTab('cluster-b CloudTrail');
   });
 });

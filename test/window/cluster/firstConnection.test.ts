@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { type TemporaryFolder, temporaryFolder } from '../../host/temporaryFolder';
@@ -51,7 +51,7 @@ describe('connecting to AWS in the sidebar', () => {
     window.page.getByText(text).filter({ visible: true }).first().waitFor();
   const seed = (region: string, cluster: string) =>
     endpoint.storeIn(region).seed(`/aws/cloudhsm/${cluster}`, 'hsm-a', []);
-  const tick = (region: string) =>
+  const untick = (region: string) =>
     window.page.locator('.quick-input-list').getByText(region).click();
   const topRows = async () =>
     (await window.treeRows())
@@ -81,10 +81,9 @@ describe('connecting to AWS in the sidebar', () => {
     await takePicture(window, 'regions-question');
     assert.equal(endpoint.requests.length, 0);
     await clickButton('Look in All Regions');
-    await tick('eu-west-1');
-    await tick('us-west-2');
+    await untick('sa-east-1');
     await waitForText(
-      'Checked 30 of 34 regions · 1 rejected the keys · 1 denied · 1 did not answer',
+      'Checked 30 of 34 regions · 1 rejected the credentials · 1 denied · 1 did not answer',
     );
     await takePicture(window, 'regions-found');
     await clickButton('Cancel');
@@ -104,6 +103,22 @@ describe('connecting to AWS in the sidebar', () => {
     await window.treeRow('hsm-a4tzqk7wnme');
   });
 
+  it('adds every region that has clusters on Enter', async () => {
+    const regions = ['eu-west-1', 'eu-west-2', 'eu-west-3', 'us-east-2', 'us-west-1', 'us-west-2'];
+    for (const region of regions) seed(region, `cluster-${region}`);
+    await window.runCommand('CloudHSM: Add AWS Connection…');
+    await window.pick('prod');
+    await window.pick('Look in all regions…');
+    await clickButton('Look in All Regions');
+    await waitForText('Checked 34 of 34 regions');
+    await waitForText('6 Selected');
+    await window.page.keyboard.press('Enter');
+    await until('all are added', async () => {
+      const settings = await readFile(window.settingsFile, 'utf8');
+      return regions.every((region) => settings.includes(`prod@${region}`));
+    });
+  });
+
   it('searches all regions from an empty one, and distinguishes no clusters from failed requests', async () => {
     await changeSettings(window, {
       'cloudhsm.connections': [{ name: 'sandbox', region: 'us-gov-west-1' }],
@@ -118,7 +133,7 @@ describe('connecting to AWS in the sidebar', () => {
     await window.page.keyboard.press('Escape');
     endpoint.faults.add({ kind: 'unrecognizedClient' }, { next: 2 });
     await search('No region could be checked');
-    await waitForText('Checked 0 of 2 regions · 2 rejected the keys');
+    await waitForText('Checked 0 of 2 regions · 2 rejected the credentials');
     await takePicture(window, 'regions-unchecked');
     await window.page.keyboard.press('Escape');
     seed('us-gov-east-1', 'cluster-east');

@@ -1,4 +1,5 @@
 import * as assert from 'node:assert/strict';
+import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
 import { plainText } from '../pageText';
 import { takePicture } from '../pictures';
@@ -144,8 +145,10 @@ describe('the sample cluster in the window', () => {
     }
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
     await window().pick(cluster);
-    await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
-    await window().notification('No logs are shared');
+    await until('nothing is left to stop', async () => {
+      const offered = await window().offeredCommands('CloudHSM: with Assistants');
+      return !offered.includes('CloudHSM: Stop Sharing with Assistants…');
+    });
   });
 
   it('opens in the explorer at a click on its top row', async () => {

@@ -19,7 +19,7 @@ import { HumanError } from '../../../sources/humanError';
 import { type Cluster, clusterFromLogGroup } from '../../../sources/model/logGroup';
 import type { CommandFactory, CommandContext } from '../context';
 import { withCancellableProgress } from '../../ui/progress';
-import { pickClusterRow } from '../pickers/rowPick';
+import { chooseClusterRow } from '../pickers/rowPick';
 import { activeLogTextUri, decodedAddressOf, resolveExplorerTarget } from '../views/explorerTarget';
 import { tryOrWarn } from '../errorReporting';
 import { pickItem } from '../../ui/prompts';
@@ -28,7 +28,7 @@ import { pickItem } from '../../ui/prompts';
 export const writeAlarms: CommandFactory =
   (context) => async (chosen?: ClusterNode | HealthNode) => {
     const title = vscode.l10n.t('Write alarms for which cluster?');
-    const node = chosen ?? (await pickClusterRow(context, title, true));
+    const node = chosen ?? (await chooseClusterRow(context, title, true));
     if (node === undefined) return;
     const { cluster, health } = node.kind === 'cluster' ? node : node.parent;
     const known = await withCancellableProgress(

@@ -3,7 +3,7 @@ import { noLogsUri } from '../../addresses/noLogsAddress';
 import type { ClusterNode, ConnectionNode } from '../../tree/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/model/connection';
 import type { CommandFactory, CommandContext } from '../context';
-import { createClusterRanker } from '../pickers/activeCluster';
+import { createClusterRanker, findActiveCluster } from '../pickers/activeCluster';
 import { pickOrType } from '../pickers/pickOrType';
 import { withCancellableProgress } from '../../ui/progress';
 import { pickConnectionRow } from '../pickers/rowPick';
@@ -25,7 +25,7 @@ export const diagnoseMissingLogs: CommandFactory =
     await vscode.commands.executeCommand('markdown.showPreview', uri);
   };
 
-/** The clicked cluster. Otherwise prompts, since a cluster without logs may not be in the tree. */
+/** The clicked or open cluster. Otherwise prompts, since a cluster without logs may not be in the tree. */
 async function askForAddress(
   context: CommandContext,
   node: ClusterNode | ConnectionNode | undefined,
@@ -33,6 +33,8 @@ async function askForAddress(
   if (node?.kind === 'cluster') {
     return { connection: node.connection.name, logGroup: node.cluster.logGroup };
   }
+  const active = node === undefined ? await findActiveCluster(context) : undefined;
+  if (active !== undefined) return active;
   const title = vscode.l10n.t('Why are there no logs?');
   const connection = node ?? (await pickConnectionRow(context, title, false));
   if (connection === undefined) return undefined;

@@ -12,14 +12,16 @@ import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { showAt } from '../goTo/showAt';
 import { withCancellableProgress } from '../../ui/progress';
-import { pickConnectionRow, pickListRow } from '../pickers/rowPick';
+import { findActiveCluster } from '../pickers/activeCluster';
+import { chooseClusterRow, pickConnectionRow, pickListRow } from '../pickers/rowPick';
 import { pickFiles } from '../../ui/prompts';
 
 /** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =
   (context) => async (chosen?: ClusterNode | ConnectionNode) => {
     const title = vscode.l10n.t('Open the CloudTrail events of which clusters?');
-    const node = chosen ?? (await pickListRow(context, title, true));
+    const pick = (await findActiveCluster(context)) === undefined ? pickListRow : chooseClusterRow;
+    const node = chosen ?? (await pick(context, title, true));
     if (node === undefined) return;
     const uri = trailUri({
       kind: 'connection',

@@ -20,13 +20,13 @@ import { askForTarget, proposeFolder, offerToOpen } from '../export/exportTarget
 import { withCancellableProgress } from '../../ui/progress';
 import { withErrorReporting } from '../errorReporting';
 import { showInText } from '../goTo/showAt';
-import { pickClusterRow } from '../pickers/rowPick';
+import { chooseClusterRow } from '../pickers/rowPick';
 
 /** Shows the metrics of a cluster as charts, under one timeline of audit and CloudTrail events. */
 export const showHealth: CommandFactory =
   (context) => async (chosen?: ClusterNode | HealthNode) => {
     const title = vscode.l10n.t('Show the health of which cluster?');
-    const node = chosen ?? (await pickClusterRow(context, title, true));
+    const node = chosen ?? (await chooseClusterRow(context, title, true));
     if (node === undefined) return;
     const { cluster } = node.kind === 'cluster' ? node : node.parent;
     const connection = connectionNodeOf(node)?.name ?? '';

@@ -9,12 +9,11 @@ import { msToUsecs } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
 import { isStoredFile, writeFileAtomically } from '../../files/atomicFiles';
 import type { CommandFactory, CommandContext } from '../context';
-import { pickCluster } from '../pickers/clusterPick';
 import { withCancellableProgress } from '../../ui/progress';
 import { askForReference, rememberReference } from '../record/referencePick';
 import { replayActiveLogs } from '../record/activeRecord';
 import { readSourceSafety } from '../record/sourceSafety';
-import { activeLogUri, findStoredOrigins } from '../record/logOrigins';
+import { activeLogUri, chooseClusterAddress, findStoredOrigins } from '../record/logOrigins';
 import type { LogArgument } from '../views/explorerTarget';
 import { askForTarget, proposeFolder } from './exportTarget';
 import { verifyForReport, writeCheckpoint } from './reportCheckpoints';
@@ -98,8 +97,8 @@ async function chooseReportLogs(
   if (input instanceof vscode.TabInputCustom && input.viewType.startsWith('cloudhsm.explorer'))
     return { uri: input.uri, isCluster: false };
   const title = vscode.l10n.t('Write a report on which cluster?');
-  const picked = await pickCluster(context, { title, withSample: context.showSample.value });
-  return picked && { uri: clusterUri(picked.connection, picked.cluster.logGroup), isCluster: true };
+  const picked = await chooseClusterAddress(context, title);
+  return picked && { uri: clusterUri(picked.connection, picked.logGroup), isCluster: true };
 }
 
 /** A log's path for the report; null for a fetched or unsaved log, which its readers could not open. */

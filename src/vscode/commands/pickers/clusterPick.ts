@@ -4,11 +4,13 @@ import type { ViewedCluster } from '../../health/healthView';
 import { unloggedAmong, unloggedCluster } from '../../tree/resourceState';
 import { sampleConnectionName } from '../../../sources/model/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
-import { collectPages } from '../../../sources/model/listPage';
-import { type Cluster, clusterLabel } from '../../../sources/model/logGroup';
+import { collectPages, findInPages } from '../../../sources/model/listPage';
+import { type Cluster, clusterFromLogGroup, clusterLabel } from '../../../sources/model/logGroup';
 import type { CommandContext } from '../context';
 import { createPick, withFocus } from '../../ui/prompts';
-import { createClusterRanker } from './activeCluster';
+import { withCancellableProgress } from '../../ui/progress';
+import type { ClusterAddress } from '../../addresses/explorerAddress';
+import { createClusterRanker, findActiveCluster } from './activeCluster';
 
 interface Item extends vscode.QuickPickItem {
   readonly connection: string;
@@ -26,6 +28,30 @@ interface ClusterPickOptions {
   readonly withSample: boolean;
   /** Includes clusters that have no log group. */
   readonly withUnlogged?: boolean;
+}
+
+/** Takes the cluster of the active tab, or else asks as `pickCluster` does. */
+export async function chooseCluster(
+  context: PickContext,
+  options: ClusterPickOptions,
+): Promise<ViewedCluster | undefined> {
+  const active = await findActiveCluster(context);
+  if (active === undefined || (active.connection === sampleConnectionName && !options.withSample))
+    return pickCluster(context, options);
+  return { connection: active.connection, cluster: await lookUpCluster(context, active) };
+}
+
+/** Adds the ARN and the size, which an address lacks. A cluster without logs has neither. */
+export async function lookUpCluster(
+  context: PickContext,
+  { connection, logGroup }: ClusterAddress,
+): Promise<Cluster> {
+  const source = context.sourceOf(connection);
+  const listed = await withCancellableProgress(
+    vscode.l10n.t('Listing the clusters of {0}', connection),
+    (signal) => findInPages(source.clusters(signal), (one) => one.logGroup === logGroup),
+  );
+  return listed ?? clusterFromLogGroup(logGroup);
 }
 
 /**

@@ -82,7 +82,7 @@ export async function searchAndPickRegions(
   return pickFromResults(context, connection, search);
 }
 
-/** Lists regions with clusters as they answer. Cancelling the search keeps the list open; closing the list cancels the search. */
+/** Lists and ticks regions with clusters as they answer. Cancelling the search keeps the list open; closing the list cancels the search. */
 async function pickFromResults(
   { connections, log }: RegionContext,
   connection: AwsConnection,
@@ -91,12 +91,15 @@ async function pickFromResults(
   const names = regionsToSearch(connection);
   const results: RegionResult[] = [];
   const pick = createPick(formatTally(results, names.length));
-  pick.placeholder = vscode.l10n.t('Select the regions to add');
+  pick.placeholder = vscode.l10n.t('Press Enter to add the ticked regions');
   pick.canSelectMany = true;
   pick.matchOnDetail = true;
   pick.busy = true;
   const closing = new AbortController();
   const picked = awaitSelection(pick).finally(() => closing.abort());
+  // The window reports ticks late, so its report may lack those of the latest results.
+  const unreported = new Set<vscode.QuickPickItem>();
+  pick.onDidChangeSelection((items) => items.forEach((item) => unreported.delete(item)));
   await withFocus(() => pick.show());
   const show = (result: RegionResult): void => {
     if (closing.signal.aborted) return;
@@ -108,8 +111,11 @@ async function pickFromResults(
     if (outcome !== 'checked') log.warn(vscode.l10n.t('{0} was not checked: {1}', region, reason));
     if (clusters.length === 0) return;
     const { selectedItems, activeItems } = pick; // new items clear both
-    pick.items = [...pick.items, regionItem(result, connections.has({ ...connection, region }))];
-    pick.selectedItems = selectedItems;
+    const isAdded = connections.has({ ...connection, region });
+    const item = regionItem(result, isAdded);
+    if (!isAdded) unreported.add(item);
+    pick.items = [...pick.items, item];
+    pick.selectedItems = [...new Set([...selectedItems, ...unreported])];
     pick.activeItems = activeItems.length > 0 ? activeItems : pick.items.slice(0, 1);
   };
   await withCancellableProgress(vscode.l10n.t('Looking for clusters'), (cancel) => {
@@ -123,13 +129,12 @@ async function pickFromResults(
   return picked;
 }
 
-/** The ticked labels, or else the active one; none on Escape. */
+/** The ticked labels; none on Escape. */
 function awaitSelection(pick: vscode.QuickPick<vscode.QuickPickItem>): Promise<readonly string[]> {
   return new Promise((resolve) => {
     pick.onDidAccept(() => {
-      const chosen = pick.selectedItems.length > 0 ? pick.selectedItems : pick.activeItems;
-      if (chosen.length === 0) return;
-      resolve(chosen.map(({ label }) => label));
+      if (pick.items.length === 0) return;
+      resolve(pick.selectedItems.map(({ label }) => label));
       pick.hide();
     });
     pick.onDidHide(() => {
@@ -149,7 +154,7 @@ function regionItem({ region, clusters }: RegionResult, isAdded: boolean): vscod
 }
 
 const uncheckedCounts: Readonly<Record<Exclude<RegionResult['outcome'], 'checked'>, string>> = {
-  rejected: '{0} rejected the keys',
+  rejected: '{0} rejected the credentials',
   denied: '{0} denied',
   noFips: '{0} without FIPS endpoint',
   silent: '{0} did not answer',
@@ -157,7 +162,7 @@ const uncheckedCounts: Readonly<Record<Exclude<RegionResult['outcome'], 'checked
   cancelled: '{0} cancelled',
 };
 
-/** `Checked 17 of 34 regions · 15 rejected the keys · 2 denied` */
+/** `Checked 17 of 34 regions · 15 rejected the credentials · 2 denied` */
 function formatTally(results: readonly RegionResult[], total: number): string {
   const count = (wanted: string) => results.filter(({ outcome }) => outcome === wanted).length;
   const unchecked = Object.entries(uncheckedCounts)

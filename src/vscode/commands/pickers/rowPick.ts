@@ -6,7 +6,12 @@ import { collectPages } from '../../../sources/model/listPage';
 import type { CommandContext } from '../context';
 import { withCancellableProgress } from '../../ui/progress';
 import { createClusterRanker } from './activeCluster';
-import { listClustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
+import {
+  chooseCluster,
+  listClustersWithoutLogs,
+  noConnectionError,
+  pickCluster,
+} from './clusterPick';
 import { pickItem } from '../../ui/prompts';
 import { clusterLabel } from '../../../sources/model/logGroup';
 
@@ -21,13 +26,25 @@ type RowPickContext = Pick<
 >;
 type Row = ConnectionNode | ClusterNode | StreamNode;
 
-/** @param withUnlogged includes clusters without logs */
-export async function pickClusterRow(
+/**
+ * Takes the cluster of the active tab, or else asks.
+ * @param withUnlogged includes clusters without logs
+ */
+export async function chooseClusterRow(
   context: RowPickContext,
   title: string,
   withUnlogged = false,
 ): Promise<ClusterNode | undefined> {
-  const picked = await pickCluster(context, { title, withSample: true, withUnlogged });
+  const chosen = await chooseCluster(context, { title, withSample: true, withUnlogged });
+  return chosen && context.tree.clusterNode(chosen.connection, chosen.cluster);
+}
+
+/** Asks even if a cluster is open, for commands that open something else. */
+export async function pickClusterRow(
+  context: RowPickContext,
+  title: string,
+): Promise<ClusterNode | undefined> {
+  const picked = await pickCluster(context, { title, withSample: true });
   return picked && context.tree.clusterNode(picked.connection, picked.cluster);
 }
 
@@ -40,12 +57,12 @@ export async function pickStreamRow(
   return cluster && pickOne(context, title, await listStreamNodes(context, cluster));
 }
 
-/** Asks for a cluster, then for the cluster itself or one of its streams. */
+/** Asks for a cluster unless one is open, then for the cluster itself or one of its streams. */
 export async function pickLogRow(
   context: RowPickContext,
   title: string,
 ): Promise<ClusterNode | StreamNode | undefined> {
-  const cluster = await pickClusterRow(context, title);
+  const cluster = await chooseClusterRow(context, title);
   if (cluster === undefined) return undefined;
   return pickOne(context, title, [cluster, ...(await listStreamNodes(context, cluster))]);
 }

@@ -14,6 +14,7 @@ import { isAudit } from '../../platform/languageIds';
 import { findOpenDocument } from '../../platform/openTexts';
 import type { ClusterNode } from '../../tree/nodes';
 import type { CommandContext } from '../context';
+import { findActiveCluster } from '../pickers/activeCluster';
 import { pickCluster } from '../pickers/clusterPick';
 import { clusterFromLogGroup } from '../../../sources/model/logGroup';
 
@@ -42,8 +43,8 @@ export async function chooseLogsToVerify(
   const tabUri = activeLogUri(context);
   if (tabUri === undefined) {
     const title = vscode.l10n.t('Verify which cluster?');
-    const picked = await pickCluster(context, { title, withSample: context.showSample.value });
-    return picked && clusterOrigins({ ...picked, logGroup: picked.cluster.logGroup });
+    const address = await chooseClusterAddress(context, title);
+    return address && clusterOrigins(address);
   }
   const stored = findStoredOrigins(tabUri);
   if (stored === undefined) {
@@ -54,6 +55,17 @@ export async function chooseLogsToVerify(
     );
   }
   return stored;
+}
+
+/** The cluster of the active tab, such as Health, or else one that the user picks. */
+export async function chooseClusterAddress(
+  context: CommandContext,
+  title: string,
+): Promise<ClusterAddress | undefined> {
+  const active = await findActiveCluster(context);
+  if (active !== undefined) return active;
+  const picked = await pickCluster(context, { title, withSample: context.showSample.value });
+  return picked && { connection: picked.connection, logGroup: picked.cluster.logGroup };
 }
 
 /** Where the logs of a tab are stored; undefined if one of them is not saved. */

@@ -18,6 +18,7 @@ import { sampleConnectionName } from '../../../sources/model/connection';
 import type { FileHead } from '../../../sources/files/fileHead';
 import { findCursorEvent } from '../activeLog';
 import type { CommandFactory, CommandContext } from '../context';
+import { findActiveClusterUri } from '../pickers/activeCluster';
 import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
 import {
   activeLogTextUri,
@@ -42,7 +43,7 @@ type BuildRequest = (search: string, context: CommandContext) => TabRequest;
 
 /**
  * Applies a state to the explorer for `chosen`. Defaults to the active explorer, then the active
- * text, then asks.
+ * text or cluster, then asks.
  */
 export async function updateExplorer(
   context: CommandContext,
@@ -54,7 +55,7 @@ export async function updateExplorer(
     tab.request(buildRequest(tab.typedText, context));
     return;
   }
-  const one = chosen ?? activeLogTextUri();
+  const one = chosen ?? activeLogTextUri() ?? (await findActiveClusterUri(context));
   await showExplorer(context, one === undefined ? await askForLogs(context) : [one], buildRequest);
 }
 
@@ -235,8 +236,10 @@ export const openTailed = createExplorerCommand((search) => ({
 
 /** Shows the events of a cluster or stream as they arrive. */
 export const showLiveEvents: CommandFactory = (context) => async (chosen?: LogArgument) => {
+  const explored = context.activeExplorer()?.document;
   const one =
     chosen ??
+    (explored?.address.kind === 'cluster' ? explored.uri : await findActiveClusterUri(context)) ??
     (await pickClusterRow(context, vscode.l10n.t('Show the live events of which cluster?')));
   if (one !== undefined) await updateExplorer(context, () => ({ live: 'on' }), one);
 };
