@@ -6,7 +6,7 @@ import { distinct } from '../../cluster/series';
 import { printable } from '../../log/text/printable';
 import { formatEventCount } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
-import type { ArchiveReport } from '../../sources/archive/archiveReport';
+import type { ArchiveReport, StreamDeletion } from '../../sources/archive/archiveReport';
 import type { Lapse } from '../../sources/archive/lapses';
 import { intersectRanges, mergeRanges, toUsecsRange } from '../../sources/model/timeRange';
 import type { Note, NoteCode } from './note';
@@ -15,17 +15,8 @@ import { type MsRange, msToUsecs, secondMs } from '../../log/time/units';
 /** @param isOffline whether no attempt was made to fetch damaged events again */
 export function archiveNotes(report: ArchiveReport, isOffline = false): readonly Note[] {
   const note = (code: NoteCode, sentence: string): Note => ({ code, file: undefined, sentence });
-  const deleted = report.deleted.filter(({ hasExpired }) => !hasExpired);
   return [
-    ...deleted.map(({ stream, folder, seenAtMs }) => {
-      const sentence = l10n.t(
-        'The log stream {0} was deleted after it was cached, and before its events expired. That was first seen at {1}. Its cached events are read from {2}.',
-        formatStreams([stream]),
-        formatSecond(seenAtMs),
-        printable(folder, 1024),
-      );
-      return { ...note('deleted-stream', sentence), hsm: stream };
-    }),
+    ...report.deleted.flatMap(deletionNote),
     ...report.losses.map(({ stream, folder, events, sha256 }) => {
       const parts = [formatEventCount(events), formatStreams([stream]), printable(folder, 1024)];
       const sentence = isOffline
@@ -41,7 +32,7 @@ export function archiveNotes(report: ArchiveReport, isOffline = false): readonly
     }),
     ...report.unidentified.map((folder) => {
       const sentence = l10n.t(
-        'The file stream.json in {0} is damaged, so that folder may hold a deleted log stream. Restore the file from a backup, or move the folder out of the cache.',
+        'The file stream.json in {0} is damaged or missing, so that folder may hold a deleted log stream. Restore the file from a backup, or move the folder out of the cache.',
         printable(folder, 1024),
       );
       return note('damaged-cache', sentence);
@@ -56,6 +47,29 @@ export function archiveNotes(report: ArchiveReport, isOffline = false): readonly
     }),
     ...lapseMessages(report.lapses).map((sentence) => note('skipped', sentence)),
   ];
+}
+
+function deletionNote({ stream, folder, state, seenAtMs, readAtMs }: StreamDeletion): Note | [] {
+  if (state === 'expired') return [];
+  const fact =
+    state === 'unexpired'
+      ? l10n.t(
+          'The log stream {0} was deleted after it was cached, and before its events expired. That was first seen at {1}.',
+          formatStreams([stream]),
+          formatSecond(seenAtMs),
+        )
+      : l10n.t(
+          'The log stream {0} was deleted between {1} and {2}. It has no end marker, so events after its last reading cannot be ruled out.',
+          formatStreams([stream]),
+          formatSecond(readAtMs),
+          formatSecond(seenAtMs),
+        );
+  return {
+    code: state === 'unexpired' ? 'deleted-stream' : 'unended-stream',
+    file: undefined,
+    sentence: l10n.t('{0} Its cached events are read from {1}.', fact, printable(folder, 1024)),
+    hsm: stream,
+  };
 }
 
 /** One message for each gap, and one for all streams that only may have had events in a lapse. */

@@ -47,6 +47,8 @@ export class InputNotes {
   readonly all: Note[] = [];
   /** What could hide a command from an audit. */
   readonly faults: ArchiveFault[] = [];
+  /** The sentences of the notes that a verdict repeats, because they limit what it covers. */
+  readonly caveats: string[] = [];
   /** For each file that is not read because of an archive, the one that has its bytes. */
   readonly copies = new Map<string, string>();
   /** The SHA-256 of each file that was not read, or only in part. */
@@ -257,6 +259,12 @@ export class InputNotes {
 
   add(code: NoteCode, file: string | undefined, sentence: string): void {
     this.addNote({ code, file, sentence });
+  }
+
+  /** Reports input that is left out by design. That is no fault, and changes no exit code. */
+  addCaveat(sentence: string): void {
+    this.caveats.push(sentence);
+    this.add('skipped', undefined, sentence);
   }
 
   private addNote(note: Note): void {

@@ -1,5 +1,6 @@
 import type { ExpiredTime } from '../../cluster/record/recordLog';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from './namedLog';
 import type { Note } from './note';
@@ -12,6 +13,7 @@ import type { Disk } from './disk';
 import { type Batches, FileReader, type FileReaderOptions } from './fileReader';
 import type { FileVersion } from './fileVersion';
 import type { FileRole } from './folderFiles';
+import { unreadCacheMessages } from './unreadCaches';
 
 /** A log that a command reads. */
 export interface LogFile {
@@ -52,6 +54,7 @@ export interface LogFile {
 interface OperandNotes {
   readonly copies: Map<string, string>;
   add(code: 'repeated', file: undefined, sentence: string): void;
+  addCaveat(sentence: string): void;
   again(file: string): void;
   foundIn(folder: string, file: string): void;
   listed(file: string, listing: Listing): void;
@@ -149,19 +152,26 @@ async function openCaches(
   return logs;
 }
 
-/** Lists an operand's files and, if none of them is a log, the folders of the cached streams in it. */
+/**
+ * Lists an operand's files and the folders of the cached streams in it. Those are `unreadStreams` if one of the files
+ * is a log, or if they are in an archive, since a cache is read in place.
+ */
 export async function expandOperand(
   operand: string,
   disk: Disk,
   beside?: readonly string[],
-): Promise<Record<'files' | 'cachedStreams', readonly string[]>> {
+): Promise<Record<'files' | 'cachedStreams' | 'unreadStreams', readonly string[]>> {
   const cachedStreams: string[] = [];
-  const files = await disk.filesOf(operand, beside, (folder) => cachedStreams.push(folder));
-  if (cachedStreams.length === 0) return { files, cachedStreams };
+  const unreadStreams: string[] = [];
+  const files = await disk.filesOf(operand, beside, (folder) =>
+    (findEnclosingArchive(folder) === undefined ? cachedStreams : unreadStreams).push(folder),
+  );
+  if (cachedStreams.length === 0) return { files, cachedStreams, unreadStreams };
   const others = files.filter((file) => file !== operand);
   for (const file of others)
-    if ((await probeFile(file, disk)).endsWith('-log')) return { files, cachedStreams: [] };
-  return { files: others, cachedStreams };
+    if ((await probeFile(file, disk)).endsWith('-log'))
+      return { files, cachedStreams: [], unreadStreams: [...cachedStreams, ...unreadStreams] };
+  return { files: others, cachedStreams, unreadStreams };
 }
 
 /** Expands the operands, without files that were already found by another path or in an archive. */
@@ -172,10 +182,12 @@ async function findDistinctFiles(
   isInUse: OtherInputs['isInUse'],
 ): Promise<{ files: readonly FoundFile[]; cached: ReadonlyMap<string, string> }> {
   const cached = new Map<string, string>();
+  const unread: string[] = [];
   const seen = new Set<string>();
   const found: FoundFile[] = [];
   for (const operand of operands) {
-    const { files, cachedStreams } = await expandOperand(operand, disk, operands);
+    const { files, cachedStreams, unreadStreams } = await expandOperand(operand, disk, operands);
+    for (const folder of unreadStreams) if (isInUse?.(folder) !== true) unread.push(folder);
     for (const folder of cachedStreams) if (isInUse?.(folder) !== true) cached.set(folder, operand);
     for (const file of files) {
       const identity = file === '-' ? undefined : disk.identify?.(file);
@@ -189,6 +201,7 @@ async function findDistinctFiles(
       found.push({ file, identity });
     }
   }
+  for (const sentence of unreadCacheMessages(unread, [...cached.keys()])) notes.addCaveat(sentence);
   const copies = await findArchiveCopies(found, disk, (file) => probeFile(file, disk));
   for (const [copy, file] of copies) notes.copies.set(copy, file);
   if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));

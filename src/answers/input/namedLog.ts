@@ -81,6 +81,8 @@ export interface LogInput {
   readonly faults: readonly Fault[];
   /** The files read with it that are not logs. This list grows too. */
   readonly skipped: readonly string[];
+  /** Sentences on what was left out of that reading, such as a cache. */
+  readonly caveats: readonly string[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** The checksum of the bytes that were read; undefined if they cannot be read again. */

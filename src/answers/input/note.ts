@@ -35,6 +35,8 @@ export const noteKinds = {
   'cut-list': { exitCode: 0, effect: 'cut-list' },
   'next-page': { exitCode: 0, effect: 'next-page' },
   'deleted-stream': { exitCode: 0, effect: 'deleted-stream' },
+  /** A deleted stream whose known events had all expired, but which has no end marker. */
+  'unended-stream': { exitCode: 0, effect: 'unended-stream' },
   /** Events of `--cache` that are damaged, and that CloudWatch no longer has. */
   'damaged-cache': { exitCode: 2, effect: 'damaged-cache' },
   /** Text between events. `findStrayFaults` finds what could be an event. */

@@ -99,6 +99,7 @@ class ReadInput implements LogInput {
   readonly unread;
   readonly faults;
   readonly skipped;
+  readonly caveats;
   readonly safety;
   private readonly version;
 
@@ -113,6 +114,7 @@ class ReadInput implements LogInput {
     this.unread = notes.begin(file.name).unread;
     this.faults = notes.faults;
     this.skipped = notes.skipped.names;
+    this.caveats = notes.caveats;
     this.safety = file.safety;
     this.version = file.version;
   }

@@ -60,6 +60,7 @@ export function* auditLogs(
   const safetyObserved =
     safety === undefined ? [] : [observeLogSafety(safety, record, isPartial, period.from)];
   const copied: readonly Fault[] = safety?.clusterCalls.mayBeCopy ? [{ kind: 'copied-group' }] : [];
+  const caveats = [...new Set(set.logs.flatMap(({ input }) => input?.caveats ?? []))];
   const scope = {
     readAtUsecs: set.readAtUsecs,
     ...period,
@@ -70,6 +71,7 @@ export function* auditLogs(
       ...safetyObserved,
       ...(safety ? [] : [observeWithoutAws(record)]),
       ...observed,
+      { rules: [], notes: caveats },
     ],
   };
   const verdict = yield* buildVerdict(record, rules, scope);

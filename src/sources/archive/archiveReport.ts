@@ -2,7 +2,7 @@ import type { DirectoryOptions } from '../cache/cacheDirectory';
 import { endOfTimeMs } from '../model/timeRange';
 import { type Deletion, readDeletion } from './deletions';
 import type { ArchivedStream } from './eventArchive';
-import { findLapses, type Lapse } from './lapses';
+import { findLapses, type Lapse, lastReadingMs } from './lapses';
 import { type ArchiveLoss, checkLeftovers, findLoss } from './losses';
 import { renewTally } from './tallies';
 
@@ -11,26 +11,30 @@ interface StreamFolder {
   readonly folder: string;
 }
 
+export interface StreamDeletion extends StreamFolder, Deletion {
+  /** Unix ms. */
+  readonly lastEventTime: number;
+  readonly readAtMs: number;
+}
+
 /** What an archive lacks, found in the same way with and without the service. */
 export class ArchiveReport {
   readonly lapses: Lapse[] = [];
-  /** `lastEventTime` is in Unix ms. */
-  readonly deleted: (StreamFolder & Deletion & { readonly lastEventTime: number })[] = [];
+  readonly deleted: StreamDeletion[] = [];
   readonly losses: (StreamFolder & ArchiveLoss)[] = [];
   /** Texts whose events are left out, because they have no index. */
   readonly leftovers: { readonly stream: string; readonly file: string }[] = [];
-  /** The folders whose label is damaged. */
+  /** The folders whose label is damaged or lost. */
   readonly unidentified: string[] = [];
 
   /** @returns whether the stream is recorded as deleted */
-  async addDeletion(
-    { files }: DirectoryOptions,
-    { stream, cache }: ArchivedStream,
-  ): Promise<boolean> {
+  async addDeletion({ files }: DirectoryOptions, archived: ArchivedStream): Promise<boolean> {
+    const { stream, cache } = archived;
     const deletion = await readDeletion(files, cache.folder);
     if (deletion === undefined) return false;
     const lastEventTime = (await cache.lastTimeMs(endOfTimeMs)) ?? 0;
-    this.deleted.push({ stream: stream.name, folder: cache.folder, lastEventTime, ...deletion });
+    const times = { lastEventTime, readAtMs: lastReadingMs(archived) };
+    this.deleted.push({ stream: stream.name, folder: cache.folder, ...times, ...deletion });
     return true;
   }
 

@@ -1,7 +1,11 @@
 /** Records that a cached stream was deleted. That is judged once, because sooner or later all its events have expired. */
 import * as path from 'node:path';
+import { hasAuditEvents } from '../../log/client/indexing/clientIndex';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
-import { endOfTimeMs } from '../model/timeRange';
+import type { StreamCache } from '../cache/streamCache';
+import type { StoredEvent } from '../model/logGroup';
+import { isEndMarker } from '../model/storedEvents';
+import { allTime, endOfTimeMs } from '../model/timeRange';
 import type { ArchivedStream } from './eventArchive';
 import type { Expiry } from './expiry';
 import { recordLapses } from './lapses';
@@ -10,11 +14,17 @@ import { findLoss } from './losses';
 export interface Deletion {
   /** When a run first saw it, Unix ms. */
   readonly seenAtMs: number;
-  /** Whether all known events of the stream had expired by then. */
-  readonly hasExpired: boolean;
+  /**
+   * - `unexpired`: some of its known events had not expired by then
+   * - `unended`: all had, but no end marker shows that none followed
+   * - `expired`: all had, and it had ended or was no audit log. Up to 0.7.0, this included `unended`
+   */
+  readonly state: (typeof states)[number];
 }
 
-const markerName = /^deleted-(\d{1,15})-(expired|unexpired)$/;
+const states = ['unexpired', 'unended', 'expired'] as const;
+
+const markerName = new RegExp(`^deleted-(\\d{1,15})-(${states.join('|')})$`);
 
 const listedName = /^listed-(\d{1,15})$/;
 
@@ -23,10 +33,9 @@ export async function readDeletion(
   folder: string,
 ): Promise<Deletion | undefined> {
   const [first = ''] = (await files.list(folder)).filter((name) => markerName.test(name)).sort();
-  const [, seenAt, state] = markerName.exec(first) ?? [];
-  return state === undefined
-    ? undefined
-    : { seenAtMs: Number(seenAt), hasExpired: state === 'expired' };
+  const [, seenAt, name] = markerName.exec(first) ?? [];
+  const state = states.find((one) => one === name);
+  return state && { seenAtMs: Number(seenAt), state };
 }
 
 export async function recordDeletion(
@@ -35,9 +44,18 @@ export async function recordDeletion(
   expiry: Expiry,
   nowMs: number,
 ): Promise<void> {
-  const { cache, countedBeforeMs } = archived;
-  if ((await readDeletion(files, cache.folder)) !== undefined) return;
+  const { folder } = archived.cache;
+  if ((await readDeletion(files, folder)) !== undefined) return;
   await recordLapses(files, archived, expiry);
+  const state = await judgeDeletion(files, archived, expiry);
+  await createMarker(files, folder, `deleted-${Math.floor(nowMs)}-${state}`);
+}
+
+async function judgeDeletion(
+  files: CacheFiles,
+  { cache, countedBeforeMs }: ArchivedStream,
+  { expiredBefore }: Expiry,
+): Promise<Deletion['state']> {
   const listed = (await files.list(cache.folder)).map((name) =>
     Number(listedName.exec(name)?.[1] ?? -1),
   );
@@ -47,8 +65,18 @@ export async function recordDeletion(
   );
   // Without a tally, nothing shows how recent the events of a damaged file were.
   const isKnown = countedBeforeMs > 0 || (await findLoss(files, cache)) === undefined;
-  const state = isKnown && last < expiry.expiredBefore ? 'expired' : 'unexpired';
-  await createMarker(files, cache.folder, `deleted-${Math.floor(nowMs)}-${state}`);
+  if (!isKnown || last >= expiredBefore) return 'unexpired';
+  const event = await findLastAuditEvent(cache);
+  return event === undefined || isEndMarker(event) ? 'expired' : 'unended';
+}
+
+async function findLastAuditEvent(cache: StreamCache): Promise<StoredEvent | undefined> {
+  for (const part of cache.splitAtSegments(allTime).toReversed()) {
+    const events = await cache.collect(part);
+    const last = events.findLast((one) => isEndMarker(one) || hasAuditEvents(one.message));
+    if (last !== undefined) return last;
+  }
+  return undefined;
 }
 
 /** For a stream that is listed. Another run may have listed the streams just before this one was created. */

@@ -10,7 +10,7 @@ import {
   textFileName,
 } from '../cache/segment';
 import { inUseMs, CacheDirectory } from '../cache/cacheDirectory';
-import { createMarker, ifMissing, isDiskFull } from '../cache/cacheFiles';
+import { type CacheFiles, createMarker, ifMissing, isDiskFull } from '../cache/cacheFiles';
 import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../cache/streamLabel';
 import type { StreamCache } from '../cache/streamCache';
 import type { KnownStream } from '../model/logGroup';
@@ -31,7 +31,7 @@ export interface ArchivedStream extends Tallies {
  * derived from the files in every run, so a killed run forgets none.
  */
 export class EventArchive extends CacheDirectory {
-  /** The paths of the folders whose label is damaged, and has not been written again. */
+  /** The paths of the folders whose label is damaged or lost, and has not been written again. */
   readonly unidentified = new Set<string>();
   /** Whether this run has found a damaged segment. */
   hasNewDamage = false;
@@ -44,6 +44,8 @@ export class EventArchive extends CacheDirectory {
   ): Promise<ArchivedStream> {
     const { files } = this.options;
     const folder = path.join(this.options.folder, name);
+    // Its stream is known, even if the service gives too little of it for a label.
+    this.unidentified.delete(folder);
     const tallies = await readTallies(files, folder);
     const names = await files.list(folder);
     // The markers of 0.6.0 are empty, and some tools leave empty files out of a copy.
@@ -81,7 +83,7 @@ export class EventArchive extends CacheDirectory {
 
   protected override async readLabel(folder: string): Promise<StreamLabel | undefined> {
     try {
-      return await readLabel(this.options.files, folder);
+      return await readArchivedLabel(this.options.files, folder);
     } catch (error) {
       if (!(error instanceof DamagedLabel)) throw error;
       this.unidentified.add(folder);
@@ -93,6 +95,21 @@ export class EventArchive extends CacheDirectory {
     const { files, newId } = this.options;
     await files.rename(file, `${file}.${newId()}${setAsideSuffix}`).catch(ifMissing(undefined));
   }
+}
+
+/**
+ * Returns undefined for a folder of 0.1.0, which has neither a label nor a tally.
+ * @throws DamagedLabel also if the label is lost, or the error of the file system
+ */
+export async function readArchivedLabel(
+  files: CacheFiles,
+  folder: string,
+): Promise<StreamLabel | undefined> {
+  // A concurrent run writes the label first, so it is read last.
+  const { countedBeforeMs } = await readTallies(files, folder);
+  const label = await readLabel(files, folder);
+  if (label === undefined && countedBeforeMs > 0) throw new DamagedLabel(folder);
+  return label;
 }
 
 /**

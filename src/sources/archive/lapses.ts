@@ -3,7 +3,7 @@
  * removed. It is recorded before the stream is fetched, because afterwards the time looks like any other without events.
  */
 import * as path from 'node:path';
-import { rebootCounterOf, sequenceOf } from '../model/storedEvents';
+import { isEndMarker, rebootCounterOf, sequenceOf } from '../model/storedEvents';
 import type { StoredEvent } from '../model/logGroup';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
 import { settleMs, type StreamCache } from '../cache/streamCache';
@@ -29,6 +29,11 @@ const formerMarkerName = /^expired-(\d+)$/;
 export function findUnreadTimes({ cache, countedBeforeMs }: ArchivedStream): readonly MsRange[] {
   const unread = cache.rangesToFetch(allTime, () => 0);
   return unread.flatMap((part) => subtractRanges(part, [{ from: 0, to: countedBeforeMs }]));
+}
+
+/** When a stream was last read, Unix ms. 0 if it never was. */
+export function lastReadingMs(archived: ArchivedStream): number {
+  return findUnreadTimes(archived).at(-1)?.from ?? 0;
 }
 
 export async function recordLapses(
@@ -108,7 +113,7 @@ function isFirstEvent(event: StoredEvent | undefined, lapsedFrom: number): boole
 
 /** Whether nothing can lie between two events, or after the last. */
 function isComplete(last: StoredEvent, next: StoredEvent | undefined): boolean {
-  if (next === undefined) return /^Opcode\s*:\s*END_MARKER_OPCODE\b/m.test(last.message);
+  if (next === undefined) return isEndMarker(last);
   const sequence = sequenceOf(last);
   const isSameBoot = rebootCounterOf(last) === rebootCounterOf(next);
   return sequence !== undefined && isSameBoot && sequenceOf(next) === sequence + 1n;

@@ -4,13 +4,13 @@ import { getOrAdd } from '../../log/collections/maps';
 import type { MsRange } from '../../log/time/units';
 import { diskDirectory } from '../cache/cacheDirectory';
 import { nodeCacheFiles } from '../cache/cacheFiles';
-import { DamagedLabel, groupKey, readLabel, type StreamLabel } from '../cache/streamLabel';
+import { DamagedLabel, groupKey, type StreamLabel } from '../cache/streamLabel';
 import { mergeCachedStreams, type StreamEvent } from '../fetch/streamMerge';
 import { type Cluster, clusterFromLogGroup } from '../model/logGroup';
 import { allTime, subtractRanges } from '../model/timeRange';
 import { ArchiveReport } from './archiveReport';
-import { type ArchivedStream, EventArchive } from './eventArchive';
-import { findUnreadTimes } from './lapses';
+import { type ArchivedStream, EventArchive, readArchivedLabel } from './eventArchive';
+import { findUnreadTimes, lastReadingMs } from './lapses';
 import { createOverlayFiles } from './overlayFiles';
 
 /** The cached streams of one log group. The other members are set before the first event is yielded. */
@@ -41,7 +41,7 @@ export class OfflineArchive {
     const archives = new Map<string, OfflineArchive>();
     for (const folder of folders) {
       // Any other error comes again when the events are read.
-      const found: unknown = await readLabel(nodeCacheFiles, folder).catch(
+      const found: unknown = await readArchivedLabel(nodeCacheFiles, folder).catch(
         (error: unknown) => error,
       );
       const label = found instanceof Error ? undefined : (found as StreamLabel | undefined);
@@ -80,7 +80,7 @@ export class OfflineArchive {
     const hasLoss = await report.addLosses(directory, archived);
     if (await report.addDeletion(directory, archived)) return archived;
     const unread = findUnreadTimes(archived);
-    const time = unread.at(-1)?.from ?? 0;
+    const time = lastReadingMs(archived);
     if (time > (this.lastReadings.get(name) ?? 0)) this.lastReadings.set(name, time);
     const holes = (time > 0 ? unread.slice(0, -1) : unread).flatMap((part) =>
       subtractRanges(part, lapsed),

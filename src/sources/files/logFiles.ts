@@ -14,7 +14,9 @@ const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html', 'checkpoi
 
 const gitEntries = ['HEAD', 'objects', 'refs'];
 /** A file that a stream in our cache has beside its label. */
-const cachedFileName = /^used$|^held-\d|^\d[\d_]+_[\w-]+\.index/;
+const cachedFileName = /^used$|^\d[\d_]+_[\w-]+\.index/;
+/** Shows a cached stream even if its label is lost. */
+const tallyFileName = /^held-\d+-before-\d/;
 
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([
@@ -73,8 +75,7 @@ async function* walkPath(
   seen.add(real);
   const streams = await findCachedStreams(given, names, archives);
   if (streams !== undefined) {
-    // A cache is read in place, so not from an archive.
-    if (archives.at(given) === undefined) for (const folder of streams) onCachedStream?.(folder);
+    for (const folder of streams) onCachedStream?.(folder);
     return;
   }
   const besides = (await isEvidence(given, names, archives)) ? besidesEvidence : [];
@@ -92,15 +93,16 @@ async function findCachedStreams(
   names: readonly string[],
   archives: Archives,
 ): Promise<readonly string[] | undefined> {
-  const isLabelled = (entries: readonly string[]): boolean =>
-    entries.includes('stream.json') && entries.some((name) => cachedFileName.test(name));
-  if (isLabelled(names)) return [folder];
+  const isStream = (entries: readonly string[]): boolean =>
+    entries.some((name) => tallyFileName.test(name)) ||
+    (entries.includes('stream.json') && entries.some((name) => cachedFileName.test(name)));
+  if (isStream(names)) return [folder];
   if (path.basename(path.resolve(folder)) !== cacheFolder) return undefined;
   const streams: string[] = [];
   for (const name of names.toSorted()) {
     const inner = path.join(folder, name);
     // The oldest caches have no labels.
-    if (/^[\da-f]{32}$/.test(name) || isLabelled((await listEntries(inner, archives)) ?? []))
+    if (/^[\da-f]{32}$/.test(name) || isStream((await listEntries(inner, archives)) ?? []))
       streams.push(inner);
   }
   return streams;

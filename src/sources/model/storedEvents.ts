@@ -22,6 +22,11 @@ export function rebootCounterOf({ message }: StoredEvent): number | undefined {
   return digits === undefined ? undefined : parseInt(digits, 16);
 }
 
+/** Whether it is the last event of a deleted HSM. Only the first opcode counts, since a user name can say anything. */
+export function isEndMarker({ message }: StoredEvent): boolean {
+  return /^Opcode\s*:\s*(\w*)/m.exec(message)?.[1] === 'END_MARKER_OPCODE';
+}
+
 /** Parses the event's own time and sequence number, if present. */
 function parseSortKey(event: StoredEvent): SortKey {
   const { timestamp, message } = event;

@@ -16,6 +16,7 @@ export type FaultKind =
   | 'mixed-hsms'
   | 'stray-text'
   | 'deleted-stream'
+  | 'unended-stream'
   | 'damaged-cache'
   | 'copied-group'
   | 'damaged-file'

@@ -76,8 +76,10 @@ function groupFaults(
     const { kind, hsm = '' } = all[0].fault;
     const files = distinct(all.map(({ fault }) => (hsmOf(fault) ? undefined : fileOf(fault))));
     const isGuess = kind === 'mixed-hsms' || (kind === 'renumbered' && isGuessedName(hsm));
+    // Nothing shows that such a stream has lost an event.
+    const level = kind === 'unended-stream' ? 'medium' : undefined;
     const finding: Finding<FaultRow> = {
-      ...gradeFinding(rule, [isGuess && 'excerpt']),
+      ...gradeFinding(rule, [isGuess && 'excerpt'], level),
       fault: kind,
       rows: all,
       joins: 'none',

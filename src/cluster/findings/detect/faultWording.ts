@@ -51,6 +51,11 @@ const faultTexts: Readonly<Record<FaultKind, FaultText>> = {
     'Find out in CloudTrail who deleted it, and keep its folder in the cache as evidence.',
     'A planned clean-up of old log streams.',
   ],
+  'unended-stream': [
+    'the log stream was deleted, and may have had later events',
+    'Find out in CloudTrail who deleted it, and whether its HSM was still running.',
+    'A clean-up of the empty stream of an HSM that is gone.',
+  ],
   'damaged-cache': [
     'part of the cache is damaged, and cannot be fetched again',
     'Copy a backup of the cache over it. If there is none, keep the damaged files as evidence.',

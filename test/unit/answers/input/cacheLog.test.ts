@@ -3,6 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { FileReading } from '../../../../src/answers/loaders/fileReading';
 import { cacheFolder } from '../../../../src/sources/files/pathNames';
+import { zipOf } from '../../../fixtures/archives';
 import { numberedEvent } from '../../../fixtures/clusterTab';
 import { projectRoot } from '../../../host/projectPaths';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
@@ -36,6 +37,7 @@ describe('a cache as an input', () => {
     ['cache-0.4.0', 5],
     ['cache-0.5.0', 4],
     ['cache-0.6.0', 11],
+    ['cache-0.7.0', 11],
   ] as const) {
     it(`reads the released ${fixture}, says when it was filled, and changes nothing`, async () => {
       addFixture(fixture);
@@ -106,6 +108,69 @@ describe('a cache as an input', () => {
     assert.deepEqual([(await decodeAndCount()).events, (await decodeAndCount()).code], [5, 0]);
     fs.writeFileSync(path.join(folder.path, 'hsm-b.log'), numberedEvent(1e12, 0).message);
     assert.equal((await decodeAndCount()).events, 1);
+  });
+
+  const addTicket = (): string => {
+    const ticket = path.join(folder.path, 'ticket.txt');
+    fs.writeFileSync(ticket, `See this event:\n\n${numberedEvent(1e12, 0).message}`);
+    return ticket;
+  };
+  const unread = /The cache in \S+cloudhsm-logs-cache was not read, because there are log files/;
+
+  for (const format of ['text', 'sarif', 'md', 'html'])
+    it(`is named on standard error and in an audit as ${format}, if a log beside it is read instead`, async () => {
+      addFixture('cache-0.4.0');
+      addTicket();
+      const { code, stdout, stderr } = await runOnDisk(['audit', folder.path, '--format', format]);
+      assert.equal(code, 0);
+      for (const text of [stdout, stderr]) assert.match(text, unread);
+    });
+
+  it('is not called unread if it is also given by its own path', async () => {
+    addFixture('cache-0.4.0');
+    addTicket();
+    const cache = path.relative(process.cwd(), path.join(folder.path, cacheFolder));
+    const { stdout, stderr } = await runOnDisk([
+      'decode',
+      folder.path,
+      cache,
+      '--format',
+      'ndjson',
+    ]);
+    assert.equal(stdout.split('\n').length - 1, 6);
+    assert.doesNotMatch(stderr, /was not read/);
+  });
+
+  it('is named if it is in an archive, where it cannot be read', async () => {
+    const archive = path.join(folder.path, 'kept.zip');
+    const members = {
+      [`${cacheFolder}/${'a'.repeat(32)}/stream.json`]: '{}',
+      'hsm-b.log': numberedEvent(1e12, 0).message,
+    };
+    fs.writeFileSync(archive, zipOf(members));
+    const { events, code, stderr } = await decodeAndCount(archive);
+    assert.deepEqual([events, code], [1, 0]);
+    assert.match(stderr, /The cache in \S+kept\.zip\S+ was not read\. To read it, unpack/);
+  });
+
+  it('exits with 2 if a stream has a tally but no stream.json, and still reads its events', async () => {
+    addFixture('cache-0.7.0');
+    const [label = ''] = files(/9a1c01ff\w+.stream\.json$/);
+    fs.rmSync(label);
+    for (const [operand, expected] of [
+      [folder.path, 11],
+      [path.dirname(label), 3],
+    ] as const) {
+      const { events, code, stderr } = await decodeAndCount(operand);
+      assert.deepEqual([events, code], [expected, 2]);
+      assert.match(stderr, /stream\.json in \S+9a1c01ff\w+ is damaged or missing/);
+    }
+  });
+
+  it('keeps the incident that 0.7.0 found in it, and finds no other', async () => {
+    addFixture('cache-0.7.0');
+    const { stdout } = await runOnDisk(['audit', folder.path]);
+    assert.deepEqual(stdout.match(/not-audited-\w+/g), ['not-audited-dce9947f']);
   });
 
   it('refuses to be verified against itself under another path', async () => {

@@ -147,24 +147,34 @@ describe('--cache @slow', () => {
     assert.equal((await runCached()).stdout, whole.stdout);
   });
 
-  for (const [what, extraDays, isReported] of [
-    ['reports a stream that was deleted before its events expired', 1, true],
-    ['does not report a stream that was deleted after its events expired', -1, false],
+  for (const [what, extraDays, finding] of [
+    [
+      'reports a stream that was deleted before its events expired as high',
+      1,
+      /^high: .*the log stream was deleted \[/m,
+    ],
+    [
+      'reports a stream without an end marker that was deleted later as medium',
+      -1,
+      /^medium: .*the log stream was deleted, and may have had later events/m,
+    ],
   ] as const) {
     it(`${what}, in later runs and offline too`, async () => {
       deliver(busiest.events);
       await runCached();
       endpoint.store.deleteStream(group, busiest.name);
       const ageDays = Math.floor((Date.now() - busiest.events.at(-1)!.timestamp) / 86_400_000);
-      const audit = ['audit', '--format', 'sarif'];
+      const audit = ['audit'];
       const results = [];
       for (const days of [ageDays + extraDays, 1]) {
         endpoint.store.group(group).retentionInDays = days;
         results.push(await runCached(audit));
       }
       results.push(await runOnDisk([...audit, folder.path]));
-      for (const { stdout } of results)
-        assert.equal(stdout.includes('the log stream was deleted'), isReported);
+      for (const { stdout, stderr } of results) {
+        assert.match(stdout, finding);
+        assert.equal(stderr.includes('before its events expired'), extraDays > 0);
+      }
     });
   }
 

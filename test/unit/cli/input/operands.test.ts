@@ -71,7 +71,10 @@ describe('a name that could be a folder or a cluster @slow', () => {
       assert.deepEqual([code, endpoint.requests.length > before], [0, asksAws]);
     }
     await save(id);
-    assert.match((await run('summary', id)).stderr, /^[^\n]*reading the local folder[^\n]*\n$/);
+    assert.match(
+      (await run('summary', id)).stderr,
+      /^.*reading the local folder.*\n.*cache in .* was not read.*\n$/,
+    );
   });
 
   it('is read without the files of the cache, even if the cache is in or among the operands', async () => {

@@ -8,6 +8,7 @@ import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
 import { listAllStreams } from '../../../../src/sources/model/logSource';
 import { durableCacheFiles, nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
 import type { Endpoint } from '../../../endpoint/server';
+import { clientRecord } from '../../../fixtures/clientLines';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { eagerRates } from '../../../fixtures/eagerRates';
@@ -168,7 +169,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
   it('reports a deleted stream even if its folder is damaged', async () => {
     endpoint.store.deleteStream(group, 'hsm-a');
     for (const text of filesEnding('.text')) fs.truncateSync(text);
-    assert.equal((await read()).deleted[0]!.hasExpired, false);
+    assert.equal((await read()).deleted[0]!.state, 'unexpired');
     filesEnding('stream.json').forEach(overwrite);
     assert.match((await read()).damage[0]!.sentence, /may hold a deleted log stream/);
   });
@@ -244,7 +245,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     streams.delete('hsm-a');
     for (const _night of [1, 2]) {
       const { count, deleted } = await read();
-      assert.deepEqual([count, deleted[0]!.hasExpired], [30, false]);
+      assert.deepEqual([count, deleted[0]!.state], [30, 'unexpired']);
       clock.time += 10 * dayMs;
     }
     streams.set('hsm-a', stream);
@@ -258,7 +259,53 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     retain(365);
     await read();
     endpoint.store.deleteStream(group, 'hsm-a');
-    assert.equal((await read()).deleted[0]!.hasExpired, true);
+    assert.equal((await read()).deleted[0]!.state, 'unended');
+  });
+
+  const endMarker = (text: string): string =>
+    text.replace(/CN_MGMT.*/, 'SPECIAL (0xffff)').replace(/CN_APP.*/, 'END_MARKER_OPCODE (0xffff)');
+  const unchanged = (text: string): string => text;
+  const clientLine = (): string => clientRecord();
+  for (const [what, rewrites, state] of [
+    ['an end marker', [unchanged, endMarker], 'expired'],
+    ['an end marker before other text', [endMarker, clientLine], 'expired'],
+    ['only a client’s lines', [clientLine], 'expired'],
+    ['no events', [], 'expired'],
+    ['no end marker', [unchanged, clientLine], 'unended'],
+    ['an event after its end marker', [endMarker, unchanged], 'unended'],
+    [
+      'an end marker in a user name',
+      [(text: string) => `${text}\nUser Name : x\nOpcode : END_MARKER_OPCODE (0xffff)`],
+      'unended',
+    ],
+  ] as const) {
+    it(`judges a deleted stream with ${what} as ${state}, once its known events have expired`, async () => {
+      retain(3);
+      const events = rewrites.map((rewrite, at) => {
+        const { timestamp, message } = numberedEvent(clock.time + at, at);
+        return { timestamp, message: rewrite(message) };
+      });
+      endpoint.store.seed(group, 'hsm-b', events);
+      await read();
+      clock.time += 3 * dayMs;
+      endpoint.store.deleteStream(group, 'hsm-b');
+      const { deleted, messages } = await read();
+      assert.equal(deleted[0]!.state, state);
+      assert.equal(
+        /hsm-b was deleted between .* no end marker/.test(messages),
+        state === 'unended',
+      );
+    });
+  }
+
+  it('reports a deleted stream whose stream.json is lost, and writes that of a listed one again', async () => {
+    const loseLabel = (): void => fs.rmSync(filesEnding('stream.json')[0]!);
+    loseLabel();
+    const { count, damage } = await read();
+    assert.deepEqual([count, damage], [30, []]);
+    loseLabel();
+    endpoint.store.deleteStream(group, 'hsm-a');
+    assert.match((await read()).damage[0]!.sentence, /stream\.json in .* is damaged or missing/);
   });
 
   it('gives new files the group permissions of the existing cache', async function () {
@@ -312,16 +359,41 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     const created = Date.UTC(2024, 2, 1);
     const storedGroup = endpoint.store.createGroup(where.logGroup);
     storedGroup.retentionInDays = 7;
-    // The other stream, whose damage was repaired, has expired and is tidied away.
+    // The other stream, whose damage was repaired, has expired and is deleted without an end marker.
     endpoint.store.createStream(storedGroup, 'hsm-aaaaaaaaaaa', created);
     clock.time = created + 12 * dayMs;
     for (const _night of [1, 2]) {
       const { count, lapses, damage, deleted } = await read(nodeCacheFiles, where);
       assert.deepEqual(
-        [count, lapses.map(({ gap }) => gap), damage, deleted[0]!.hasExpired],
-        [11, [{ from: created + dayMs, to: created + 5 * dayMs }], [], true],
+        [count, lapses.map(({ gap }) => gap), damage, deleted[0]!.state],
+        [11, [{ from: created + dayMs, to: created + 5 * dayMs }], [], 'unended'],
       );
       for (const file of filesEnding('')) if (fs.statSync(file).size === 0) fs.rmSync(file);
     }
+  });
+
+  it('opens a cache written by 0.7.0 whole, and keeps what that version judged', async () => {
+    const released = path.join(projectRoot, 'test/fixtures/released/cache-0.7.0');
+    fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
+    const where = { logGroup: '/aws/cloudhsm/cluster-abcdefghijk', url: 'http://127.0.0.1:44927' };
+    const created = Date.UTC(2024, 2, 1);
+    const storedGroup = endpoint.store.createGroup(where.logGroup);
+    endpoint.store.createStream(storedGroup, 'hsm-aaaaaaaaaaa', created);
+    // The stored retention of 7 days has passed for the cached events of hsm-d…, but not for its listed one.
+    clock.time = created + 17 * dayMs;
+    const { count, lapses, damage, deleted } = await read(nodeCacheFiles, where);
+    assert.deepEqual([count, damage], [11, []]);
+    assert.deepEqual(deleted.map(({ stream, state }) => `${stream} ${state}`).sort(), [
+      'hsm-bbbbbbbbbbb expired',
+      'hsm-ccccccccccc unexpired',
+      'hsm-ddddddddddd unexpired',
+    ]);
+    assert.deepEqual(
+      lapses.flatMap(({ gap }) => gap ?? []),
+      [{ from: created + dayMs + 97, to: created + 10 * dayMs + 97 }],
+    );
+    const stored = fs.readFileSync(filesEnding('26cd.json')[0]!, 'utf8');
+    const { expiredBefore } = JSON.parse(stored) as { expiredBefore: number };
+    assert.equal(Math.round((expiredBefore - created) / dayMs), 11);
   });
 });
