@@ -74,6 +74,18 @@ export const nodeCacheFiles: CacheFiles = {
   remove: (file) => rm(file, { recursive: true, force: true, maxRetries: 3 }),
 };
 
+/** For the window's cache, which only its user may open: logs name users, and a client's may hold a password. */
+export function createPrivateCacheFiles(root: string): CacheFiles {
+  return {
+    ...nodeCacheFiles,
+    async makeFolder(folder) {
+      await nodeCacheFiles.makeFolder(folder);
+      // The root may exist already. Not every file system has permissions.
+      await chmod(root, 0o700).catch(() => undefined);
+    },
+  };
+}
+
 /**
  * For an archive. Flushes each write, so that a power failure cannot lose both a segment and its replacement. Nothing
  * is evicted from it, so no use is recorded.

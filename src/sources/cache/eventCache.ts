@@ -12,7 +12,7 @@ import {
   CacheDirectory,
   uncommittedFiles,
 } from './cacheDirectory';
-import { mapFiles } from './cacheFiles';
+import { createPrivateCacheFiles, mapFiles } from './cacheFiles';
 import { allTime, intersectRanges } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import { type StreamCache, usedFile } from './streamCache';
@@ -220,7 +220,11 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
  * @param limit returns the current size limit in bytes
  */
 export function openEventCache(folder: string, limit: () => number): EventCache {
-  return new EventCache({ ...diskDirectory(folder), limit });
+  return new EventCache({
+    ...diskDirectory(folder),
+    files: createPrivateCacheFiles(folder),
+    limit,
+  });
 }
 
 /** @param total bytes in use or about to be written */

@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
-import { appendFile, readdir, truncate, utimes, writeFile } from 'node:fs/promises';
+import { appendFile, chmod, readdir, stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
-import type { EventCache } from '../../../../src/sources/cache/eventCache';
+import { type EventCache, openEventCache } from '../../../../src/sources/cache/eventCache';
 import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/cache/cacheFiles';
 import { settleMs, StreamCache } from '../../../../src/sources/cache/streamCache';
 import { allTime } from '../../../../src/sources/model/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
+import { skipOnWindows } from '../../../host/skips';
+import { temporaryFolder } from '../../../host/temporaryFolder';
 import { scratchCache, cachedEvents, type ScratchCache } from '../fetch/scratchCache';
 
 const nowMs = 1_750_000_000_000;
@@ -46,6 +48,15 @@ describe('the cache', () => {
     const text = (await names(stream)).find((name) => name.endsWith('.text'));
     await writeFile(path.join(stream.folder, text!), 'x', { flag: 'r+' });
     assert.deepEqual((await scratch.other().open(['a'])).rangesToFetch(allTime), [allTime]);
+  });
+
+  it('makes the window’s folder private, even if an earlier version created it', async function () {
+    skipOnWindows(this, 'permissions');
+    const root = await temporaryFolder('private');
+    await chmod(root.path, 0o755);
+    await write(await openEventCache(root.path, () => 1e6).open(['a']), 0, 10);
+    assert.equal((await stat(root.path)).mode & 0o777, 0o700);
+    await root.remove();
   });
 
   it('refuses a page that would leave a hole in its segment', async () => {
