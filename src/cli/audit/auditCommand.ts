@@ -8,7 +8,7 @@ import { formatOption } from '../options/inputOptions';
 import { InputProblems } from '../input/inputProblems';
 import { printNote, writeAll } from '../io';
 import { localOption } from '../terminal/localTime';
-import { statusRunner } from '../terminal/progress';
+import { runWithStatus, statusRunner } from '../terminal/progress';
 import { clusterOperands } from '../input/readCluster';
 import type { AuditOutcome } from '../sarif/sarifLog';
 import { version } from '../version';
@@ -17,10 +17,11 @@ import { subtractBaseline } from './alerts';
 import { checkpointExitCode } from './checkpointOption';
 import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
 import { decideAuditOutcome } from './exitCode';
-import { renderVerdict, renderAuditHeader, joinBlocks } from './verdictText';
+import { renderVerdict } from './verdictText';
 import { renderAuditSarif } from './auditSarif';
 import { incidentOption, findNamedIncidents } from '../options/incidentOption';
-import { incidentBlocks, createAuditStyle } from './incidentText';
+import { renderIncidents } from '../../answers/auditText/incidentText';
+import { createTerminalStyle } from '../terminal/terminalStyle';
 import { readRulesFile, rulesOption } from '../options/rulesOption';
 import { readBaseline } from './sarifBaseline';
 import { upgradeBaseline } from './baselineUpgrade';
@@ -111,13 +112,14 @@ export const auditCommand: CliCommand = {
         const run = { files: problems.fileResults, outcome: outcome() };
         await writeAll(io, renderAuditSarif(verdict, baseline, set, run, io));
       } else {
-        const style = createAuditStyle(io, args.values.local === true);
+        const style = createTerminalStyle(io, args.values.local === true);
         await io.write(
           named.length > 0
-            ? joinBlocks([
-                renderAuditHeader(verdict, style),
-                ...incidentBlocks(named, verdict, set, style),
-              ])
+            ? runWithStatus(
+                renderIncidents(named, verdict, set, style),
+                l10n.t('Finding the events'),
+                io,
+              )
             : renderVerdict(news, verdict, style, io.isTerminal && args.values.all !== true),
         );
       }

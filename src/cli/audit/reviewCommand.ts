@@ -17,14 +17,10 @@ import {
 import { InputProblems } from '../input/inputProblems';
 import { printNote, type Io } from '../io';
 import { clusterOperands } from '../input/readCluster';
+import { minShortIdLength } from '../../answers/auditText/shortId';
 import { wrapParagraph } from '../terminal/terminalText';
 import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
-import {
-  incidentOption,
-  findNamedIncidents,
-  givenIds,
-  minShortIdLength,
-} from '../options/incidentOption';
+import { incidentOption, findNamedIncidents, givenIds } from '../options/incidentOption';
 import { readRulesFile } from '../options/rulesOption';
 import { withSuggestion } from '../terminal/suggestion';
 import type { Incident } from '../../cluster/findings/wording/incident';

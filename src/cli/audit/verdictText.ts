@@ -8,23 +8,20 @@ import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import { formatFindingTotals } from '../../cluster/findings/wording/describedFinding';
 import type { Incident } from '../../cluster/findings/wording/incident';
 import { formatReview } from '../../cluster/findings/wording/incidentFooter';
-import { countMissingEvents } from '../../cluster/record/tables/hsms';
-import { formatMissingTotal } from '../../cluster/report/periodFacts';
 import { shortHash } from '../../cluster/report/report';
 import { groupBy } from '../../log/collections/maps';
 import { formatList } from '../../log/text/lists';
 import { pluraliseOrNone, formatInteger } from '../../log/text/quantities';
-import { styled } from '../terminal/colours';
-import { wrapParagraph } from '../terminal/terminalText';
 import { version } from '../version';
-import { shortId } from '../options/incidentOption';
+import { shortId } from '../../answers/auditText/shortId';
+import { joinBlocks, type TextStyle } from '../../answers/auditText/textStyle';
 import {
   alignRows,
   formatIncidentStep,
   renderIncidentSteps,
-  type AuditTextStyle,
+  renderAuditHeader,
   formatIncidentTitle,
-} from './incidentText';
+} from '../../answers/auditText/incidentText';
 
 type Lines = readonly string[];
 
@@ -36,7 +33,7 @@ type Lines = readonly string[];
 export function renderVerdict(
   verdict: Verdict,
   whole: Verdict,
-  style: AuditTextStyle,
+  style: TextStyle,
   isBrief: boolean,
 ): string {
   const open = openIncidents(verdict);
@@ -55,8 +52,8 @@ export function renderVerdict(
     const [first = [], ...others] = isBrief
       ? [members.flatMap(briefFormatter(verdict, idOf, style))]
       : members.map(renderIncident);
-    const notes = note ? [wrapParagraph(style.io, note, '  ')] : [];
-    return [[styled(style.io, 'bold', title), ...notes, ...first], ...others];
+    const notes = note ? [style.wrap(note, '  ')] : [];
+    return [[style.styled('bold', title), ...notes, ...first], ...others];
   });
   const rules = shortHash(hashRulesInEffect(verdict));
   const hint = 'Open an incident with --incident {0}, and close it with “cloudhsm-logs review”.';
@@ -73,7 +70,7 @@ export function renderVerdict(
   ];
   return joinBlocks([
     renderAuditHeader(verdict, style),
-    open.length === 0 ? [wrapParagraph(style.io, none)] : [],
+    open.length === 0 ? [style.wrap(none)] : [],
     ...groups,
     ...(isBrief ? [] : quietSections(verdict, style)),
     // A rule that cannot be used is a mistake to correct, so it is never only counted.
@@ -81,36 +78,13 @@ export function renderVerdict(
       verdict.notTested.filter(({ cause }) => !isBrief || cause !== 'log'),
       style,
     ),
-    end.map((line) => wrapParagraph(style.io, line)),
+    end.map((line) => style.wrap(line)),
   ]);
 }
 
-export function joinBlocks(blocks: readonly Lines[]): string {
-  const texts = blocks.filter(({ length }) => length > 0).map((lines) => lines.join('\n'));
-  return `${texts.join('\n\n')}\n`;
-}
-
-/** What was audited, and what limits the verdict. A saved audit is recognised by its first line. */
-export function renderAuditHeader(
-  { from, to, facts, notes }: Verdict,
-  { io, clock, isLocal }: AuditTextStyle,
-): Lines {
-  const { record } = facts;
-  const [begin, end] = [Math.max(from, record.firstUsecs), Math.min(to, record.lastUsecs)];
-  const isWhole = !record.isMixed && countMissingEvents(facts.gapsBetween(begin, end)) === 0n;
-  const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
-  const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
-  // Scripts read the first line of a pipe, which therefore has only the period.
-  const title = io.isTerminal
-    ? [isLocal ? period : `${period} UTC`, ...cluster].join(' · ')
-    : period;
-  const lines = [title, ...(isWhole ? [] : [formatMissingTotal(facts)])];
-  return [...lines, ...notes].map((line) => wrapParagraph(io, line));
-}
-
 /** Returns a formatter for the brief list: one line for each incident, followed by the steps for the first. */
-function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style: AuditTextStyle) {
-  const { io, clock } = style;
+function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style: TextStyle) {
+  const { clock } = style;
   const open = openIncidents(verdict);
   const widest = (textOf: (one: Incident) => string): number =>
     open.reduce((most, one) => Math.max(most, textOf(one).length), 0);
@@ -121,17 +95,16 @@ function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style
     const { level, timeUsecs, headline } = incident;
     const word = formatLevel(level).padEnd(levels);
     const cells = [
-      isUrgent(level) ? styled(io, 'red', word) : word,
-      styled(io, 'bold', idOf(incident).padEnd(ids)),
-      styled(
-        io,
+      isUrgent(level) ? style.styled('red', word) : word,
+      style.styled('bold', idOf(incident).padEnd(ids)),
+      style.styled(
         'dim',
         clock(timeUsecs)
           .slice(isOneYear ? year.length : 0, 16)
           .replace('T', ' '),
       ),
     ];
-    const line = wrapParagraph(io, headline, `${cells.join('  ')}  `);
+    const line = style.wrap(headline, `${cells.join('  ')}  `);
     return incident === open[0] ? [line, ...renderIncidentSteps(incident, style)] : [line];
   };
 }
@@ -150,7 +123,7 @@ function describeOmitted({ incidents, changes, routine, notTested }: Verdict): L
 
 function quietSections(
   { incidents, changes, routine }: Verdict,
-  style: AuditTextStyle,
+  style: TextStyle,
 ): readonly Lines[] {
   const { clock } = style;
   const reviewed = incidents.flatMap(({ id, headline, review }) =>
@@ -171,11 +144,11 @@ function quietSections(
   ];
 }
 
-function notTestedLines(notTested: Verdict['notTested'], style: AuditTextStyle): Lines {
+function notTestedLines(notTested: Verdict['notTested'], style: TextStyle): Lines {
   const lines = Array.from(
     groupBy(notTested, ({ reason }) => reason),
     ([reason, own]) =>
-      wrapParagraph(style.io, `${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
+      style.wrap(`${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
   );
   return renderCountedSection(l10n.t('Not tested'), lines, style, notTested.length);
 }
@@ -183,8 +156,8 @@ function notTestedLines(notTested: Verdict['notTested'], style: AuditTextStyle):
 export function renderCountedSection(
   title: string,
   lines: Lines,
-  { io }: AuditTextStyle,
+  style: TextStyle,
   count = lines.length,
 ): Lines {
-  return count === 0 ? [] : [styled(io, 'bold', `${title} (${formatInteger(count)})`), ...lines];
+  return count === 0 ? [] : [style.styled('bold', `${title} (${formatInteger(count)})`), ...lines];
 }

@@ -1,4 +1,4 @@
-/** The short ids of incidents, and the option that takes them. */
+/** The option that takes the ids of incidents, or their ends. */
 import * as l10n from '@vscode/l10n';
 import { formatSome } from '../../cluster/phrases';
 import type { Verdict } from '../../cluster/findings/verdict';
@@ -17,19 +17,6 @@ const idsIn = (value: string): string[] => value.split(',').map((id) => id.trim(
 
 export const givenIds = (args: CommandArgs): readonly string[] =>
   stringValues(args, 'incident').flatMap(idsIn);
-
-/** Fewer characters could match an incident by accident. */
-export const minShortIdLength = 4;
-
-/** The shortest unique suffix of an id, of at least four characters. */
-export function shortId(id: string, { incidents }: Pick<Verdict, 'incidents'>): string {
-  // An end that begins with a hyphen would look like an option.
-  const isUnclear = (end: string): boolean =>
-    end.startsWith('-') || incidents.some((one) => one.id !== id && one.id.endsWith(end));
-  let length = minShortIdLength;
-  while (length < id.length && isUnclear(id.slice(-length))) length++;
-  return id.slice(-length);
-}
 
 /**
  * The incidents that `--incident` names: by their id, its end, or an id from before the log grew.

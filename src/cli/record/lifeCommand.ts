@@ -30,7 +30,8 @@ import { readRulesFile, rulesOption } from '../options/rulesOption';
 import { runWithStatus } from '../terminal/progress';
 import { wrapParagraph } from '../terminal/terminalText';
 import { resolveAndPrintPeriod } from '../input/periodOptions';
-import { storyClock, renderStory } from './storyText';
+import { storyClock, renderStory } from '../../answers/auditText/storyText';
+import { createTerminalStyle } from '../terminal/terminalStyle';
 import { printNote } from '../io';
 import { withLabelledHandles } from '../../cluster/report/namedTables';
 import { withLogEnd } from '../../log/search/noMatchExplainer';
@@ -114,9 +115,8 @@ export const lifeCommand: CliCommand = {
       } else {
         const format = storyClock(isLocal);
         const steps = buildEventHistory(set, subject, { rules: given.rules, format, period });
-        parts.push(
-          ...renderStory(runWithStatus(steps, l10n.t('Applying the rules'), io), io, isLocal),
-        );
+        const story = runWithStatus(steps, l10n.t('Applying the rules'), io);
+        parts.push(...renderStory(story, createTerminalStyle(io, isLocal)));
         if (gaps.rows.some(({ after }) => after !== null))
           parts.push(...renderRecordTables([gaps], io, isLocal, time));
       }

@@ -1,10 +1,8 @@
 import { stripVTControlCharacters } from 'node:util';
+import { noBreak, plainStyle } from '../../answers/auditText/textStyle';
 import { textWidth } from '../../log/text/textWidth';
 import { wrapAtSpaces } from '../../log/text/wrappedLines';
 import type { Io } from '../io';
-
-/** A space at which `wrapParagraph` does not break. It prints a plain one. */
-export const noBreak = '\u00a0';
 
 /** The width of a line in columns, ignoring colour codes. */
 function visibleWidth(line: string): number {
@@ -24,7 +22,7 @@ export function wrapParagraph(
   head = '',
   indent = visibleWidth(head),
 ): string {
-  if (width === undefined) return head + text.replaceAll(noBreak, ' ');
+  if (width === undefined) return plainStyle.wrap(text, head);
   const bound = text.replace(/“[^“”]*”\S*/g, (quote) =>
     indent + visibleWidth(quote) <= width ? quote.replaceAll(' ', noBreak) : quote,
   );

@@ -138,6 +138,7 @@ export class ExplorerTab implements vscode.Disposable {
       host,
       isReady: () => this.isReady,
       ask: (question) => this.scheduler.ask(question),
+      copy: (text) => table.copy(text),
       copyLink: (search) => this.actions.copyLink(search, ''),
     });
     this.subscriptions = vscode.Disposable.from(

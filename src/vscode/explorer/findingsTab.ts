@@ -1,3 +1,7 @@
+import * as l10n from '@vscode/l10n';
+import { renderIncidents } from '../../answers/auditText/incidentText';
+import { plainStyle } from '../../answers/auditText/textStyle';
+import { rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
 import {
   FindingsModel,
   buildFindingsBadge,
@@ -18,13 +22,14 @@ import {
   listExceptable,
   proposeException,
 } from '../../cluster/findings/wording/proposedExceptions';
-import { atOnce } from '../../log/collections/slices';
+import { atOnce, type Steps } from '../../log/collections/slices';
 import type {
   FindingsState,
   FromFindings,
   ToFindings,
 } from '../../webview/explorer/findings/findingsMessages';
 import { findingsStrings } from '../../webview/explorer/findings/findingsStrings';
+import { listWarnings } from './tableText';
 import type { TabView, ViewContext } from './tabView';
 import { executeCommand } from '../platform/commandIds';
 
@@ -77,6 +82,10 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
       this.context.copyLink(incidentTerm(message.incident));
       return;
     }
+    if (message.type === 'copyText') {
+      this.context.ask(() => this.copyText(message.incident)).catch(logError);
+      return;
+    }
     const ids = message.type === 'review' ? message.incidents : [message.incident];
     const incidents = model.facts.verdict?.incidents.filter(({ id }) => ids.includes(id)) ?? [];
     const { verdict } = model.facts;
@@ -85,6 +94,24 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     const subject =
       message.type === 'review' ? incidents : this.buildExceptionOffer(first, verdict);
     executeCommand('cloudhsm.addException', subject).then(undefined, logError);
+  }
+
+  /** Copies what `audit --incident` prints, below the warnings that it would write to standard error. */
+  private *copyText(id: string): Steps<void> {
+    const { model, document, host, copy, showToast } = this.context;
+    const { logSet, facts } = model;
+    const { verdict } = facts;
+    const incident = verdict?.incidents.find((one) => one.id === id);
+    if (logSet === undefined || verdict === undefined || incident === undefined) {
+      showToast(l10n.t('Nothing was copied, because the findings have changed. Try again.'));
+      return;
+    }
+    const { loading, safety } = document.source;
+    const { fault } = host.rules;
+    const notes = [...(fault ? [rulesFaultNote(fault)] : []), ...(safety?.notes ?? [])];
+    const warnings = listWarnings(notes, loading, model.parse(''));
+    const text = yield* renderIncidents([incident], verdict, logSet, plainStyle);
+    copy([...warnings, text].join('\n'));
   }
 
   /** Reads the findings at once, because a live tab's next replay consumes their record. */

@@ -25,6 +25,7 @@ export interface ViewContext<Posted = unknown> extends Omit<TabContext, 'send'> 
   /** Posts a message to the view's `PageView`, unless the page is unloaded. */
   readonly post: (message: Posted) => void;
   readonly setBadge: (badge: Badge | undefined) => void;
+  readonly copy: (text: string) => void;
   /** Copies the link to a search. */
   readonly copyLink: (search: string) => void;
   /** Runs long work in slices. Read the model inside `question`: the next replay consumes its record. */

@@ -17,7 +17,10 @@ const modules: Readonly<Record<ModuleViewId, (context: ViewContext) => TabView>>
   keys: (context) => new InventoryTab('keys', context),
 };
 
-export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask' | 'copyLink'> {
+export interface ViewsInput extends Pick<
+  ViewContext,
+  'document' | 'host' | 'ask' | 'copy' | 'copyLink'
+> {
   /** Whether the page is loaded. */
   readonly isReady: () => boolean;
 }

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { toPlainText } from '../../answers/explorerModel/viewModel';
+import { type PageNote, toPlainText } from '../../answers/explorerModel/viewModel';
+import { warningNote } from '../../answers/explorerModel/pageNotes';
 import type { Search } from '../../log/search/search';
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { printable } from '../../log/text/printable';
@@ -16,14 +17,22 @@ export async function renderTableText(
 ): Promise<string> {
   await inSlices(model.finishTable(), hostSlicing);
   const { coverage, lines } = model.overview;
-  const warnings = [...coverage.notes, ...loading.loader.notes(search, true)].flatMap(
-    ({ isWarning, content }) => (isWarning ? toPlainText(content) : []),
-  );
-  if (loading.error !== undefined) warnings.push(printable(loading.error.message, 2048));
-  if (lines > maxRows)
-    warnings.push(
-      l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', lines - maxRows),
-    );
+  const notes = [...coverage.notes];
+  const tooLong = 'The last {0} rows do not fit. Narrow the search in the explorer.';
+  if (lines > maxRows) notes.push(warningNote(l10n.t(tooLong, lines - maxRows)));
+  const warnings = listWarnings(notes, loading, search);
   const text = await inSlices(model.text(maxRows), hostSlicing);
-  return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
+  return [...warnings, text].join('\n');
+}
+
+/** The lines that precede a text which leaves the tab: the warnings among `notes`, and what was not read. */
+export function listWarnings(
+  notes: readonly PageNote[],
+  { loader, error }: TabLoading,
+  search: Search,
+): readonly string[] {
+  const failure = error === undefined ? [] : [warningNote(printable(error.message, 2048))];
+  return [...notes, ...loader.notes(search, true), ...failure]
+    .filter(({ isWarning }) => isWarning)
+    .map(({ content }) => `! ${toPlainText(content)}`);
 }

@@ -176,7 +176,7 @@ describe('the explorer of a cluster', () => {
     await keyboard.press('Tab');
     const show = stolen.locator('button:focus', { hasText: /^Show \d+ events$/ });
     const count = /\d+/.exec(await show.innerText())?.[0];
-    for (const name of ['Mark as reviewed…', 'This is normal here…', 'Copy link']) {
+    for (const name of ['Mark as reviewed…', 'This is normal here…', 'Copy as text', 'Copy link']) {
       await keyboard.press('Tab');
       assert.equal(await stolen.locator(':focus').innerText(), name);
     }

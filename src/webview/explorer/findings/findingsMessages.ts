@@ -15,7 +15,7 @@ export interface ToFindings {
 export type FromFindings =
   | { readonly type: 'lengths'; readonly lengths: ListLengths }
   | { readonly type: 'review'; readonly incidents: readonly string[] }
-  | { readonly type: 'normal' | 'copyLink'; readonly incident: string };
+  | { readonly type: 'normal' | 'copyText' | 'copyLink'; readonly incident: string };
 
 /** The state that survives a reload. */
 export interface FindingsState {

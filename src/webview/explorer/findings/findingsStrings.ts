@@ -12,6 +12,7 @@ export function findingsStrings() {
     confirmHelp: l10n.t('Tick those that were planned.'),
     normal: l10n.t('This is normal here…'),
     reopen: l10n.t('Reopen…'),
+    copyText: l10n.t('Copy as text'),
     copyLink: l10n.t('Copy link'),
     inferred: l10n.t('(inferred)'),
     inferredHelp: l10n.t('Dotted names are inferred'),

@@ -75,19 +75,19 @@ function renderFigure({ title, scale, bars, marked, ends, text }: IncidentChartV
 
 function renderActions(context: RenderContext, incident: IncidentView): HTMLElement {
   const { strings, links } = context;
-  const { id, headline, events, reason, isOfVerdict, steps } = incident;
+  const { id, headline, events, reason, isOfVerdict } = incident;
   const action = (label: string, run: () => void, look = 'secondary'): HTMLElement =>
     button(label, run, { class: `action ${look}`, 'aria-description': headline });
   const review = (): void => context.send({ type: 'review', incidents: [id] });
-  const ask = (type: 'normal' | 'copyLink') => (): void => context.send({ type, incident: id });
-  const isDotted = steps.some((step) => step.content.some(({ look }) => look === 'inferred'));
+  const ask = (type: 'normal' | 'copyText' | 'copyLink') => (): void =>
+    context.send({ type, incident: id });
   return element(
     'div',
     { class: 'actions' },
     events === undefined ? '' : action(events.label, () => links.follow(events.search), 'primary'),
     isOfVerdict ? action(reason === undefined ? strings.review : strings.reopen, review) : '',
     incident.canBeNormal === true ? action(strings.normal, ask('normal')) : '',
+    isOfVerdict ? action(strings.copyText, ask('copyText')) : '',
     isOfVerdict ? action(strings.copyLink, ask('copyLink')) : '',
-    isDotted ? element('span', { class: 'inferred' }, strings.inferredHelp) : '',
   );
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { findNamedIncidents, shortId } from '../../../../src/cli/options/incidentOption';
+import { shortId } from '../../../../src/answers/auditText/shortId';
+import { findNamedIncidents } from '../../../../src/cli/options/incidentOption';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 
 const ids = ['20260416-234109-00d8', '20260310-102552-00d8', 'not-audited-25c3307b'];

@@ -1,15 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { TimeFormatter } from '../../answers/explorerModel/timeFormatter';
-import { type TableLine, toPlainText } from '../../answers/explorerModel/viewModel';
-import type { EventHistory } from '../../answers/explorerModel/eventHistory';
-import type { HistoryLine } from '../../answers/explorerModel/historyLines';
+import { TimeFormatter } from '../explorerModel/timeFormatter';
+import { type TableLine, toPlainText } from '../explorerModel/viewModel';
+import type { EventHistory } from '../explorerModel/eventHistory';
+import type { HistoryLine } from '../explorerModel/historyLines';
 import { formatInteger } from '../../log/text/quantities';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
-import { shortId } from '../options/incidentOption';
-import { styled } from '../terminal/colours';
-import type { Io } from '../io';
-import { noBreak, wrapParagraph } from '../terminal/terminalText';
-import { formatWithoutZone } from '../terminal/moments';
+import { shortId } from './shortId';
+import { noBreak, type TextStyle } from './textStyle';
 
 /** A longer name shifts its own line only. */
 const widestName = 20;
@@ -23,29 +20,26 @@ export function storyClock(isLocal: boolean): TimeFormatter {
 }
 
 /** The paragraphs of a story. Every line has its date, so that grep can pick any of them. */
-export function renderStory(
-  history: EventHistory,
-  io: Pick<Io, 'hasColours' | 'width'>,
-  isLocal: boolean,
-): readonly string[] {
+export function renderStory(history: EventHistory, style: TextStyle): readonly string[] {
   const { about, lines } = history;
   const names = lines.map(({ line }) => senderOf(line));
   const width = names.reduce(
     (most, name) => Math.max(most, Math.min(textWidth(name), widestName)),
     0,
   );
-  const dateOf = (time: number): string => formatWithoutZone(time, isLocal);
+  const dateOf = (time: number): string => style.clock(time).slice(0, 19).replace('T', ' ');
   const texts = lines.map((one, at) => {
     const { timeUsecs, line, incident } = one;
     const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(timeUsecs);
     const head = `${date.padEnd(19)}  ${padToWidth(names[at] ?? '', width)}  `;
     const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, history)}]`;
-    const text = sentenceOf(one, dateOf, io) + (level ? `  ${styled(io, 'magenta', level)}` : '');
-    const indent = Math.min(23 + width, Math.max(2, (io.width ?? 0) - narrowestText));
-    return `${wrapParagraph(io, text, head, indent)}\n`;
+    const text =
+      sentenceOf(one, dateOf, style) + (level ? `  ${style.styled('magenta', level)}` : '');
+    const indent = Math.min(23 + width, Math.max(2, (style.width ?? 0) - narrowestText));
+    return `${style.wrap(text, head, indent)}\n`;
   });
   const legend = [
-    isLocal ? l10n.t('Times are local.') : l10n.t('Times are UTC.'),
+    style.isLocal ? l10n.t('Times are local.') : l10n.t('Times are UTC.'),
     names.some((name) => name.endsWith('*'))
       ? l10n.t('* marks a user who is inferred from the login.')
       : [],
@@ -55,9 +49,9 @@ export function renderStory(
       : [],
   ];
   const head = about.map(
-    (richText) => `${wrapParagraph(io, styled(io, 'bold', toPlainText(richText)))}\n`,
+    (richText) => `${style.wrap(style.styled('bold', toPlainText(richText)))}\n`,
   );
-  const foot = lines.length === 0 ? '' : `${wrapParagraph(io, legend.flat().join(' '))}\n`;
+  const foot = lines.length === 0 ? '' : `${style.wrap(legend.flat().join(' '))}\n`;
   return [head.join(''), texts.join(''), foot].filter((text) => text !== '');
 }
 
@@ -71,9 +65,9 @@ function senderOf(line: TableLine): string {
 function sentenceOf(
   { line, recurs }: HistoryLine,
   dateOf: (usecs: number) => string,
-  io: Pick<Io, 'hasColours'>,
+  style: TextStyle,
 ): string {
-  if (line.kind !== 'event') return styled(io, 'dim', toPlainText(line.content));
+  if (line.kind !== 'event') return style.styled('dim', toPlainText(line.content));
   const { what, repeated, isFailed } = line;
   const often = recurs
     ? l10n.t(
@@ -83,5 +77,5 @@ function sentenceOf(
       )
     : repeated && `${repeated.times} ${repeated.content}`.trimEnd();
   const text = toPlainText(what) + (often === undefined ? '' : ` · ${often}`);
-  return isFailed ? styled(io, 'red', text) : text;
+  return isFailed ? style.styled('red', text) : text;
 }

@@ -1,7 +1,7 @@
 /** One incident as text: its title, its story, why it has its level, and its events. */
 import * as l10n from '@vscode/l10n';
-import { buildIncidentHistories } from '../../answers/explorerModel/eventHistory';
-import type { LogSet } from '../../answers/logSet/logSet';
+import { buildIncidentHistories } from '../explorerModel/eventHistory';
+import type { LogSet } from '../logSet/logSet';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { joinSentences } from '../../cluster/phrases';
 import { formatLowering } from '../../cluster/findings/rules/levels';
@@ -12,50 +12,54 @@ import type { DescribedFinding } from '../../cluster/findings/wording/describedF
 import type { Incident } from '../../cluster/findings/wording/incident';
 import { buildIncidentFooter } from '../../cluster/findings/wording/incidentFooter';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
-import { formatUtc } from '../../log/time/moments';
-import { styled } from '../terminal/colours';
-import type { Io } from '../io';
-import { formatLocalIso } from '../terminal/localTime';
-import { runWithStatus } from '../terminal/progress';
-import { storyClock, renderStory } from '../record/storyText';
-import { wrapParagraph } from '../terminal/terminalText';
+import type { Steps } from '../../log/collections/slices';
+import { countMissingEvents } from '../../cluster/record/tables/hsms';
+import { formatMissingTotal } from '../../cluster/report/periodFacts';
+import { storyClock, renderStory } from './storyText';
+import { joinBlocks, type TextStyle } from './textStyle';
 import type { Verdict } from '../../cluster/findings/verdict';
 
-export interface AuditTextStyle {
-  readonly io: Io;
-  /** Formats Unix µs. */
-  readonly clock: (usecs: number) => string;
-  readonly isLocal: boolean;
-}
-
-export function createAuditStyle(io: Io, isLocal: boolean): AuditTextStyle {
-  const clock = (usecs: number): string =>
-    (isLocal ? formatLocalIso(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs);
-  return { io, clock, isLocal };
+/** What was audited, and what limits the verdict. A saved audit is recognised by its first line. */
+export function renderAuditHeader(
+  { from, to, facts, notes }: Verdict,
+  style: TextStyle,
+): readonly string[] {
+  const { clock, isLocal } = style;
+  const { record } = facts;
+  const [begin, end] = [Math.max(from, record.firstUsecs), Math.min(to, record.lastUsecs)];
+  const isWhole = !record.isMixed && countMissingEvents(facts.gapsBetween(begin, end)) === 0n;
+  const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
+  const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
+  // Scripts read the first line of a pipe, which therefore has only the period.
+  const title = style.isForPeople
+    ? [isLocal ? period : `${period} UTC`, ...cluster].join(' · ')
+    : period;
+  const lines = [title, ...(isWhole ? [] : [formatMissingTotal(facts)])];
+  return [...lines, ...notes].map((line) => style.wrap(line));
 }
 
 /** The line that scripts and mail filters look for: `high: HEADLINE [RULES]`. */
 export function formatIncidentTitle(
   { level, isOngoing, headline, findings }: Incident,
   { endsAt }: Verdict,
-  { io }: AuditTextStyle,
+  style: TextStyle,
 ): string {
   const isHappening = isOngoing && endsAt === 'now';
   const word = isHappening ? l10n.t('{0}, ongoing', formatLevel(level)) : formatLevel(level);
   const rules = distinct(findings.map(({ rule }) => rule.id)).join(', ');
-  const label = isUrgent(level) ? styled(io, 'red', word) : word;
-  return wrapParagraph(io, `${styled(io, 'bold', headline)} [${rules}]`, `${label}: `);
+  const label = isUrgent(level) ? style.styled('red', word) : word;
+  return style.wrap(`${style.styled('bold', headline)} [${rules}]`, `${label}: `);
 }
 
-export function renderIncidentSteps(incident: Incident, style: AuditTextStyle): readonly string[] {
-  const { clock, io } = style;
+export function renderIncidentSteps(incident: Incident, style: TextStyle): readonly string[] {
+  const { clock } = style;
   const { id, steps, extent } = incident;
   const { remarks, explanations } = buildIncidentFooter(incident);
   const size =
     extent.findings === 1 ? l10n.t('1 finding') : l10n.t('{0} findings', extent.findings);
   const rows = steps.flatMap((step) => [
     [clock(step.timeUsecs), formatIncidentStep(step)],
-    ...(step.why ? [['', styled(io, 'dim', step.why)]] : []),
+    ...(step.why ? [['', style.styled('dim', step.why)]] : []),
   ]);
   const frame = [
     ...remarks.map((remark) => ['', remark]),
@@ -68,28 +72,27 @@ export function formatIncidentStep({ sentence, sure }: IncidentStep): string {
   return sure === 'inferred' ? l10n.t('{0} (inferred)', sentence) : sentence;
 }
 
-/** For each incident: its story, the level and the rule of each finding, and its events. */
-export function incidentBlocks(
+/** Incidents in full: what was audited, then the story of each, the level of each finding, and its events. */
+export function* renderIncidents(
   incidents: readonly Incident[],
   verdict: Verdict,
   set: LogSet,
-  style: AuditTextStyle,
-) {
-  const { io, isLocal } = style;
-  const steps = buildIncidentHistories(set, incidents, storyClock(isLocal));
-  const stories = runWithStatus(steps, l10n.t('Finding the events'), io);
+  style: TextStyle,
+): Steps<string> {
+  const stories = yield* buildIncidentHistories(set, incidents, storyClock(style.isLocal));
   const none = l10n.t('No event in the audit logs belongs to this incident.');
-  return incidents.flatMap((incident, at) => {
+  const blocks = incidents.flatMap((incident, at) => {
     const { level, findings } = incident;
     const rows = findings.map((one) => [formatLevel(one.level), one.rule.id, levelReason(one)]);
     const why = l10n.t('Why it is {0}', formatLevel(level));
-    const events = stories[at] ? renderStory(stories[at], io, isLocal) : [];
+    const events = stories[at] ? renderStory(stories[at], style) : [];
     return [
       [formatIncidentTitle(incident, verdict, style), ...renderIncidentSteps(incident, style)],
-      [styled(io, 'bold', why), ...distinct(alignRows(rows, style))],
-      [styled(io, 'bold', l10n.t('Events')), events.join('\n').trimEnd() || none],
+      [style.styled('bold', why), ...distinct(alignRows(rows, style))],
+      [style.styled('bold', l10n.t('Events')), events.join('\n').trimEnd() || none],
     ];
   });
+  return joinBlocks([renderAuditHeader(verdict, style), ...blocks]);
 }
 
 function levelReason({ rule, level, isOngoing, plain }: DescribedFinding): string {
@@ -106,13 +109,13 @@ function levelReason({ rule, level, isOngoing, plain }: DescribedFinding): strin
 /** Indents rows and lines up their columns. The last column wraps. */
 export function alignRows(
   rows: readonly (readonly string[])[],
-  { io }: AuditTextStyle,
+  style: TextStyle,
 ): readonly string[] {
   const widths = (rows[0] ?? []).map((_, at) =>
     rows.reduce((most, row) => Math.max(most, textWidth(row[at] ?? '')), 0),
   );
   return rows.map((row) => {
     const cells = row.slice(0, -1).map((cell, at) => `${padToWidth(cell, widths[at] ?? 0)}  `);
-    return wrapParagraph(io, row.at(-1) ?? '', `  ${cells.join('')}`).trimEnd();
+    return style.wrap(row.at(-1) ?? '', `  ${cells.join('')}`).trimEnd();
   });
 }
