@@ -57,11 +57,8 @@ export function* buildVerdict(
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, readAtUsecs);
-  const notes = [
-    ...observed.flatMap((one) => one.notes ?? []),
-    ...warnOfSeveralClusters(facts),
-    ...listVerdictNotes(context),
-  ];
+  const [mixed, limits] = [warnOfSeveralClusters(facts), listVerdictNotes(context)];
+  const notes = [...observed.flatMap((one) => one.notes ?? []), ...mixed, ...limits.notes];
   const exceptionOf = indexExceptions(rules, facts, notes);
 
   const conditions = yield* applyConditions(rules.rules, context);
@@ -114,6 +111,7 @@ export function* buildVerdict(
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
     routine: [...listRoutines(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
     notes: [...notes, ...noteFormerIncidents({ ...order, context, notTested }, reviewed)],
+    warnings: [...mixed, ...limits.warnings],
     ...{ facts, history: context.history, context },
   };
 }

@@ -30,6 +30,15 @@ export function groupTitle(group: UrgencyGroup, endsAt: VerdictEnd): string {
   }[group];
 }
 
+interface GroupHeading {
+  readonly group: UrgencyGroup;
+  readonly title: string;
+  /** Stands in for an empty list. */
+  readonly note?: string;
+  /** Whether the note says only that nothing is failing. */
+  readonly isClear?: boolean;
+}
+
 /**
  * Groups incidents. Empty groups are left out, except the first, which then says whether anything
  * is failing.
@@ -41,7 +50,7 @@ export function groupIncidents<Item extends { readonly group: UrgencyGroup }>(
   verdict: Verdict | undefined,
   formatTime: (usecs: number) => string,
   endsAt = verdict?.endsAt ?? 'log',
-): readonly { group: UrgencyGroup; title: string; members: readonly Item[]; note?: string }[] {
+): readonly (GroupHeading & { readonly members: readonly Item[] })[] {
   return urgencyGroups.flatMap((group) => {
     const title = groupTitle(group, endsAt);
     const members = listed.filter((one) => one.group === group);
@@ -50,26 +59,25 @@ export function groupIncidents<Item extends { readonly group: UrgencyGroup }>(
     if (members.length > 0)
       return { group, members, title: counted, ...(quiet && { note: quiet }) };
     if (verdict === undefined || group !== 'now') return [];
-    return {
-      group,
-      members,
-      title,
-      note: joinSentences(quiet, describeEndState(verdict, formatTime)),
-    };
+    const end = formatEnd(verdict, formatTime);
+    const trouble = joinSentences(quiet, describeEndState(verdict, end));
+    const note = trouble || l10n.t('Nothing is failing at the end of {0}.', end);
+    return { group, members, title, note, isClear: trouble === '' };
   });
 }
 
 /** Faults that have no time, but affect the latest events too. */
 const lastingFaults: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
 
-function describeEndState(
-  verdict: Verdict,
-  formatTime: (usecs: number) => string,
-): string | undefined {
-  const { failing, facts, isPart, quiet } = verdict;
+function formatEnd({ facts, isPart }: Verdict, formatTime: (usecs: number) => string): string {
   const whole =
     facts.endUsecs < facts.record.lastUsecs ? l10n.t('the period') : l10n.t('the audit log');
-  const end = `${isPart ? l10n.t('the loaded part') : whole}, ${formatTime(facts.endUsecs)}`;
+  return `${isPart ? l10n.t('the loaded part') : whole}, ${formatTime(facts.endUsecs)}`;
+}
+
+/** What is wrong or unknown when the verdict ends, if anything. */
+function describeEndState(verdict: Verdict, end: string): string | undefined {
+  const { failing, facts, quiet } = verdict;
   if (failing !== undefined) {
     const { review, exception, headline } = failing;
     const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
@@ -84,7 +92,7 @@ function describeEndState(
     timeUsecs === undefined ? lastingFaults.includes(kind) : kind !== 'renumbered';
   return facts.faultsSince(facts.endUsecs - dayUsecs).some(hides)
     ? l10n.t('Unknown, because some of the latest events could not be audited.')
-    : l10n.t('Nothing is failing at the end of {0}.', end);
+    : undefined;
 }
 
 function describeShutOut({ facts, context }: Verdict): readonly string[] {

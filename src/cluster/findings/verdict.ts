@@ -68,6 +68,8 @@ export interface Verdict extends UsecsRange {
   readonly assumptions: readonly Assumption[];
   /** What limits the verdict as a whole, in sentences. */
   readonly notes: readonly string[];
+  /** The notes that must stay in sight: input or HSMs are missing, or clusters are mixed. */
+  readonly warnings: readonly string[];
   /** Whether findings that were reported before are left out. */
   readonly isNews?: boolean;
   /** Whether findings that a search did not match are left out. */

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatLevelCounts } from '../../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import { joinSentences } from '../../../cluster/phrases';
 import { printable } from '../../../log/text/printable';
 import { whyNoRecord } from '../../questions/audit';
 import type { ExplorerFacts, ExplorerState } from '../explorerFacts';
@@ -9,6 +10,7 @@ import { searchAction } from '../overview/emptyState';
 import type { LocatedIncident } from '../overview/locatedIncidents';
 import { plainNote, ReadAction, warningNote } from '../pageNotes';
 import type { PageAction, PageNote } from '../viewModel';
+import type { FindingsViewModel } from './findingsViewModel';
 import { leaveScopeAction } from '../streamScope';
 import { isEmptySearch, type Search } from '../../../log/search/search';
 
@@ -59,9 +61,10 @@ export function rulesFaultNote(fault: string): PageNote {
   return { ...warningNote(text, openRules()), isOnFindings: true };
 }
 
-/** The verdict's own notes. The first one of a partial verdict offers the rest of the logs. */
+/** Notes of the verdict. The first one of a partial verdict offers the rest of the logs. */
 export function verdictLimitNotes(
-  { isPart, notes }: Verdict,
+  notes: readonly string[],
+  { isPart }: Verdict,
   { state }: ExplorerFacts,
 ): readonly PageNote[] {
   const [first = '', ...others] = notes;
@@ -71,6 +74,18 @@ export function verdictLimitNotes(
     warningNote(`${first} ${meaning}`, offerRest(state)),
     ...others.map((note) => plainNote(note)),
   ];
+}
+
+/** Folds the notes that are no warnings into one line, which also says if nothing is failing. */
+export function buildSmallPrint(
+  verdict: Verdict,
+  allClear: string | undefined,
+  { format }: ExplorerFacts,
+): FindingsViewModel['smallPrint'] {
+  const notes = verdict.notes.filter((note) => !verdict.warnings.includes(note));
+  const count = format.plural(notes.length, '1 note on this audit', '{0} notes on this audit');
+  const line = joinSentences(allClear, notes.length > 0 && count);
+  return line === '' ? undefined : { line, notes };
 }
 
 /** The action that reads the rest of the logs, if that is possible now. */

@@ -13,6 +13,7 @@ import { findIncidentById } from '../incidentSearch';
 import { matchesFinding, type LocatedIncident } from '../overview/locatedIncidents';
 import type { SearchSelection } from '../selection';
 import {
+  buildSmallPrint,
   hiddenNotes,
   verdictLimitNotes,
   rulesFaultNote,
@@ -85,13 +86,18 @@ export class FindingsModel {
     const stories = (name: FindingsListName, all: readonly LocatedIncident[]) =>
       listed(name, all, (one) => buildIncidentView(one, verdict, format), chosen);
     const lookedFor = listPassedRules(verdict).map(({ title }) => ruleText(title));
+    const groups = groupsOf(open, verdict);
+    // An all-clear keeps every caveat in sight.
+    const isFolded = open.length > 0;
+    const clear = groups.find(({ isClear }) => isFolded && isClear);
     return {
       ...common,
-      groups: groupsOf(open, verdict),
+      groups: groups.filter((group) => group !== clear),
+      smallPrint: isFolded ? buildSmallPrint(verdict, clear?.note, facts) : undefined,
       notes: [
         ...faults,
         ...untestedNotes(verdict),
-        ...verdictLimitNotes(verdict, facts),
+        ...verdictLimitNotes(isFolded ? verdict.warnings : verdict.notes, verdict, facts),
         ...hiddenNotes(open, facts, typed),
       ],
       verdict: {

@@ -121,6 +121,8 @@ export interface VerdictView {
 export interface FindingsViewModel {
   /** What limits the verdict, or why there is none. */
   readonly notes: readonly PageNote[];
+  /** What can wait until the incidents have been read: one line, which opens if it has notes. */
+  readonly smallPrint?: { readonly line: string; readonly notes: readonly string[] } | undefined;
   readonly verdict: VerdictView | undefined;
   /** The headings of the open incidents and the failures. A note stands in for an empty list. */
   readonly groups: readonly { group: UrgencyGroup; title: string; note?: string }[];

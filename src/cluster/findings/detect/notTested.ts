@@ -87,19 +87,28 @@ function explainColumn(
 }
 
 /** Lists the notes on what limits the verdict as a whole. */
-export function listVerdictNotes(context: AuditContext): readonly string[] {
+export function listVerdictNotes(context: AuditContext): {
+  readonly notes: readonly string[];
+  /** Those that say that input or HSMs are missing. */
+  readonly warnings: readonly string[];
+} {
   const { facts, thresholds } = context;
   const expired = facts.record.hsms
     .filter((hsm) => facts.lacksBeginning(hsm) && !facts.record.isGuessed(hsm.name))
     .map(({ name }) => name);
   const notes = [...warnOfUnseenHsms(context.history.unseenCopiesUsecs)];
   const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
+  const warnings = [...notes];
+  const warn = (sentence: string, ...values: string[]): void => {
+    note(sentence, ...values);
+    warnings.push(l10n.t(sentence, ...values));
+  };
   if (notes.length === 0 && !facts.isPart && facts.isOneOfSeveral)
-    note(
+    warn(
       'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Pass their logs too.',
     );
   if (facts.looksFiltered())
-    note(
+    warn(
       'The log looks filtered, so findings may be missing or wrong. Audit an unfiltered export.',
     );
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>
@@ -108,7 +117,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
   if (retired.length > 0)
     note('These thresholds no longer have an effect: {0}.', retired.join(', '));
   if (facts.isPart)
-    note(
+    warn(
       'Only a part of the logs is loaded. The rest could explain some of the findings, or reveal others.',
     );
   else if (expired.length > 0)
@@ -133,7 +142,7 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
     until < facts.endUsecs ? name : [],
   );
   if (late.length > 0)
-    note(
+    warn(
       'From {0} UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of {1}, for at most {2}.',
       formatUtc(facts.caughtUpUsecs),
       formatHsmNames(late),
@@ -143,5 +152,5 @@ export function listVerdictNotes(context: AuditContext): readonly string[] {
     const until = formatUtc(context.nowUsecs).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
-  return notes;
+  return { notes, warnings };
 }

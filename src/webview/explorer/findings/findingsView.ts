@@ -11,7 +11,7 @@ import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { renderNote } from '../richText';
 import { renderDisclosure, renderLengthLinks, type RenderContext } from './renderContext';
-import { levelIcon } from '../icon';
+import { levelIcon, svgIcon } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
 import { renderIncidentCard } from './incidentCard';
@@ -101,6 +101,7 @@ class FindingsView implements PageView<ToFindings> {
     const refocus = this.rememberFocus();
     const first = [
       element('div', { class: 'notices' }, ...notes.map((note) => this.renderNotice(note))),
+      ...this.renderSmallPrint(context, this.displayed.findings),
       ...this.renderOpen(context, this.displayed.findings),
       ...(verdict === undefined ? [] : this.renderClosed(context, verdict)),
     ];
@@ -140,6 +141,22 @@ class FindingsView implements PageView<ToFindings> {
     return element('p', attributes, ...renderNote(note, this.host));
   }
 
+  private renderSmallPrint(
+    context: RenderContext,
+    { smallPrint }: FindingsViewModel,
+  ): readonly HTMLElement[] {
+    if (smallPrint === undefined) return [];
+    const { line, notes } = smallPrint;
+    const attributes = { class: 'smallPrint', 'data-key': 'notes' };
+    if (notes.length === 0) return [element('p', attributes, line)];
+    const summary = element('summary', {}, svgIcon('right'), line);
+    const paragraphs = notes.map((note) => element('p', {}, note));
+    const details = element('details', attributes, summary, ...paragraphs);
+    details.open = context.isExpanded('notes', false);
+    summary.addEventListener('click', () => context.setExpanded('notes', !details.open));
+    return [details];
+  }
+
   private renderOpen(context: RenderContext, findings: FindingsViewModel): readonly HTMLElement[] {
     const { verdict, failures, groups, chosen } = findings;
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
@@ -149,13 +166,15 @@ class FindingsView implements PageView<ToFindings> {
       context,
       groups.flatMap(({ group }) => idsOf(group)),
     );
-    const sections = groups.map(({ group, title, note }) => {
+    const sections = groups.map(({ group, title, note }, at) => {
       const header = element('header', { 'data-key': group }, element('h2', {}, title));
       if (idsOf(group).length > 0)
         header.prepend(
           this.checkboxes.createBox(fillPlaceholders(context.strings.tickAll, title), idsOf(group)),
         );
       if (group === 'confirm') header.append(context.strings.confirmHelp);
+      if (at === 0)
+        header.append(element('span', { class: 'inferred' }, context.strings.inferredHelp));
       const own = all.filter((one) => one.group === group);
       const cards = own.map((one, rank) => {
         const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
@@ -207,7 +226,7 @@ class FindingsView implements PageView<ToFindings> {
   private rememberFocus(): () => void {
     const { root } = this;
     const { activeElement: focused } = document;
-    const controls = 'button, input';
+    const controls = 'button, input, summary';
     if (focused?.matches(controls) !== true || !root.contains(focused)) return () => undefined;
     const part = focused.closest<HTMLElement>('[data-key]');
     const at = [...(part?.querySelectorAll(controls) ?? [])].indexOf(focused);

@@ -238,11 +238,51 @@ describe('the Findings view', () => {
     model.setState({ isReading: false, progressText: '', canFetch: true, live: 'off', unread });
     atOnce(model.checkRules());
     const shown = shownFindings(model);
-    assert.match(notesOf(shown), /^Only a part .* left out\. .* \[Read the rest\]$/);
+    assert.match(notesOf(shown), /^Only a part .* not be listed\. \[Read the rest\]$/);
     assert.equal(shown.notes[0]?.action?.id, ReadAction.rest);
     assert.ok(
       shown.verdict?.notTested.items.some(({ titles }) => titles.includes('A key was exported')),
     );
+  });
+
+  describe('with notes', () => {
+    const beforeOutage = (namedLogs: typeof logs) =>
+      namedLogs.map(({ name }) => {
+        const { events } = generateSampleStreams(1).find((one) => one.name === name)!;
+        const kept = events.filter(
+          ({ timestamp }) => timestamp > Date.UTC(2026, 3, 14) && timestamp < Date.UTC(2026, 3, 17),
+        );
+        return { name, log: AuditLog.of(kept.map(({ message }) => `${message}\n\n`).join('')) };
+      });
+
+    it('begins with the first incident, below one line that holds the notes @slow', () => {
+      const model = explore('{}', undefined, beforeOutage(logs));
+      const { notes, groups, smallPrint } = shownFindings(model);
+      assert.deepEqual([notes, groups[0]?.group], [[], 'attention']);
+      assert.match(
+        smallPrint!.line,
+        /^Nothing is failing at the end of .*\. \d notes on this audit$/,
+      );
+      assert.deepEqual(smallPrint!.notes, model.facts.verdict!.notes);
+    });
+
+    it('keeps in sight that HSMs are missing @slow', () => {
+      const busiest = logs.toSorted((one, other) => other.log.length - one.log.length)[0]!;
+      const shown = shownFindings(explore('{}', undefined, [busiest]));
+      assert.ok(shown.verdict!.incidents.items.length > 0);
+      assert.match(notesOf(shown), /^The logs? may be incomplete/);
+      assert.doesNotMatch(shown.smallPrint?.notes.join() ?? '', /may be incomplete/);
+    });
+
+    it('folds nothing if no incident is open @slow', () => {
+      const some = beforeOutage(logs);
+      const { incidents } = explore('{}', undefined, some).facts.verdict!;
+      const rules = incidents.reduce((text, one) => withReview(text, one, 'Known'), '{}');
+      const shown = shownFindings(explore(rules, undefined, some));
+      assert.equal(shown.smallPrint, undefined);
+      assert.match(notesOf(shown), /beginning of the log has expired/);
+      assert.match(shown.groups[0]?.note ?? '', /^Nothing is failing/);
+    });
   });
 
   it('lists each assumption with the evidence for it in the log', () => {

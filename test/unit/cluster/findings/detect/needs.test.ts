@@ -213,7 +213,7 @@ describe('a built-in condition', () => {
 
 describe('the notes on a verdict', () => {
   const notes = (days: number, options?: Options): string =>
-    listVerdictNotes(contextOfScenario(logOfDays(days), options)).join(' ');
+    listVerdictNotes(contextOfScenario(logOfDays(days), options)).notes.join(' ');
 
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
     assert.match(notes(6.9), /Learning what is routine needs 7 days/);

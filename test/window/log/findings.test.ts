@@ -1,0 +1,84 @@
+import * as assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { generateSampleStreams } from '../../../generators/sample/story';
+import { themeSetting } from '../../host/themeSetting';
+import { until } from '../../host/until';
+import { runCommand } from '../../unit/cli/fakeIo';
+import { assertAccessible } from '../accessibility';
+import { ExplorerPage } from '../explorerPage';
+import { takePicture } from '../pictures';
+import { rowMenu } from '../treeActions';
+import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
+
+/** The sample without its first days and its outage, so that the audit has notes and nothing is failing. */
+function sampleFiles(): Record<string, string> {
+  const [from, to] = [Date.UTC(2026, 2, 6), Date.UTC(2026, 3, 17, 18)];
+  return Object.fromEntries(
+    generateSampleStreams(1).map(({ name, events }) => [
+      `exported/${name}.log`,
+      events
+        .filter(({ timestamp }) => timestamp > from && timestamp < to)
+        .map(({ message }) => `${message}\n\n`)
+        .join(''),
+    ]),
+  );
+}
+
+describe('the Findings view in the window', () => {
+  const window = useWindow(() => ({ files: sampleFiles(), size: { width: 1280, height: 800 } }));
+  const explorer = new ExplorerPage(window);
+
+  async function showFindings(): Promise<void> {
+    await rowMenu(window(), 'exported', 'Open in CloudHSM Log Explorer');
+    await explorer.waitForFindings();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    await explorer.findings.locator('.steps').first().waitFor();
+  }
+
+  it('has one line above the incidents, which opens, and explains dotted names once', async () => {
+    await showFindings();
+    const { findings, page } = explorer;
+    const expired = findings.getByText('The beginning of the log has expired');
+    const [line, heading] = (await findings.innerText()).split('\n').filter(Boolean);
+    assert.match(line ?? '', /^Nothing is failing at the end .*\. \d notes? on this audit$/);
+    assert.match(heading ?? '', /^Needs attention/);
+    await findings.locator('.disclosure').nth(1).click();
+    assert.equal(await findings.getByText('Dotted names are inferred').count(), 1);
+    await takePicture(window(), 'findings-small-print');
+    await findings.locator('summary').press('Enter');
+    await expired.waitFor();
+    await explorer.find('key:262155');
+    await findings.getByText('The search hides open incidents').waitFor();
+    assert.ok(await expired.isVisible(), 'the notes stay open');
+    await assertAccessible(page);
+    await changeSettings(window(), { 'workbench.colorTheme': themeSetting('Light Modern') });
+    await page.locator('body.vscode-light').waitFor();
+    await assertAccessible(page);
+    await takePicture(window(), 'findings-small-print-open');
+  });
+
+  it('copies an incident as `audit --incident` prints it, below what could not be read', async () => {
+    const files = sampleFiles();
+    const cut = gzipSync(Object.values(files).join('')).subarray(0, 40);
+    await writeFile(path.join(window().folder ?? '', 'exported', 'more.log.gz'), cut);
+    await showFindings();
+    const stolen = explorer.findings.locator('.incident', { hasText: 'exported key 262155' });
+    const toggle = stolen.locator('.disclosure');
+    if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+    await stolen.getByRole('button', { name: 'Copy as text' }).click();
+    const read = () => window().page.evaluate<string>('navigator.clipboard.readText()');
+    await until('the incident is copied', async () => (await read()).includes('Incident:'));
+    const [warning, title, ...lines] = (await read()).split('\n');
+    const id = (await stolen.getAttribute('data-key')) ?? '';
+    const all = { ...files, 'exported/more.log.gz': cut };
+    const { stdout } = await runCommand(['audit', '--incident', id, ...Object.keys(all)], all);
+    const [period = '', ...printed] = stdout.split('\n');
+    assert.match(warning ?? '', /^! more\.log\.gz: /);
+    assert.equal(title, `${period} UTC · cluster-sampledemo2`);
+    assert.deepEqual(lines, printed);
+    assert.match(lines.join('\n'), /beginning of the log has expired[^]*\(inferred\)/);
+  });
+});
