@@ -10,10 +10,9 @@ import {
 import type { KnownValue } from '../../log/search/suggestions';
 import { printable } from '../../log/text/printable';
 import { withLabels } from '../logSet/labelSearch';
-import { findClientRows } from './client/clientSelection';
-import { findMatchingEvents } from './columns/foundEvents';
 import { unreadTimesOfSearch, type ExplorerFacts } from './explorerFacts';
 import { resolveIncidentTerms } from './incidentSearch';
+import { countMatches } from './matchCounts';
 import { searchAction } from './overview/emptyState';
 import type { RichText } from './viewModel';
 
@@ -56,12 +55,11 @@ function diagnose(
   facts: ExplorerFacts,
   values: () => readonly KnownValue[],
 ): Steps<Diagnosis> {
-  const { logs, events, clients, names } = facts;
+  const { events, clients, names } = facts;
   function* count(asked: Search): Steps<Matches> {
     const resolved = withLabels(resolveIncidentTerms(asked, facts), names);
-    const { counts } = yield* findClientRows(clients, resolved);
-    const ofEvents = (yield* findMatchingEvents(resolved, logs, events)).count();
-    return { count: counts.reduce((sum, more) => sum + more, ofEvents) };
+    const matches = yield* countMatches(resolved, facts);
+    return { count: matches.events + matches.clientLines };
   }
   return diagnoseSearch(search, found, count, values, {
     isScript: false,

@@ -33,11 +33,8 @@ import {
 import { parseSearch } from '../../log/search/parseSearch';
 import { type Search, usesField, noSearch } from '../../log/search/search';
 import { type SearchClock, clockOfLogs, clockOfNow } from '../../log/search/searchTimes';
-import {
-  suggestCompletions,
-  type KnownValue,
-  type Suggestions,
-} from '../../log/search/suggestions';
+import type { KnownValue, Suggestions } from '../../log/search/suggestions';
+import { completeSearch } from './completions';
 import { foldAllMatches, buildSelection, type SearchSelection, countInScope } from './selection';
 import { IncidentMarks } from './overview/incidentMarks';
 import { locateIncidents } from './overview/locatedIncidents';
@@ -52,7 +49,7 @@ import { auditLogs } from '../questions/audit';
 import { withLabels } from '../logSet/labelSearch';
 import { isInDateRange } from '../../log/time/timeInput';
 import { findTermState, withTerm, withTime } from '../../log/search/searchEdits';
-import type { StreamScope } from './streamScope';
+import { limitToScope, type StreamScope } from './streamScope';
 import { ExplorerDiagnosis } from './explorerDiagnosis';
 import { msToUsecs } from '../../log/time/units';
 
@@ -481,7 +478,8 @@ export class ExplorerModel {
   }
 
   suggest(text: string, caret: number): Suggestions {
-    return suggestCompletions(text, caret, this.values);
+    const parse = (whole: string): Search => limitToScope(this.parse(whole), this.facts.scope);
+    return completeSearch(text, caret, this.values, this.facts, parse);
   }
 
   /** All values in the logs, regardless of the search. */

@@ -7,15 +7,10 @@ import type { ExplorerFacts } from './explorerFacts';
 import { facetFields, buildFacet, mergeValueCounts } from './overview/facets';
 import { EventSet } from './columns/eventSet';
 import { fingerprintSearch, findMatchingEvents } from './columns/foundEvents';
-import {
-  isEmptySearch,
-  noSearch,
-  type Search,
-  searchedIncident,
-  narrowSearch,
-} from '../../log/search/search';
+import { isEmptySearch, noSearch, type Search, searchedIncident } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import { findSearchedHsms, type SearchedHsms, hasOneHsm } from './searchedHsms';
+import { limitToScope } from './streamScope';
 import type { Facet } from './viewModel';
 import { type KindCounts, countFieldValues, countFound } from './columns/valueCounts';
 
@@ -54,7 +49,7 @@ export function* buildSelection(
   top?: TableTop,
 ): Steps<SearchSelection> {
   const { logs, events, clients, format, counts: all } = facts;
-  const search = facts.scope === undefined ? typed : narrowSearch(typed, facts.scope.search);
+  const search = limitToScope(typed, facts.scope);
   const fingerprint = fingerprintSearch(search, events, all.kinds);
   const same = earlier.find((one) => one.fingerprint === fingerprint);
   const found = same?.found ?? (yield* findMatchingEvents(search, logs, events));
@@ -92,7 +87,7 @@ export function* buildSelection(
         : {
             search: noSearch,
             found: new EventSet(0, events.length),
-            clientRows: yield* findClientRows(clients, noSearch),
+            clientRows: yield* findClientRows(clients, limitToScope(noSearch, facts.scope)),
           },
   };
 }

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
-import type { Search } from '../../log/search/search';
+import { narrowSearch, type Search } from '../../log/search/search';
 import { appendTerms, applyEdits } from '../../log/search/searchEdits';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { clockOfNow } from '../../log/search/searchTimes';
@@ -38,6 +38,11 @@ export class StreamScope {
     );
     return own === undefined ? text : applyEdits(text, [{ from: own.from, to: own.to, text: '' }]);
   }
+}
+
+/** The search that a tab runs for a typed one. */
+export function limitToScope(typed: Search, scope: StreamScope | undefined): Search {
+  return scope === undefined ? typed : narrowSearch(typed, scope.search);
 }
 
 /** The terms that limit a whole search to streams with exactly these names. */

@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../text/printable';
-import { formatEventCount } from '../text/quantities';
 import { fieldsByName, searchFieldOf, searchFields, type SearchField } from './searchFields';
 import { tokenizeSearchStart, wordToken, type TermToken } from './searchTokens';
 import { formatTerm } from './searchTerms';
@@ -68,8 +67,9 @@ function completeTerm(token: TermToken, text: string, values: readonly KnownValu
     const term = field === undefined ? whole : `${head}${whole.slice(known.field.length + 1)}`;
     return {
       label: printable(term, 80),
-      detail: [known.handles ?? [], formatEventCount(known.count)].flat().join(' · '),
+      detail: known.handles ?? '',
       insert: `${term}${end}`,
+      isValue: true,
     };
   });
   const fields =
@@ -113,6 +113,8 @@ export interface Suggestion {
   readonly detail: string;
   /** Replaces the text from `from` to the caret. */
   readonly insert: string;
+  /** Whether it completes a term with a value of the logs. */
+  readonly isValue?: boolean;
   /** Whether it replaces the whole search instead. */
   readonly replacesAll?: boolean;
 }

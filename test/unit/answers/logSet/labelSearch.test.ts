@@ -136,7 +136,12 @@ describe('a search for a label', () => {
   it('is suggested with its handle, and offered for a bare word', () => {
     const model = explorer();
     assert.deepEqual(model.suggest('key:led', 7).items, [
-      { label: 'key:"ledger master"', detail: '8 · 1 event', insert: 'key:"ledger master" ' },
+      {
+        label: 'key:"ledger master"',
+        detail: '8 · 1 event',
+        insert: 'key:"ledger master" ',
+        isValue: true,
+      },
     ]);
     assert.equal(model.suggest('tls-r', 5).items[0]?.detail, '7 · 2 events');
     atOnce(model.search('twin'));
