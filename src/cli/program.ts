@@ -7,9 +7,8 @@ import {
   stringValue,
   UnusableOption,
 } from './command';
-import { type Io, printNote } from './io';
+import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
-import { chooseFormatByName } from './parsing/outputFormat';
 import { expandPatterns } from './parsing/patternArguments';
 import { version } from './version';
 import { suggestSearch } from './parsing/searchHint';
@@ -50,9 +49,9 @@ export async function runProgram(
       const { runWithOutputFile } = await import(
         /* webpackMode: "eager" */ './process/outputFile.js'
       );
-      const { args: chosen, note } = chooseFormatByName(file, command, commandLine.args);
-      if (note !== undefined) printNote(io, note);
-      return runWithOutputFile(file, commandLine, io, (to) => runCommand(command, chosen, to));
+      return runWithOutputFile(file, commandLine, io, (chosen, to) =>
+        runCommand(command, chosen, to),
+      );
     }
   }
 }

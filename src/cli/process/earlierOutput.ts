@@ -1,9 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { probeFile } from '../../answers/input/logFile';
+import { columnTitle, eventColumns } from '../../log/export/decodedColumns';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { HumanError } from '../../sources/humanError';
 import { type CliCommand, type CommandArgs, stringValues } from '../command';
 import type { Io } from '../io';
+import { canRepeatExport } from './repeatedExport';
 
 /** Recognises this program's own output, which would be taken for a client log if it quotes an error. */
 const outputStarts = [
@@ -16,25 +18,36 @@ const outputStarts = [
   /^table,name,role,/,
 ];
 
+/** An export of `decode` is not read back if it has only client lines, yet may be their only copy. */
+const exportStart = /^(?:kind,time,|\{"v":\d+,"kind":)/;
+
+export interface EarlierOutput {
+  /** The paths by which a folder or a pattern such as `*` makes the output file an input. */
+  readonly paths: readonly string[];
+  /** Whether it is an export of `decode`, whose events the other inputs hold too. */
+  readonly isExport: boolean;
+}
+
 /**
- * Finds the paths by which a folder or a pattern such as `*` makes the output file an input. They are not
- * read, so that a second run gives the same result as the first.
- * @throws HumanError if the command needs the file, or it is among the inputs and may hold events
+ * Finds the output file among the inputs. It is not read, so that a second run gives the same result as the first.
+ * @throws HumanError if the command needs the file, or it is among the inputs and may hold what they lack
  */
 export async function findEarlierOutput(
   file: string,
   command: CliCommand,
   args: CommandArgs,
   io: Io,
-): Promise<readonly string[]> {
+): Promise<EarlierOutput> {
   const id = io.identify?.(file)?.id;
-  if (id === undefined) return [];
+  if (id === undefined) return { paths: [], isExport: false };
   const isTarget = (path: string): boolean =>
     io.identify?.(findEnclosingArchive(path) ?? path)?.id === id;
   const refusal = (input: string): HumanError =>
     new HumanError(
       isTarget(input)
-        ? l10n.t('this command reads it. Choose another file for --output.')
+        ? l10n.t(
+            'this command reads it, and it may hold what the other inputs lack. Choose another file for --output.',
+          )
         : l10n.t(
             'this command reads it as part of {0}, and it may hold events. Choose another file for --output.',
             input,
@@ -48,24 +61,45 @@ export async function findEarlierOutput(
   if (isOnlyOperand || [...ofOptions, '/dev/stdin'].some(isTarget)) throw refusal(file);
   const inputs = [...operands, ...ofOptions];
   const paths: string[] = [];
+  const others: Io = {
+    ...io,
+    filesOf: async (...all) => (await io.filesOf(...all)).filter((one) => !isTarget(one)),
+  };
+  // With `--format`, an export that is read as a log counts as an input.
+  const mayBeExport = async (path: string): Promise<boolean> =>
+    command.name === 'decode' &&
+    (args.values.format === undefined || (await probeFile(path, io)) !== 'audit-log');
+  let isExport = false;
   for (const input of inputs) {
     const files = await io.filesOf(input, inputs);
     const found = files.filter(isTarget);
     const [path] = found;
     if (path === undefined) continue;
-    if (findEnclosingArchive(path) !== undefined || !(await isReplaceable(path, io)))
-      throw refusal(input);
+    if (findEnclosingArchive(path) !== undefined) throw refusal(input);
+    isExport ||= (await mayBeExport(path)) && (await canRepeatExport(path, command, args, others));
+    if (!isExport && !(await isReplaceable(path, command, io))) throw refusal(input);
     // A folder with nothing else in it must still be reported as having no logs.
     if (found.length < files.length || path === input) paths.push(...found);
   }
-  return paths;
+  return { paths, isExport };
 }
 
-async function isReplaceable(file: string, io: Io): Promise<boolean> {
+/** Whether the file has nothing that could be lost. */
+async function isReplaceable(file: string, { name }: CliCommand, io: Io): Promise<boolean> {
   const role = await probeFile(file, io);
-  if (role !== 'client-log') return role === 'other';
+  if (role !== 'client-log' && role !== 'other') return false;
+  if (io.identify?.(file)?.size === 0) return true;
   const opened = await io.open(file);
   await opened.close();
   const head = new TextDecoder().decode(opened.head.subarray(0, 1024));
-  return outputStarts.some((start) => start.test(head));
+  if (exportStart.test(head)) return false;
+  // Once its columns are edited, an export is no longer recognised as a log.
+  if (name === 'decode' && /\.(?:csv|ndjson|jsonl)$/i.test(file)) return hasTableHeader(head);
+  return role === 'other' || outputStarts.some((start) => start.test(head));
+}
+
+function hasTableHeader(text: string): boolean {
+  const titles = eventColumns.map(columnTitle);
+  const firstCells = text.split('\n').map((line) => line.trim().split('  ')[0] ?? '');
+  return firstCells.some((cell) => titles.includes(cell) || /^Time \([^()]+\)$/.test(cell));
 }

@@ -9,6 +9,7 @@ import { HumanError } from '../../sources/humanError';
 import { type CliCommand, type CommandArgs, exitCodes } from '../command';
 import { findEarlierOutput } from './earlierOutput';
 import { type Io, printNote } from '../io';
+import { chooseFormatByName } from './outputFormat';
 
 /**
  * Runs a command with `--output`. The output goes to an unlinked temporary file, and replaces the target only once it
@@ -19,11 +20,11 @@ export async function runWithOutputFile(
   file: string,
   { command, args }: { readonly command: CliCommand; readonly args: CommandArgs },
   io: Io,
-  run: (io: Io) => Promise<number>,
+  run: (args: CommandArgs, io: Io) => Promise<number>,
 ): Promise<number> {
   const plain = { ...io, isTerminal: false, width: undefined, hasColours: false };
   if (file === devNull || (io.platform === 'win32' && /^(?:nul|\/dev\/null)$/i.test(file)))
-    return run({ ...plain, write: () => Promise.resolve() });
+    return run(args, { ...plain, write: () => Promise.resolve() });
   const output = new ScratchFile();
   const state: { isComplete: boolean; hasReadNothing?: true; failure?: Error } = {
     isComplete: true,
@@ -31,11 +32,13 @@ export async function runWithOutputFile(
   try {
     assertWritable(file, io);
     const earlier = await findEarlierOutput(file, command, args, io);
-    const code = await run({
+    const { args: chosen, note } = chooseFormatByName(file, command, args, earlier.isExport);
+    if (note !== undefined) printNote(io, note);
+    const code = await run(chosen, {
       ...plain,
       isFile: true,
       filesOf: async (...operands) =>
-        (await io.filesOf(...operands)).filter((one) => !earlier.includes(one)),
+        (await io.filesOf(...operands)).filter((one) => !earlier.paths.includes(one)),
       markIncomplete: () => (state.isComplete = false),
       markNothingRead: () => (state.hasReadNothing = true),
       write(text) {

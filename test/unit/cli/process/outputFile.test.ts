@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { linkSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { devNull } from 'node:os';
 import * as path from 'node:path';
@@ -10,6 +10,7 @@ import type { Endpoint } from '../../../endpoint/server';
 import { zipOf } from '../../../fixtures/archives';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { keyList, plainKey } from '../../../fixtures/listings';
+import { loginText } from '../../../fixtures/loginText';
 import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
@@ -125,6 +126,87 @@ describe('--output', () => {
       const { code } = await runOnDisk(['audit', pathOf('logs'), '-o', pathOf('logs/b')]);
       assert.deepEqual([code, read('logs/b')], [2, content.toString()]);
     }
+  });
+
+  describe('if it is an export of decode among the inputs', () => {
+    const logins = (...sequences: readonly number[]): string =>
+      sequences.map((sequence) => loginText({ sequence })).join('\n');
+    const decode = (target: string, ...args: readonly string[]) =>
+      runOnDisk(['decode', pathOf('logs'), ...args, '-o', pathOf(target)]);
+    beforeEach(() => writeFileSync(pathOf('logs/a.log'), logins(1, 2)));
+
+    for (const [format, ...options] of [
+      ['csv'],
+      ['ndjson'],
+      ['csv', '--who'],
+      ['ndjson', '--who'],
+    ]) {
+      it(`is replaced as ${[format, ...options].join(' ')} while the logs grow or are renamed`, async () => {
+        const target = `logs/events.${format}`;
+        writeFileSync(pathOf('logs/app.log'), `${clientRecord()}\n`);
+        await decode(target, `--format=${format}`, ...options);
+        renameSync(pathOf('logs/a.log'), pathOf('logs/older, a.log'));
+        writeFileSync(pathOf('logs/a.log'), logins(3));
+        const logs = ['a.log', 'app.log', 'older, a.log'].map((name) => pathOf(`logs/${name}`));
+        const asked = [...options, '--where=-seq:1'];
+        const expected = await runOnDisk(['decode', ...logs, `--format=${format}`, ...asked]);
+        const { code } = await decode(target, ...asked);
+        assert.deepEqual([code, read(target)], [0, expected.stdout]);
+      });
+    }
+
+    it('keeps its format after a run that found nothing', async () => {
+      const [log, target] = [pathOf('logs/a.log'), pathOf('events.csv')];
+      await decode('events.csv', '--where=failed');
+      for (const _run of [1, 2]) {
+        const { code, stderr } = await runOnDisk(['decode', log, target, '-o', target]);
+        assert.deepEqual([code, stderr], [0, '']);
+        assert.match(read('events.csv'), /^kind,time,/);
+      }
+    });
+
+    const changes: Readonly<Record<string, (exported: string) => string>> = {
+      'an edited cell': (csv) => csv.replace('signer', 'Sam'),
+      'an edited sender': (csv) => csv.replace('recorded', 'confirmed'),
+      'a note at its end': (csv) => `${csv}checked by Sam`,
+      'a further column': (csv) => csv.replaceAll('\r\n', ',ok\r\n'),
+      'only some of its columns': () => 'time,note\r\n2026-03-12,checked by Sam\r\n',
+      'a byte order mark': (csv) => `\ufeff${csv}`,
+      'no locations, like a download': (csv) => csv.replace(/,[^,]*a\.log,\d+,\d+,\d+/g, ',,,,'),
+      'an event that has left the log': (csv) => {
+        writeFileSync(pathOf('logs/a.log'), logins(2, 3));
+        return csv;
+      },
+    };
+    for (const [change, apply] of Object.entries(changes)) {
+      it(`is kept, with one message, if it has ${change}`, async () => {
+        await decode('logs/events.csv', '--format=csv', '--who');
+        const content = apply(read('logs/events.csv'));
+        writeFileSync(pathOf('logs/events.csv'), content);
+        const { code, stderr } = await decode('logs/events.csv');
+        assert.deepEqual([code, read('logs/events.csv')], [2, content]);
+        assert.match(stderr, /^cloudhsm-logs: .*this command reads it.*\n$/);
+      });
+    }
+
+    it('is replaced only while the logs have its client lines', async () => {
+      writeFileSync(pathOf('logs/a.log'), `${clientRecord()}\n`);
+      for (const _run of [1, 2]) assert.equal((await decode('logs/all', '--format=csv')).code, 0);
+      writeFileSync(pathOf('logs/a.log'), logins(1));
+      assert.equal((await decode('logs/all')).code, 2);
+    });
+
+    it('is written as a table each time, with any columns, if it lies in a folder that is read', async () => {
+      for (const columns of ['sequence,opcode', 'time', 'by', 'hsm'])
+        assert.equal((await decode('logs/events.csv', '--columns', columns)).code, 0);
+    });
+
+    it('is kept with --format, and if it is a copy of a raw log', async () => {
+      await decode('logs/events.csv', '--format=csv');
+      assert.equal((await decode('logs/events.csv', '--format=csv')).code, 2);
+      writeFileSync(pathOf('logs/events.csv'), logins(1, 2));
+      assert.equal((await decode('logs/events.csv')).code, 2);
+    });
   });
 
   it('writes into a named pipe, and discards what goes to the null device', async function () {

@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { cliCommands } from '../../../../src/cli/commands';
 import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
-import { chooseFormatByName } from '../../../../src/cli/parsing/outputFormat';
+import { chooseFormatByName } from '../../../../src/cli/process/outputFormat';
 import { loginText } from '../../../fixtures/loginText';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 import { runOnDisk } from '../fakeIo';

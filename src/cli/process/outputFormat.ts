@@ -1,5 +1,5 @@
 /** Chooses `--format` by the name of the file that `--output` writes. */
-import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { CliCommand, CommandArgs } from '../command';
@@ -22,10 +22,12 @@ interface OutputChoice {
   readonly note?: string;
 }
 
+/** @param isExport whether the file is an earlier export that the command replaces without reading it */
 export function chooseFormatByName(
   file: string,
   command: CliCommand,
   args: CommandArgs,
+  isExport = false,
 ): OutputChoice {
   const named = formatsByEnding.find(([ending]) => ending.test(file))?.[1];
   const formats = Object.keys(command.options.format?.choices?.() ?? {});
@@ -46,7 +48,7 @@ export function chooseFormatByName(
   // Scripts read the raw text, whatever they call its file.
   if (usual === 'raw') return keep(l10n.t('For {0}, add --format {0}.', named));
   // Of all output, only decoded events are read back from a folder.
-  if (command.name === 'decode' && isAmongOperands(file, args))
+  if (command.name === 'decode' && !isExport && isAmongOperands(file, args))
     return keep(
       l10n.t(
         'As {0}, the next run would read it as a log. For {0}, choose another folder, or add --format {0}.',
@@ -73,6 +75,8 @@ function isAmongOperands(file: string, { operands }: CommandArgs): boolean {
   const folder = resolve(path.dirname(file));
   const target = path.join(folder, path.basename(file), path.sep);
   const given = new Set(operands.map(resolve));
+  // A run that found nothing must not change the format of the next.
+  if (existsSync(file) && statSync(file).size === 0) given.delete(resolve(file));
   if ([...given].some((operand) => target.startsWith(path.join(operand, path.sep)))) return true;
   // The shell has expanded the pattern already. A single log, or those in the working folder, were more likely named one by one.
   const neighbours = listNames(folder).filter(
