@@ -87,17 +87,21 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   warnOfWholeRead(args, io, printer);
   const progress = new Progress(io, systemClock, formatEventProgress);
   const streams = await progress.during(() => listRequestedStreams(args, source, cluster, signal));
+  const diagnosis = query.where && new FetchDiagnosis(query.where);
+  const last = printer.needsWho ? undefined : printer.lastEvents(cluster, query);
   const fetched = new OrderedFetch({
     source,
     streams,
     range,
     signal,
-    last: printer.needsWho ? undefined : printer.lastEvents(cluster, query),
+    last: last && {
+      ...last,
+      onRead: (entries) => diagnosis?.observe(entries, filterEntries(query, entries).length),
+    },
     onRetry: retryReporter(io),
     onProgress: ({ events, pages, pagesLeft }) =>
       progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
   });
-  const diagnosis = query.where && new FetchDiagnosis(query.where);
   await progress.during(async () => {
     for await (const events of bufferUntilRecognised(fetched.events())) {
       if (fetched.unread.length > 0) io.requireExitCode?.();
@@ -109,7 +113,8 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   });
   const { unread } = fetched;
   await printer.end();
-  const isWhole = unread.length === 0 && !printer.isFull && tailCount(args) === undefined;
+  const hasStopped = printer.isFull || printer.count >= (tailCount(args) ?? Infinity);
+  const isWhole = unread.length === 0 && !hasStopped;
   const doubts = diagnosis?.conclude(isWhole, io) ?? '';
   if (doubts !== '') printNote(io, doubts);
   if (printer.count === 0 && unread.length === 0 && !(isWhole && doubts !== '')) {

@@ -61,13 +61,18 @@ export const decodeCommand: CliCommand = {
       hasClients: true,
       isStreamed: true,
       needsHistory: needsHistory(args, io),
-      last: lastEventsOfGroup(args, io),
+      last: lastEventsOfGroup(args, io, (batch) => where?.observeFetched(batch)),
     });
     const format = chooseOutputFormat(stringValue(args, 'format'), args, io, given.length);
     const ahead = await preloadNames(given, args, io, problems, format.showsLabels);
     const { files: named, names } = ahead;
     if (names !== undefined) format.useLabels?.(names.labelAt);
-    const where = await SearchedFiles.of(args, ahead, io, format.needsWho);
+    const where: SearchedFiles | undefined = await SearchedFiles.of(
+      args,
+      ahead,
+      io,
+      format.needsWho,
+    );
     const files =
       where?.files ??
       (format.needsWho

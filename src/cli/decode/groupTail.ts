@@ -1,6 +1,7 @@
+import type { EventBatch } from '../../answers/input/eventBatch';
 import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
 import { hasAuditEvents } from '../../log/client/indexing/clientIndex';
-import { limitToPeriod, noSearch } from '../../log/search/search';
+import { isEmptySearch, limitToPeriod, noSearch } from '../../log/search/search';
 import { filterEntries, type LastEvents } from '../../sources/fetch/newestEvents';
 import type { CommandArgs } from '../command';
 import { isGroupOperand } from '../input/operands';
@@ -11,8 +12,13 @@ import { tailCount } from './tailOption';
 /**
  * What `decode --tail` needs of a log group. Undefined if there are other inputs: a merge orders events by their
  * printed times, which CloudWatch does not know.
+ * @param onRead receives all events that are fetched for a search or a period
  */
-export function lastEventsOfGroup(args: CommandArgs, io: Io): LastEvents | undefined {
+export function lastEventsOfGroup(
+  args: CommandArgs,
+  io: Io,
+  onRead: (batch: EventBatch) => void,
+): LastEvents | undefined {
   const count = tailCount(args);
   const [operand = '', ...others] = args.operands;
   if (count === undefined || others.length > 0 || !isGroupOperand(operand, args, io))
@@ -27,5 +33,6 @@ export function lastEventsOfGroup(args: CommandArgs, io: Io): LastEvents | undef
       return entries.filter((one) => matches.has(one) || !hasAuditEvents(one.event.message));
     },
     countOf: (entries) => indexFetchedEvents(filterEntries({ where }, entries)).length,
+    ...(!isEmptySearch(where) && { onRead: (entries) => onRead(indexFetchedEvents(entries)) }),
   };
 }

@@ -30,10 +30,11 @@ export class BatchDiagnosis<File extends LogFile> {
   private readonly tally = new ValueTally();
   private readonly kept = new Map<LogFile, Batch[]>();
   private keptRows = 0;
+  private hasDropped = false;
   readonly rows = { events: 0, clientLines: 0 };
 
   constructor(
-    search: Search,
+    private readonly search: Search,
     private readonly files: readonly File[],
     private readonly named: NamedFiles,
     private readonly count: BatchCounter<File>,
@@ -43,20 +44,32 @@ export class BatchDiagnosis<File extends LogFile> {
 
   /** @param found how many rows of the batch the search finds */
   observe(batch: Batch, file: File, first: number, found: number): void {
-    const { diagnoser, named, kept } = this;
+    const { diagnoser, kept } = this;
     this.rows[batch.client === undefined ? 'events' : 'clientLines'] += batch.length;
     if (!diagnoser.hasDoubts) {
       kept.clear();
       return;
     }
-    atOnce(
-      diagnoser.observe(found, (search) =>
-        asStep(this.count(withLabels(search, named.names), batch, file, first)),
-      ),
-    );
+    this.testTerms(batch, file, first, found);
     if (file.isSingleUse) this.keptRows += batch.length;
     if (this.keptRows > maxKeptRows) kept.clear();
     else if (file.isSingleUse) getOrAdd(kept, file, () => []).push(batch);
+  }
+
+  /** Tests the terms on events of the only file that it may leave out. No offer can be counted then. */
+  observeFetched(batch: Batch): void {
+    const [file] = this.files;
+    this.hasDropped = true;
+    if (file !== undefined && this.diagnoser.hasDoubts)
+      this.testTerms(batch, file, 0, this.count(this.search, batch, file, 0).count);
+  }
+
+  private testTerms(batch: Batch, file: File, first: number, found: number): void {
+    atOnce(
+      this.diagnoser.observe(found, (search) =>
+        asStep(this.count(withLabels(search, this.named.names), batch, file, first)),
+      ),
+    );
     if (batch.client === undefined)
       this.tally.add({ table: batch.table, name: batch.context.stream });
   }
@@ -73,7 +86,8 @@ export class BatchDiagnosis<File extends LogFile> {
     const values = () => [...this.tally.values, ...listedLabels(named.listings())];
     const proposals = diagnoser.propose(values, context);
     const searches = proposals.map(({ text }) => diagnoser.parse(text));
-    const canTry = isWhole && searches.length > 0 && this.keptRows <= maxKeptRows;
+    const hasAll = isWhole && !this.hasDropped && this.keptRows <= maxKeptRows;
+    const canTry = hasAll && searches.length > 0;
     // A file that fails now has been reported, or has changed since. Then nothing is counted.
     const counts = canTry ? await this.countAll(searches).catch(() => undefined) : undefined;
     return diagnoser.conclude(proposals, counts, context);

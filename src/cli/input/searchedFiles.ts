@@ -105,6 +105,12 @@ export class SearchedFiles {
     return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
   }
 
+  /** For `--tail` on a log group, whose file has only some of the events that were fetched. */
+  observeFetched(batch: EventBatch): void {
+    if (!this.hasFound) this.times.add(batch);
+    this.diagnosis.observeFetched(batch);
+  }
+
   /** Filters events that may still change, without counting them. */
   preview(batch: EventBatch): EventBatch {
     return batch.select(findMatchingRows(this.search, searchedLog(batch, true)));

@@ -17,6 +17,8 @@ export interface LastEvents {
   readonly select?: (entries: Entries) => Entries;
   /** How much some selected entries add to the count; by default, one each. */
   readonly countOf?: (entries: Entries) => number;
+  /** Receives all entries that are read, most of which are dropped. */
+  readonly onRead?: (entries: Entries) => void;
 }
 
 export interface WindowReader {
@@ -44,7 +46,7 @@ const maxPageEvents = 10_000;
  */
 export async function readNewestEvents(
   range: MsRange,
-  { count, select = (entries) => entries, countOf = ({ length }) => length }: LastEvents,
+  { count, select = (entries) => entries, countOf = ({ length }) => length, onRead }: LastEvents,
   reader: WindowReader,
   nowMs: number,
 ): Promise<readonly Entries[]> {
@@ -64,6 +66,7 @@ export async function readNewestEvents(
     const from = Math.max(range.from, Math.min(start, to - 1));
     const last = new LastChunks<Entries>(missing);
     for await (const entries of reader.read({ from, to })) {
+      onRead?.(entries);
       const selected = select(entries);
       if (selected.length > 0) last.add(selected, countOf(selected));
       if (unmatched.length > 0) continue;

@@ -20,6 +20,16 @@ describe('the diagnosis of a search that fetch applies itself', () => {
     assert.match((await fetch('login nosuchword')).stderr, /fetched matches “nosuchword”/);
   });
 
+  for (const [command, search] of [
+    ['decode', 'opcode:CN_INIT_DONE opcode:CN_LOGOUT'],
+    ['fetch', 'init_done -opcode:CN_INIT_DONE'],
+  ] as const) {
+    it(`blames no term that matches events which ${command} --tail has dropped`, async () => {
+      const { stderr } = await run([command, '--format=csv', '-n', '1', `--where=${search}`]);
+      assert.ok(stderr.endsWith(`No event that was fetched matches all of “${search}”.\n`), stderr);
+    });
+  }
+
   it('gives no warning for an excluded user that resembles no name in the log', async () => {
     assert.doesNotMatch((await fetch('login -user:nobody')).stderr, /nobody/);
   });
