@@ -202,6 +202,11 @@ function sessionsOf(io: Pick<Io, 'ask' | 'complain'>, signal: AbortSignal | unde
   ));
 }
 
+/** Call it at each request to a server, so that a sign-in that has failed is tried again. */
+export function allowSignIn(io: Pick<Io, 'ask' | 'complain'>): void {
+  signIns.get(io)?.sessions?.allowPrompts();
+}
+
 /** A credential process must not swallow a piped log or an assistant's messages. */
 function processInput({ ask }: Pick<Io, 'ask'>): ProcessInput {
   if (ask !== undefined) return 'terminal';

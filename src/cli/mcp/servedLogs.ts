@@ -11,6 +11,7 @@ import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { readRulesFile } from '../options/rulesOption';
 import type { ClientReport } from '../client/clientReport';
+import { allowSignIn } from '../connection/connectionOptions';
 import { isGroupOperand } from '../input/operands';
 import { type CommandArgs, stringValue } from '../command';
 import { InputProblems } from '../input/inputProblems';
@@ -81,6 +82,7 @@ export class ServedLogs {
    * @throws HumanError if nothing can be read, or not yet. The reading then goes on.
    */
   async read<Result>(answer: (snapshot: LogSnapshot) => Promise<Result>): Promise<Result> {
+    allowSignIn(this.io);
     this.refreshing ??= this.refresh().finally(() => (this.refreshing = undefined));
     const answered = new AbortController();
     const tooLong = this.clock.sleep(timeoutMs, answered.signal).then(() => {

@@ -23,12 +23,12 @@ export interface ProcessHost {
   readonly warn: (message: string) => void;
   /** For each line that has returned credentials, whether that took a second try in a shell. */
   readonly shellUse: Map<string, boolean>;
-  /** The lines that failed in a shell too. One command signs in several times, and each run may prompt the user. */
-  readonly shellFailures: Set<string>;
+  /** By line, how its run in a shell failed. One command signs in several times, and each run may prompt the user. */
+  readonly shellFailures: Map<string, ProcessResult>;
 }
 
 /** How one run ended. */
-interface ProcessResult {
+export interface ProcessResult {
   readonly credentials?: AwsCredentialIdentity | undefined;
   readonly lastError?: string | undefined;
   /** `stopped` by a timeout or a signal. */
@@ -73,14 +73,13 @@ async function requestCredentials(profile: MergedProfile, host: ProcessHost) {
   let result = await run(remembered === true ? asWritten : needsShell ? shellLine : words, input);
   // Only cmd.exe finds `tool.cmd` by the name `tool`.
   if (isWindows && result.ending === 'unstarted') result = await run(shellLine, input);
-  const mayRetry = syntax === 'likely' && !shellFailures.has(line);
-  const isRetried = mayRetry && !result.credentials && result.ending !== 'stopped';
+  const isRetried = syntax === 'likely' && !result.credentials && result.ending !== 'stopped';
   if (isRetried) {
     const sentence =
       '{0}: The credential process of profile "{1}" failed without a shell, so it is tried in one. The AWS CLI uses no shell: write the line as sh -c "…".';
     warn(l10n.t(sentence, profile.location, profile.name));
-    result = await run(asWritten, input);
-    if (!result.credentials) shellFailures.add(line);
+    result = shellFailures.get(line) ?? (await run(asWritten, input));
+    if (!result.credentials) shellFailures.set(line, result);
   }
   if (!result.credentials) throw explainFailure(profile, words[0], result, syntax === 'possible');
   shellUse.set(line, remembered ?? isRetried);

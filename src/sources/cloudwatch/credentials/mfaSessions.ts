@@ -3,7 +3,7 @@ import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import { printable } from '../../../log/text/printable';
 import type { AwsConnection } from '../../model/connection';
 import { HumanError } from '../../humanError';
-import type { ProcessInput } from './credentialProcess';
+import type { ProcessInput, ProcessResult } from './credentialProcess';
 import {
   EnvironmentFallback,
   hasExportedSession,
@@ -44,7 +44,7 @@ export class MfaSessions {
   private readonly dismissed = new Set<string>();
   private readonly warned = new Set<string>();
   private readonly shellUse = new Map<string, boolean>();
-  private readonly shellFailures = new Set<string>();
+  private readonly shellFailures = new Map<string, ProcessResult>();
   private readonly ssoFailures = new Map<string, NotedFailure>();
   private readonly fallback: EnvironmentFallback;
 

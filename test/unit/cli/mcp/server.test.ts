@@ -22,6 +22,7 @@ import {
   type TemporaryFolder,
   temporaryVariable,
 } from '../../../host/temporaryFolder';
+import { skipOnWindows } from '../../../host/skips';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from '../fakeIo';
 import { program } from '../program';
@@ -450,6 +451,16 @@ describe('the MCP server', () => {
     });
     afterEach(() => endpoint.faults.clear());
     after(() => Promise.all([endpoint.stop(), awsFiles.remove()]));
+
+    it('runs a credential process that failed in a shell again at the next call', async function () {
+      skipOnWindows(this, 'shell');
+      const keys = path.join(folderWith({}), 'keys');
+      await awsFiles.writeConfig(`[profile b]\ncredential_process = exec cat ${keys}\n`);
+      const assistant = await start([...operands, '--profile', 'b']);
+      await assert.rejects(assistant.page('count'), /The process said: cat:/);
+      writeFileSync(keys, '{"Version":1,"AccessKeyId":"a","SecretAccessKey":"b"}');
+      assert.equal((await assistant.page('count')).covers?.events, 1);
+    });
 
     it('fetches new events after a minute, and leaves none on the disk', async () => {
       const { [temporaryVariable]: originalValue } = process.env;

@@ -80,6 +80,15 @@ describe('a credential process that is written for a shell', () => {
     assert.deepEqual([await runs(), warnings], [['a|b', 'a|b'], []]);
   });
 
+  it('repeats the error of the shell, and runs it again only when the user acts', async () => {
+    for (const _signIn of [1, 2])
+      await assert.rejects(signIn('exec tool test'), /no such role: test$/);
+    assert.deepEqual(await runs(), ['test']);
+    await writeFile(inFolder('wanted'), 'test');
+    mfa.allowPrompts();
+    assert.equal(await signIn('exec tool test'), 'PROD');
+  });
+
   it('reports the failure in the shell if both tries fail', async () => {
     await assert.rejects(signIn('tool $(echo test)'), /no such role: test$/);
     assert.equal((await runs()).length, 2);
