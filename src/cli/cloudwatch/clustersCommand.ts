@@ -27,13 +27,14 @@ export const clustersCommand: CliCommand = {
       line: ({ logGroup }) => printable(logGroup),
       json: ({ logGroup, name, arn, retentionDays, storedBytes }) =>
         jsonString({ name, logGroup: logGroupNameOf(logGroup), arn, retentionDays, storedBytes }),
-      async none() {
+      async none(source) {
         const { region } = await resolveConnection(args);
-        return l10n.t(
-          'No log group begins with {0} in region {1}. Clusters may be in another region or account: check --region and --profile.',
-          defaultLogGroupPrefix,
-          region,
-        );
+        const similar = (await source.findSimilarGroups?.(defaultLogGroupPrefix)) ?? [];
+        const sentence =
+          similar.length === 0
+            ? 'No log group begins with {0} in region {1}. Clusters may be in another region or account: check --region and --profile.'
+            : 'No log group begins with {0} in region {1}, but these contain it. To read one, use its whole name:';
+        return [l10n.t(sentence, defaultLogGroupPrefix, region), ...similar];
       },
     }),
 };

@@ -21,8 +21,8 @@ export interface ResourceList<Item> {
   /** The text for a terminal, if it is not just the lines. */
   readonly table?: (items: readonly Item[]) => string;
   readonly json: (item: Item) => string;
-  /** The message for an empty list. */
-  readonly none: () => string | Promise<string>;
+  /** The lines of the message for an empty list. */
+  readonly none: (source: LogSource) => readonly string[] | Promise<readonly string[]>;
 }
 
 /** Prints a list page by page and returns the exit code. JSON and tables are printed whole or not at all. */
@@ -35,12 +35,13 @@ export async function printResourceList<Item>(
     const all: Item[] = [];
     const isJson = stringValue(args, 'format') === 'json';
     const isTable = !isJson && io.isTerminal && table !== undefined;
-    for await (const { items } of pages(await connectToCloudWatch(args, io))) {
+    const source = await connectToCloudWatch(args, io);
+    for await (const { items } of pages(source)) {
       all.push(...items);
       if (!isJson && !isTable) await io.write(items.map((item) => `${line(item)}\n`).join(''));
     }
     if (isJson) await io.write(`{"v":1,"${key}":[${all.map(json).join()}]}\n`);
-    if (all.length === 0) printNote(io, await none());
+    if (all.length === 0) printNote(io, ...(await none(source)));
     else if (isTable) await io.write(table(all));
     return exitCodes.done;
   } catch (error) {

@@ -45,7 +45,9 @@ export const streamsCommand: CliCommand = {
       table: (all) => withHeader(all.map(cells), io),
       json: ({ name, lastEventTime: last }) =>
         jsonString({ name, lastEventTime: last === undefined ? undefined : iso(last) }),
-      none: () => l10n.t('The log group has no streams yet: each HSM creates one when it starts.'),
+      none: () => [
+        l10n.t('The log group has no streams yet: each HSM creates one when it starts.'),
+      ],
     });
   },
 };

@@ -26,7 +26,7 @@ import { type LogsApi, type LogsApiListener, openLogsApi } from './logsApi';
 import { StreamPager } from './streamPager';
 import { CloudWatchInsights } from './cloudWatchInsights';
 import { awsCauseOf, classifyAwsError } from './errors/awsErrorKind';
-import { mayBeLogClassError, insightsOnlyError } from './errors/queryErrors';
+import { deliveryClassName, mayBeLogClassError, logClassError } from './errors/queryErrors';
 import { liveUpdates, explainLiveTailRefusal, checkLiveTailRegion } from './liveTail';
 import { type ApiRates, RequestRates } from './calls/requestRates';
 import {
@@ -80,6 +80,7 @@ export class CloudWatchSource implements LogSource {
       (resolved) => open(resolved, listener, options),
       options,
       (operation) => this.rates.of(operation),
+      (logGroup) => this.findSimilarGroups(logGroup),
     );
     const onArn = (arn: string): void => {
       // Quotas are per account.
@@ -128,6 +129,10 @@ export class CloudWatchSource implements LogSource {
 
   clusters(signal?: AbortSignal, start?: string): AsyncIterable<ListPage<Cluster>> {
     return this.lists.clusters(signal, start);
+  }
+
+  findSimilarGroups(name: string): Promise<readonly string[]> {
+    return this.lists.findSimilarGroups(name);
   }
 
   streams(
@@ -303,7 +308,7 @@ export class CloudWatchSource implements LogSource {
 
   /**
    * Requests a page of events.
-   * @throws HumanError suggesting a query if the log class supports only Logs Insights
+   * @throws HumanError that names the log class if that is the reason
    */
   private async requestPage<Name extends 'GetLogEvents' | 'FilterLogEvents'>(
     target: CallTarget<Name> & { readonly logGroup: string },
@@ -311,15 +316,16 @@ export class CloudWatchSource implements LogSource {
     signal: AbortSignal | undefined,
   ): Promise<ResponseOf<LogsApi[Name]>> {
     const { logGroup } = target;
-    const known = this.lists.insightsOnlyClass(logGroup);
-    if (known !== undefined) throw insightsOnlyError(logGroup, known);
+    const known = this.lists.limitedClass(logGroup);
+    // AWS does not say whether the Delivery class refuses these requests.
+    if (known !== undefined && known !== deliveryClassName) throw logClassError(logGroup, known);
     try {
       return await this.client.call(target, request, signal);
     } catch (error) {
       if (!mayBeLogClassError(error)) throw error;
       await this.lists.findGroup(logGroup, signal).catch(() => undefined); // report the first error
-      const found = this.lists.insightsOnlyClass(logGroup);
-      throw found === undefined ? error : insightsOnlyError(logGroup, found, error.cause);
+      const found = this.lists.limitedClass(logGroup);
+      throw found === undefined ? error : logClassError(logGroup, found, error.cause);
     }
   }
 }

@@ -17,16 +17,20 @@ import {
 } from '../model/arn';
 import type { ServiceClient } from './calls/serviceClient';
 import { awsCauseOf, classifyAwsError } from './errors/awsErrorKind';
+import { deliveryClassName } from './errors/queryErrors';
 import type { LogsApi } from './logsApi';
-import { groupBy } from '../../log/collections/maps';
+import { getOrAdd, groupBy } from '../../log/collections/maps';
 
 /** The service's maximum. */
 const listPageSize = 50;
+/** An error message waits no longer for the names of similar log groups. */
+const similarTimeoutMs = 5000;
 
 /** Source: CloudWatch Logs User Guide, Log classes; the names are AWS's own. */
-const insightsOnlyClassNames: ReadonlyMap<string | undefined, string> = new Map([
+const limitedClassNames: ReadonlyMap<string | undefined, string> = new Map([
   ['INFREQUENT_ACCESS', 'Infrequent Access'],
   ['ESSENTIALS', 'Essentials'],
+  ['DELIVERY', deliveryClassName],
 ]);
 
 export interface GroupChoice {
@@ -45,8 +49,11 @@ export class LogLists {
   private readonly isLinked: boolean;
   /** The ARN that each name stands for. */
   private readonly arns = new Map<string, string>();
-  /** Class names of the log groups known to support only Logs Insights, by log group. */
-  private readonly insightsOnlyClasses = new Map<string, string>();
+  /** Class names of the log groups known to have a limited class, by log group. */
+  private readonly limitedClasses = new Map<string, string>();
+
+  /** By the name that was not found. Many requests may fail for it at once. */
+  private readonly similar = new Map<string, Promise<readonly string[]>>();
 
   /** @param onArn called with each ARN received */
   constructor(
@@ -122,6 +129,25 @@ export class LogLists {
     yield* this.client.pages(what, request, signal, streamsIn, this.newRetries());
   }
 
+  /** See `LogSource.findSimilarGroups`. */
+  findSimilarGroups(name: string): Promise<readonly string[]> {
+    if (!name.startsWith(defaultLogGroupPrefix)) return Promise.resolve([]);
+    const text = name.slice(1);
+    const request = {
+      logGroupNamePattern: text,
+      ...(this.isLinked && { includeLinkedAccounts: true }),
+    };
+    const list = async (): Promise<readonly string[]> => {
+      const signal = AbortSignal.timeout(similarTimeoutMs);
+      const answers = await this.client.all({ operation: 'DescribeLogGroups' }, request, signal);
+      const groups = answers.flatMap(({ logGroups = [] }) => logGroups);
+      const names = new Set(groups.map(({ logGroupName = '' }) => logGroupName));
+      return [...names].filter((one) => one.includes(text) && !one.startsWith(name));
+    };
+    // The names only improve a message.
+    return getOrAdd(this.similar, name, () => list().catch(() => []));
+  }
+
   /** Returns the request parameter for a log group. Linked accounts require the ARN. */
   async groupParameter(
     logGroup: string,
@@ -142,9 +168,9 @@ export class LogLists {
     return { logGroupIdentifiers: await Promise.all(identifiers) };
   }
 
-  /** Returns the class name if the log group is known to support only Logs Insights. */
-  insightsOnlyClass(logGroup: string): string | undefined {
-    return this.insightsOnlyClasses.get(logGroup);
+  /** Returns the class name if the log group is known to lack features of the Standard class. */
+  limitedClass(logGroup: string): string | undefined {
+    return this.limitedClasses.get(logGroup);
   }
 
   /**
@@ -255,8 +281,8 @@ export class LogLists {
 
   /** @param logGroup the name or ARN by which callers ask for the group */
   private remember(logGroup: string, group: LogGroup): void {
-    const className = insightsOnlyClassNames.get(group.logGroupClass);
-    if (className !== undefined) this.insightsOnlyClasses.set(logGroup, className);
+    const className = limitedClassNames.get(group.logGroupClass);
+    if (className !== undefined) this.limitedClasses.set(logGroup, className);
     const arn = arnOfGroup(group);
     if (arn === undefined) return;
     this.reportArn(arn);

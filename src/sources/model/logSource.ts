@@ -120,6 +120,11 @@ export interface LogSource {
    */
   clusters(signal?: AbortSignal, namePrefix?: string): AsyncIterable<ListPage<Cluster>>;
   /**
+   * The log groups whose names have a prefix before CloudHSM's usual name or its start, as in a log archive account.
+   * Asks once for each name, and finds none if that fails. Omitted if the source does not call AWS.
+   */
+  findSimilarGroups?(name: string): Promise<readonly string[]>;
+  /**
    * Lists a cluster's streams, most recently active first.
    * @param namePrefix a name prefix, which also sorts by name; small sources may ignore it
    */

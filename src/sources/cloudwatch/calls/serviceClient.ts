@@ -3,7 +3,7 @@ import type { AwsConnection } from '../../model/connection';
 import type { Retries } from '../../retries';
 import { collectPages, type ListPage } from '../../model/listPage';
 import { PageGuard } from '../../pageGuard';
-import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
+import { awsErrorOf, classifyAwsError, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, explainAwsError, isAbort } from '../errors/awsErrors';
 import { findProfileInUse, type ProfileInUse } from '../credentials/profiles';
 import { awsAction, type AwsOperation, type AwsServicePrefix } from './awsServices';
@@ -50,6 +50,7 @@ export class ServiceClient<Api> {
     private readonly open: (connection: ServiceConnection, options: ClientOptions) => Promise<Api>,
     private readonly options: ServiceClientOptions,
     private readonly limiterOf?: (operation: AwsOperation) => RateLimiter,
+    private readonly findSimilarGroups?: (logGroup: string) => Promise<readonly string[]>,
   ) {}
 
   async call<Name extends NameIn<Api>>(
@@ -123,7 +124,12 @@ export class ServiceClient<Api> {
     target: CallTarget,
     opened = this.ensureOpen(),
   ): Promise<unknown> {
-    const call = { ...target, connection: await this.connection(opened) };
+    const connection = await this.connection(opened);
+    const isGone = classifyAwsError(awsErrorOf(error), connection) === 'logGroupGone';
+    const similarGroups = isGone
+      ? await this.findSimilarGroups?.(target.logGroup ?? '')
+      : undefined;
+    const call = { ...target, connection, similarGroups };
     // The profile only improves the message.
     const profile = (this.options.findProfile ?? findProfileInUse)(this.given.profile);
     return explainAwsError(error, call, await profile.catch(() => undefined));

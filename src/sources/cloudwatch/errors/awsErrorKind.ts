@@ -179,12 +179,22 @@ function classifyNetworkError(
   return kindByCode.get(code) ?? (name === 'TimeoutError' ? 'noAnswer' : undefined);
 }
 
+/** The hosts that an SSO profile signs in with. AWS lists no FIPS form of them. */
+export const ssoFipsHost = /^(?:portal\.sso|oidc)-fips\./;
+
 /**
- * AWS lists FIPS hosts for the regions of the United States and Canada. There, a host that is not found means that the
- * network is down. Source: AWS General Reference, "Service endpoints".
+ * Where AWS lists a FIPS host, one that is not found means that the network is down. IAM has one for all regions, and
+ * most services have them only in the United States. Source: botocore, endpoints.json.
  */
 function isUnlistedFipsHost(hostname: string, region: string): boolean {
-  return hostname.includes('-fips.') && !/^(?:us|ca)-/.test(region);
+  if (!hostname.includes('-fips.') || hostname.startsWith('iam-')) return false;
+  const listed = hostname.includes('logs-fips.') ? /^(?:us|ca)-/ : /^us-/;
+  return ssoFipsHost.test(hostname) || !listed.test(region);
+}
+
+/** Whether a denial is about the key that encrypts a log group. The names of roles and log groups have no blanks or colons. */
+export function namesKmsKey({ message }: AwsError): boolean {
+  return /perform: kms:|\barn:[\w-]+:kms:|\bKMS key\b|customer master key/i.test(message);
 }
 
 function classifyByStatus({ name, status }: AwsError, { endpoint }: Destination): AwsErrorKind {
@@ -232,6 +242,8 @@ export interface AwsCall {
   readonly connection: ServiceConnection;
   readonly logGroup?: string;
   readonly logStream?: string;
+  /** If the log group does not exist: those whose names contain its name. */
+  readonly similarGroups?: readonly string[] | undefined;
 }
 
 /** A request for credentials, with the region and endpoint of its own service. */

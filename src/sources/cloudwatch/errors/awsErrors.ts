@@ -8,6 +8,7 @@ import {
   classifyAwsError,
   awsErrorOf,
   type AwsCall,
+  namesKmsKey,
 } from './awsErrorKind';
 import {
   type ErrorAdvice,
@@ -24,6 +25,7 @@ import {
   endpointSettingName,
   isMissingAddress,
   explainMissingFipsHost,
+  explainMissingGroup,
   explainMissingService,
   explainRefusedConnection,
   serviceName,
@@ -124,7 +126,7 @@ function chooseAdvice(
         'The clock of this computer differs too much from that of AWS. Set the clock, then try again.',
       );
     case 'accessDenied':
-      return accessDenied(error, call);
+      return namesKmsKey(error) ? keyDenied(error, call) : accessDenied(error, call);
     case 'noSuchRegion':
       return {
         message: l10n.t(
@@ -185,14 +187,7 @@ function chooseAdvice(
         connection.region,
       );
     case 'logGroupGone':
-      return l10n.t(
-        'Log group {0} does not exist in region {1}. It may have been deleted, or belong to another account or region: check {2}.',
-        call.logGroup ?? '',
-        connection.region,
-        connection.byOptions === true
-          ? l10n.t('{0} and {1}', '--profile', '--region')
-          : l10n.t('the connection'),
-      );
+      return explainMissingGroup(call);
     case 'logStreamGone':
       return l10n.t(
         'Log stream {0} does not exist in {1}. Its name may be misspelt, or it may have been deleted: look at the list of streams.',
@@ -256,6 +251,17 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
     ? 'A policy denies {0} on {1}. Ask the account administrator, or change {2}.'
     : 'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.';
   const message = l10n.t(sentence, action, resource, formatSetting(connection, 'profile'));
+  const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
+  return { message, remedy: 'editConnection', summary };
+}
+
+function keyDenied(error: AwsError, { logGroup }: AwsCall): ErrorAdvice {
+  const action = /perform: (kms:\w+)/.exec(error.message)?.[1] ?? 'kms:Decrypt';
+  const message = l10n.t(
+    'AWS denies the use of the KMS key that encrypts {0}. Ask for {1} on that key, and check that the key is enabled and that its policy allows CloudWatch Logs.',
+    logGroup ?? l10n.t('the events'),
+    action,
+  );
   const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
   return { message, remedy: 'editConnection', summary };
 }

@@ -8,6 +8,9 @@ import { awsCauseOf } from './awsErrorKind';
 /** In characters. The service quotes the query, which can be long. */
 const maxReasonLength = 500;
 
+/** The log class that has no Logs Insights either. */
+export const deliveryClassName = 'Delivery';
+
 const positionPattern = / at line (\d+) and position (\d+)\b/;
 
 /**
@@ -47,15 +50,13 @@ export function mayBeLogClassError(error: unknown): error is HumanError {
   return status === 400 && name !== 'ResourceNotFoundException';
 }
 
-/**
- * The error for a log class that supports only Logs Insights. Source: CloudWatch Logs User Guide,
- * Log classes.
- */
-export function insightsOnlyError(
-  logGroup: string,
-  className: string,
-  cause?: unknown,
-): HumanError {
+/** The error for a log class whose events cannot be paged. Source: CloudWatch Logs User Guide, Log classes. */
+export function logClassError(logGroup: string, className: string, cause?: unknown): HumanError {
+  if (className === deliveryClassName) {
+    const sentence =
+      'Log group {0} has the class {1}, which only passes events on to Amazon S3 or Firehose. Read them there instead.';
+    return new HumanError(l10n.t(sentence, logGroup, className), undefined, { cause });
+  }
   return new HumanError(
     l10n.t(
       'Log group {0} has the class {1}, which only Logs Insights can read. Query it instead.',

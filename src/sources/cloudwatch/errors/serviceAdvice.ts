@@ -3,7 +3,7 @@ import { formatSetting } from '../../model/connection';
 import type { Remedy } from '../../humanError';
 import { isSignInOperation, servicePrefix, serviceTitle, dataOf } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
-import type { AwsError, AwsCall } from './awsErrorKind';
+import { type AwsError, type AwsCall, ssoFipsHost } from './awsErrorKind';
 import type { ErrorAdvice } from './credentialsAdvice';
 
 /** The service, endpoint or proxy refused the connection. */
@@ -67,10 +67,34 @@ export function explainMissingService(
 
 export function explainMissingFipsHost({ hostname = '' }: AwsError, call: AwsCall): ErrorAdvice {
   return l10n.t(
-    'The FIPS endpoint {0} does not exist: {1} has them in few regions. Use one of those, or turn off use_fips_endpoint and AWS_USE_FIPS_ENDPOINT.',
+    ssoFipsHost.test(hostname)
+      ? 'The FIPS endpoint {0} does not exist: AWS lists none for signing in with {1}. Turn off use_fips_endpoint and AWS_USE_FIPS_ENDPOINT, or sign in another way.'
+      : 'The FIPS endpoint {0} does not exist: {1} has them in few regions. Use one of those, or turn off use_fips_endpoint and AWS_USE_FIPS_ENDPOINT.',
     hostname,
     serviceTitle(call.operation),
   );
+}
+
+/** More names would not fit in a message. */
+const maxSimilarGroups = 5;
+
+export function explainMissingGroup({
+  logGroup = '',
+  connection,
+  similarGroups = [],
+}: AwsCall): ErrorAdvice {
+  const fact = l10n.t('Log group {0} does not exist in region {1}.', logGroup, connection.region);
+  if (similarGroups.length > 0) {
+    const names = similarGroups.slice(0, maxSimilarGroups).join(', ');
+    return `${fact} ${l10n.t('That name is part of {0}. Use the whole name.', names)}`;
+  }
+  const advice = l10n.t(
+    'It may have been deleted, or belong to another account or region: check {0}.',
+    connection.byOptions === true
+      ? l10n.t('{0} and {1}', '--profile', '--region')
+      : l10n.t('the connection'),
+  );
+  return `${fact} ${advice}`;
 }
 
 /** Names the setting that the endpoint came from. */

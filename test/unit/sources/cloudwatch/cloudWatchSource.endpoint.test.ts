@@ -180,6 +180,16 @@ describe('CloudWatch source at an endpoint', () => {
     }
   });
 
+  it('names the Delivery class if its events cannot be read, and offers no query', async () => {
+    const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
+    const source = await start();
+    endpoint.store.createGroup(cluster.logGroup, 'DELIVERY');
+    await assert.rejects(all(source.search(cluster, { pattern: '', range: { from: 0, to: 2 } })), {
+      message: /cluster-a has the class Delivery, .* Amazon S3 or Firehose/,
+      remedy: undefined,
+    });
+  });
+
   describe('with a log group of the Infrequent Access class', () => {
     const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
     let source: CloudWatchSource;

@@ -17,6 +17,7 @@ import { useShortBackoff } from '../../../../fixtures/shortBackoff';
 import { skip } from '../../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { runCommand } from '../../../cli/fakeIo';
+import { explainAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 import { type CredentialServices, startCredentialServices } from '../credentialServices';
 
@@ -273,6 +274,20 @@ describe('a sign-in', () => {
     const { message } = await failureOf(sourceIn('eu-west-1').clusters());
     assert.match(message, /^AWS STS at 127\.0\.0\.1:\d+ reported an internal error/);
   });
+
+  for (const [hostname, region, message] of [
+    ['sts-fips.ca-central-1.amazonaws.com', 'ca-central-1', /does not exist: .* few regions/],
+    ['portal.sso-fips.us-east-1.amazonaws.com', 'us-east-1', /AWS lists none for signing in/],
+    ['oidc-fips.us-east-1.amazonaws.com', 'us-east-1', /AWS lists none for signing in/],
+    ['sts-fips.us-east-1.amazonaws.com', 'us-east-1', /Check the network/],
+    ['logs-fips.ca-central-1.amazonaws.com', 'ca-central-1', /Check the network/],
+    ['iam-fips.amazonaws.com', 'eu-west-1', /Check the network/],
+  ] as const) {
+    it(`tells whether AWS lists ${hostname} if it is not found`, () => {
+      const call = { operation: 'AssumeRole', connection: { name: 'a', region } } as const;
+      assert.match(String(explainAwsError({ code: 'ENOTFOUND', hostname }, call)), message);
+    });
+  }
 
   it('says that a FIPS host does not exist only where AWS lists none', async () => {
     await files.writeConfig(`[profile p]\n${keys}use_fips_endpoint = true\n`);

@@ -29,6 +29,28 @@ const cases: readonly Case[] = [
     message: /do not allow logs:GetLogEvents on \/aws\/cloudhsm\/cluster-a\./,
     remedy: 'editConnection',
   },
+  ...[
+    'The specified KMS key does not exist or is not allowed to be used.',
+    'User: x is not authorized to perform: logs:GetLogEvents with arn:aws:kms:eu-central-1:1:key/a',
+  ].map((text): Case => ({
+    when: `a denial says “${text}”`,
+    thrown: service('AccessDeniedException', text),
+    call: readCall,
+    kind: 'accessDenied',
+    message: /^AWS denies the use of the KMS key that encrypts \S+cluster-a\. Ask for kms:Decrypt/,
+    remedy: 'editConnection',
+  })),
+  {
+    when: 'a permission is missing for a role that is named after KMS',
+    thrown: service(
+      'AccessDeniedException',
+      'role/kms-key is not authorized to perform: logs:GetLogEvents',
+    ),
+    call: readCall,
+    kind: 'accessDenied',
+    message: /do not allow logs:GetLogEvents/,
+    remedy: 'editConnection',
+  },
   {
     when: 'a role may not be assumed',
     thrown: service(
