@@ -1,5 +1,5 @@
 /** Finds the command that was meant if `fetch`, `search` or `tail` gets anything but one log group. */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { suggestColonSyntax } from '../../log/search/colonSyntax';
 import { quoteSearchValue } from '../../log/search/searchTokens';
@@ -22,10 +22,11 @@ export function suggestDecode(args: CommandArgs): string | undefined {
   const operands = args.operands.filter((word) => existsSync(word) && !logGroupPattern.test(word));
   const isSample = args.values.sample === true;
   if (!isSample && (operands.length === 0 || operands[0] !== args.operands[0])) return undefined;
-  const { filter, text } = buildSearchQuery(args);
+  const { filter, text, pattern = '' } = buildSearchQuery(args);
   const where = appendTerms(
     filter?.text ?? '',
     text === undefined ? '' : quoteSearchValue(text),
+    pattern,
     stringValue(args, 'where') ?? '',
     ...args.operands.filter((word) => !operands.includes(word)).map(asTerm),
   );
@@ -39,7 +40,14 @@ export function suggestDecode(args: CommandArgs): string | undefined {
         quoted(operands[0] ?? ''),
       );
   const values = { ...Object.fromEntries(options), ...(where !== '' && { where }) };
-  return withSuggestion(sentence, 'decode', { operands, values });
+  const follows = args.values.follow === true || args.values.tail === '0';
+  if (!follows) return withSuggestion(sentence, 'decode', { operands, values });
+  // `decode --tail` prints nothing until its input ends.
+  const all = { ...values, tail: undefined };
+  const [file = '', other] = operands;
+  return other === undefined && existsSync(file) && statSync(file).isFile()
+    ? withSuggestion(sentence, 'decode', { operands: [], values: all }, file)
+    : withSuggestion(sentence, 'decode', { operands, values: all });
 }
 
 /**

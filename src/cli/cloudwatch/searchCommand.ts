@@ -22,6 +22,7 @@ import {
 } from './eventRequest';
 import { connectionOptions, retryReporter } from '../connection/connectionOptions';
 import { suggestDecode, validateOperand } from './operandAdvice';
+import { suggestCoveringSearch } from './pastedDates';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, validateSearch, searchOptions, buildSearchQuery } from './searchOptions';
 import {
@@ -124,6 +125,8 @@ export async function searchAndPrint(
     printNote(io, l10n.t(sentence));
   }
   printNote(io, ...clockSkewNotes(args, source, lookbackMs), ...describeUnsearched(result));
+  const covering = suggestCoveringSearch(args, request.range, now);
+  if (covering !== undefined) io.complain(`cloudhsm-logs: ${covering}\n`);
   return { isWhole: result.unread.length === 0, hasMatch: printer.count > 0 };
 }
 

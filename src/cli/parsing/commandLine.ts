@@ -12,7 +12,7 @@ import {
 } from '../command';
 import { formatCommandHelp, formatUsage } from './help';
 import { answerOtherCommand, answerOtherOption } from './otherTools';
-import { suggestionStart } from '../terminal/suggestion';
+import { suggestionLine } from '../terminal/suggestion';
 
 export type CommandLine =
   | { readonly kind: 'run'; readonly command: CliCommand; readonly args: CommandArgs }
@@ -209,7 +209,7 @@ export function usageError(
     kind: 'mistake',
     message: `${name}: ${message}`,
     // The full help would push the error off the screen.
-    usage: message.includes(`\n${suggestionStart}`)
+    usage: suggestionLine.test(message)
       ? ''
       : l10n.t('Run “cloudhsm-logs {0} --help” for its options.\n', name),
   };

@@ -3,7 +3,7 @@ import { fstatSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import type { Interrupts } from './interrupts';
 import { type Io, printNote } from '../io';
-import { suggestionStart } from '../terminal/suggestion';
+import { suggestionLine } from '../terminal/suggestion';
 import { wrapParagraph } from '../terminal/terminalText';
 import { createNodeDisk } from '../../answers/input/disk';
 import { formatFileName } from '../../answers/input/note';
@@ -80,7 +80,7 @@ export function processIo(
       status('');
       const terminal = stderr.isTTY ? { width: columnsOf(stderr) } : {};
       const fitted = (line: string): string =>
-        line.startsWith(suggestionStart) ? line : wrapParagraph(terminal, line, '', 2);
+        suggestionLine.test(line) ? line : wrapParagraph(terminal, line, '', 2);
       stderr.write(text.replace(/.+/g, fitted));
     },
     ask:

@@ -22,7 +22,8 @@ const regularExpression =
 const quotedText = /("(?:\\.|[^"\\])*"?)/;
 
 /** An operator at either end, which is taken for a word and found inside others. */
-const danglingOperator = /^\s*(?:or|OR|and)\s+(?=\S)|(?<=\S)\s+(?:or|and|OR(?:\s+NOT)?)\s*$/;
+const danglingOperator =
+  /^\s*(?:or|OR|and)\s+(?=\S)|(?<=\S)\s+(?:or|OR|and)(?=\s*$|(?<=OR)\s+NOT\s*$)/;
 
 /** Explains a minus or an operator that matches something, but hardly does what was meant. */
 export function explainStraySign(text: string): string | undefined {

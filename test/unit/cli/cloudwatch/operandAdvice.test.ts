@@ -17,6 +17,8 @@ describe('a CloudWatch command whose operands are not one log group', () => {
     'search sample opcode=CN_LOGIN': 'decode sample --where opcode:CN_LOGIN',
     'search cluster-a user=bob': 'search cluster-a --where user:bob',
     'search sample': 'decode sample',
+    'search sample/ --pattern admin': 'decode sample/ --where admin',
+    'tail sample/ -n 0': 'decode sample/',
     'search --sample --key 7': 'decode --sample --where key:7',
     'fetch ./sample --format csv': 'decode ./sample --format csv',
   })) {
@@ -27,6 +29,21 @@ describe('a CloudWatch command whose operands are not one log group', () => {
       assert.equal(parseCommandLine(splitArgs(suggestion), cliCommands).kind, 'run');
     });
   }
+
+  describe('if a file has a name that a log group could have', () => {
+    const { run } = useGroupEndpoint('README.md', () => undefined);
+
+    for (const [line, suggestion] of Object.entries({
+      'tail -n 5': 'cloudhsm-logs decode README.md --tail 5',
+      'tail -n 0': 'tail -f README.md | cloudhsm-logs decode',
+      'tail -f --failed': 'tail -f README.md | cloudhsm-logs decode --where is:failed',
+    })) {
+      it(`ends “${line}” with the command for files if there is no such log group`, async () => {
+        const { code, stderr } = await run(line.split(' '));
+        assert.deepEqual([code, stderr.split('\n').at(-2)], [1, `  ${suggestion}`]);
+      });
+    }
+  });
 
   describe('if a folder has a name that a log group could have', () => {
     let endpoint: Endpoint;

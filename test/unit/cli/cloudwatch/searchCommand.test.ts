@@ -198,4 +198,14 @@ describe('the search command', () => {
     assert.ok(help.kind === 'help');
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });
+
+  it('gives the command that covers a pasted date outside the time range', async () => {
+    const { stderr } = await run('search', '--where', '2020-03-12 03:12 since:2h');
+    assert.match(
+      stderr,
+      /\n {2}cloudhsm-logs search \S+ --where '2020-03-12 03:12' .* --since 2020-03-12 --until 2020-03-13\n$/,
+    );
+    for (const args of [['--where=-2020-03-12'], ['--where=2020-03-12', '--since=2020-03-01']])
+      assert.doesNotMatch((await run('search', ...args)).stderr, /does not cover/);
+  });
 });
