@@ -21,19 +21,34 @@ export function describeFieldBriefly(field: AuditField | CertificateField): stri
       return failureHint(field as ResponseField);
     case 'userType':
     case 'targetUserType':
-      return unlessRepeated(roleHint(field as NamedField), field as NamedField);
+      return roleHint(field as NamedField);
     default:
       return undefined;
   }
 }
 
 /** These add nothing to a name such as `CN_LOGIN` or `CN_ZEROIZE`. */
-const impliedWords = ['user', 'hsm'];
+const impliedWords = ['user', 'hsm', 'or'];
 
-function unlessRepeated(hint: string | undefined, { name }: NamedField): string | undefined {
-  const known = [...name.toLowerCase().split('_'), ...impliedWords];
-  const words = hint?.toLowerCase().split(' ');
-  return words?.every((word) => known.includes(word)) === true ? undefined : hint;
+/** What hints say for the parts of a name that they do not just spell out. */
+const synonyms: ReadonlyMap<string, string> = new Map([
+  ['pswd', 'password'],
+  ['begin', 'start'],
+  ['init', 'start'],
+  ['done', 'end'],
+  ['get', 'read'],
+  ['info', 'read'],
+  ['nodeid', 'id'],
+]);
+
+/** Compares stems, so that `ENC` matches "encryption", and `AUTHORIZE` "authorisation". */
+function unlessRepeated(hint: string, { name }: NamedField): string | undefined {
+  const parts = name.toLowerCase().split('_');
+  const known = [...impliedWords, ...parts.flatMap((part) => synonyms.get(part) ?? [])];
+  const stems = parts.filter(({ length }) => length > 2).map((part) => part.slice(0, 4));
+  const isInName = (word: string): boolean =>
+    known.includes(word) || stems.some((stem) => word.startsWith(stem));
+  return hint.toLowerCase().match(/\p{L}+/gu)?.every(isInName) === true ? undefined : hint;
 }
 
 function opcodeHint({ name }: NamedField): string {
@@ -52,7 +67,9 @@ function failureHint(field: ResponseField): string | undefined {
   return text.replace(/\.$/, '');
 }
 
+/** Says that it is a role: below a user's name, "admin" alone reads as a second user. */
 function roleHint(field: NamedField): string | undefined {
   const type = userTypeOf(field);
-  return type && termName(type.role);
+  const role = type && unlessRepeated(termName(type.role), field);
+  return role && l10n.t('role: {0}', role);
 }

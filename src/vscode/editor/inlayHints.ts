@@ -103,11 +103,11 @@ function senderHint(
   return part;
 }
 
-/** Undefined for the first event or if time goes backwards. */
+/** Undefined for the first event, and unless time has moved on. */
 function formatElapsed({ table }: AuditLog, row: number): string | undefined {
   if (row === 0) return undefined;
   const elapsed = table.timeUsecs(row) - table.timeUsecs(row - 1);
-  return elapsed >= 0 ? `+${formatDuration(BigInt(Math.round(elapsed)))}` : undefined;
+  return elapsed > 0 ? `+${formatDuration(BigInt(Math.round(elapsed)))}` : undefined;
 }
 
 function textPart(text: string | undefined): vscode.InlayHintLabelPart | undefined {

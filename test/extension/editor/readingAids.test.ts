@@ -64,16 +64,12 @@ describe('inlay hints in an audit log', () => {
     assert.equal(hints.filter((hint) => hint.startsWith('Response: ')).length, 2, 'failures only');
   });
 
-  it('are omitted where they would only repeat the value', async () => {
+  it('are omitted where they would only repeat the value, or no time has passed', async () => {
     const logins = ['CN_CRYPTO_USER (1)', 'CN_CRYPTO_OFFICER (2)'].map((type) =>
       auditText().replace('CN_CRYPTO_USER (1)', type),
     );
     const document = await writeAndOpen('hints/repeats.hsmaudit', auditLog(...logins));
-    const hints = await hintsIn(document, wholeRange(document));
-    assert.deepEqual(
-      hints.filter((hint) => !hint.startsWith('Time')),
-      ['User Type: admin'],
-    );
+    assert.deepEqual(await hintsIn(document, wholeRange(document)), ['User Type: role: admin']);
   });
 
   it('name the inferred sender of a command, and link to the login', async () => {

@@ -183,7 +183,7 @@ function listFacts(
     sender === undefined && isSameUser(kind.who, kind.user)
       ? roleOfUserType(kind.facts.userType)
       : null;
-  const asRole = role === null ? [] : [{ text: `, ${termName(role)}` }];
+  const asRole = role === null ? [] : [{ text: ` (${termName(role)})` }];
   return [
     { label: l10n.t('When'), value: [{ text: time }] },
     who.length > 0 && { label: l10n.t('Who'), value: [...who, ...asRole] },

@@ -7,7 +7,7 @@ describe('the details of an event in the explorer', () => {
     const { facts } = exploredText(loginOf('alice')).details(1)!;
     assert.deepEqual(
       facts.map(({ label, value }) => `${label}: ${textOf(value)}`),
-      ['When: 12 March 2026, 03:12:07.140812 UTC', 'Who: alice, crypto user', 'Where: hsm-a'],
+      ['When: 12 March 2026, 03:12:07.140812 UTC', 'Who: alice (crypto user)', 'Where: hsm-a'],
     );
   });
 
