@@ -18,6 +18,9 @@ export const noLogsScheme = 'cloudhsm-no-logs';
 /** Logs Insights results. */
 export const resultScheme = 'cloudhsm-result';
 
+/** The AWS Toolkit's Live Tail tab, which opens empty and grows by edits. */
+export const liveTailScheme = 'aws-cwl-lt';
+
 /** Begins the name of a scratch text's temporary folder. */
 export const scratchPrefix = 'cloudhsm-scratch-text-';
 

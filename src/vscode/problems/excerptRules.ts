@@ -27,8 +27,9 @@ export function isSkippedInExcerpt(code: string, eventCount: number): boolean {
   return isCheck || sequenceRules.includes(code) || eventCount <= maxUnauditedEvents;
 }
 
-export function uncheckedExcerptMessage(eventCount: number): string {
-  return eventCount <= maxUnauditedEvents
+/** @param isStream a stream gets no findings, even if it is checked as a whole */
+export function uncheckedExcerptMessage(eventCount: number, isStream: boolean): string {
+  return eventCount <= maxUnauditedEvents && !isStream
     ? vscode.l10n.t(
         'May be an excerpt: not checked for gaps, order, other text or incidents. Use the quick fix to check it.',
       )

@@ -111,13 +111,29 @@ function evidenceOf(
   });
 }
 
+/** One row with what the audit lacked, if Problems lists any of these findings. It lists no hints. */
+export function buildLimitsRemark(
+  { notes }: Verdict,
+  findings: readonly vscode.Diagnostic[],
+): readonly vscode.Diagnostic[] {
+  const isListed = findings.some(({ severity }) => severity !== vscode.DiagnosticSeverity.Hint);
+  return isListed && notes.length > 0 ? [remarkAtTop(notes.join('\n'))] : [];
+}
+
 function moreRemark(count: number): vscode.Diagnostic {
-  const remark = new vscode.Diagnostic(
-    new vscode.Range(0, 0, 0, 0),
+  return remarkAtTop(
     vscode.l10n.t(
       'Findings that are not listed here: {0}. Run cloudhsm-logs audit to see all.',
       count.toLocaleString(vscode.env.language),
     ),
+  );
+}
+
+/** It has no code, so that it cannot be hidden apart from the findings. */
+function remarkAtTop(message: string): vscode.Diagnostic {
+  const remark = new vscode.Diagnostic(
+    new vscode.Range(0, 0, 0, 0),
+    message,
     vscode.DiagnosticSeverity.Information,
   );
   remark.source = findingSource;

@@ -5,7 +5,7 @@ import type { Verdict } from '../../cluster/findings/verdict';
 import type { NamedListing } from '../../log/listings/listing';
 import { backgroundSlicing, inSlices } from '../../log/collections/slices';
 import type { ViewedLogs, ViewedLog } from '../editor/decoded/decodedViews';
-import { buildVerdictProblems } from './findingDiagnostic';
+import { buildLimitsRemark, buildVerdictProblems } from './findingDiagnostic';
 import type { CheckProblems, Excerpts } from './problems';
 import { allTabs } from '../platform/openTexts';
 import { LogSet } from '../../answers/logSet/logSet';
@@ -19,7 +19,7 @@ interface FindingSources {
     of(...logs: readonly vscode.Uri[]): readonly NamedListing[];
     readonly onDidChange: vscode.Event<void>;
   };
-  readonly excerpts: Pick<Excerpts, 'of'>;
+  readonly excerpts: Pick<Excerpts, 'of' | 'isOneStream'>;
   readonly rules: { current(): Promise<RuleSet>; readonly onDidChange: vscode.Event<void> };
   /** A log's HSM, if its URI names one. */
   readonly nameOf: (uri: vscode.Uri) => string | undefined;
@@ -28,7 +28,8 @@ interface FindingSources {
 
 /**
  * Reports audit findings in open logs as Problems. A log is audited after its checks, together with
- * any logs it is merged or explored with.
+ * any logs it is merged or explored with. A stream is not audited: alone, its newest events can
+ * suggest an attack that the rest of its cluster explains.
  */
 export class FindingProblems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm-audit');
@@ -41,6 +42,7 @@ export class FindingProblems implements vscode.Disposable {
   constructor(private readonly sources: FindingSources) {
     this.subscription = vscode.Disposable.from(
       sources.checks.onDidCheck(({ uri, log }) => {
+        if (sources.excerpts.isOneStream(uri)) return;
         if (log === undefined || sources.excerpts.of(uri) === 'search') {
           this.runs.get(uri.toString())?.abort();
           this.logs.delete(uri.toString());
@@ -111,6 +113,7 @@ export class FindingProblems implements vscode.Disposable {
           run.signal,
         );
         for (const problem of problems) this.sources.checks.applySeverity(one.uri, problem);
+        problems.unshift(...buildLimitsRemark(verdict, problems));
         if (keyOf(this.groupOf(one.uri)) === key) this.collection.set(one.uri, problems);
       }
     } catch (error) {

@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
+import { liveTailScheme } from '../addresses/schemes';
 import { plainLabel } from '../ui/plainLabel';
 import { commandLink, type CommandId } from '../platform/commandIds';
+import { clusterFindingsLink } from './clusterFindingsLink';
 
 /** The fetch state that language features need. */
 export interface FetchedDocument {
@@ -17,8 +19,8 @@ export interface FetchedDocument {
 export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
 
 /**
- * The CodeLenses above and below a raw log: decode it, or fetch older or newer events. A stream opens scrolled to
- * its end, so the link to older events appears at both ends.
+ * The CodeLenses above and below a raw log: decode it, fetch older or newer events, or show the cluster's findings.
+ * A stream opens scrolled to its end, so its links appear at both ends.
  */
 export class RawLogLenses implements vscode.CodeLensProvider {
   readonly onDidChangeCodeLenses: vscode.Event<void>;
@@ -31,11 +33,14 @@ export class RawLogLenses implements vscode.CodeLensProvider {
     this.onDidChangeCodeLenses = (listener) => onDidChange(() => void listener());
   }
 
-  provideCodeLenses({ lineCount, uri }: vscode.TextDocument): vscode.CodeLens[] {
+  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
+    const { lineCount, uri } = document;
     const link = (title: string, id: CommandId): vscode.Command => commandLink(title, id, uri);
     const at = (line: number, ...commands: readonly vscode.Command[]): vscode.CodeLens[] =>
       commands.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
     const decode = link(`$(table) ${vscode.l10n.t('Open log decoded')}`, 'cloudhsm.openDecoded');
+    if (uri.scheme === liveTailScheme)
+      return [...at(0, decode), ...at(lineCount - 1, decode, stopTailingLink(document))];
     const stream = this.fetched(uri);
     if (stream === undefined) return at(0, decode);
     const { missing, isRange, hasOlder, eventCount } = stream;
@@ -54,11 +59,24 @@ export class RawLogLenses implements vscode.CodeLensProvider {
       `$(warning) ${plainLabel(missing ?? '', 400)} ${vscode.l10n.t('Fetch what is missing')}`,
       'cloudhsm.openNewerEvents',
     );
+    const views = [clusterFindingsLink(uri), decode].filter((view) => view !== undefined);
     return [
-      ...at(0, ...(missing === undefined ? wholeLogLabel(stream) : [again]), ...older, decode),
-      ...at(lineCount - 1, ...older, newer, decode),
+      ...at(0, ...(missing === undefined ? wholeLogLabel(stream) : [again]), ...older, ...views),
+      ...at(lineCount - 1, ...older, newer, ...views),
     ];
   }
+}
+
+/**
+ * The AWS Toolkit shows its own lens only in the language `log`, and the session is billed until it stops.
+ * Source: aws/aws-toolkit-vscode, packages/core/src/awsService/cloudWatchLogs/activation.ts.
+ */
+function stopTailingLink(document: vscode.TextDocument): vscode.Command {
+  return {
+    title: `$(debug-stop) ${vscode.l10n.t('Stop tailing')}`,
+    command: 'aws.cwl.stopTailingLogGroup',
+    arguments: [document, 'codeLens'],
+  };
 }
 
 /** The label of a log that has no older events to fetch. */

@@ -37,7 +37,8 @@ async function openUntitled(content: string): Promise<vscode.TextDocument> {
 }
 
 function codesIn({ uri }: vscode.TextDocument): readonly string[] {
-  return [...new Set(vscode.languages.getDiagnostics(uri).map(problemCode))].sort();
+  const coded = vscode.languages.getDiagnostics(uri).filter(({ code }) => code !== undefined);
+  return [...new Set(coded.map(problemCode))].sort();
 }
 
 async function expectCodes(document: vscode.TextDocument, ...codes: readonly string[]) {
@@ -96,7 +97,7 @@ describe('the problems of an excerpt', () => {
     await expectCodes(document, 'excerpt', 'refused-logins', 'sequence-gap');
     const milder = vscode.languages
       .getDiagnostics(document.uri)
-      .filter(({ severity }) => severity !== vscode.DiagnosticSeverity.Error);
+      .filter(({ code, severity }) => code && severity !== vscode.DiagnosticSeverity.Error);
     assert.deepEqual(milder.map(problemCode), ['excerpt']);
   });
 });
@@ -131,23 +132,30 @@ describe('the problems of a raw stream', () => {
     await expectCodes(document, 'excerpt');
     await executeCommand('cloudhsm.openOlderEvents');
     // A new problem shows that the checks have run again.
-    await setSetting('cloudhsm.check.rules', { 'refused-logins': 'warning' });
-    await expectCodes(document, 'excerpt', 'refused-logins');
+    await setSetting('cloudhsm.check.rules', { 'sequence-gap': 'warning' });
+    await expectCodes(document, 'excerpt', 'sequence-gap');
+  });
+
+  it('are its checks, without the findings that a file of the same text has', async () => {
+    const document = await showStream('hsm-quiet', 1);
+    await until('the gap is found', () => codesIn(document).includes('sequence-gap'));
+    // Its audit starts later than the stream's would.
+    const file = await writeAndOpen('excerpts/copy.hsmaudit', document.getText());
+    await until('the file has findings', () => codesIn(file).includes('refused-logins'));
+    const sources = vscode.languages.getDiagnostics(document.uri).map(({ source }) => source);
+    assert.deepEqual([...new Set(sources)], ['CloudHSM']);
   });
 
   it('are cleared when its tab closes and return when it reopens, except for hidden ones', async () => {
     const document = await showStream('hsm-single', 1);
     const has = (code: string): boolean => codesIn(document).includes(code);
-    await until(
-      'the gap and the refusals are found',
-      () => has('sequence-gap') && has('refused-logins'),
-    );
+    await until('the gap and the note appear', () => has('sequence-gap') && has('partly-loaded'));
     await executeCommand('cloudhsm.hideProblems', document.uri, 'sequence-gap');
     await closeEditors();
     await expectCodes(document);
     assert.ok(isOpen(document.uri), 'VS Code still has the document');
     await vscode.window.showTextDocument(document);
-    await until('the refusals are back', () => has('refused-logins'));
+    await until('the note is back', () => has('partly-loaded'));
     assert.ok(!has('sequence-gap'));
     await executeCommand('cloudhsm.showHiddenProblems');
     await until('the gap is back', () => has('sequence-gap'));

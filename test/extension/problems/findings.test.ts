@@ -78,6 +78,20 @@ describe('the audit of open logs', () => {
     assert.equal(relatedInformation?.length, 2);
   });
 
+  it('says in one row what the audit lacked, for as long as it lists a finding', async () => {
+    const remarks = (): readonly string[] =>
+      vscode.languages
+        .getDiagnostics(first)
+        .filter(({ source, code }) => source === 'CloudHSM audit' && code === undefined)
+        .map(({ message }) => message);
+    assert.equal(remarks().length, 1);
+    assert.match(remarks().join(), /may be incomplete[^]*\n.*Learning what is routine needs 7 days/);
+    await setSetting('cloudhsm.check.rules', { '*': 'hint' });
+    await until('the row is gone', () => remarks().length === 0);
+    await setSetting('cloudhsm.check.rules', { '*': 'off', [attack]: 'error' });
+    await until('the row is back', () => remarks().length === 1);
+  });
+
   it('names the incident, its level and its id in the hover', async () => {
     assert.match(
       await incidentHover(),

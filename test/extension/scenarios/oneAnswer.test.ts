@@ -234,7 +234,9 @@ describe('the command line and the editor', () => {
     };
     await vscode.window.showTextDocument(uri);
     const problems = (source: string): readonly vscode.Diagnostic[] =>
-      vscode.languages.getDiagnostics(uri).filter((one) => one.source === source);
+      vscode.languages
+        .getDiagnostics(uri)
+        .filter((one) => one.source === source && one.code !== undefined);
     await until('it is audited', () => problems('CloudHSM audit').length > 0);
     const editorProblems = (source: string): readonly string[] =>
       problems(source)
