@@ -9,33 +9,32 @@ export const maxSyncedBytes = 50 * 1024 * 1024;
 /** How long VS Code may take to sync a document to extensions. */
 const syncDelayMs = 1500;
 
-/** The names of files that may be logs. Files that Firehose delivers have no extension. */
-const logName = /\.(hsmaudit|log|txt|jsonl?|ndjson|csv|t?gz)$|\/[^./]*$/i;
-
 /**
- * Calls back for each tab that may hold events, but whose text extensions do not get: it is too
- * large or compressed.
+ * Calls back once for each file in view that may hold events, but whose text extensions do not get:
+ * it is too large or compressed. Its name says nothing, since logs are rotated and renamed.
  */
 export function watchLargeTabs(
   onFound: (uri: vscode.Uri, head: FileHead) => Promise<unknown>,
   logError: (error: unknown) => void,
 ): vscode.Disposable {
-  const seen = new Set<string>();
+  const found = new Set<string>();
   const check = async (uri: vscode.Uri): Promise<void> => {
     if (findOpenDocument(uri) !== undefined) return;
     // The tab itself says why a file cannot be opened.
     const head = await readFileHead(uri.fsPath).catch(() => undefined);
     if (head === undefined || !hasEventClue(head.text)) return;
-    if (head.isCompressed || head.fileBytes > maxSyncedBytes) await onFound(uri, head);
+    const isHidden = head.isCompressed || head.fileBytes > maxSyncedBytes;
+    if (!isHidden || found.has(uri.toString())) return;
+    found.add(uri.toString());
+    await onFound(uri, head);
   };
   const inspectTabs = (tabs: readonly vscode.Tab[]): void => {
-    for (const uri of textTabUris(tabs)) {
-      if (uri.scheme !== 'file' || !logName.test(uri.path)) continue;
-      if (seen.has(uri.toString())) continue;
-      seen.add(uri.toString());
-      setTimeout(() => void check(uri).catch(logError), syncDelayMs);
+    for (const uri of textTabUris(tabs.filter(({ isActive }) => isActive))) {
+      if (uri.scheme === 'file') setTimeout(() => void check(uri).catch(logError), syncDelayMs);
     }
   };
   inspectTabs(allTabs());
-  return vscode.window.tabGroups.onDidChangeTabs(({ opened }) => inspectTabs(opened));
+  return vscode.window.tabGroups.onDidChangeTabs(({ opened, changed }) =>
+    inspectTabs([...opened, ...changed]),
+  );
 }

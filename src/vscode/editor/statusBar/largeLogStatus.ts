@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { activeTabUri } from '../../platform/openTexts';
+import { activeTabUri, findOpenDocument } from '../../platform/openTexts';
 import type { CommandId } from '../../platform/commandIds';
 
 /**
@@ -29,6 +29,7 @@ export class LargeLogStatus implements vscode.Disposable {
     this.subscription = vscode.Disposable.from(
       vscode.window.tabGroups.onDidChangeTabs(() => this.update()),
       vscode.window.tabGroups.onDidChangeTabGroups(() => this.update()),
+      vscode.window.onDidChangeActiveTextEditor(() => this.update()),
     );
   }
 
@@ -43,7 +44,10 @@ export class LargeLogStatus implements vscode.Disposable {
   }
 
   private update(): void {
-    if (this.logs.has(activeTabUri()?.toString() ?? '')) this.item.show();
+    const uri = activeTabUri();
+    // A log that was rotated may be small again.
+    if (uri !== undefined && this.logs.has(uri.toString()) && findOpenDocument(uri) === undefined)
+      this.item.show();
     else this.item.hide();
   }
 }
