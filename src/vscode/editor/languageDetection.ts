@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { hasEventClue } from '../../sources/files/packedClue';
+import { liveTailScheme } from '../addresses/schemes';
 import { nextTurn } from '../platform/lazy';
 import {
   auditLanguage,
@@ -87,7 +88,9 @@ export class LanguageDetection implements vscode.Disposable {
     const before = this.languages.get(key) ?? document.languageId;
     const isChoice =
       before !== document.languageId && (isOwnLanguage(before) || logName.test(document.uri.path));
-    if (isOwnLanguage(document.languageId)) this.setChosen(key, false);
+    // The AWS Toolkit empties its tab and sets the language for each new session.
+    const isNewTail = document.uri.scheme === liveTailScheme && document.lineCount === 1;
+    if (isOwnLanguage(document.languageId) || isNewTail) this.setChosen(key, false);
     else if (isChoice && !isAssociated(document)) this.setChosen(key, true);
   }
 
@@ -118,7 +121,7 @@ function mayBeRaw({ languageId, uri }: vscode.TextDocument): boolean {
 
 /** Looks only at the inserted text, so typing costs nothing. Output channels and input boxes are documents too. */
 function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent): boolean {
-  if (!document.isUntitled && document.uri.scheme !== 'file') return false;
+  if (!document.isUntitled && !['file', liveTailScheme].includes(document.uri.scheme)) return false;
   return contentChanges.some(({ text, rangeOffset }) => {
     const head = text.slice(0, Math.max(0, clientHeadLength - rangeOffset));
     return rawClue.test(head) || clientClue.test(head) || hasEventClue(head);

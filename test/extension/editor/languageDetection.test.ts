@@ -6,6 +6,8 @@ import { auditLog, auditText } from '../auditTexts';
 import {
   activateExtension,
   closeEditors,
+  decodedUri,
+  waitForLanguageFeatures,
   writeWorkspaceFile,
   writeAndOpen,
   resetSettings,
@@ -111,6 +113,54 @@ describe('the language of a file', () => {
       }
     });
   }
+
+  describe('that is virtual, opens empty and grows by edits', () => {
+    const tailed = audit.replaceAll('Time:', '03:12:07\tTime:');
+    const schemes = ['aws-cwl-lt', 'other-extension'];
+    let providers: readonly vscode.Disposable[];
+    before(() => {
+      providers = schemes.map((scheme) =>
+        vscode.workspace.registerTextDocumentContentProvider(scheme, {
+          provideTextDocumentContent: () => '',
+        }),
+      );
+    });
+    after(() => void vscode.Disposable.from(...providers).dispose());
+
+    /** Does what the AWS Toolkit does for each Live Tail session. */
+    async function startTail(scheme: string): Promise<vscode.TextDocument> {
+      const uri = vscode.Uri.parse(`${scheme}:us-east-1:/aws/cloudhsm/cluster-abcdefghij2:all`);
+      const document = await vscode.workspace.openTextDocument(uri);
+      const clear = new vscode.WorkspaceEdit();
+      clear.delete(uri, new vscode.Range(0, 0, document.lineCount, 0));
+      await vscode.workspace.applyEdit(clear);
+      await vscode.window.showTextDocument(document);
+      await vscode.languages.setTextDocumentLanguage(document, 'log');
+      await paste(document, tailed);
+      return document;
+    }
+
+    it('is detected in each Live Tail of the AWS Toolkit, which can be decoded and stopped', async () => {
+      await waitForAuditLanguage(await startTail('aws-cwl-lt'));
+      const document = await startTail('aws-cwl-lt');
+      await waitForAuditLanguage(document);
+      await waitForLanguageFeatures();
+      const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
+        'vscode.executeCodeLensProvider',
+        document.uri,
+      );
+      assert.deepEqual(
+        lenses.filter(({ range }) => range.start.line > 0).map(({ command }) => command?.title),
+        ['2 events · none failed', '$(table) Open log decoded', '$(debug-stop) Stop tailing'],
+      );
+      const decoded = await vscode.workspace.openTextDocument(decodedUri(document.uri));
+      assert.equal(decoded.getText().match(/^.*payments_app/gm)?.length, 2);
+    });
+
+    it('is not looked for in the documents of other extensions', async () => {
+      await assertLanguageStays(await startTail('other-extension'), 'log');
+    });
+  });
 
   it('stays plain text after pasting a sentence about CloudHSM', async () => {
     const document = await openUntitled();
