@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { ConfigValue } from './platform/configValue';
 import { explorerIncludes } from './addresses/explorerAddress';
-import { rangeScheme, searchScheme } from './addresses/schemes';
+import { liveTailScheme, rangeScheme, searchScheme } from './addresses/schemes';
 import { AuditHover } from './hovers/auditHover';
 import { DecodedColours } from './editor/colours/decodedColours';
 import { DecodedHover } from './hovers/decodedHover';
@@ -10,6 +10,7 @@ import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
 import { withEmbeddedHovers } from './hovers/embeddedHover';
 import { RawLogLenses } from './streams/rawLogLenses';
+import { StreamStatus } from './streams/streamStatus';
 import { markFailures } from './editor/decoded/failureMarks';
 import { FailureLens, markRawFailures } from './editor/rawFailures';
 import { EventFolding } from './editor/symbols/folding';
@@ -28,6 +29,7 @@ import { FindingProblems } from './problems/findingProblems';
 import { ProblemFixes } from './problems/problemFixes';
 import { CheckProblems, type Excerpts, type ProblemRules } from './problems/problems';
 import { References } from './editor/references/references';
+import { FailureStatus } from './editor/statusBar/failureStatus';
 import { SelectionStatus } from './editor/statusBar/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/colours/viewportColours';
 import { TrailHover } from './hovers/trailHover';
@@ -70,8 +72,12 @@ function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting, labels);
-  const lenses = new RawLogLenses((uri) => streams.get(uri), streams.onDidChange);
-  const failureLens = new FailureLens(audit, (uri) => streams.get(uri) !== undefined);
+  const fetched = (uri: vscode.Uri) => streams.get(uri);
+  const lenses = new RawLogLenses(fetched, streams.onDidChange);
+  const failureLens = new FailureLens(
+    audit,
+    (uri) => uri.scheme === liveTailScheme || fetched(uri) !== undefined,
+  );
   const hover = withEmbeddedHovers(new AuditHover(audit, locale, labels), locale);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
@@ -88,6 +94,8 @@ function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
     // The last provider's lens stands first.
     languages.registerCodeLensProvider(auditLanguage, failureLens),
     markRawFailures(audit, logError),
+    new FailureStatus(audit, logError),
+    new StreamStatus(fetched, streams.onDidChange),
     languages.registerDocumentRangeSemanticTokensProvider(auditLanguage, colours, colourLegend),
   );
 }

@@ -48,7 +48,12 @@ function unlessRepeated(hint: string, { name }: NamedField): string | undefined 
   const stems = parts.filter(({ length }) => length > 2).map((part) => part.slice(0, 4));
   const isInName = (word: string): boolean =>
     known.includes(word) || stems.some((stem) => word.startsWith(stem));
-  return hint.toLowerCase().match(/\p{L}+/gu)?.every(isInName) === true ? undefined : hint;
+  return hint
+    .toLowerCase()
+    .match(/\p{L}+/gu)
+    ?.every(isInName) === true
+    ? undefined
+    : hint;
 }
 
 function opcodeHint({ name }: NamedField): string {

@@ -6,7 +6,7 @@ import {
   type DecodedAddress,
   type IncidentLookup,
 } from '../addresses/decodedAddress';
-import { eventStart } from '../editor/eventRange';
+import { eventStart, responseStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../platform/languageIds';
 import { maxSyncedBytes } from '../editor/largeTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
@@ -14,7 +14,7 @@ import { eventIdOfRow } from '../../answers/explorerModel/columns/eventIds';
 import { HumanError } from '../../sources/humanError';
 import type { CommandContext } from './context';
 import { revealPosition } from './goTo/showAt';
-import { selectedLines, selectedRows } from '../editor/selectedEvents';
+import { isCursorUnmoved, selectedLines, selectedRows } from '../editor/selectedEvents';
 import { explorerUri } from '../addresses/explorerAddress';
 import type { SourceLog } from '../decodedText/sourceLogs';
 import { clusterInPath } from '../../log/syntax/streamNames';
@@ -41,8 +41,8 @@ export interface ActiveLog extends ChosenEvents {
   readonly at: number;
   /** Cursor offset in the raw text (UTF-16 code units); undefined in other views. */
   readonly offset?: number;
-  /** Moves the cursor to an event and reveals it. */
-  readonly show: (entry: number) => void;
+  /** Moves the cursor to an event, or in raw text to a part of it, and reveals it. */
+  readonly show: (entry: number, part?: 'response') => void;
 }
 
 export type LogContext = Pick<CommandContext, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>;
@@ -78,13 +78,11 @@ export async function findCursorEvent(
   context: LogContext,
   chosen: unknown,
 ): Promise<ReturnType<VisibleEvents['at']>> {
-  const document = vscode.window.activeTextEditor?.document;
-  if (!(chosen instanceof vscode.Uri) || document?.uri.toString() !== chosen.toString())
+  const editor = vscode.window.activeTextEditor;
+  if (!(chosen instanceof vscode.Uri) || editor?.document.uri.toString() !== chosen.toString())
     return undefined;
-  if (!isAudit(document) && parseDecodedUri(chosen) === undefined) return undefined;
-  // A cursor at the very start has not been moved.
-  if (vscode.window.activeTextEditor?.selection.active.isEqual(new vscode.Position(0, 0)))
-    return undefined;
+  if (!isAudit(editor.document) && parseDecodedUri(chosen) === undefined) return undefined;
+  if (isCursorUnmoved(editor)) return undefined;
   const { events, at } = await getActiveLog(context);
   return events.at(at);
 }
@@ -155,7 +153,8 @@ function readRawLog(editor: vscode.TextEditor, { audit, logs }: LogContext): Act
     events,
     at,
     offset,
-    show: (row) => revealPosition(editor, eventStart(log, row)),
+    show: (row, part) =>
+      revealPosition(editor, part === 'response' ? responseStart(log, row) : eventStart(log, row)),
   };
 }
 

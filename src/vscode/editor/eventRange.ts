@@ -13,6 +13,12 @@ export function eventStart({ table }: AuditLog, row: number): vscode.Position {
   return new Position(table.line(row), table.column(row));
 }
 
+/** Where an event's response begins, or else the event. */
+export function responseStart(log: AuditLog, row: number): vscode.Position {
+  const span = log.event(row).fields.find(({ id }) => id === 'response')?.valueSpan;
+  return span === undefined ? eventStart(log, row) : new Position(span.line, span.column);
+}
+
 const lineFeed = 0x0a;
 
 /**

@@ -9,7 +9,7 @@ import { isWrapped } from './reading/rawLines';
 
 /** The lens `422 events · 76 failed`, which goes to the next failure. */
 export class FailureLens implements vscode.CodeLensProvider {
-  /** @param isStream a stream opens scrolled to its end, so it has the lens there too */
+  /** @param isStream a stream or tail is scrolled to its end, so it has the lens there too */
   constructor(
     private readonly documents: AuditDocuments,
     private readonly isStream: (uri: vscode.Uri) => boolean,
@@ -36,18 +36,21 @@ function buildCountCommand(table: EventTable): vscode.Command {
     ...(failed + unknown === 0 ? [t('none failed')] : []),
   ].join(' · ');
   if (failed === 0) return { title, command: '' };
-  const link = commandLink(title, 'cloudhsm.goToNextFailure', { wraps: true });
-  return { ...link, tooltip: t('Go to the next failure') };
+  return { ...nextFailureLink(title), tooltip: t('Go to the next failure') };
 }
 
-function findRows(table: EventTable, outcome: number): readonly number[] {
+export function nextFailureLink(title: string): vscode.Command {
+  return commandLink(title, 'cloudhsm.goToNextFailure', { wraps: true });
+}
+
+export function findRows(table: EventTable, outcome: number): readonly number[] {
   const rows: number[] = [];
   for (let row = 0; row < table.length; row++) if (table.outcome(row) === outcome) rows.push(row);
   return rows;
 }
 
-/** Marks move with the text, so they can wait until typing pauses. */
-const debounceMs = 400;
+/** Marks move with the text, so they and the count can wait until typing pauses. */
+export const debounceMs = 400;
 
 /** A scroll bar cannot show more, and VS Code draws all of them again on every edit. */
 const maxMarks = 500;

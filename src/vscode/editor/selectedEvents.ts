@@ -3,6 +3,11 @@ import type { DecodedView } from '../../answers/decoded/decodedView';
 import type { LogRow } from '../../answers/input/namedLog';
 import type { AuditLog } from '../../log/table/auditLog';
 
+/** A cursor at the very start has not been moved, and so has not chosen the first event. */
+export function isCursorUnmoved({ selection: { active } }: vscode.TextEditor): boolean {
+  return active.line === 0 && active.character === 0;
+}
+
 /** The events that the selections of a raw log touch, each once. */
 export function* selectedRows(
   log: AuditLog,

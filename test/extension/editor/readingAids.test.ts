@@ -123,9 +123,18 @@ describe('navigation in an audit log', () => {
     return log.slice(0, places[event]!.index).split('\n').length - 1;
   }
 
-  it('goes from failure to failure, both ways, and stays at the last one', async () => {
-    assert.deepEqual(await lines('goToNextFailure', 0, 3), [lineOf(1), lineOf(3), lineOf(3)]);
-    assert.deepEqual(await lines('goToPreviousFailure', lineOf(3) + 2, 2), [lineOf(1), lineOf(1)]);
+  it('goes from one failure’s response to the next, both ways, and stays at the last one', async () => {
+    const responseLine = log.split('\n').findIndex((line) => line.startsWith('Response'));
+    const [first, last] = [lineOf(1) + responseLine, lineOf(3) + responseLine];
+    assert.deepEqual(await lines('goToNextFailure', 0, 3), [first, last, last]);
+    assert.deepEqual(await lines('goToPreviousFailure', lineOf(3) + 2, 2), [first, first]);
+  });
+
+  it('does not skip a failure with which the log begins', async () => {
+    const text = auditLog(...[0, 1].map((sequence) => auditText({ sequence, response: failure })));
+    const editor = await showLine(await writeAndOpen('go/first.hsmaudit', text), 0);
+    await vscode.commands.executeCommand('cloudhsm.goToNextFailure');
+    assert.equal(editor.document.offsetAt(editor.selection.active), text.indexOf('163:'));
   });
 
   it('goes to the next event of the same session or user as the event at the cursor', async () => {

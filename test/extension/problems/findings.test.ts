@@ -85,7 +85,10 @@ describe('the audit of open logs', () => {
         .filter(({ source, code }) => source === 'CloudHSM audit' && code === undefined)
         .map(({ message }) => message);
     assert.equal(remarks().length, 1);
-    assert.match(remarks().join(), /may be incomplete[^]*\n.*Learning what is routine needs 7 days/);
+    assert.match(
+      remarks().join(),
+      /may be incomplete[^]*\n.*Learning what is routine needs 7 days/,
+    );
     await setSetting('cloudhsm.check.rules', { '*': 'hint' });
     await until('the row is gone', () => remarks().length === 0);
     await setSetting('cloudhsm.check.rules', { '*': 'off', [attack]: 'error' });

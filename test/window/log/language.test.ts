@@ -235,8 +235,8 @@ describe('reading an audit log with the tools of the editor', () => {
   }
 
   /** Waits until the cursor is at the start of the event. */
-  async function waitForCursorAt(time: string): Promise<void> {
-    const start = log.split('\n').findIndex((line) => line.includes(time)) + 1;
+  async function waitForCursorAt(text: string): Promise<void> {
+    const start = log.split('\n').findIndex((line) => line.includes(text)) + 1;
     await window()
       .page.locator('.active-line-number')
       .filter({ hasText: new RegExp(`^${start}$`) })
@@ -290,7 +290,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().openFile('way.hsmaudit');
     await window().goToLine(1);
     await page.keyboard.press('Control+Alt+W');
-    await waitForCursorAt('03:13:07');
+    await waitForCursorAt('RET_USER_LOGIN_FAILURE');
     await page.keyboard.press(shortcuts.selectAll);
     const status = page.locator('.statusbar-item', { hasText: '4 events' });
     await status.waitFor();

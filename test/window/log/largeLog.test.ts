@@ -30,6 +30,26 @@ describe('a log too large for VS Code to pass to extensions', () => {
     await status.waitFor({ state: 'hidden' });
   });
 
+  it('has its failures in the status bar while smaller, and then gets the notice, under any name', async () => {
+    const file = path.join(window().folder ?? '', 'audit.log.1');
+    const status = (text: string | RegExp) =>
+      window().page.locator('.statusbar-item', { hasText: text });
+    // Too long for lenses, but extensions still get it.
+    writeFileSync(file, auditLogOfSize(30_000_000, 7).text);
+    await window().openFile('audit.log.1');
+    await status(/\d failed/).click();
+    await status(/Failure 1 of \d/).click();
+    await status(/Failure 2 of \d/).waitFor();
+    await takePicture(window(), 'failures-long');
+    await window().closeAll();
+    writeFileSync(file, auditLogOfSize(bytes, 7).text);
+    await Promise.all([
+      window().notification('audit.log.1 is larger than 50 MB'),
+      window().openFile('audit.log.1'),
+    ]);
+    await status('Large Audit Log').waitFor();
+  });
+
   it('shows incidents, gaps, a key’s history and senders in the explorer at 1 GB', async () => {
     const name = `${busyHsm}.log`;
     const { events, key } = writeBusyYear(path.join(window().folder ?? '', name), 1e9);

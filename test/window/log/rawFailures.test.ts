@@ -53,13 +53,18 @@ describe('the failures of a raw log', () => {
     'cloudhsm.showSample': false,
     'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
   });
-  const window = useWindow(() => ({ files: { 'night.log': log }, settings: settings() }));
+  const window = useWindow(() => ({
+    files: { 'night.log': log, 'quiet.log': auditLog(...events.slice(2, 9)) },
+    settings: settings(),
+  }));
   const lens = (text: string): Locator =>
     window().page.locator('.codelens-decoration a:visible', { hasText: text }).first();
   const waitForCursorAtRow = (row: number): Promise<void> =>
     window()
-      .page.locator('.statusbar-item', { hasText: `Ln ${lineOfRow(row)},` })
+      .page.locator('.statusbar-item', { hasText: `Ln ${lineOfRow(row) + responseLine},` })
       .waitFor();
+  const status = (text: string): Locator =>
+    window().page.locator('.statusbar-item', { hasText: text });
   const colourOfWord = async (word: string) => colourOf(await window().tokens(word), word);
   const untilFailureIs = (colour: string): Promise<void> =>
     until(`a failure is ${colour}`, async () => (await colourOfWord('RET_USER')) === colour);
@@ -108,6 +113,27 @@ describe('the failures of a raw log', () => {
       await takePicture(window(), `${name}-hover`);
     });
   }
+
+  it('are counted in the status bar, where each click goes to the next', async () => {
+    await window().openFile('night.log');
+    await window().goToLine(1);
+    await status('6 failed').hover();
+    await window().page.locator('.monaco-hover', { hasText: 'Ctrl+Alt+W' }).waitFor();
+    await takePicture(window(), 'failures-status');
+    await status('6 failed').click();
+    for (const [index, row] of failedRows.entries()) {
+      await waitForCursorAtRow(row);
+      await status(`Failure ${index + 1} of 6`).click();
+    }
+    await status('Failure 1 of 6').waitFor();
+    await window().page.keyboard.press('Control+Alt+W');
+    await status('Failure 2 of 6').waitFor();
+    await window().goToLine(lineOfRow(30));
+    await status('6 failed').waitFor();
+    await window().openFile('quiet.log');
+    await lens('none failed').waitFor();
+    await status('failed').waitFor({ state: 'hidden' });
+  });
 
   it('use the user’s colour for their scope, only in the themes that the rule names', async () => {
     const textMateRules = [{ scope: 'invalid.response', settings: { foreground: '#0000ff' } }];
@@ -163,6 +189,7 @@ describe('the failures of a raw log', () => {
       await untilMarks(failed, darkRed);
       await window().goToLine(1);
       await lens(count).waitFor();
+      await status(`${failed} failed`).waitFor();
     }
   });
 

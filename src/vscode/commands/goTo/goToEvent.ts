@@ -29,16 +29,21 @@ export const goToPreviousOfUser = createGoToRelated('user', 'previous');
 export const goToNextOfSession = createGoToRelated('session', 'next');
 export const goToPreviousOfSession = createGoToRelated('session', 'previous');
 
-/** The lens of a raw log passes `wraps`: it is far from the cursor, which may be after the last failure. */
+/** The lens and the status bar pass `wraps`: a click should lead somewhere, even after the last failure. */
 function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
   return (context) => async (options?: { readonly wraps?: boolean }) => {
-    const { events, at, show } = await getActiveLog(context);
+    const { events, at, offset, show } = await getActiveLog(context);
+    // From the very start of a raw log, its first event is still ahead.
+    const from = offset === 0 ? -1 : at;
     const target =
-      events.findNeighbour(at, direction, hasFailed) ??
+      events.findNeighbour(from, direction, hasFailed) ??
       (options?.wraps === true ? events.findNeighbour(-1, direction, hasFailed) : undefined);
-    if (target !== undefined) show(target);
+    if (target !== undefined) show(target, 'response');
     else if (direction === 'next') showStatus(vscode.l10n.t('No later failure.'));
     else showStatus(vscode.l10n.t('No earlier failure.'));
+    // A click in the status bar takes the focus, which the keys of this command need.
+    if (options?.wraps === true)
+      await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
   };
 }
 

@@ -1,0 +1,83 @@
+import * as vscode from 'vscode';
+import { streamScheme } from '../addresses/schemes';
+import { commandLink } from '../platform/commandIds';
+import { plainLabel } from '../ui/plainLabel';
+import { clusterFindingsLink } from './clusterFindingsLink';
+import type { FetchedLookup } from './rawLogLenses';
+
+/** VS Code drops the lenses of a longer document. */
+const maxLensLines = 300_000;
+
+/** Repeats in the status bar what must stay in sight when the lenses of the active raw stream are not. */
+export class StreamStatus implements vscode.Disposable {
+  private readonly incomplete = createItem(
+    'incomplete',
+    vscode.l10n.t('CloudHSM: Incomplete Fetch'),
+  );
+  private readonly older = createItem('older', vscode.l10n.t('CloudHSM: Older Events'));
+  private readonly findings = createItem('findings', vscode.l10n.t('CloudHSM: Cluster’s Findings'));
+  private readonly subscription: vscode.Disposable;
+
+  /** @param onDidChange fires when more was fetched */
+  constructor(
+    private readonly fetched: FetchedLookup,
+    onDidChange: vscode.Event<unknown>,
+  ) {
+    this.incomplete.backgroundColor = new vscode.ThemeColor('statusBarItem.warningBackground');
+    this.subscription = vscode.Disposable.from(
+      onDidChange(() => this.update()),
+      vscode.window.onDidChangeActiveTextEditor(() => this.update()),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => {
+        if (document.uri.scheme === streamScheme) this.update();
+      }),
+    );
+    this.update();
+  }
+
+  dispose(): void {
+    vscode.Disposable.from(this.subscription, this.incomplete, this.older, this.findings).dispose();
+  }
+
+  private update(): void {
+    const document = vscode.window.activeTextEditor?.document;
+    const stream = document && this.fetched(document.uri);
+    if (document === undefined || stream === undefined) {
+      for (const item of [this.incomplete, this.older, this.findings]) item.hide();
+      return;
+    }
+    const { t } = vscode.l10n;
+    const { uri, lineCount } = document;
+    const { missing, hasOlder, isRange } = stream;
+    showLink(this.incomplete, missing !== undefined, {
+      ...commandLink(`$(warning) ${t('Incomplete fetch')}`, 'cloudhsm.openNewerEvents', uri),
+      tooltip: `${plainLabel(missing ?? '', 400)} ${t('Click to fetch what is missing.')}`,
+    });
+    showLink(this.older, hasOlder && !isRange, {
+      ...commandLink(`$(arrow-up) ${t('Open older events')}`, 'cloudhsm.openOlderEvents', uri),
+      tooltip: t('This tab has only the newest events of its stream.'),
+    });
+    showLink(this.findings, lineCount > maxLensLines, clusterFindingsLink(uri));
+  }
+}
+
+function createItem(id: string, name: string): vscode.StatusBarItem {
+  const { Right } = vscode.StatusBarAlignment;
+  const item = vscode.window.createStatusBarItem(`cloudhsm.stream.${id}`, Right, 103);
+  item.name = name;
+  return item;
+}
+
+function showLink(
+  item: vscode.StatusBarItem,
+  isShown: boolean,
+  link: vscode.Command | undefined,
+): void {
+  if (!isShown || link === undefined) {
+    item.hide();
+    return;
+  }
+  item.text = link.title;
+  item.tooltip = link.tooltip;
+  item.command = link;
+  item.show();
+}

@@ -1,0 +1,74 @@
+import type { Locator } from 'playwright-core';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { loginOf, someTimeUsecs } from '../../extension/auditTexts';
+import { ExplorerPage } from '../explorerPage';
+import { takePicture } from '../pictures';
+import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
+
+const refusal = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;
+
+/** More than the first page of a stream. */
+const stored = Array.from({ length: 300 }, (_, row) => ({
+  message: loginOf('payments_app', {
+    sequence: row,
+    usecs: someTimeUsecs + BigInt(row) * 4_000_000n,
+    ...(row >= 290 && { response: refusal }),
+  }),
+  timestamp: Number(someTimeUsecs / 1000n) + row * 4000,
+}));
+
+describe('the tab of a raw stream', () => {
+  let endpoint: Endpoint;
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij3', 'hsm-abcdefghij3', stored);
+  });
+  afterEach(() => endpoint.stop());
+
+  const settings = () => ({
+    'cloudhsm.showSample': false,
+    'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+  });
+  const window = useWindow(() => ({ settings: settings() }));
+  const status = (text: string): Locator =>
+    window().page.locator('.statusbar-item', { hasText: text });
+
+  async function openStream(): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
+    await window().expandTreeRow('cluster-abcdefghij3');
+    await (await window().treeRow('hsm-abcdefghij3')).click({ button: 'right' });
+    await window()
+      .page.getByRole('menuitem', { name: 'Open Stream as Raw Text' })
+      .click({ delay: 200 });
+    await window().waitForEditor('hsm-abcdefghij3');
+  }
+
+  it('has a lens that opens the Findings of its cluster', async () => {
+    await openStream();
+    const lens = window().page.locator('.codelens-decoration a:visible', { hasText: 'findings' });
+    await lens.first().waitFor();
+    await takePicture(window(), 'stream-lenses');
+    await lens.first().click();
+    await window().page.locator('.tab.active', { hasText: 'cluster-abcdefghij3' }).waitFor();
+    const { page } = new ExplorerPage(window);
+    await page.getByRole('tab', { name: /^Findings/, selected: true }).waitFor();
+    await page.getByText('was refused 10 times').locator('visible=true').first().waitFor();
+    await status('Open older events').waitFor({ state: 'hidden' });
+  });
+
+  it('offers older events and warns of an incomplete fetch without any lens', async () => {
+    await changeSettings(window(), { ...settings(), 'editor.codeLens': false });
+    await openStream();
+    await status('Open older events').click();
+    await status('50 older events came in').waitFor();
+    const clearFault = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    await window().reload();
+    await status('Incomplete fetch').waitFor();
+    await takePicture(window(), 'stream-incomplete');
+    clearFault();
+    await status('Incomplete fetch').click();
+    await status('Incomplete fetch').waitFor({ state: 'hidden' });
+  });
+});
