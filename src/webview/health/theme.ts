@@ -67,7 +67,7 @@ export function readTheme(): Theme {
       '--vscode-errorForeground',
       '--vscode-charts-red',
     ),
-    warning: colour(foreground, '--vscode-editorWarning-foreground', '--vscode-charts-yellow'),
+    warning: colour(foreground, '--vscode-cloudhsm-warningForeground'),
     event: colour(foreground, '--vscode-charts-blue'),
     focus: colour(foreground, '--vscode-focusBorder'),
     font: `11px ${colour('sans-serif', '--vscode-font-family')}`,
