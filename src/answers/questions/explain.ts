@@ -10,6 +10,7 @@ import { clientOutcome } from '../../log/client/lineRoles';
 import {
   describeClientFailure,
   failureFact,
+  failureHeadline,
   otherErrorsSentence,
   type IsoFormatter,
 } from '../../log/client/describeClientFailure';
@@ -34,6 +35,8 @@ import { responseByCode, responses } from '../../log/reference/responses';
 export interface Explanations {
   /** Includes failures that no source explains; their description says so. */
   readonly descriptions: readonly Description[];
+  /** For the first descriptions, which are of failures: the sentence that says what each means, if that is known. */
+  readonly headlines?: readonly (string | undefined)[];
   /** Whether at least one description explains something. */
   readonly isExplained: boolean;
   /** The words that look like a code but are not a known one. */
@@ -133,6 +136,7 @@ class ExplainedText {
     const hasOpcode = /\bCN_\w+/;
     return {
       descriptions: [...failed, ...this.unknownOpcodes.values(), ...rest],
+      headlines: failures.map(failureHeadline),
       isExplained:
         failed.length > 0
           ? isExplained

@@ -16,13 +16,29 @@ export function clientCell(line: ClientLine, column: EventColumn): string {
 /** A code's name that starts this early in a message, as after `HSM Error: `, is not repeated. */
 const maxNameAt = 20;
 
-/** The name of the error code, the call and the message: a terminal may cut off the end. */
-export function clientMessage(line: ClientLine): string {
+/**
+ * The name of the error code, the call and the message. A failure begins with its meaning, as its hover does.
+ * @param isCut whether a terminal may cut off the end, which must not cost the log's own words
+ */
+export function clientMessage(line: ClientLine, isCut: boolean): string {
   const [name, call] = [line.codes.find(isErrorCode)?.name, line.function];
-  const message = clientCell(line, 'meaning');
+  const headline = isCut || !isClientError(line) ? undefined : meaningOf(line);
+  const message = headline === undefined ? clientCell(line, 'meaning') : textOf(line);
   const hasName = name === undefined || message.slice(0, maxNameAt + name.length).includes(name);
   const hasCall = call === undefined || message.includes(call);
-  return `${hasName ? '' : `${escapeCell(name)}: `}${hasCall ? '' : `${escapeCell(call)}: `}${message}`;
+  const text = `${hasName ? '' : `${escapeCell(name)}: `}${hasCall ? '' : `${escapeCell(call)}: `}${message}`;
+  return headline === undefined ? text : `${headline} · ${text}`;
+}
+
+function meaningOf(line: ClientLine): string | undefined {
+  const meaning = explanationOf(line)?.fact.meaning;
+  return meaning && l10n.t(meaning).replace(/\.$/, '');
+}
+
+function textOf(line: ClientLine): string {
+  const { messageCode } = line;
+  const message = messageCode === undefined ? line.message : `${messageCode}: ${line.message}`;
+  return escapeCell(contextPrefix(line) + message.trim());
 }
 
 /** Client SDK 3 tools and libraries print no level. */
@@ -35,17 +51,14 @@ function toolOutcome(line: ClientLine): string {
 const messageCells = memoizeByLine((line): Partial<Record<EventColumn, string>> => {
   // Shortens `cloudhsm_pkcs11::session::C_OpenSession` to the function name.
   const part = line.function ?? line.module?.split('::').at(-1);
-  const meaning = explanationOf(line)?.fact.meaning;
-  const { messageCode } = line;
-  const message = messageCode === undefined ? line.message : `${messageCode}: ${line.message}`;
-  const text = escapeCell(contextPrefix(line) + message.trim());
+  const [meaning, text] = [meaningOf(line), textOf(line)];
   return {
     opcode: part === undefined ? l10n.t('client') : escapeCell(l10n.t('client: {0}', part)),
     subject: line.key === undefined ? emptyCell : l10n.t('key {0}', line.key),
     response: escapeCell(
       line.codes.map(({ name, code }) => name ?? `0x${code?.toString(16)}`).join(' '),
     ),
-    meaning: meaning === undefined ? text : `${text} (${l10n.t(meaning).replace(/\.$/, '')})`,
+    meaning: meaning === undefined ? text : `${text} (${meaning})`,
     hsm: escapeCell(line.hsm ?? emptyCell),
   };
 });

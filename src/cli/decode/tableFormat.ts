@@ -193,7 +193,7 @@ export class TableFormat implements OutputFormat {
         : content;
     };
     if (this.options.columns !== undefined) return this.options.columns.map(cellOf);
-    const message = clientMessage(line);
+    const message = clientMessage(line, this.room < Infinity);
     return [
       cellOf('time'),
       cellOf('outcome'),

@@ -45,8 +45,8 @@ export const explainCommand: CliCommand = {
       printNote(io, `explain: ${readErrorMessage(error, '-')}`);
       return exitCodes.failed;
     }
-    const { descriptions, note, unknownCodes, isExplained } = explained;
-    const paragraphs = descriptions.map(descriptionText);
+    const { descriptions, headlines, note, unknownCodes, isExplained } = explained;
+    const paragraphs = descriptions.map((one, at) => descriptionText(one, headlines?.[at]));
     if (note !== undefined) paragraphs.push(`${note}\n`);
     await io.write(wrapEachLine(io, paragraphs.join('\n')));
     printNote(
@@ -85,16 +85,20 @@ function describeUnexplained(
   ];
 }
 
-function descriptionText({ title, sentences, facts, link, citations = [] }: Description): string {
+/** @param headline gives a failure the order of a hover: its meaning, its text, the remedy, then the reference */
+function descriptionText(description: Description, headline: string | undefined): string {
+  const { title, sentences, facts, link, citations = [] } = description;
+  const labelled = facts.map(([name, value]) => `${name}: ${value}`);
   const lines = [
-    ...sentences,
-    ...facts.map(([name, value]) => `${name}: ${value}`),
+    ...(headline === undefined
+      ? [...sentences, ...labelled]
+      : [title, ...labelled, ...sentences.filter((one) => one !== headline)]),
     ...(link === undefined ? [] : [link]),
     ...citations
       .filter(({ url }) => url !== link)
       .map((one) => l10n.t('Source: {0}, {1}', one.title, one.url)),
   ];
-  return [title, ...lines.map((line) => `  ${line}`)]
+  return [headline ?? title, ...lines.map((line) => `  ${line}`)]
     .map((line) => `${printable(line, 1024)}\n`)
     .join('');
 }

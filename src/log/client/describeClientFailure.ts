@@ -103,6 +103,12 @@ export function failureFact(failure: ClientFailure): ClientFact | undefined {
   return explainFailure(failure).explanation?.fact;
 }
 
+/** What a failure means, to lead its text. The meaning of one attempt to connect would play down the retries. */
+export function failureHeadline(failure: ClientFailure): string | undefined {
+  const meaning = isConnecting(failure.first.line) ? undefined : failureFact(failure)?.meaning;
+  return meaning && l10n.t(meaning);
+}
+
 /** The other lines of a failure, each with a label. One that only repeats another is left out. */
 export function relatedFacts({ first, related }: ClientFailure): Description['facts'] {
   const quoted = [first.line.message];

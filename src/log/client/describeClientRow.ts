@@ -15,41 +15,56 @@ import type { ClientLog } from './clientLog';
 import { extractFailureText } from './describeClientFailure';
 import { explainRow, maxErrorRows } from './errorRows';
 import type { ClientCode, ClientLine } from './lines/clientLine';
-import { chooseExplanation, codeMeaning, messageCodeFacts } from './lines/describeClientLine';
+import {
+  chooseExplanation,
+  codeMeaning,
+  describePrinter,
+  messageCodeFacts,
+} from './lines/describeClientLine';
+
+/** A longer cause follows the remedy, which it would push out of sight. */
+const maxLeadingCause = 140;
 
 /**
- * The hover of a row in a client log: the error that it belongs to, or else its own message and codes.
+ * The hover and the details of a row in a client log: the error that it belongs to, or else its own message and
+ * codes. The row's text is not quoted, because it is in sight beside them.
  * @param lineOf the zero-based line of a row in the document, for a link to the cause
+ * @param isCrowded whether other text precedes the paragraphs, so that the remedy must come first
  */
 export function describeClientRow(
   log: ClientLog,
   row: number,
   lineOf?: (row: number) => number,
+  isCrowded = false,
 ): HoverDescription | undefined {
   const lead = row + (log.toLead[row] ?? 0);
   const { description, line, cause } = explainRow(log, lead);
   if (description === undefined) return undefined;
   const { explained, explanation } = chooseExplanation(line, cause);
   const mainCode = explanation?.kind === 'code' ? explanation.code : undefined;
-  const value = mainCode && explanation ? explanation.fact.name : extractFailureText(explained);
   const causeRow = findMessage(log, lead, (cause ?? line).message);
   const origin =
     causeRow === row || (lead === row && cause === undefined)
       ? []
-      : causePhrase(cause ?? line, value, causeRow === undefined ? undefined : lineOf?.(causeRow));
+      : causePhrase(cause ?? line, causeRow === undefined ? undefined : lineOf?.(causeRow));
   const codes = [...new Set([...explained.codes, ...line.codes])]
     .filter((code) => code !== mainCode)
-    .map(codePhrase);
+    .map((code) =>
+      // On another row, the meaning of the return code would only repeat the title.
+      explanation === undefined || log.line(row).codes.some((own) => own.code === code.code)
+        ? prose('{0}: {1}', codeName(code), prose(codeMeaning(code)))
+        : prose('The call returned {0}.', codeName(code)),
+    );
   const marks = messageCodeFacts(explained).map(([mark, meaning]) =>
     prose('{0}: {1}.', inCode(mark), meaning),
   );
   if (explanation === undefined) {
     const advice = description.facts.filter(([label]) => label === l10n.t('What to do'));
     return {
-      title: hoverTitle(l10n.t('Unknown message'), value),
+      title: hoverTitle(l10n.t('Unknown message')),
       paragraphs: [
         origin,
-        prose(description.sentences.join(' ')),
+        prose(explained.codes.length > 0 ? description.sentences[0] : describePrinter(explained)),
         ...advice.map(([label, text]) => labelledPhrase(label, prose(text))),
       ],
       reference: [...codes, ...marks],
@@ -57,21 +72,20 @@ export function describeClientRow(
   }
   const { fact } = explanation;
   const meaning = l10n.t(responseByText(fact.name)?.short ?? fact.meaning).replace(/\.$/, '');
+  const advice = advicePhrases(fact);
+  const isRemedyFirst = isCrowded || (fact.usualCause ?? '').length > maxLeadingCause;
   return {
-    title: hoverTitle(meaning, value, mainCode && formatCode(mainCode)),
-    paragraphs: [origin, ...advicePhrases(fact)],
+    title: hoverTitle(meaning, mainCode && fact.name, mainCode && formatCode(mainCode)),
+    paragraphs: [origin, ...(isRemedyFirst ? advice.toReversed() : advice)],
     ...citeFact(fact, [prose(fact.note), ...codes, ...marks]),
   };
 }
 
-/** Links to the line that gives the cause, and quotes it unless the title does. */
-function causePhrase(cause: ClientLine, titleValue: string, line: number | undefined): Phrase {
-  const text = extractFailureText(cause);
+/** Links to the line that gives the cause, and quotes its beginning. */
+function causePhrase(cause: ClientLine, line: number | undefined): Phrase {
   const where =
     line === undefined ? l10n.t('another line') : [{ text: l10n.t('line {0}', line + 1), line }];
-  return text.endsWith(titleValue)
-    ? prose('The cause is on {0}.', where)
-    : prose('The cause is on {0}: {1}', where, inCode(text, 256));
+  return prose('The cause is on {0}: {1}', where, inCode(extractFailureText(cause)));
 }
 
 /** The nearest row with a message, from a row upwards. */
@@ -86,6 +100,6 @@ function formatCode({ set, code }: ClientCode): string | undefined {
   return set === 'hsm' && code ? `${code}, ${formatHex(code)}` : formatHex(code);
 }
 
-function codePhrase(code: ClientCode): Phrase {
-  return prose('{0}: {1}', inCode(code.name ?? formatCode(code) ?? ''), prose(codeMeaning(code)));
+function codeName(code: ClientCode): Phrase {
+  return inCode(code.name ?? formatCode(code) ?? '');
 }

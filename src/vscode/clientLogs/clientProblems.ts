@@ -62,11 +62,11 @@ export class ClientProblems implements vscode.Disposable {
 }
 
 function problemOf(document: vscode.TextDocument, failure: ClientFailure): vscode.Diagnostic {
-  const { title, sentences, link } = describeClientFailure(failure);
+  const { title, link } = describeClientFailure(failure);
   const problem = problemAt(
     rangeOf(document, failure.first.at),
-    // The hover has the details.
-    withoutLinks([title, ...sentences.slice(0, 1)].join('\n')),
+    // VS Code shows this above the hover, which has the meaning and the remedy.
+    withoutLinks(title),
     severityOf(failure),
   );
   if (link !== undefined) {

@@ -31,7 +31,7 @@ async function openClientLog(name: string, content = log): Promise<vscode.TextDo
 }
 
 function problemsOf({ uri }: vscode.TextDocument): readonly string[] {
-  return vscode.languages.getDiagnostics(uri).map(({ message }) => message.split('\n')[0] ?? '');
+  return vscode.languages.getDiagnostics(uri).map(({ message }) => message);
 }
 
 describe('a client log', () => {

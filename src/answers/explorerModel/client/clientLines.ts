@@ -15,8 +15,9 @@ import {
   toPlainText,
 } from '../viewModel';
 import type { ExplorerFacts } from '../explorerFacts';
-import { appendCitations } from '../table/sentences';
 import { searchAround } from '../surroundings';
+import { describeClientRow } from '../../../log/client/describeClientRow';
+import { joinPhrases } from '../../../log/text/phrase';
 import { findErrorRows, explainRow } from '../../../log/client/errorRows';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import { msToUsecs } from '../../../log/time/units';
@@ -109,9 +110,11 @@ export function buildClientDetails(
   const { log, row, name } = clients.rows.at(position);
   const line = log.line(row);
   const rows = findErrorRows(log, row);
-  const { description, cause } = explainRow(log, row);
-  const { title, sentences = [], facts = [], citations } = description ?? {};
-  const [meaning, ...notes] = sentences;
+  const { cause } = explainRow(log, row);
+  const links = describeLinks(clients, log, cause ?? line);
+  const description = describeClientRow(log, row, undefined, links.length > 0);
+  const { title, paragraphs = [], reference = [], page } = description ?? {};
+  const source: RichText = page ? [{ text: ' ' }, { text: page.title, citation: page }] : [];
   const { level, process, thread, module } = line;
   const listed = [
     [l10n.t('When'), format.full(log.times[row] ?? NaN)],
@@ -119,16 +122,13 @@ export function buildClientDetails(
     [l10n.t('Level'), level],
     [l10n.t('Process'), process && l10n.t('{0}, thread {1}', process, thread ?? '?')],
     [l10n.t('Module'), module],
-    [l10n.t('Note'), notes.join(' ')],
   ] as const;
   return {
     id: clients.rows.idOf(position),
-    title: title ?? printable(line.message.trim(), 160),
-    paragraphs: [
-      ...(meaning === undefined ? [] : [appendCitations(meaning, citations)]),
-      ...describeLinks(clients, log, cause ?? line),
-      ...facts.map(([label, text]): RichText => [{ text: `${label}: `, look: 'strong' }, { text }]),
-    ],
+    title: title ? toPlainText(title) : printable(line.message.trim(), 160),
+    paragraphs: [...links, ...paragraphs, [...joinPhrases(reference), ...source]].filter(
+      ({ length }) => length > 0,
+    ),
     facts: listed.flatMap(([label, text]) =>
       text ? { label, value: [{ text: printable(text, 1000) }] } : [],
     ),

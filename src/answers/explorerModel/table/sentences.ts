@@ -6,8 +6,6 @@ import type { ReplayCommand } from '../../../log/reference/opcode';
 import { documentedName, readOtherKey, verbOf } from '../../../cluster/record/commands';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import type { Citation } from '../../../log/reference/description';
-import { pageName } from '../../../log/reference/pageNames';
 import { fillSentence } from '../../../log/text/phrase';
 import { printable } from '../../../log/text/printable';
 import type { EventKind } from '../columns/eventKinds';
@@ -246,13 +244,4 @@ export function formatEventKeys(
 
 function keyPart(handle: ExactNumber, label: string | undefined): RichTextPart {
   return { text: labelledHandle(handle, label), term: formatTerm('key', handle) };
-}
-
-/** A sentence from the reference tables, followed by links to its sources. */
-export function appendCitations(text: string, citations: readonly Citation[] = []): RichText {
-  const links = citations.flatMap((citation) => [
-    { text: ' ' },
-    { text: pageName(citation.url) ?? citation.title, citation },
-  ]);
-  return [{ text }, ...links];
 }

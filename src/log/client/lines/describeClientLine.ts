@@ -299,6 +299,17 @@ const nextSteps = [
   ],
 ] as const;
 
+/** Says which program printed a line. */
+export function describePrinter(
+  { kind, module, message }: ClientLine,
+  text = [kind, module, message].join(' '),
+): string {
+  const [, name] = components.find(([words]) => words.test(text)) ?? [];
+  return kind === 'other'
+    ? l10n.t('The application or a tool printed it.')
+    : l10n.t('It comes from {0}.', l10n.t(name ?? 'the client SDK'));
+}
+
 /**
  * Describes a failure that no source explains.
  * @param related other lines of the error, which may name the component
@@ -309,11 +320,8 @@ export function describeUnexplained(
 ): Description {
   const { kind, module, message } = line;
   const text = [kind, module, message, ...related.map((one) => one.line.message)].join(' ');
-  const [, name, log = ''] = components.find(([words]) => words.test(text)) ?? [];
-  const printer =
-    kind === 'other'
-      ? l10n.t('The application or a tool printed it.')
-      : l10n.t('It comes from {0}.', l10n.t(name ?? 'the client SDK'));
+  const [, , log = ''] = components.find(([words]) => words.test(text)) ?? [];
+  const printer = describePrinter(line, text);
   const where = l10n.t(
     'On Linux, see /opt/cloudhsm/run/{0}, or “journalctl -u cloudhsm-client” with Client SDK 3; on Windows, C:\\Program Files\\Amazon\\CloudHSM.',
     log,

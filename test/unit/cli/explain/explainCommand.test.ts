@@ -152,7 +152,10 @@ describe('the explain command', () => {
     const line = clientRecord({ message: 'Key 7 does not meet the availability requirements - x' });
     const { code, stdout } = await explain([line]);
     assert.equal(code, 0);
-    assert.match(stdout, /^Key 7 does not meet.*\n {2}The client SDK refuses the key.*\n/);
+    assert.match(
+      stdout,
+      /^The client SDK refuses.*\n {2}Key 7 does not meet.*\n {2}Usual cause.*\n {2}What to do.*\n {2}https.*\n$/,
+    );
     assert.deepEqual(await explain(line.split(' ')), { code, stdout, stderr: '' });
   });
 
@@ -168,7 +171,7 @@ describe('the explain command', () => {
     assert.deepEqual(
       stdout.split('\n').filter((line) => /^\S/.test(line)),
       [
-        'C_OpenSession: ReadOnly cannot be created by Hsm1 provider',
+        'The PKCS #11 library does not open read-only sessions.',
         '10.0.1.10: connecting since 03:12, 9 attempts',
       ],
     );
@@ -182,7 +185,7 @@ describe('the explain command', () => {
     ];
     const { code, stdout } = await explain(['-'], lines.join('\n'));
     assert.equal(code, 0);
-    assert.match(stdout, /^cannot sign: .*\n {2}PKCS #11 code 0x82[^]*^Opcode CN_LOGIN/m);
+    assert.match(stdout, /^ {2}cannot sign: [^]*^ {2}PKCS #11 code 0x82[^]*^Opcode CN_LOGIN/m);
   });
 
   for (const text of [
@@ -204,7 +207,7 @@ describe('the explain command', () => {
     const text = lines.map((message) => clientRecord({ message })).join('\n');
     const { code, stdout } = await explain([text]);
     assert.equal(code, 0);
-    assert.match(stdout, /^C_Login: Something new\n[^]*a colon and the password/);
+    assert.match(stdout, /^ {2}C_Login: Something new\n.*a colon and the password/m);
   });
 
   it('lists the causes of a bare code, each with the call that returns it', async () => {
@@ -229,7 +232,7 @@ describe('the explain command', () => {
     });
     const { stdout } = await explain([auditLog(event)]);
     assert.match(stdout, /^Opcode CN_LOGIN/m);
-    assert.match(stdout, /^Response : 163.*\n {2}HSM code 163/m);
+    assert.match(stdout, /^ {2}Response : 163[^]*^ {2}HSM code 163/m);
   });
 
   it('reports text that contains nothing known, or cannot be read', async () => {

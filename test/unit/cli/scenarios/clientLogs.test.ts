@@ -246,7 +246,8 @@ describe('client logs', () => {
         assert.match(head, /^Time \(\w+\) +Level +Message$/);
         assert.equal(rows[2]?.indexOf('a line of'), head.indexOf('Message'));
         assert.equal(rows[3]?.indexOf('error'), head.indexOf('Level'));
-        assert.equal(rows[3].indexOf('CKR_FUNCTION_FAILED'), head.indexOf('Message'));
+        const start = width === undefined ? 'The call failed' : 'CKR_FUNCTION_FAILED';
+        assert.equal(rows[3].indexOf(start), head.indexOf('Message'));
       }
     });
 
@@ -264,7 +265,7 @@ describe('client logs', () => {
     });
     const [, okRow = '', failedRow = ''] = stdout.replaceAll('\u001b[31m', '<red>').split('\n');
     assert.match(okRow, /^- +ok /);
-    assert.match(failedRow, /^<red>- +FAILED +Cfm3FindKey: /);
+    assert.match(failedRow, /^<red>- +FAILED +The HSM has no key with this handle · Cfm3FindKey: /);
   });
 
   it('are summarised by failure, also when gzipped', async () => {

@@ -23,15 +23,22 @@ describe('the hover of a client line', () => {
     const cause = `${header} [cloudhsm_pkcs11::sign::C_Sign] Key 7 does not meet the availability requirements - The key must be available on at least 2 HSMs before being used.`;
     assert.match(
       hoverOf([cause, result], 1),
-      /· `Key 7 does.*\nThe cause is on \[line 1\]\(#1\)\./,
+      /^\*\*The client SDK refuses[^`]*\nThe cause is on \[line 1\]\(#1\): `Key 7 does/,
     );
-    assert.doesNotMatch(hoverOf([cause, result], 0), /The cause is on/);
+    assert.doesNotMatch(hoverOf([cause, result], 0), /The cause is on|Key 7/);
   });
 
-  it('quotes an unknown message unchanged, and says what to do', () => {
+  it('says once that a message is unknown, where it comes from and what to do', () => {
     assert.match(
       hoverOf([`${header} [cloudhsm_provider] Odd “thing” {0}`], 0),
-      /^\*\*Unknown message\*\* · `Odd “thing” \{0\}`\n[^]*What to do/,
+      /^\*\*Unknown message\*\*\nIt comes from the client SDK\.\n.*What to do/,
+    );
+  });
+
+  it('puts the remedy before a long list of causes', () => {
+    assert.match(
+      hoverOf(['error: Failed to load pkcs11 module'], 0),
+      /^\*\*The library.*\n\*\*What to do.*\n\*\*Possible causes/,
     );
   });
 });

@@ -211,6 +211,16 @@ describe('client lines in the explorer', () => {
     assert.equal(buildFindingsBadge(model.facts, model.selection)?.label, '1 client failure');
   });
 
+  it('have details that say an error once: its meaning, the remedy, then the reference', () => {
+    const lines = [clientRecord({ message: refusal }), clientRecord()];
+    const { title, paragraphs } = buildExplorer(new SimulatedCluster(1), lines).details(1)!;
+    assert.match(title, /^The login failed because/);
+    assert.match(
+      paragraphs.map(textOf).join('\n'),
+      /^Usual cause: .*\nWhat to do: .*\nThe call returned CKR_FUNCTION_FAILED.* on GitHub$/,
+    );
+  });
+
   it('rank the cause of a failure above the return code that it produces', () => {
     const call = [clientRecord({ message: refusal }), clientRecord()];
     const { findings } = buildExplorer(new SimulatedCluster(1), [
@@ -427,7 +437,10 @@ describe('client lines in the explorer', () => {
       textOf(model.overview.coverage.notes.at(-1)?.content),
       /^app\.log: .* ahead of the HSMs/,
     );
-    assert.match(followLink(model, 'Show the events around it'), /A refused login of signing_app/);
+    assert.match(
+      followLink(model, 'Show the events around it'),
+      /^A refused login of signing_app.*What to do.*Usual cause/,
+    );
     assert.match(eventLinesOf(model).map(sentenceOf).join(), /^signing_app: Login failed[^,]*$/);
   });
 
