@@ -39,6 +39,8 @@ export interface SavedCheckpoint extends Reference {
 export interface ReferenceCopy extends Reference {
   readonly files: readonly LogFile[];
   readonly notes: InputNotes;
+  /** When it was exported, if it is evidence. Unix ms. */
+  readonly madeAtMs?: number | undefined;
 }
 
 /**
@@ -54,8 +56,8 @@ export async function openReference(
 ): Promise<SavedCheckpoint | ReferenceCopy> {
   if (await isCheckpoint(name, disk)) return readCheckpoint(name, disk);
   const files = await copies();
-  await checkEvidence(name, disk, notes);
-  return { files, notes, logsPath: name };
+  const madeAtMs = await checkEvidence(name, disk, notes);
+  return { files, notes, logsPath: name, madeAtMs };
 }
 
 /**
@@ -136,15 +138,16 @@ export async function readCheckpoint(
 /**
  * If a folder is an evidence export, notes each of its logs that is gone or no longer as exported.
  * Logs that have lost the same events would otherwise pass.
+ * @returns when it was exported, Unix ms
  */
 async function checkEvidence(
   folder: string,
   disk: Pick<Disk, 'read'>,
   notes: InputNotes,
-): Promise<void> {
+): Promise<number | undefined> {
   const text = await readManifest(folder, disk);
-  if (text === undefined) return;
-  const sources = parseSources(text);
+  if (text === undefined) return undefined;
+  const { sources, madeAtMs } = parseManifest(text) ?? {};
   const damaged = (file: string, sentence: string): void =>
     notes.failed(file, new DamagedFile([sentence]));
   if (sources === undefined)
@@ -169,6 +172,7 @@ async function checkEvidence(
       ),
     );
   }
+  return madeAtMs;
 }
 
 /** Undefined if the folder is not an evidence export. */
@@ -181,12 +185,17 @@ async function readManifest(folder: string, disk: Pick<Disk, 'read'>): Promise<s
   return isManifest(text) ? text : undefined;
 }
 
-function parseSources(
-  manifest: string,
-): readonly { readonly file: string; readonly sha256: unknown }[] | undefined {
+/** Undefined if it is damaged. */
+function parseManifest(manifest: string) {
   try {
-    const { sources } = JSON.parse(manifest) as { sources: { file: unknown; sha256: unknown }[] };
-    return sources.map(({ file, sha256 }) => ({ file: String(file), sha256 }));
+    const { made, sources } = JSON.parse(manifest) as {
+      made: unknown;
+      sources: { file: unknown; sha256: unknown }[];
+    };
+    return {
+      madeAtMs: Date.parse(String(made)),
+      sources: sources.map(({ file, sha256 }) => ({ file: String(file), sha256 })),
+    };
   } catch {
     return undefined;
   }

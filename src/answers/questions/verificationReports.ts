@@ -3,7 +3,9 @@ import { type Note, formatFileName } from '../input/note';
 import type { Verification } from './verify';
 import { formatDayNumber } from '../../cluster/checkpoints/checkpoint';
 import {
+  formatTooNew,
   isChangedOrMissing,
+  isTooNew,
   describeUncoveredEvents,
 } from '../../cluster/checkpoints/checkpointTest';
 import { formatRetention } from '../../cluster/checkpoints/retention';
@@ -89,11 +91,12 @@ function rangeJson({
 export function* formatVerificationText(
   verification: Verification,
   name: string,
+  nowMs: number,
   alarm = (line: string): string => line,
   room = Infinity,
 ): Iterable<string> {
   const hasChanged = verification.result === 'changed';
-  const sentence = formatVerifyResult(verification, name);
+  const sentence = formatVerifyResult(verification, name, nowMs);
   const result = hasChanged ? alarm(sentence) : sentence;
   if (hasChanged) yield `${result}\n\n`;
   const lines = joinComparedRanges(verification.ranges);
@@ -209,21 +212,35 @@ function lacksOnlyOldest(ranges: readonly ComparedRange[]): boolean {
   return (daysOf('missing').at(-1) ?? Infinity) <= (daysOf('same')[0] ?? -Infinity);
 }
 
+/** Whether the log matches a checkpoint, or evidence, that is too new to prove anything. */
+export function isUnproven({ result, madeAtMs }: Verification, nowMs: number): boolean {
+  return result === 'unchanged' && madeAtMs !== undefined && isTooNew({ age: nowMs - madeAtMs });
+}
+
 /** @param name of the reference */
-export function formatVerifyResult({ result, saved, untilMs }: Verification, name: string): string {
+export function formatVerifyResult(
+  verification: Verification,
+  name: string,
+  nowMs: number,
+): string {
+  const { result, saved, untilMs } = verification;
   const reference =
     saved === undefined
       ? formatFileName(name)
       : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
+  const until = untilMs === undefined ? undefined : formatUtcDay(msToUsecs(untilMs));
+  if (isUnproven(verification, nowMs))
+    return l10n.t(
+      '{0} {1} matches {2} (less than an hour old). Keep it where log admins cannot edit it, and verify again later.',
+      formatTooNew(),
+      until === undefined ? l10n.t('the log') : l10n.t('the log before {0}', until),
+      reference,
+    );
   return {
     unchanged:
-      untilMs === undefined
+      until === undefined
         ? l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference)
-        : l10n.t(
-            'Verified only before {0}, against {1}.',
-            formatUtcDay(msToUsecs(untilMs)),
-            reference,
-          ),
+        : l10n.t('Verified only before {0}, against {1}.', until, reference),
     changed: l10n.t('Changed: the log differs from {0}.', reference),
     incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
   }[result];

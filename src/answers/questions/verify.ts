@@ -44,6 +44,8 @@ export interface Verification extends GroupExpiry {
   readonly cluster: string | undefined;
   /** Undefined against a copy. */
   readonly saved: SavedCheckpoint | undefined;
+  /** When the checkpoint or the evidence was made, Unix ms; undefined against any other copy. */
+  readonly madeAtMs: number | undefined;
   /** The start of the first day that was compared, if one was asked for. Unix ms. */
   readonly sinceMs: number | undefined;
   /** The end of the last such day. */
@@ -111,7 +113,8 @@ export async function verifyGroupedLogs(
   const events = countByVerdict(ranges);
   const result = decideResult(ranges, logs, 'hasUnread' in reference ? reference : undefined);
   const cluster = logs.cluster ?? reference.cluster;
-  return { result, cluster, saved, sinceMs, untilMs, expiry, shortened, events, ranges };
+  const madeAtMs = 'checkpoint' in against ? against.checkpoint.made : against.madeAtMs;
+  return { result, cluster, saved, madeAtMs, sinceMs, untilMs, expiry, shortened, events, ranges };
 }
 
 function assertComparable({ reference, logs, files }: Sides): void {

@@ -84,12 +84,13 @@ export const verifyCommand: CliCommand = {
         ofCopy.end(false);
         problems.end(false);
       });
+      const nowMs = io.nowMs?.() ?? Date.now();
       const alarm = (line: string): string => styled(io, 'red', line);
       await writeAll(
         io,
         stringValue(args, 'format') === 'json'
           ? formatVerificationJson(verification, name, [...ofCopy.all, ...problems.all])
-          : Array.from(formatVerificationText(verification, name, alarm, io.width), (text) =>
+          : Array.from(formatVerificationText(verification, name, nowMs, alarm, io.width), (text) =>
               wrapEachLine(io, text, 2),
             ),
       );

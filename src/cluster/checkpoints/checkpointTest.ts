@@ -129,6 +129,11 @@ export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
   return age < hourMs;
 }
 
+/** The lead that replaces “Verified” wherever such a checkpoint matches. */
+export function formatTooNew(): string {
+  return l10n.t('The checkpoint is too new to prove anything:');
+}
+
 /** `the checkpoint of 2 April (91 days old)` */
 export function formatCheckpointAge(
   test: CheckpointTest,
@@ -144,7 +149,8 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
   const notes = {
     unchanged: [
       l10n.t(
-        'Verified: {0} events are unchanged since {1}. This is proof only if somebody else keeps that checkpoint.',
+        '{0} {1} events are unchanged since {2}. A checkpoint is proof only if somebody else keeps it.',
+        isTooNew(test) ? formatTooNew() : l10n.t('Verified:'),
         formatInteger(test.events.same),
         formatCheckpointAge(test),
       ),
@@ -152,8 +158,6 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
     changed: [l10n.t('Changed: the log differs from {0}.', checkpoint)],
     incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
   }[test.result];
-  if (test.result === 'unchanged' && isTooNew(test))
-    notes.push(l10n.t('The checkpoint is too new to prove anything.'));
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
   return notes.concat(describeUncoveredEvents(test.ranges) ?? []);

@@ -95,7 +95,7 @@ describe('Verify Logs…', () => {
     );
     for (const reference of [evidence, path.join(evidence, 'checkpoint.json')]) {
       for (const [log, message] of [
-        [uri, /^Information: Verified/],
+        [uri, /^Warning: The checkpoint is too new to prove anything: the log matches /],
         [changed, /^Error: Changed: /],
       ] as const) {
         const { stdout, stderr } = await runOnDisk(['verify', log.fsPath, '--against', reference]);
@@ -187,7 +187,10 @@ describe('Verify Logs…', () => {
     });
     const [evidence = ''] = (await readdir(beside)).filter((name) => name !== 'logs');
     const checkpoint = path.join(beside, evidence, 'checkpoint.json');
-    assert.match(await runVerify(logsUri([logs]), checkpoint), /^Events: 1 same\.\nVerified/m);
+    assert.match(
+      await runVerify(logsUri([logs]), checkpoint),
+      /^Events: 1 same\.\nThe checkpoint is too new/m,
+    );
   });
 
   it('verifies a log with only certificate events, and explains why it has no report', async () => {

@@ -7,6 +7,7 @@ import { printable } from '../../../log/text/printable';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import {
   formatCheckpointAge,
+  formatTooNew,
   isChangedOrMissing,
   isTooNew,
   findUncoveredEvents,
@@ -197,7 +198,7 @@ export function claimVerification(input: VerifiedFacts): Claim {
   const unchanged = l10n.t('{0} {1} since {2}', formatVerified(same, input), verb, checkpoint);
   const lacked = describeUnverified(own, input);
   const clause = lacked === undefined ? unchanged : `${unchanged}. ${lacked}`;
-  if (isTooNew(test)) return [l10n.t('The checkpoint is too new to prove anything:'), clause];
+  if (isTooNew(test)) return [formatTooNew(), clause];
   if (lacked !== undefined) return [l10n.t('This period was verified only in part:'), clause];
   return [l10n.t('This period is verified up to the checkpoint:'), clause, true];
 }

@@ -4,6 +4,7 @@ import { openReference } from '../../../answers/questions/references';
 import {
   formatVerifyResult,
   formatVerificationText,
+  isUnproven,
 } from '../../../answers/questions/verificationReports';
 import { verifyLogs } from '../../../answers/questions/verify';
 import { withoutLinks } from '../../../log/text/withoutLinks';
@@ -32,9 +33,10 @@ export const verifyChosenLogs: CommandFactory =
     });
     await rememberReference(context, logs, 'used', reference);
     const name = baseName(reference);
+    const nowMs = context.nowMs();
     const text = [
       ...notes.map((note) => `! ${note}\n`),
-      ...formatVerificationText(verification, name),
+      ...formatVerificationText(verification, name, nowMs),
     ];
     const uri = await writeScratchFile(
       `${vscode.l10n.t('Verification of {0}', logs.name)}.txt`,
@@ -44,8 +46,9 @@ export const verifyChosenLogs: CommandFactory =
     await vscode.window.showTextDocument(uri, { preview: false });
     // Anything typed into the scratch file would be deleted with it.
     await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
+    const result = isUnproven(verification, nowMs) ? 'incomplete' : verification.result;
     // The conclusion may be below the visible lines.
-    void showVerificationResult(verification.result, formatVerifyResult(verification, name));
+    void showVerificationResult(result, formatVerifyResult(verification, name, nowMs));
   };
 
 /** Shows a message in the colour of a verification's result. */

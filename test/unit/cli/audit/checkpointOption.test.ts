@@ -29,8 +29,11 @@ describe('audit --checkpoint', () => {
     for (const format of ['text', 'sarif']) {
       const { code, stdout } = await audit(logs, '--format', format, '--fail-on', 'critical');
       assert.equal(code, 0);
-      assert.match(stdout, /Verified: [\d,]+ events are unchanged .* if somebody else keeps that/);
-      assert.match(stdout, /The checkpoint is too new to prove anything/);
+      assert.match(
+        stdout,
+        /too new to prove anything: [\d,]+ events are unchanged .* else keeps it/,
+      );
+      assert.doesNotMatch(stdout, /Verified/);
     }
   });
 

@@ -110,7 +110,7 @@ describe('a log group that is named by its ARN', () => {
       path.join(os.tmpdir(), 'cloudhsm-unused-cache'),
     );
     assert.equal(code, 0, stderr);
-    assert.match(stdout, /\nVerified: \d+ events are unchanged/);
+    assert.match(stdout, /prove anything: \d+ events are unchanged/);
     assert.match(stderr, /the cache is not used/);
     assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
   });

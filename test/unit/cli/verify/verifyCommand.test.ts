@@ -142,7 +142,8 @@ describe('verify', () => {
       assert.ok(ranges.some((one) => `${one}`.startsWith(`not-compared hsm-a ${day.slice(5)}`)));
       const { stdout } = await runVerify(files, against, '--until', day);
       assert.match(stdout, /^not compared +hsm-a.* after the chosen period$/m);
-      assert.match(stdout, new RegExp(`\nVerified only before ${day}, against .*\n$`));
+      const lead = against === saved ? 'too new to prove anything: the log' : '\nVerified only';
+      assert.match(stdout, new RegExp(`${lead} before ${day}\\b.*\n$`));
       const json = await runVerify(files, against, '--until', day, '--format', 'json');
       assert.match(json.stdout, new RegExp(`"Days from ${day} on were not compared`));
       assert.equal((await verifyRanges(files, against, '--until', '2026-03-02'))[0], 2);
