@@ -12,7 +12,7 @@ import {
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { isChangedOrMissing } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges } from '../../checkpoints/ranges';
-import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
+import { listFailedClaims } from '../../findings/detect/assumptions/assumptions';
 import { joinSentences } from '../../phrases';
 import { distinct } from '../../series';
 import { type Hsm, countMissingEvents } from '../../record/tables/hsms';
@@ -53,6 +53,7 @@ export function buildCompleteness(input: DocumentFacts): DocSection {
   const events = formatEventCount(countPeriodEvents(input));
   const from = pluralise(hsms.length, '{1} from 1 HSM', '{1} from {0} HSMs', events);
   const left = facts.hsmsAt(facts.endUsecs).length;
+  const failed = listFailedClaims(verdict.assumptions);
   const remarks = [
     describeUncounted(input),
     l10n.t(
@@ -69,8 +70,10 @@ export function buildCompleteness(input: DocumentFacts): DocSection {
     l10n.t(
       'The log records logins and the management of users and keys. It does not record signing, encryption or client addresses.',
     ),
-    formatAssumptions(verdict.assumptions),
-    l10n.t('What is inferred has not been tried on a live cluster.'),
+    l10n.t(
+      'The findings rest on assumptions about how HSMs log, which have not been tried on a live cluster (see Appendix B).',
+    ),
+    failed.length > 0 && l10n.t('This log contradicts the assumption {0}.', formatList(failed)),
   ];
   return {
     title: l10n.t('Completeness'),

@@ -7,6 +7,8 @@ import type { Routine } from '../../findings/activity/routine';
 import { groupIncidents } from '../../findings/incidentGroups';
 import { formatLength, formatLostUsers, formatNames, joinSentences } from '../../phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
+import { formatLevel, formatLevelCounts } from '../../findings/rules/ruleWording';
+import type { Incident } from '../../findings/wording/incident';
 import { distinct } from '../../series';
 import { openIncidents } from '../../findings/verdict';
 import type { Change } from '../../record/tables/presence';
@@ -112,7 +114,7 @@ function describeIncidents(input: DocumentFacts): DocText {
   const open = openIncidents(verdict);
   const [first] = open;
   if (first === undefined) return describeNoIncidents(input);
-  const urgent = open.filter(({ level }) => isUrgent(level)).length;
+  const hasUrgent = open.some(({ level }) => isUrgent(level));
   const headline = printable(first.headline, maxHeadline);
   // A silence, a gap or a shortage lasts, so it has no day on which it happened.
   const { lastUsecs = 0, timeUsecs = 0 } = first.lead?.plain.rows[0] ?? {};
@@ -121,16 +123,16 @@ function describeIncidents(input: DocumentFacts): DocText {
     ? l10n.t('{0} ({1}).', headline, calendar.day(first.lead?.timeUsecs ?? first.timeUsecs))
     : `${headline}.`;
   return [
-    { kind: urgent > 0 ? 'alarm' : 'strong', text: formatOpenCount(open.length, urgent) },
+    { kind: hasUrgent ? 'alarm' : 'strong', text: formatOpenCount(open) },
     ` ${open.length === 1 ? rest : l10n.t('The first: {0}', rest)}`,
   ];
 }
 
-function formatOpenCount(open: number, urgent: number): string {
-  if (open === 1)
-    return urgent ? l10n.t('One urgent incident is open:') : l10n.t('One incident is open:');
-  const lead = l10n.t('{0} incidents are open', formatInteger(open));
-  return urgent ? l10n.t('{0}, {1} of them urgent.', lead, formatInteger(urgent)) : `${lead}.`;
+function formatOpenCount(open: readonly Incident[]): string {
+  const [only, other] = open;
+  return only !== undefined && other === undefined
+    ? l10n.t('One incident is open ({0}):', formatLevel(only.level))
+    : l10n.t('{0} incidents are open ({1}).', formatInteger(open.length), formatLevelCounts(open));
 }
 
 function describeInventory(input: DocumentFacts): DocText {

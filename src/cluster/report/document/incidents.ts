@@ -46,7 +46,7 @@ export function buildIncidentsSection(input: DocumentFacts): DocSection {
   return {
     id: 'incidents',
     title: l10n.t('Incidents'),
-    aside: l10n.t('Most urgent first. An incident is a reason to ask, not proof of a fault.'),
+    aside: l10n.t('Most pressing first. An incident is a reason to ask, not proof of a fault.'),
     blocks: [key, ...blocks],
   };
 }

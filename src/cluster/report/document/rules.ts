@@ -4,6 +4,7 @@ import { groupBy } from '../../../log/collections/maps';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
 import { formatUtcDay } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
+import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
 import { bundledRules, type Rule } from '../../findings/rules/rule';
 import type { Verdict } from '../../findings/verdict';
 import { listControls, type ReportTopic } from '../controls';
@@ -97,6 +98,8 @@ export function buildControlsAppendix({ verdict }: DocumentFacts): DocSection {
       heading(l10n.t('Rules')),
       ...buildRuleTable(verdict),
       ...buildExceptionTable(verdict),
+      heading(l10n.t('Assumptions')),
+      { kind: 'paragraph', text: formatAssumptions(verdict.assumptions) },
     ],
   };
 }

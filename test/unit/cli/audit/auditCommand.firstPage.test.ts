@@ -78,7 +78,22 @@ describe('the first page of a report on the sample', () => {
   it('says that the incident it names is the first of several', async () => {
     assert.match(
       await firstPage(sample, ['--period', '2026-Q1']),
-      / are open, \d of them urgent\.\*\* The first: \w+ /,
+      / are open \(\d high, \d medium\)\.\*\* The first: \w+ /,
+    );
+  });
+
+  it('has one sentence on the assumptions, and leaves their counts to the appendix', async () => {
+    const [page = '', ...rest] = (await report(sample)).split('\n## ');
+    assert.match(page, /rest on assumptions .* not been tried on a live cluster/);
+    assert.doesNotMatch(page, /confirms|contradicts/);
+    assert.match(rest.find((one) => one.startsWith('Appendix B')) ?? '', /confirms \d+ of the/);
+  });
+
+  it('names an assumption that the log contradicts', async () => {
+    const isKept = (time: number): boolean => Math.floor(time) % 7 > 0;
+    assert.match(
+      await firstPage(filterSample(isKept)),
+      /This log contradicts the assumption that every event reaches the log\./,
     );
   });
 
@@ -241,7 +256,10 @@ describe('the first page of a report on the sample', () => {
   it('gives no date for an incident about missing events', async () => {
     const [from, to] = [Date.parse('2026-03-21'), Date.parse('2026-03-22')];
     const withGap = filterSample((time) => time < from || time > to);
-    assert.match(await firstPage(withGap, quietDays), /is open:\*\* \d+ events are missing from/);
+    assert.match(
+      await firstPage(withGap, quietDays),
+      /is open \(high\):\*\* \d+ events are missing from/,
+    );
   });
 
   it('says that events could not be understood, also if it finds no incident', async () => {

@@ -172,20 +172,24 @@ export function* checkAssumptions(context: AuditContext): Steps<readonly Assumpt
 /** The number of further assumptions, which docs/assumptions.md lists under “What no log can test”. */
 const untestable = 12;
 
+/** `that every event reaches the log`, for each assumption that the log contradicts. */
+export function listFailedClaims(all: readonly Assumption[]): readonly string[] {
+  return all.flatMap(({ result, claim }) => (result === 'fails' ? l10n.t('that {0}', claim) : []));
+}
+
 /** Summarises how many assumptions the log confirms, contradicts and cannot test. */
 export function formatAssumptions(all: readonly Assumption[]): string {
   const withResult = (result: Assumption['result']) => all.filter((one) => one.result === result);
   const holding = withResult('holds');
-  const failing = withResult('fails');
+  const failing = listFailedClaims(all);
   const unseen = withResult('not-seen');
-  const claims = failing.map(({ claim }) => l10n.t('that {0}', claim)).join(', ');
   return joinSentences(
     l10n.t(
       'This log confirms {0} of the {1} assumptions about how HSMs log.',
       holding.length || l10n.t('none'),
       all.length + untestable,
     ),
-    failing.length > 0 && l10n.t('It contradicts {0} ({1}).', failing.length, claims),
+    failing.length > 0 && l10n.t('It contradicts {0} ({1}).', failing.length, failing.join(', ')),
     unseen.length > 0 && l10n.t('It has too little evidence for {0}.', unseen.length),
     l10n.t('No log can test the other {0}.', untestable),
   );
