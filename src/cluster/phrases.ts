@@ -45,18 +45,22 @@ export function formatSome<Item>(items: readonly Item[], format: (item: Item) =>
     : some;
 }
 
-/** A rounded duration for a sentence: `40 seconds`, `8 minutes`, `6 days`. */
-export function formatLength(usecs: number): string {
-  const seconds = Math.round(usecsToSeconds(usecs));
+const roundings = { nearest: Math.round, down: Math.floor, up: Math.ceil };
+
+/**
+ * A rounded duration for a sentence: `40 seconds`, `8 minutes`, `6 days`.
+ * @param rounding `down` keeps “at least” true, and `up` “at most” and “within”
+ */
+export function formatLength(usecs: number, rounding: keyof typeof roundings = 'nearest'): string {
+  const round = roundings[rounding];
+  const seconds = round(usecsToSeconds(usecs));
   if (seconds <= 1) return l10n.t('1 second');
-  if (seconds < 90) return l10n.t('{0} seconds', seconds);
-  const minutes = Math.round(seconds / 60);
+  const minutes = round(seconds / 60);
+  if (seconds < 90 || minutes < 2) return l10n.t('{0} seconds', seconds);
   if (minutes === 60) return l10n.t('1 hour');
   if (minutes < 120) return l10n.t('{0} minutes', minutes);
-  const hours = Math.round(seconds / hourSeconds);
-  return hours < 48
-    ? l10n.t('{0} hours', hours)
-    : l10n.t('{0} days', Math.round(seconds / daySeconds));
+  const hours = round(seconds / hourSeconds);
+  return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', round(seconds / daySeconds));
 }
 
 /** `once`, `twice`, `1,200 times` */

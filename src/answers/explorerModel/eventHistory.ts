@@ -72,7 +72,9 @@ export function* buildEventHistory(
   }));
   return {
     about: searchSubjectsOf(search).flatMap((one) =>
-      one ? [buildSubjectBanner(one, record, facts)?.content ?? describeUnknown(one)] : [],
+      one
+        ? [buildSubjectBanner(one, record, { ...facts, verdict })?.content ?? describeUnknown(one)]
+        : [],
     ),
     lines: [...lines, ...notes].sort(byTime),
     incidents: verdict.incidents,

@@ -75,6 +75,8 @@ export interface LifetimeSummary {
   readonly made: number | null;
   readonly madeBy: string | null;
   readonly madeApprovedBy: readonly string[];
+  /** Whether its creation is missing although it cannot be older than the log. */
+  readonly hasAppeared: boolean;
   readonly deleted: number | null;
   readonly deletedBy: string | null;
   readonly deletedApprovedBy: readonly string[];
@@ -119,6 +121,7 @@ function summariseLifetime(
   return {
     ...creation,
     madeApprovedBy: [],
+    hasAppeared: lifetime.appeared !== undefined,
     deleted: ended?.timeUsecs ?? null,
     deletedBy: ended === undefined ? null : (record.senderOf(ended.event).name ?? null),
     deletedApprovedBy: [],

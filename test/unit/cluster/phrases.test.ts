@@ -29,6 +29,14 @@ describe('the phrases in a sentence', () => {
       assert.equal(formatLength(seconds * 1e6), expected);
   });
 
+  it('round a length down for “at least”, and up for “at most”', () => {
+    const lengths = [26.65 * 86_400e6, 47.6 * 3600e6, 59.6 * 60e6, 40.2 * 60e6];
+    assert.deepEqual(
+      lengths.map((usecs) => `${formatLength(usecs, 'down')}, ${formatLength(usecs, 'up')}`),
+      ['26 days, 27 days', '47 hours, 2 days', '59 minutes, 1 hour', '40 minutes, 41 minutes'],
+    );
+  });
+
   it('list five names, and count the rest', () => {
     const names = ['a', 'b', 'c', 'd', 'e'];
     assert.deepEqual([names, [...names, 'f']].map(formatNames), [

@@ -157,8 +157,10 @@ export class InventoryModel {
     if (set === undefined) return;
     const state = yield* this.computeState(set);
     const isPart = set.isPart || (facts.state.unread ?? []).length > 0;
-    const activity = yield* this.activity.get([state, isPart], function* () {
+    const faults = facts.verdict?.facts.faults ?? [];
+    const activity = yield* this.activity.get([state, isPart, faults.length], function* () {
       const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
+      facts.faults = faults;
       return {
         facts,
         history: yield* readActivityHistory(facts),

@@ -2,6 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/table/sender';
+import { Completeness } from '../../../cluster/findings/activity/completeness';
+import type { Verdict } from '../../../cluster/findings/verdict';
 import { findUserLoss } from '../../../cluster/record/lostUsers';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { summariseLifetimes, type LifetimeSummary } from '../../../cluster/record/subjectHistory';
@@ -51,9 +53,9 @@ const maxNamed = 2;
 export function buildSubjectBanner(
   subject: SearchSubject,
   record: ClusterRecord,
-  facts: Pick<ExplorerFacts, 'events' | 'format' | 'names'>,
+  facts: Pick<ExplorerFacts, 'events' | 'format' | 'names' | 'verdict'>,
 ): Banner | undefined {
-  const { events, format } = facts;
+  const { events, format, verdict } = facts;
   const keys = keysWithHandle(facts, subject.key ?? 0, subject.only).slice(-1);
   const history = summariseLifetimes(record, subject, keys).at(-1);
   if (history === undefined) return undefined;
@@ -89,7 +91,9 @@ export function buildSubjectBanner(
         : labelledHandle(subject.key, keys[0] && lastLabelOf(facts, keys[0])),
     look: 'strong',
   };
-  const where = format.plural(history.on.length, 'It is on 1 HSM', 'It is on {0} HSMs');
+  const where = showsAllHsms(subject, history, verdict)
+    ? format.plural(history.on.length, 'It is on 1 HSM', 'It is on {0} HSMs')
+    : format.plural(history.on.length, 'It is on at least 1 HSM', 'It is on at least {0} HSMs');
   const on = history.deleted !== null || history.on.length === 0 ? [] : [{ text: `. ${where}` }];
   const about = subject.key === undefined ? l10n.t('User {0}: ') : l10n.t('Key {0}: ');
   const parts = sentences.flatMap((words, index) =>
@@ -101,6 +105,20 @@ export function buildSubjectBanner(
     search: '',
     link: '',
   };
+}
+
+function showsAllHsms(
+  subject: SearchSubject,
+  history: LifetimeSummary,
+  verdict: Verdict | undefined,
+): boolean {
+  // A session key is never copied.
+  if (history.kind === 'session') return true;
+  if (verdict === undefined) return false;
+  const completeness = new Completeness(verdict.facts, verdict.history.unseenCopiesUsecs);
+  return subject.user === undefined
+    ? completeness.isFullyLogged(history)
+    : completeness.showsAllHsmsOfUser(history);
 }
 
 export function isExport({ facts }: EventKind): boolean {
@@ -136,11 +154,14 @@ function describeType(type: string | undefined, owner: string | undefined): Rich
 }
 
 function describeCreation(
-  { made, madeBy, role, origin }: LifetimeSummary,
+  { made, madeBy, hasAppeared, role, origin }: LifetimeSummary,
   format: TimeFormatter,
 ): RichText {
   const kind: RichText = role === null ? [] : [{ text: `${termName(role)}, ` }];
-  if (made === null) return [...kind, { text: l10n.t('older than this log') }];
+  if (made === null) {
+    const text = hasAppeared ? l10n.t('creation not in this log') : l10n.t('older than this log');
+    return [...kind, { text }];
+  }
   const date = format.date(made);
   const isImported = origin === 'imported';
   if (madeBy === null) {

@@ -44,7 +44,7 @@ export function* readActivityHistory(facts: RecordFacts): Steps<ActivityHistory>
   const backups = yield* readServiceActivity('backup-end', facts);
   const restores = yield* readServiceActivity('restore-end', facts);
   const activities = yield* readWork(facts);
-  const unseenCopiesUsecs = yield* findUnseenCopies(facts);
+  const unseenCopiesUsecs = yield* facts.shared(findUnseenCopies, facts);
   const loginTimes = times.values().sort();
   return { activities, logins, loginTimes, backups, restores, unseenCopiesUsecs };
 }

@@ -18,7 +18,6 @@ import type { UserEntry } from '../../record/tables/users';
 import { userRole } from '../periodFacts';
 import type { DocBlock, DocColumn, Inline, DocSection, DocText } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { isPartlyRead } from './logIntegrity';
 import { column, heading, muted, note, buildDocTable } from './wording';
 
 /** The most rows in the tables of users and keys. Further rows go in an appendix. */
@@ -238,7 +237,9 @@ function buildKeyTable(input: DocumentFacts, keys: readonly KeyRow[]): readonly 
   const creator = (row: KeyRow): Inline | undefined =>
     row.owner === null || row.madeBy === row.owner ? undefined : cell('madeBy', row);
   // What was not read may include an export.
-  const rows = isPartlyRead(input) ? keys.map((key) => ({ ...key, isFullyLogged: false })) : keys;
+  const hasUnread = input.files.some(({ unread }) => unread.length > 0);
+  const doubts = { isFullyLogged: false, isNeverExported: false };
+  const rows = hasUnread ? keys.map((key) => ({ ...key, ...doubts })) : keys;
   return buildFilledTable(rows, [
     [column(l10n.t('Key')), (row) => keyName(row, cell('label', row))],
     field('type'),

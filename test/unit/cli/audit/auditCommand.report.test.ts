@@ -199,7 +199,7 @@ describe('the body of a report', () => {
     const logs = logFiles(play((cluster) => makeKeys(cluster, 1)).hsms);
     assert.match(await report('md', logs), /\| Never \|/);
     const args = ['audit', '--format', 'md', ...Object.keys(logs), 'gone.log'];
-    assert.match((await runCommand(args, logs)).stdout, /\| Not in log \| 3 of 3 HSMs/);
+    assert.match((await runCommand(args, logs)).stdout, /\| Not in log \| At least 3/);
   });
 
   it('gives the checksum of standard input', async () => {

@@ -4,7 +4,9 @@ import { addTo } from '../../../../log/collections/maps';
 import type { Verb } from '../../../../log/reference/opcode';
 import type { Steps } from '../../../../log/collections/slices';
 import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
+import { Completeness } from '../completeness';
 import type { RecordFacts } from '../recordFacts';
+import { findUnseenCopies } from '../unseenHsms';
 import { eachInSteps, visitInSteps } from '../../../series';
 import { verbOf } from '../../../record/commands';
 import { noEvent, type EventRef, type TimedEvent } from '../../../record/recordLog';
@@ -26,6 +28,8 @@ export interface HsmPresence {
   readonly notOn: readonly string[] | null;
   /** Whether an HSM in `notOn` kept logging after the creation, and so could have shown the user or key. */
   readonly isMissing: boolean;
+  /** Whether the log shows all that happened to it, on every HSM. See `Completeness`. */
+  readonly isFullyLogged: boolean;
   /** What a listing says about its cluster coverage. */
   readonly coverage: 'full' | 'partial' | null;
 }
@@ -42,8 +46,8 @@ export interface InventoryKey extends NamedKeyState, HsmPresence {
   readonly exportEvent: EventRef | undefined;
   /** Whether that event names another key too, which may be the exported one. */
   readonly isExportUnsure: boolean;
-  /** Whether the log has every event since its creation. */
-  readonly isFullyLogged: boolean;
+  /** Whether the log rules out an export. */
+  readonly isNeverExported: boolean;
 }
 
 export interface InventoryUser extends NamedUserState, HsmPresence {
@@ -54,9 +58,10 @@ export interface InventoryUser extends NamedUserState, HsmPresence {
 export interface ClusterInventory extends NamedState {
   readonly keys: readonly InventoryKey[];
   readonly users: readonly InventoryUser[];
-  /** No event is missing after this time; -Infinity if the log begins with the cluster and has no gap. */
-  readonly completeSinceUsecs: number;
 }
+
+/** Stands for the handle in a command whose event names no key. */
+const unnamedKey = -2;
 
 /** Whether a key outlasts its connection. One of unknown kind may. */
 export function mayBePersistent({ kind }: { readonly kind: string | null }): boolean {
@@ -71,12 +76,12 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
   const presenceOf = ({
     on,
     made,
-  }: NamedKeyState | NamedUserState): Omit<HsmPresence, 'coverage'> => {
+  }: NamedKeyState | NamedUserState): Pick<HsmPresence, 'notOn' | 'isMissing'> => {
     const others = members.filter(({ name }) => !on.includes(name));
     const isMissing = !isMixed && others.some((hsm) => facts.wroteAfter(hsm, made ?? Infinity));
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
-  const completeSinceUsecs = findCompleteSince(facts, at);
+  const completeness = new Completeness(facts, yield* facts.shared(findUnseenCopies, facts), at);
   const exports = new Map<ExactNumber, TimedEvent>();
   yield* visitCommands(facts, state, 'export', (handle, event) => exports.set(handle, event));
   const shares = new Map<ExactNumber, TimedEvent[]>();
@@ -95,6 +100,8 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
     const unlisted = shares
       .get(handle)
       ?.filter((one) => isOwn(one) && !(one.timeUsecs <= listedAt && listedAt <= at));
+    const isFullyLogged = completeness.isFullyLogged(key);
+    const unnamed = exports.get(unnamedKey);
     // A spread with further members is several times slower.
     keys.push(
       Object.assign({}, key, presenceOf(key), {
@@ -105,7 +112,8 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
         lastExport: own?.timeUsecs ?? null,
         exportEvent: own?.ref,
         isExportUnsure: own !== undefined && facts.otherKeyOf(own.ref) !== undefined,
-        isFullyLogged: key.made !== null && key.made >= completeSinceUsecs,
+        isNeverExported: isFullyLogged && own === undefined && !(unnamed && isOwn(unnamed)),
+        isFullyLogged,
       }),
     );
   });
@@ -117,10 +125,11 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
     const isPartial = listed?.inconsistent.includes('cluster-coverage');
     return Object.assign({}, user, presenceOf(user), {
       coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
+      isFullyLogged: completeness.showsAllHsmsOfUser(user),
       lockedOut: isRefuted ? null : lockout,
     } as const);
   });
-  return { ...state, keys, users, completeSinceUsecs };
+  return { ...state, keys, users };
 }
 
 /** The users and keys at the end of the audited period. */
@@ -130,15 +139,6 @@ export function inventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
 
 function readInventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
   return buildInventory(facts, buildNamedState(facts.record, facts.endUsecs));
-}
-
-/** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
-function findCompleteSince(facts: RecordFacts, time: number): number {
-  const { isMixed, isFromStart } = facts.record;
-  if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
-  return (
-    facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.firstUsecs)
-  );
 }
 
 /** Only a verbose list gives the coverage, and the owner with it. */
@@ -173,7 +173,7 @@ function applyShares(
   return recipients ? [...recipients.values()] : null;
 }
 
-/** Visits the commands with a verb on the handles of a state's keys, oldest first. */
+/** Visits the commands with a verb on the handles of a state's keys, or on `unnamedKey`, oldest first. */
 function* visitCommands(
   facts: RecordFacts,
   { keys, at }: NamedState,
@@ -182,10 +182,10 @@ function* visitCommands(
 ): Steps<void> {
   const { refs, times } = yield* facts.events.readCommands((opcode) => verbOf(opcode) === verb);
   if (refs.length === 0) return;
-  const handles = new Set(keys.map(({ handle }) => toExactNumber(BigInt(handle))));
+  const handles = new Set(keys.map(({ handle }) => toExactNumber(BigInt(handle)))).add(unnamedKey);
   yield* eachInSteps(refs.length, (index) => {
     const [ref = noEvent, timeUsecs = NaN] = [refs[index], times[index]];
-    for (const handle of [facts.keysOf(ref)[0] ?? -1, facts.otherKeyOf(ref) ?? -1])
+    for (const handle of [facts.keysOf(ref)[0] ?? unnamedKey, facts.otherKeyOf(ref) ?? -1])
       if (timeUsecs <= at && handles.has(handle)) visit(handle, { ref, timeUsecs });
   });
 }

@@ -172,11 +172,11 @@ function inferNeverExtractable(key: InventoryKey): InventoryCell | undefined {
 }
 
 function lastExportCell(key: InventoryKey): InventoryCell | undefined {
-  const { lastExport, isExportUnsure, isFullyLogged } = key;
+  const { lastExport, isExportUnsure, isNeverExported } = key;
   const why = l10n.t('An export names this key and another, and only one of them left.');
   if (isExportUnsure) return { value: lastExport, text: l10n.t('Possibly'), look: 'warning', why };
   if (lastExport !== null) return undefined;
-  return quietCell(null, isFullyLogged ? l10n.t('Never') : l10n.t('Not in log'));
+  return quietCell(null, isNeverExported ? l10n.t('Never') : l10n.t('Not in log'));
 }
 
 function inferLocked({ locked, lockedOut }: InventoryUser): InventoryCell | undefined {
@@ -188,9 +188,12 @@ function inferLocked({ locked, lockedOut }: InventoryUser): InventoryCell | unde
 }
 
 /** How many HSMs hold a user or key. The log can show an absence only if it has the creation. */
-function presenceCell({ on, notOn, isMissing, coverage }: InventoryRow): InventoryCell | undefined {
+function presenceCell(row: InventoryRow): InventoryCell | undefined {
+  const { on, notOn, isMissing, isFullyLogged, coverage } = row;
   const total = on.length + (notOn?.length ?? 0);
-  const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
+  const exact = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
+  const least = on.length === 0 ? l10n.t('Not in log') : l10n.t('At least {0}', on.length);
+  const text = isFullyLogged ? exact : least;
   if (isMissing && notOn !== null) {
     const sentences = [
       l10n.t('The log does not show it on {0}.', formatHsmNames(notOn)),
@@ -202,11 +205,11 @@ function presenceCell({ on, notOn, isMissing, coverage }: InventoryRow): Invento
     const why = l10n.t('The list gives its cluster coverage as inconsistent.');
     return { value: -1, text: l10n.t('Not on all'), look: 'warning', why };
   }
-  if (on.length > 0 && notOn?.length === 0) return quietCell(on.length, text, formatNames(on));
+  if (on.length > 0 && isFullyLogged) return quietCell(on.length, text, formatNames(on));
   if (coverage === 'full')
     return quietCell(on.length, l10n.t('All HSMs'), l10n.t('According to the list.'));
   if (notOn !== null && total === 0) return quietCell(null, l10n.t('No HSM left'));
   if (notOn === null || on.length === 0) return { value: null };
-  const seen = l10n.t('Seen on {0}. It may be on the others too.', formatHsmNames(on));
-  return quietCell(on.length, l10n.t('At least {0}', on.length), seen);
+  const seen = l10n.t('Seen on {0}. It may be on others too.', formatHsmNames(on));
+  return quietCell(on.length, text, seen);
 }

@@ -2,13 +2,6 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/collections/slices';
 import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
-import {
-  dayUsecs,
-  hourUsecs,
-  minuteUsecs,
-  secondUsecs,
-  usecsToSeconds,
-} from '../../../../log/time/units';
 import type { NamedKey } from '../../../record/names/clusterNames';
 import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../inventory/inventory';
 import { keyColumns, buildInventoryCell } from '../inventory/inventoryColumns';
@@ -18,6 +11,7 @@ import { formatLength } from '../../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { DurationBounds, FactValue, Where } from '../../rules/values';
 import { distinct } from '../../../series';
+import { findGaplessSince } from '../completeness';
 import { formatKeys, type MentionedKey } from '../keyWording';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
@@ -29,15 +23,15 @@ export function* readCurrentKeyRows(facts: RecordFacts): TableRows {
 }
 
 export function* listCurrentKeys(facts: RecordFacts): Steps<readonly CurrentKeyRow[]> {
-  const { keys, completeSinceUsecs } = yield* inventoryAtEnd(facts);
-  const table = { facts, completeSinceUsecs, columns: keyColumns() };
+  const { keys, at } = yield* inventoryAtEnd(facts);
+  const table = { facts, gaplessSinceUsecs: findGaplessSince(facts, at), columns: keyColumns() };
   return keys.filter(mayBePersistent).map((key) => new CurrentKeyRow(table, key));
 }
 
 /** What all rows share. */
 interface Table {
   readonly facts: RecordFacts;
-  readonly completeSinceUsecs: number;
+  readonly gaplessSinceUsecs: number;
   readonly columns: ReturnType<typeof keyColumns>;
 }
 
@@ -133,8 +127,9 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   private get sinceExport(): DurationBounds {
     const { key, timeUsecs, table } = this;
     const most = key.lastExport === null ? Infinity : timeUsecs - key.lastExport;
-    const least = Math.min(most, Math.max(0, timeUsecs - table.completeSinceUsecs));
-    return { least: key.isFullyLogged ? most : least, most };
+    const least = Math.min(most, Math.max(0, timeUsecs - table.gaplessSinceUsecs));
+    const isGapless = key.made !== null && key.made >= table.gaplessSinceUsecs;
+    return { least: isGapless ? most : least, most };
   }
 
   get events(): readonly EventRef[] {
@@ -150,7 +145,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     const { key, mentioned, age } = this;
     const { columns } = this.table;
     const name = capitalised(this.subject.name);
-    const least = formatAge(age.least);
+    const least = formatLength(age.least, 'down');
     const facts = (['type', 'owner', 'extractable', 'neverExtractable'] as const)
       .filter((column) => mentioned.includes(column))
       .map((column) =>
@@ -173,18 +168,11 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   }
 
   private get exportSentence(): string {
-    const { least, most } = this.sinceExport;
-    if (most < Infinity) return l10n.t('The log shows its last export {0} ago.', formatAge(most));
-    return least === Infinity
+    const { most } = this.sinceExport;
+    if (most < Infinity)
+      return l10n.t('The log shows its last export {0} ago.', formatLength(most, 'down'));
+    return this.key.isNeverExported
       ? l10n.t('It was never exported.')
       : l10n.t('The log shows no export of it.');
   }
-}
-
-/** Rounds down, so that “at least” stays true. */
-function formatAge(usecs: number): string {
-  const unit = [dayUsecs, hourUsecs, minuteUsecs].find((one) => usecs >= 2 * one);
-  if (unit === undefined && usecs >= 2 * secondUsecs)
-    return l10n.t('{0} seconds', Math.floor(usecsToSeconds(usecs)));
-  return formatLength(usecs - (usecs % (unit ?? secondUsecs)));
 }

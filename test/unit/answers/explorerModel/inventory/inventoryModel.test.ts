@@ -305,6 +305,17 @@ describe('the Users and Keys views', () => {
     assert.match(toPlainText(shown.notes[0]!.content), /^No HSM has bob any more/);
   });
 
+  it('do not claim “Never” if an event cannot be audited', () => {
+    const cellsWith = (...more: readonly string[]) => {
+      const lines = ['0 a 1.1 LOGIN bob', '1 a 1.1 GENERATE_KEY 7', ...more];
+      return shownInventory(explorerWithListings(scriptedLogs(...lines)), 'keys').rows[0]?.exported;
+    };
+    assert.deepEqual(
+      [cellsWith(), cellsWith('2 a 1.1 WRAP_KEY | Public Key Handle : 0')],
+      ['Never', 'Not in log'],
+    );
+  });
+
   it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
     const model = explorerWithListings(logs);
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
