@@ -187,10 +187,7 @@ export class Activity implements Act {
 
   get isKindUnknown(): boolean {
     if (this.object !== 'persistent keys') return false;
-    const { sample } = this;
-    // A key that is older than the log must be persistent, so only newer keys can be in doubt.
-    const unknown = sample.filter(({ key, keyKind }) => key?.created && keyKind === undefined);
-    return 10 * unknown.length > sample.length;
+    return this.sample.some(({ key, keyKind }) => key !== undefined && keyKind === undefined);
   }
 
   /** Unix µs. */

@@ -176,7 +176,7 @@ function* findSprayedNames(
     aliases: partsOf(rows).map(({ timeUsecs }) => ({ rule: 'password-spray', timeUsecs })),
     question: 'more',
     measure: { unit: 'users', measured: distinct(rows.map(({ user }) => user)).length, limit },
-    describe: (own) => describeSpray(own, facts),
+    describe: (own) => describeSpray(own, context),
     why: () =>
       l10n.t(
         'At least {0} of these names were refused within {1}, have no login in the log and were not created afterwards.',

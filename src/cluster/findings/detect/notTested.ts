@@ -135,7 +135,7 @@ export function listVerdictNotes(context: AuditContext): {
     note(
       'The log covers {1}. Learning what is routine needs {0}, so no work on persistent keys counts as routine.',
       formatLength(thresholds.routineSpan),
-      formatLength(context.length),
+      formatLength(context.length, 'down'),
     );
   }
   const late = [...facts.delivery].flatMap(([{ name }, until]) =>

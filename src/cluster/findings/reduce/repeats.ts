@@ -11,7 +11,6 @@ import {
   type Finding,
   type Reasons,
 } from '../detect/finding';
-import { formatTimes } from '../../phrases';
 import { gradeFinding } from '../rules/levels';
 import { byTime, countDays, once, startUsecsOf } from '../../series';
 
@@ -80,7 +79,7 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   const count =
     countDays(starts) === starts.length
       ? l10n.t('This has happened on {0} days.', starts.length)
-      : l10n.t('This has happened {0}.', formatTimes(starts.length));
+      : l10n.t('This has happened on {0} occasions.', formatInteger(starts.length));
   const habit = Symbol('habit');
   const laterRows = once(() => repeats.flatMap(({ rows }) => rows).sort(byTime));
   const why = (rows: readonly FactRow[]): Reasons => [...listReasons(first, rows), count].join(' ');

@@ -1,6 +1,8 @@
+import { addTo, groupBy } from '../../../log/collections/maps';
 import type { EventRef } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import type { IncidentStep } from '../activity/wording';
+import { Refusal } from '../detect/events/refusals';
 import { actsOf, hasActs, isOpen } from '../detect/finding';
 import { byLevel, isSerious } from '../rules/rule';
 import { byTime, distinct } from '../../series';
@@ -31,15 +33,9 @@ export function buildIncidentStory(
   // An occasion that has reopened a review must not be lost behind those that it closed.
   all.sort((one, other) => Number(isOpen(other.merged)) - Number(isOpen(one.merged)));
   const visible = all.slice(0, maxSteps).sort((one, other) => byTime(one.merged, other.merged));
+  const steps = chooseSteps(visible);
+  const whys = new Map<IncidentStep, string[]>();
   const given = new Set<string>();
-  /**
-   * Findings that begin with the same event share a step. Its sentence is from the finding with the most
-   * commands, and a difference between HSMs wins a tie because it says more.
-   */
-  const steps = new Map<
-    EventRef | IncidentStep,
-    { readonly step: IncidentStep; readonly count: number }
-  >();
   for (const { parts, merged } of visible) {
     const explained = parts.filter(
       ({ level, plain }) => isSerious(level) || plain.isCircumstantial === true,
@@ -49,22 +45,45 @@ export function buildIncidentStory(
       ...(isSerious(merged.level) ? describeNewWrappingKeys(merged, context) : []),
     ]).filter((reason) => !given.has(reason));
     for (const reason of reasons) given.add(reason);
+    const own = steps.get(merged) ?? [];
+    // Reasons count what their own sentence counts, so they follow it if they can.
+    const { step, shown } = own.find((one) => one.step === one.shown) ?? own[0] ?? {};
+    if (step === undefined || shown === undefined) continue;
+    // If a login after a silence shares another finding's step, keep its sentence as a reason.
+    const silence = step !== shown && isReturn(merged) ? [step.sentence] : [];
+    for (const reason of [...silence, ...reasons]) addTo(whys, shown, reason);
+  }
+  const shownSteps = distinct([...steps.values()].flat().map(({ shown }) => shown));
+  const told = shownSteps.map((step) => ({ ...step, why: whys.get(step)?.join(' ') }));
+  const moreFindings = all.slice(maxSteps).reduce((sum, { parts }) => sum + parts.length, 0);
+  return { steps: told.sort(byTime), moreFindings };
+}
+
+/**
+ * Pairs each step of each finding with the step that is shown for it. Steps at the same event are shown
+ * as one: that of the finding with the most commands or refusals.
+ */
+function chooseSteps(topics: readonly IncidentTopic[]) {
+  const all = topics.flatMap(({ merged }) => {
     // A state, a gap or a silence only points to a nearby event, so it never shares that event's step.
     const isOwnStep = merged.isState || merged.plain.rows[0]?.lastUsecs !== undefined;
-    const count =
-      merged.plain.question === 'differing' ? merged.count + 1 : actsOf(merged.plain).length;
-    for (const [at, step] of merged.steps.entries()) {
+    return merged.steps.map((step, at) => {
       const key = isOwnStep ? step : (step.event ?? step);
-      const same = steps.get(key);
-      const kept = same === undefined || count > same.count ? { step, count } : same;
-      // If a login after a silence shares another finding's step, keep its sentence as a reason.
-      const silence = kept === same && isReturn(merged) ? step.sentence : undefined;
-      const why = distinct([same?.step.why, silence, ...(at === 0 ? reasons : [])]).join(' ');
-      steps.set(key, { count: kept.count, step: { ...kept.step, why: why || undefined } });
-    }
-  }
-  const moreFindings = all.slice(maxSteps).reduce((sum, { parts }) => sum + parts.length, 0);
-  return { steps: Array.from(steps.values(), ({ step }) => step).sort(byTime), moreFindings };
+      return { merged, step, key, count: countCovered(merged, at) };
+    });
+  });
+  const winners = new Map<EventRef | IncidentStep, (typeof all)[number]>();
+  for (const one of all)
+    if (one.count > (winners.get(one.key)?.count ?? -1)) winners.set(one.key, one);
+  const pairs = all.map((one) => ({ ...one, shown: (winners.get(one.key) ?? one).step }));
+  return groupBy(pairs, ({ merged }) => merged);
+}
+
+/** Refusals are in a finding's first step. A difference between HSMs wins a tie, because it says more. */
+function countCovered({ plain, count }: DescribedFinding, step: number): number {
+  if (plain.question === 'differing') return count + 1;
+  const refusals = (plain.evidence ?? plain.rows).filter((row) => row instanceof Refusal);
+  return actsOf(plain).length + (step === 0 ? refusals.length : 0);
 }
 
 /** Whether a finding is about a login after a long silence. */

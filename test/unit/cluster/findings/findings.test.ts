@@ -138,7 +138,7 @@ describe('findings', () => {
         .map(({ sentence }) => sentence),
       [
         'half exists on hsm-aaaaaaaaaaa, hsm-bbbbbbbbbbb, but not on hsm-ccccccccccc.',
-        'half has not logged in for 100 days.',
+        'half was created 100 days ago and has never logged in.',
       ],
     );
   });

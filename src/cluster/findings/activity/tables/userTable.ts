@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { formatDuration } from '../../../../log/time/moments';
 import { hourUsecs } from '../../../../log/time/units';
 import { roleOfUserType } from '../../../record/clusterState';
 import { findUserLoss } from '../../../record/lostUsers';
@@ -15,7 +14,7 @@ import {
   type Change,
 } from '../../../record/tables/presence';
 import type { UserEntry } from '../../../record/tables/users';
-import { formatName, formatHsmNames } from '../../../phrases';
+import { formatLength, formatName, formatHsmNames } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { FactValue, Where } from '../../rules/values';
@@ -140,14 +139,14 @@ class UserRow implements FactRow<Columns> {
   }
 
   /** When the user was last logged in, or else created. */
-  private get lastSeen(): { readonly time: number; readonly event: EventRef | undefined } {
+  private get lastSeen(): { time: number; event: EventRef | undefined; isLogin: boolean } {
     const { facts, user } = this;
     const login = facts.lastLoginOf(user.name);
     const first = user.created ?? user.appeared;
     const since = first?.timeUsecs ?? facts.record.firstUsecs;
     return login !== undefined && login.until >= since
-      ? { time: login.until, event: login.event }
-      : { time: since, event: first?.event };
+      ? { time: login.until, event: login.event, isLogin: true }
+      : { time: since, event: first?.event, isLogin: false };
   }
 
   /** How long the user has certainly been inactive, in µs. */
@@ -193,10 +192,7 @@ class UserRow implements FactRow<Columns> {
     const [there = '', missing = ''] = [this.on, this.missingOn].map((hsms) =>
       formatHsmNames(hsms.map(({ name }) => name)),
     );
-    if (missing === '') {
-      const silence = formatDuration(BigInt(Math.round(this.silence)));
-      return { who, action: l10n.t('has not logged in for {0}', silence) };
-    }
+    if (missing === '') return { who, action: this.formatSilence() };
     const [differs, outlives] =
       this.at === this.timeUsecs
         ? ['exists on {0}, but not on {1}', 'was deleted, but still exists on {0}']
@@ -210,6 +206,16 @@ class UserRow implements FactRow<Columns> {
       who,
       action: l10n.t(this.deletion === undefined ? differs : outlives, there, missing),
     };
+  }
+
+  private formatSilence(): string {
+    const { facts, user, lastSeen, silence } = this;
+    const isWhole = facts.completeSinceUsecs <= lastSeen.time;
+    if (isWhole && lastSeen.isLogin)
+      return l10n.t('has not logged in for {0}', formatLength(silence));
+    return isWhole && user.created !== undefined
+      ? l10n.t('was created {0} ago and has never logged in', formatLength(silence))
+      : l10n.t('has no login in the last {0} of the log', formatLength(silence, 'down'));
   }
 
   get guidance(): Guidance | undefined {

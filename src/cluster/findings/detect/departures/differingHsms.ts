@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import type { Steps } from '../../../../log/collections/slices';
 import { commandOf } from '../../../record/commands';
-import type { EventRef } from '../../../record/recordLog';
+import type { EventRef, TimedEvent } from '../../../record/recordLog';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { isOnHsm, lastMark } from '../../../record/tables/presence';
@@ -18,6 +18,7 @@ import { formatLength, formatTimes, formatHsmNames } from '../../../phrases';
 import {
   distinct,
   eachInSteps,
+  endUsecsOf,
   flatMapInSteps,
   isMajority,
   lengthOf,
@@ -62,23 +63,39 @@ export const differingHsms: Detector<PartialRow> = {
       // If most deletions miss an HSM, the client is probably set up that way.
       else if (activity.verb !== 'delete' || !isMajority(rows.length, activity.count))
         for (const own of context.splitOccasions(rows))
-          yield { ...reportDifference(own, 'commands'), repeatKey: activity };
+          yield { ...reportDifference(own, 'commands', context), repeatKey: activity };
     }
   },
 };
 
-function describeDifference(rows: readonly PartialRow[]): Wording {
+/** Whether the same HSMs refused the user at other times nearby, of which the log cannot tell if they differed. */
+function hasFurtherRefusals(rows: readonly PartialRow[], context: AuditContext): boolean {
+  const { facts, thresholds } = context;
+  const hsms = new Set(rows.flatMap(({ missing }) => missing));
+  const { all, from, to } = facts.refusedLogins.during(
+    rows[0]?.activity.user,
+    startUsecsOf(rows) - thresholds.occasionPause,
+    endUsecsOf(rows) + thresholds.occasionPause,
+  );
+  const isOwn = ({ ref }: TimedEvent): boolean =>
+    facts.refusingHsms(ref).some((one) => hsms.has(one));
+  return all.slice(from, to).filter(isOwn).length > rows.length;
+}
+
+function describeDifference(rows: readonly PartialRow[], context: AuditContext): Wording {
   const hsms = formatHsmNames(distinct(rows.flatMap(({ missing }) => missing)));
   if (rows[0]?.activity.verb !== 'login') {
     const { action = '' } = describeActions(rows);
     return describeClause(nameSenders(rows), l10n.t('{0}, but not on {1}', action, hsms));
   }
-  const refused = l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
+  const refused = hasFurtherRefusals(rows, context)
+    ? l10n.t('was refused at least {0} by {1}', formatTimes(rows.length), hsms)
+    : l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
   const wording = describeClause(
     nameSenders(rows),
     l10n.t('{0} and let in by another HSM', refused),
   );
-  const length = formatLength(lengthOf(rows));
+  const length = formatLength(lengthOf(rows), 'up');
   const advice = l10n.t(
     'Run “user list” in CloudHSM CLI and look for “inconsistent”. Find out whether the last change to this user was planned before you repeat it on all HSMs.',
   );
@@ -93,13 +110,14 @@ function describeDifference(rows: readonly PartialRow[]): Wording {
 function reportDifference(
   rows: readonly PartialRow[],
   unit: 'commands' | 'logins',
+  context: AuditContext,
 ): Detection<PartialRow> {
   return {
     rule: 'hsms-differ',
     question: 'differing',
     rows,
     measure: { unit, measured: rows.length, usual: 0 },
-    describe: describeDifference,
+    describe: (own) => describeDifference(own, context),
   };
 }
 
@@ -126,7 +144,13 @@ function* findPartialLogins(
     const isFirst = change !== undefined && activity?.indexAt(change.timeUsecs) === own[0]?.index;
     const causedBy = isFirst ? change.event : undefined;
     const why = (): string => l10n.t('The HSMs disagree on this user or its password.');
-    yield { ...reportDifference(own, 'logins'), isOngoing, causedBy, repeatKey: activity, why };
+    yield {
+      ...reportDifference(own, 'logins', context),
+      isOngoing,
+      causedBy,
+      repeatKey: activity,
+      why,
+    };
   }
 }
 

@@ -79,6 +79,6 @@ function formatUsualStay(logins: number, longest: number): string {
   return l10n.t(
     'None of its {0} usual logins before lasted longer than {1}.',
     formatInteger(logins),
-    formatLength(longest),
+    formatLength(longest, 'up'),
   );
 }

@@ -1,6 +1,7 @@
 /** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
+import { pluralise } from '../../../../log/text/quantities';
 import { formatUtcDay } from '../../../../log/time/moments';
 import { dayUsecs, weekUsecs } from '../../../../log/time/units';
 import { nameSenders } from '../../activity/actionWording';
@@ -11,7 +12,6 @@ import { formatUsualRate } from '../../activity/rates';
 import { isOnOwnNewKeys, keyRules, ruleForAct } from '../../activity/actRules';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatTimes } from '../../../phrases';
 import type { RuleId } from '../../rules/rule';
 import { countDays, endUsecsOf, once, startUsecsOf } from '../../../series';
 import type { Detection, Detector } from '../detector';
@@ -92,9 +92,11 @@ function reportRoutineStart(found: NewAct, activity: Activity, context: AuditCon
       const wording = found.describe(rows);
       const since = occasions() - 1;
       if (since < 1 || startUsecsOf(rows) > end) return wording;
+      const commands = activity.countBetween(end + 1, Infinity);
       const routine = l10n.t(
-        'Such work is routine, and has happened {0} since.',
-        formatTimes(since),
+        'Such work is routine: {0} followed, on {1}.',
+        pluralise(commands, '1 more command', '{0} more commands'),
+        pluralise(since, '1 occasion', '{0} occasions'),
       );
       return { ...wording, sentence: `${wording.sentence} ${routine}` };
     },

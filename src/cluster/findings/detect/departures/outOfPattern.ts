@@ -212,8 +212,8 @@ function* findOlderKeys(activity: Activity, context: AuditContext): DetectorRun<
         l10n.t(
           '{0} was at least {1} old. The usual keys of this routine were at most {2} old.',
           rows.length === 1 ? l10n.t('The key') : l10n.t('The first key'),
-          formatLength(measure?.measured ?? 0),
-          formatLength(measure?.usual ?? 0),
+          formatLength(measure?.measured ?? 0, 'down'),
+          formatLength(measure?.usual ?? 0, 'up'),
         ),
       lowered: [isUsual && context.isEarly(startUsecsOf(rows)) && 'from-the-start'],
     };

@@ -11,7 +11,7 @@ import type { Reasons } from '../finding';
 /** Says how rare some work of `count` acts is, and what its subject usually does. */
 export function formatRarity(activity: Activity, count: number, context: AuditContext): Reasons {
   if (context.facts.isPart || context.isRoutine(activity)) return undefined;
-  const length = formatLength(context.length);
+  const length = formatLength(context.length, context.isTooShort ? 'down' : 'nearest');
   if (context.isTooShort) {
     const needed = formatLength(context.thresholds.routineSpan);
     return l10n.t(

@@ -34,7 +34,7 @@ export const returningAccounts: Detector<LoginRow> = {
 };
 
 function describeReturn({ user }: LoginRow, { measured, days }: Measure): Wording {
-  const length = formatLength(measured);
+  const length = formatLength(measured, days === 0 ? 'down' : 'nearest');
   const action =
     days === 0
       ? l10n.t('logged in for the first time in at least {0}', length)
@@ -52,7 +52,7 @@ function formatEarlierLogins({ usual = 0, days = 0 }: Measure): string {
   return l10n.t(
     'Before that it had logged in on {0} days, with pauses of at most {1}.',
     days,
-    formatLength(usual),
+    formatLength(usual, 'up'),
   );
 }
 

@@ -357,7 +357,7 @@ function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Det
           : l10n.t(
               'In the {0} days before, it was normally away for at most {1}.',
               days,
-              formatLength(pause.longest),
+              formatLength(pause.longest, 'up'),
             ),
       ...(isHandover(logins, pause, context) && handedOver),
     };

@@ -49,7 +49,8 @@ function describeSetbacks(hsm: string, rows: readonly TransitionRow[]): Wording 
   }
   if (rows.length === 1) return describeClause(clock, l10n.t('went back by {0}', size));
   const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
-  return describeClause(clock, l10n.t('went back by up to {0}, {1} in {2}', size, count, length));
+  const most = formatLength(largestSetback(rows), 'up');
+  return describeClause(clock, l10n.t('went back by up to {0}, {1} in {2}', most, count, length));
 }
 
 /** How far the time went back at most, in µs. */

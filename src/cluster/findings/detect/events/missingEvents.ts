@@ -151,7 +151,12 @@ function describeGaps(rows: readonly GapRow[]): Wording {
     gaps.length === 1
       ? l10n.t('sequence {0}', numbers)
       : l10n.t('{0} gaps', formatInteger(gaps.length));
-  const sentence = l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(lengthOf(rows)));
+  const sentence = l10n.t(
+    '{0} ({1}), within {2}.',
+    headline,
+    where,
+    formatLength(lengthOf(rows), 'up'),
+  );
   if (!lookFiltered(rows)) return { headline, sentence };
   return { headline: l10n.t('The log looks filtered: {0}', headline), sentence };
 }

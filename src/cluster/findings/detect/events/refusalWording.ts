@@ -3,6 +3,9 @@ import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import { formatUsers } from '../../activity/actionWording';
+import type { Activity } from '../../activity/activity';
+import type { AuditContext } from '../../activity/auditContext';
+import { Completeness } from '../../activity/completeness';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
@@ -15,6 +18,7 @@ import {
   formatSender,
   formatTimes,
   formatHsmNames,
+  joinSentences,
 } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
 import { distinct, endUsecsOf, lengthOf, startUsecsOf } from '../../../series';
@@ -50,7 +54,7 @@ function appendCauses(clause: string, rows: readonly Refusal[]): string {
   return `${clause} (${counts.join(', ')})`;
 }
 
-export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
+function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
   const users = distinct(rows.map(({ user }) => user));
   const times = formatTimes(rows.length);
   const amount =
@@ -63,19 +67,26 @@ export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): 
   return { ...wording, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
 }
 
+/** @param series all refusals around the login, which another finding may count */
 export function describeGuessedLogin(
   login: LoginRow,
   refusals: readonly Refusal[],
-  hasLoginsBetween: boolean,
-  facts: RecordFacts,
+  series: readonly Refusal[],
+  context: AuditContext,
 ): Wording {
+  const { facts } = context;
   const { timeUsecs, event } = login;
   const user = formatName(login.user);
   const count = formatInteger(refusals.length);
   const tried = distinct([refusals[0], ...refusals.slice(1 - maxEvents)]).map((one) => one.event);
   const pause = formatLength(timeUsecs - (refusals.at(-1)?.timeUsecs ?? timeUsecs));
   const sure = 'recorded';
+  const hasLoginsBetween = countLoginsBetween(refusals, context) > 0;
   const when = hasLoginsBetween ? l10n.t('between and after') : l10n.t('after');
+  const success =
+    refusals.length < series.length
+      ? l10n.t('{0} logged in {1} after a run of {2} refusals.', user, pause, count)
+      : l10n.t('{0} logged in {1} after the last of these refusals.', user, pause);
   return {
     ...describeClause(user, l10n.t('logged in {0} {1} refusals', when, count)),
     asCause: l10n.t('{0} refused logins', count),
@@ -97,7 +108,7 @@ export function describeGuessedLogin(
       },
       {
         timeUsecs,
-        sentence: l10n.t('{0} logged in {1} after the last of these refusals.', user, pause),
+        sentence: success,
         events: [event],
         event,
         sure,
@@ -106,9 +117,16 @@ export function describeGuessedLogin(
   };
 }
 
-export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wording {
+/** Like `describeRefusals`, and says whether logins succeeded between them. */
+export function describeSeries(rows: readonly Refusal[], context: AuditContext): Wording {
+  const wording = describeRefusals(rows, context.facts);
+  const sentence = joinSentences(wording.sentence, formatLoginsBetween(rows, context));
+  return { ...wording, sentence };
+}
+
+export function describeSpray(rows: readonly Refusal[], context: AuditContext): Wording {
   const names = distinct(rows.map(({ user }) => user));
-  if (names.length === 1) return describeRefusals(rows, facts);
+  if (names.length === 1) return describeSeries(rows, context);
   const headline = l10n.t(
     '{0} user names were refused in {1}',
     formatInteger(names.length),
@@ -148,13 +166,36 @@ export function formatPasswordChange(
   );
 }
 
-/** @param login the first after the refusals */
-export function formatNextLogin(
+/** The logins of the user of some refusals; undefined if it has none, or if they are of several users. */
+function findLogins(refusals: readonly Refusal[], { history }: AuditContext): Activity | undefined {
+  const [user = '', ...others] = new Set(refusals.map((one) => one.user));
+  return others.length === 0 ? history.logins.get(user) : undefined;
+}
+
+export function countLoginsBetween(refusals: readonly Refusal[], context: AuditContext): number {
+  const logins = findLogins(refusals, context);
+  return logins?.countBetween(startUsecsOf(refusals), endUsecsOf(refusals)) ?? 0;
+}
+
+export function formatLoginsBetween(
   refusals: readonly Refusal[],
-  login: LoginRow | undefined,
-  facts: RecordFacts,
-): string {
-  if (login === undefined) return l10n.t('It has not logged in since.');
+  context: AuditContext,
+): string | false {
+  const count = countLoginsBetween(refusals, context);
+  return count > 0 && l10n.t('It also logged in {0} between them.', formatTimes(count));
+}
+
+/** Says when the user logged in after the last refusal, or that it did not. */
+export function formatNextLogin(refusals: readonly Refusal[], context: AuditContext): string {
+  const { facts, history } = context;
+  const login = findLogins(refusals, context)?.loginAfter(endUsecsOf(refusals));
+  if (login === undefined) {
+    const { heardSinceUsecs } = new Completeness(facts, history.unseenCopiesUsecs);
+    // The step shows the time of the first refusal, so that is what “since” refers to.
+    return countLoginsBetween(refusals, context) === 0 && heardSinceUsecs <= startUsecsOf(refusals)
+      ? l10n.t('It has not logged in since.')
+      : l10n.t('The log shows no login after the last refusal.');
+  }
   const pause = formatLength(login.timeUsecs - endUsecsOf(refusals));
   return facts.creationUsecsOf(login) > startUsecsOf(refusals)
     ? l10n.t(
@@ -162,6 +203,15 @@ export function formatNextLogin(
         pause,
       )
     : l10n.t('A login succeeded {0} after the last.', pause);
+}
+
+/** For refusals after a password change, between which the user also logged in. */
+export function mixedPasswordsGuidance(user: string): Guidance {
+  const advice = l10n.t(
+    'Some clients of {0} seem to have had the new password, and others the old one. Check that the change was planned, then make sure that all have the new one.',
+    formatName(user),
+  );
+  return { advice };
 }
 
 /** Counts the refusals that a finding leaves out. */

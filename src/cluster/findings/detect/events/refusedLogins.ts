@@ -14,13 +14,16 @@ import { byTime, endUsecsOf, lengthOf, splitRuns, startUsecsOf } from '../../../
 import type { Detection, Detector } from '../detector';
 import { findPasswordChange, listFormerAliases, isOutage, linkRefusals } from './refusalCauses';
 import {
+  countLoginsBetween,
   describeGuessedLogin,
-  describeRefusals,
+  describeSeries,
   describeSpray,
   formatAbsentUser,
+  formatLoginsBetween,
   formatPasswordChange,
   formatOtherRefusals,
   formatNextLogin,
+  mixedPasswordsGuidance,
   refusalGuidance,
 } from './refusalWording';
 import { findRefusalSeries, type Refusal, type RefusalSeries } from './refusals';
@@ -135,9 +138,7 @@ function findOldPasswords(
     // An application that has given up is still down.
     const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
     // If only some clients still have the old password, the others log in between the refusals.
-    const isDown =
-      (context.history.logins.get(user)?.countBetween(startUsecsOf(rows), last.lastUsecs) ?? 0) ===
-      0;
+    const isDown = countLoginsBetween(rows, context) === 0;
     const isLoss =
       isLockedOut ||
       rows.length >= manyFailures * (isDown ? 1 : 2) ||
@@ -154,8 +155,10 @@ function findOldPasswords(
           l10n.t('was refused {0} after a password change', formatTimes(own.length)),
         ),
         actionAfterChange: l10n.t('was refused {0}', formatTimes(own.length)),
-        sentence: `${describeRefusals(own, facts).sentence} ${formatNextLogin(rows, login, facts)}`,
-        guidance: refusalGuidance(rows, facts, login !== undefined && !isOngoing),
+        sentence: `${describeSeries(own, context).sentence} ${formatNextLogin(own, context)}`,
+        guidance: isDown
+          ? refusalGuidance(rows, facts, login !== undefined && !isOngoing)
+          : (refusalGuidance(rows, facts) ?? mixedPasswordsGuidance(user)),
       }),
     };
   });
@@ -188,7 +191,7 @@ function findSprays(
       isOngoing: series.some((one) => one.isOngoing),
       measure: { unit: 'users', measured, limit: sprayNames },
       describe: (own) => ({
-        ...describeSpray(own, context.facts),
+        ...describeSpray(own, context),
         guidance: refusalGuidance(rows, context.facts),
       }),
     };
@@ -262,13 +265,11 @@ function reportGuessedLogin(
   success: Success,
   context: AuditContext,
 ): Refusals {
-  const { facts, history, thresholds } = context;
+  const { facts, thresholds } = context;
   const { user, timeUsecs } = series;
   const { login, refusals, among } = success;
   const least = thresholds.refusalsBeforeLogin;
   const change = findUnusedChange(series, context);
-  const between =
-    history.logins.get(user)?.countBetween(startUsecsOf(refusals), endUsecsOf(refusals)) ?? 0;
   const wasReset =
     (findPasswordChange({ ...series, timeUsecs: login.timeUsecs }, context)?.timeUsecs ??
       -Infinity) > timeUsecs;
@@ -285,13 +286,13 @@ function reportGuessedLogin(
     repeatKey: user,
     // People mistype, so each further refusal raises the level.
     lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
-    describe: () => describeGuessedLogin(login, refusals, between > 0, facts),
+    describe: () => describeGuessedLogin(login, refusals, series.rows, context),
     why: () =>
       joinSentences(
         formatAbsentUser(refusals, facts),
         formatShare(refusals, context),
         formatOtherRefusals(refusals, among),
-        between > 0 && l10n.t('It also logged in {0} between them.', formatTimes(between)),
+        formatLoginsBetween(refusals, context),
         formatPasswordChange(change, refusals, facts),
         wasReset && l10n.t('The password was changed before that login.'),
       ),
@@ -312,14 +313,16 @@ function reportRefusedSeries(
     repeatKey: user,
     alsoExcusedBy: 'login-after-failures',
     describe(own: readonly Refusal[]) {
-      const wording = describeRefusals(own, facts);
+      const wording = describeSeries(own, context);
+      const isOneUser = own.every((one) => one.user === user);
+      const wasShutOut = isDown && countLoginsBetween(rows, context) === 0;
       return {
         ...wording,
         sentence: joinSentences(
           wording.sentence,
-          isBack && formatNextLogin(rows, series.nextLogin, facts),
+          isBack && isOneUser && formatNextLogin(own, context),
         ),
-        guidance: refusalGuidance(rows, facts, isBack && isDown && !isOngoing),
+        guidance: refusalGuidance(rows, facts, isBack && wasShutOut && !isOngoing),
       };
     },
   };

@@ -54,8 +54,9 @@ function reportSlowSurge(
   rule: 'password-spray' | 'refused-logins',
   rows: readonly Refusal[],
   surge: Surge,
-  { facts, thresholds }: AuditContext,
+  context: AuditContext,
 ): Detection<Refusal> {
+  const { facts, thresholds } = context;
   const [unit, sentence] =
     rule === 'password-spray'
       ? (['users', 'That is {0} names within {1}.'] as const)
@@ -67,7 +68,7 @@ function reportSlowSurge(
     question: 'more',
     rows,
     measure: surgeMeasure(surge, unit),
-    describe: (own) => ({ ...describeSpray(own, facts), guidance: refusalGuidance(rows, facts) }),
+    describe: (own) => ({ ...describeSpray(own, context), guidance: refusalGuidance(rows, facts) }),
     why: (own) =>
       joinSentences(
         formatAbsentUser(own, facts),

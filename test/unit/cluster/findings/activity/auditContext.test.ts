@@ -23,7 +23,7 @@ describe('a listed routine', () => {
       who: 'bob',
       verb: 'export',
       object: 'persistent keys',
-      what: 'exports persistent keys',
+      what: 'exports keys that may be persistent',
       howOften: 'about once a day',
       count: 8,
       firstUsecs: atSecond(60),

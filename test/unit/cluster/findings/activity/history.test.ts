@@ -183,14 +183,16 @@ describe('an activity', () => {
   const exportsOf = (lines: readonly string[]) =>
     contextOfLines([login, ...lines]).history.activities.find(({ verb }) => verb === 'export')!;
 
-  it('is marked “kind unknown” if over a tenth of its commands are on new keys not known to be persistent', () => {
-    const isUnknown = (older: number) =>
+  it('is marked “kind unknown” if a key is not known to be persistent, even one that is older than the log', () => {
+    const isUnknown = (last: number) =>
       exportsOf([
         '1 a 1.1 GENERATE_KEY 8',
-        ...times(older, (at) => `${2 + at} a 1.1 WRAP_KEY 7`),
-        '99 a 1.1 WRAP_KEY 8',
+        '1.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 8',
+        '1.2 b 1.1 INSERT_MASKED_OBJECT_USER 8',
+        ...times(20, (at) => `${2 + at} a 1.1 WRAP_KEY 8`),
+        `99 a 1.1 WRAP_KEY ${last}`,
       ]).isKindUnknown;
-    assert.deepEqual([8, 9].map(isUnknown), [true, false]);
+    assert.deepEqual([7, 8].map(isUnknown), [true, false]);
   });
 
   it('is checked for keys of unknown kind in all of its commands, not only the first ones', () => {

@@ -83,7 +83,7 @@ describe('a finding that keeps coming back', () => {
     const folded = fold(onDays([0, 0.125, 3, 7], { why: () => 'It is odd.' }));
     assert.deepEqual(
       folded.slice(0, 2).map((one) => listReasons(one)),
-      [['It is odd. This has happened 4 times.'], ['This has happened 4 times.']],
+      [['It is odd. This has happened on 4 occasions.'], ['This has happened on 4 occasions.']],
     );
   });
 

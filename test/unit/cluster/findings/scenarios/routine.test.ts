@@ -87,14 +87,14 @@ describe('routine work', () => {
       exportDaily(cluster);
     });
     assert.deepEqual(alarms(late), ['high key-exported']);
-    assert.match(late.findings[0]?.sentence ?? '', /has happened 8 times since\.$/);
+    assert.match(late.findings[0]?.sentence ?? '', /followed, on 8 occasions\.$/);
   });
 
   it('counts the occasions since it began, not their commands', () => {
     const { findings } = auditScenario((cluster) =>
       daily(cluster, 9, () => exportKeys(cluster, [7, 8], 77)),
     );
-    assert.ok(findings.some(({ sentence }) => sentence.endsWith('has happened 8 times since.')));
+    assert.ok(findings.some(({ sentence }) => sentence.endsWith('followed, on 8 occasions.')));
   });
 
   it('is learned from before the period, and never from after it', () => {

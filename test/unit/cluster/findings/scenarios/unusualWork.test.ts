@@ -231,7 +231,7 @@ describe('a theft that is repeated until it looks like a habit', () => {
   it('is one incident at its first level, and gives the number of occasions', () => {
     const verdict = auditEvents(events);
     assert.deepEqual(alarms(verdict), ['high key-exported']);
-    assert.match(verdict.findings[0]?.sentence ?? '', /has happened 11 times since\.$/);
+    assert.match(verdict.findings[0]?.sentence ?? '', /followed, on 11 occasions\.$/);
   });
 
   it('is in the audit of a later period under the same id, until it is reviewed', () => {

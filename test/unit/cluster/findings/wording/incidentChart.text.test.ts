@@ -48,9 +48,9 @@ describe('the text of a chart', () => {
     assert.deepEqual(
       [title, scale, text, markedBars],
       [
-        'How often bob exported persistent keys',
+        'How often bob exported keys that may be persistent',
         'per hour, up to 3',
-        'How often bob exported persistent keys, per hour, from 2026-03-02 08:00 to 2026-03-02 13:00 UTC: 3 during the incident, and up to 2 at other times.',
+        'How often bob exported keys that may be persistent, per hour, from 2026-03-02 08:00 to 2026-03-02 13:00 UTC: 3 during the incident, and up to 2 at other times.',
         [{ bar: 4, count: 2 }],
       ],
     );
@@ -59,7 +59,7 @@ describe('the text of a chart', () => {
   it('gives the days of a daily chart, and the range of the incident’s counts', () => {
     assert.equal(
       chartOf([...days(10), 217], [192, 216, 217], 240)?.text,
-      'How often bob exported persistent keys, per day, from 2026-03-02 to 2026-03-12 UTC: 1 to 2 during the incident, and up to 1 at other times.',
+      'How often bob exported keys that may be persistent, per day, from 2026-03-02 to 2026-03-12 UTC: 1 to 2 during the incident, and up to 1 at other times.',
     );
   });
 

@@ -62,7 +62,7 @@ describe('the finding for a burst', () => {
       [[2, 10], 'That is 10 keys within 1 hour. Its usual peak is 2.'],
       [
         [10],
-        'That is 10 keys within 1 hour. In 10 days of log, this is the only time that payments_app exported persistent keys.',
+        'That is 10 keys within 1 hour. In 10 days of log, this is the only time that payments_app exported keys that may be persistent.',
       ],
     ],
   );

@@ -34,7 +34,7 @@ describe('the finding for a long login', () => {
   it('says how long it lasted, and how long the others did', () => {
     const { headline, why } = longLoginFinding();
     assert.equal(headline, 'payments_app stayed logged in for 3 hours');
-    assert.equal(why, 'None of its 21 usual logins before lasted longer than 30 minutes.');
+    assert.equal(why, 'None of its 21 usual logins before lasted longer than 31 minutes.');
   });
 
   it('cites the login, and gives its length, the usual length and the limit', () => {

@@ -129,18 +129,18 @@ describe('the description of a routine that begins', () => {
     const found = detectorFindings(firstOccasions, context).find(
       (one) => one.activity?.verb === 'export',
     );
-    assert.match(found?.sentence ?? '', /has happened twice since\.$/);
+    assert.match(found?.sentence ?? '', /followed, on 2 occasions\.$/);
   });
 
   it('says how often it has happened since, and at what rate', () => {
     const { sentence, why } = firstExport(routine);
     assert.match(
       sentence,
-      /^payments_app exported .*\. Such work is routine, and has happened twice since\.$/,
+      /^payments_app exported .*\. Such work is routine: 2 more commands followed, on 2 occasions\.$/,
     );
     assert.equal(
       why,
-      'A routine began on 2026-03-04: payments_app exports persistent keys, 3 times in 9 days.',
+      'A routine began on 2026-03-04: payments_app exports keys that may be persistent, 3 times in 9 days.',
     );
   });
 
@@ -213,12 +213,18 @@ describe('the reason why work is rare', () => {
     'is that it happened once, on one day or on few days',
     (hours: readonly number[]) => firstExport(afterAWeek(exportOn(...hours))).why,
     [
-      [[0], 'In 10 days of log, this is the only time that payments_app exported persistent keys.'],
+      [
+        [0],
+        'In 10 days of log, this is the only time that payments_app exported keys that may be persistent.',
+      ],
       [
         [0, 2],
-        'In 10 days of log, this is the only day on which payments_app exported persistent keys.',
+        'In 10 days of log, this is the only day on which payments_app exported keys that may be persistent.',
       ],
-      [[0, 20], 'In 10 days of log, payments_app exported persistent keys on only 2 days.'],
+      [
+        [0, 20],
+        'In 10 days of log, payments_app exported keys that may be persistent on only 2 days.',
+      ],
     ],
   );
 

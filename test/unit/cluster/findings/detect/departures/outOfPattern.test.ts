@@ -149,7 +149,7 @@ describe('a key that is older than those of a routine', () => {
     });
     assert.equal(
       why,
-      'The key was at least 7 days old. The usual keys of this routine were at most 2 days old.',
+      'The key was at least 7 days old. The usual keys of this routine were at most 3 days old.',
     );
     assert.deepEqual(
       [question, measure?.unit, measure?.days, Math.round(measure!.limit! / dayUsecs)],
